@@ -182,8 +182,12 @@ class Serve(LabTestCase):
         page, path = "/c/etcd3/demo/doctor", "/api/v1/clusters/etcd3/demo/doctor"
         self.get(page)
         self.assertIsNone(json.loads(self.get(path)[1])["began"], "opening a page starts no diagnosis")
-        replica.sql("select pg_wal_replay_pause()")
+        # Patroni resumes a paused replay in each HA loop, unless the cluster is paused.
+        replica.request("PATCH", "/config", '{"pause": true}')
         try:
+            wait_until("the replica's Patroni is paused", lambda: replica.status().get("pause"), 20)
+            time.sleep(1.5)  # its next HA loop
+            replica.sql("select pg_wal_replay_pause()")
             begin = time.monotonic()
             self.assertEqual(self.post(path, {})[0], 202)
             self.assertIn("Examining PostgreSQL", self.get(page)[1])
@@ -191,9 +195,11 @@ class Serve(LabTestCase):
             found = wait_until("the diagnosis has ended", lambda: (now := json.loads(self.get(path)[1]))["ended"] and now, 12)
         finally:
             replica.sql("select pg_wal_replay_resume()")
+            replica.request("PATCH", "/config", '{"pause": null}')
+            wait_until("the pause has ended", lambda: not any(member.status().get("pause") for member in self.cluster.members), 20)
         self.assertEqual(errors(found, json.loads((SCHEMAS / "diagnosis-1.json").read_text())), [])
-        self.assertEqual([(one["kind"], one["member"]) for one in found["findings"]], [("replay_paused", replica.name)], found)
-        self.assertEqual(found["findings"][0]["evidence"], "pg_is_wal_replay_paused() is true")
+        self.assertEqual([(one["kind"], one["member"], one["evidence"]) for one in found["findings"] if one["member"]],
+                         [("replay_paused", replica.name, "pg_is_wal_replay_paused() is true")], found)
         self.assertIn(f"{replica.name} does not replay WAL", self.get(page)[1])
 
     def test_4_changes_that_are_rejected(self):

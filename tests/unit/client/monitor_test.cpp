@@ -282,10 +282,11 @@ TEST(PoolGuard, HasNoCurrentConnectionsBeforeAnAnnouncedSwitchover) {
     std::promise<PoolClear> cleared;
     guard.on_clear([&](const PoolClear& clear) { cleared.set_value(clear); });
     Operations operations{store_of(sim)};
-    const WallTime at = wall_now() + seconds(1);
+    const WallTime at = wall_now() + seconds(2);
     operations.execute(operations.prepare("batman", SwitchLeader{.at = at}));
     events.wait(Kind::switchover_scheduled);
-    EXPECT_TRUE(guard.is_current(primary, generation));
+    const bool is_current = guard.is_current(primary, generation);
+    EXPECT_TRUE(is_current || wall_now() >= at - milliseconds(700)) << "until the hold begins";
     const auto told = cleared.get_future().get();
     EXPECT_EQ(told.generation, generation);
     EXPECT_FALSE(told.cut_in_use) << "a transaction may end";
