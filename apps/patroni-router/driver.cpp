@@ -38,7 +38,8 @@ public:
     std::optional<PortState> newest_;  ///< Not applied yet.
     std::set<std::string> cut_;        ///< Members whose sessions must end.
     bool is_over_ = false;
-    bool has_ended_ = false;
+    std::atomic<bool> ends_with_pause_ = false;
+    std::atomic<bool> has_ended_ = false;
     std::atomic<std::uint64_t> failures_ = 0;
 
     void run() {
@@ -63,7 +64,7 @@ public:
             lock.lock();
         }
         lock.unlock();
-        resume_pgbouncer();
+        ends_with_pause_ ? pause_pgbouncer() : resume_pgbouncer();
         change([this] { has_ended_ = true; });
     }
 
@@ -75,10 +76,19 @@ public:
     void end() {
         change([this] { is_over_ = true; });
         std::unique_lock lock(mutex_);
-        changed_.wait_for(lock, k_end_limit, [this] { return has_ended_; });
+        changed_.wait_for(lock, k_end_limit, [this] { return has_ended_.load(); });
     }
 
 private:
+    void pause_pgbouncer() {
+        apply({.kind = PortState::Kind::hold, .is_planned = true}, {}, true);
+        if (pgbouncer_.has_paused()) {
+            log(settings_.database +
+                " stays paused until the router starts again. To continue without the router, "
+                "RESUME it in PgBouncer");
+        }
+    }
+
     void resume_pgbouncer() {
         const auto end = std::chrono::steady_clock::now() + k_end_limit;
         while (pgbouncer_.has_paused() && std::chrono::steady_clock::now() < end) {
@@ -160,6 +170,16 @@ void Driver::apply(const PortState& state) {
 
 void Driver::cut(const std::string& member) {
     worker_->change([&] { worker_->cut_.insert(member); });
+}
+
+void Driver::pause_for_restart() {
+    if (!settings_.pgbouncer.empty() && settings_.pauses_on_stop) {
+        worker_->change([this] { worker_->ends_with_pause_ = worker_->is_over_ = true; });
+    }
+}
+
+bool Driver::is_pausing() const {
+    return worker_->ends_with_pause_ && !worker_->has_ended_;
 }
 
 void Driver::end() const {

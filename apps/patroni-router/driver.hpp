@@ -23,7 +23,11 @@ public:
     void apply(const PortState& state);
     /// Ends the other program's sessions on a member.
     void cut(const std::string& member);
-    /// Waits some seconds until nothing is paused.
+    /// Ends the driver of a PgBouncer with a pause, which the next start of the router resumes.
+    void pause_for_restart();
+    /// True until that pause is in effect or has failed.
+    bool is_pausing() const;
+    /// Waits some seconds until PgBouncer is resumed, unless it was paused for a restart.
     void end() const;
     std::uint64_t failures() const noexcept;
     /// Empty if the last update succeeded.

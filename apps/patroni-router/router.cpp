@@ -120,23 +120,31 @@ private:
         if (number == SIGHUP && !is_terminal_closed) {
             std::ignore = reload();
         } else if (!is_ending_) {
-            shut_down();
+            shut_down(number == SIGTERM);
         } else if (!is_terminal_closed) {  // The shell and the kernel may both send SIGHUP.
             runtime_.stop();
         }
     }
 
-    void shut_down() {
+    /// `may_restart`: a service manager sends SIGTERM for a restart, too.
+    void shut_down(bool may_restart) {
         is_ending_ = true;
         log_("shutting down: new clients are refused, and sessions have time to end");
         serve::notify_systemd("STOPPING=1");
-        listeners_.clear();
+        if (may_restart) {
+            std::ranges::for_each(drivers_, &Driver::pause_for_restart);
+        }
         drain(steady_clock::now() + settings_.limits.drain);
     }
 
     void drain(steady_clock::time_point end) {
+        // PgBouncer passes a refused connection on to its clients, so it is paused first.
+        const bool is_pausing = std::ranges::any_of(drivers_, &Driver::is_pausing);
+        if (!is_pausing) {
+            listeners_.clear();
+        }
         const auto has_sessions = [](const auto& port) { return !port->sessions().empty(); };
-        const bool is_busy = std::ranges::any_of(leaving_, has_sessions) ||
+        const bool is_busy = is_pausing || std::ranges::any_of(leaving_, has_sessions) ||
                              std::ranges::any_of(ports_ | std::views::values, has_sessions);
         if (!is_busy || steady_clock::now() >= end) {
             return runtime_.stop();

@@ -464,8 +464,9 @@ private:
     }
 
     void read_driver(const std::string& path, const Value& value) {
-        static constexpr std::array<std::string_view, 7> known{
-            "port", "exec", "haproxy", "server", "master", "pgbouncer", "database"};
+        static constexpr std::array<std::string_view, 8> known{
+            "port",   "exec",      "haproxy",  "server",
+            "master", "pgbouncer", "database", "pause_on_stop"};
         Section section = this->section(path, value);
         DriverSettings driver{.port = section.text("port"),
                               .exec = section.list("exec"),
@@ -480,6 +481,7 @@ private:
         if (!driver.pgbouncer.empty()) {
             const auto number = std::hash<std::string>()(driver.pgbouncer + " " + driver.database);
             driver.mark = settings_.control + ".paused-" + std::to_string(number);
+            driver.pauses_on_stop = section.boolean("pause_on_stop").value_or(true);
             check_pgbouncer(section, driver);
         }
         if (!driver.haproxy.empty() && driver.servers.empty()) {

@@ -70,6 +70,7 @@ struct DriverSettings {
     std::string pgbouncer = {};        ///< The console: "host=... port=...".
     std::string database = {};         ///< Of PgBouncer.
     std::string mark = {};             ///< A file that exists while the router has paused it.
+    bool pauses_on_stop = true;        ///< After SIGTERM it stays paused until the next start.
 
     friend bool operator==(const DriverSettings&, const DriverSettings&) = default;
 };

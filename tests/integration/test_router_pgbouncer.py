@@ -236,6 +236,35 @@ class AnnouncedSwitchover(LabTestCase):
         self.assertIn("Patroni log", result.out)
         self.assertIs(self.cluster.primary(), leader)
 
+    def test_a_restart_of_the_router_causes_no_error(self):
+        self.cluster.wait_until_healthy()
+        with self.clients(8):
+            self.router.send_signal(signal.SIGTERM)
+            self.assertEqual(self.router.wait(9), 0, "PgBouncer closes its connections, so the router does not wait for them")
+            self.assertTrue(self.is_paused())
+            self.start_router()
+            wait_until("clients continue", lambda: not self.is_paused(), 5)
+
+    def test_pgbouncer_is_resumed_if_no_restart_is_expected(self):
+        self.cluster.wait_until_healthy()
+        config = pathlib.Path(self.config)
+        before = config.read_text()
+        for number, text in (signal.SIGINT, before), (signal.SIGTERM, before.replace("database:", "pause_on_stop: false, database:")):
+            try:
+                config.write_text(text)
+                self.run_command("reload")
+                self.run_command("hold", "demo/primary")
+                wait_until("clients wait", self.is_paused, 5)
+                self.router.send_signal(number)
+                self.router.wait(20)
+                self.assertFalse(self.is_paused(), number)
+            finally:
+                config.write_text(before)
+                processes.kill(self.router)
+                begin = len(self.router_log.read_text())
+                self.start_router()
+                self.wait_for_log("demo/primary now routes to", begin)
+
     def test_the_next_router_resumes_pgbouncer(self):
         self.cluster.wait_until_healthy()
         control = ["--control", self.control]
