@@ -194,7 +194,7 @@ void print_problems(const StatusReport& report, Terminal& terminal) {
     }
     for (const auto& cluster : report.clusters) {
         for (const auto& problem : cluster.problems) {
-            if (problem.kind == "nobody_answered") {
+            if (problem.kind == "nobody_answered" || problem.kind == "tls_failed") {
                 print(cluster.scope, problem.message);
             }
         }

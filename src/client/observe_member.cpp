@@ -26,7 +26,9 @@ milliseconds port_timeout(transport::SteadyTime deadline) {
 
 /// Patroni reports the state "unknown" if PostgreSQL does not respond to it.
 bool must_check_port(const Result<MemberStatus>& response) {
-    return response ? response->state == "unknown" : topology::is_silent(response.error());
+    return response
+               ? response->state == "unknown"
+               : topology::is_silent(response.error()) || response.error().kind == ErrorKind::tls;
 }
 
 }  // namespace

@@ -171,6 +171,10 @@ bool is_silent(const Error& error) {
            error.kind == ErrorKind::timeout || error.kind == ErrorKind::reset;
 }
 
+bool has_tls_error(const MemberHealth& member) {
+    return member.error && member.error->kind == ErrorKind::tls;
+}
+
 bool is_live_primary(const MemberHealth& member) {
     return member.role_source == FactSource::live && member.role == Role::primary &&
            (member.state == "running" ||

@@ -26,6 +26,8 @@ std::optional<bool> is_connection_of(const MemberHealth& member,
                                      const MemberHealth& upstream);
 
 bool is_silent(const Error& error);
+/// True if its REST API is reachable, but the TLS handshake failed.
+bool has_tls_error(const MemberHealth& member);
 
 /// True if the member reports that it runs as primary. If PostgreSQL did not respond to Patroni
 /// (state "unknown"), it must accept connections.

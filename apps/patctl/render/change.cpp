@@ -162,8 +162,8 @@ std::vector<std::string> fencing_lines(const patroni::ClusterStatus& cluster) {
         } else if (problem.kind == "leader_unseen" && problem.member.empty()) {
             lines.push_back(safe(problem.message));  // The paused cluster has no lock holder.
         } else if (const auto* member = cluster.find(problem.member);
-                   problem.kind == "leader_unseen" && member != nullptr &&
-                   member->postgres_listens != false) {
+                   (problem.kind == "leader_unseen" || problem.kind == "tls_failed") &&
+                   member != nullptr && member->postgres_listens != false) {
             lines.push_back(
                 safe(problem.member) +
                 " does not report its state, and its PostgreSQL may still accept writes. They "

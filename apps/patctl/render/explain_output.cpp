@@ -39,7 +39,8 @@ std::string state_text(const ClusterStatus& cluster) {
         const bool is_about_leader =
             problem.kind == "leader_unseen"
                 ? !problem.member.empty()  // Otherwise the line about fencing has it.
-                : problem.member.empty() || problem.kind == "lock_without_primary";
+                : problem.member.empty() || problem.kind == "lock_without_primary" ||
+                      problem.kind == "tls_failed";
         if (leader == nullptr && is_about_leader) {
             text += "! " + (problem.member.empty() ? "" : safe(problem.member) + "  ") +
                     safe(problem.message) + "\n";

@@ -27,6 +27,7 @@ constexpr std::array k_remedies = {
     Remedy{"no_answer", "doctor"},
     Remedy{"gone", "doctor"},
     Remedy{"leader_unseen", "doctor"},
+    Remedy{"tls_failed", "doctor"},
     Remedy{"not_streaming", "doctor"},
     Remedy{"replay_lag", "doctor"},
     Remedy{"no_candidate", "explain"},

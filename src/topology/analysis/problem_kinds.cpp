@@ -36,6 +36,7 @@ constexpr std::array k_kinds = {
     ProblemKind{"store_silent", Severity::warning, 15s},
     ProblemKind{"failsafe", Severity::warning, 15s},
     ProblemKind{"cluster_unread", Severity::warning, 60s},
+    ProblemKind{"tls_failed", Severity::warning, 60s},
     ProblemKind{"no_answer", Severity::warning, 60s},
     ProblemKind{"gone", Severity::warning, 5min},
     ProblemKind{"not_running", Severity::warning, 60s},

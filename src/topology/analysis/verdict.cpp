@@ -64,7 +64,21 @@ Verdict add_leader_unseen(ClusterStatus& cluster, const std::string& member,
     return Verdict::unknown;
 }
 
+/// True if only TLS hides a leader that is running, by its member key and its port.
+bool is_hidden_by_tls(const MemberHealth& member) {
+    return has_tls_error(member) && member.holds_lock == true &&
+           member.role_source == FactSource::dcs && member.state == "running" &&
+           (member.role == Role::primary || member.role == Role::standby_leader) &&
+           member.postgres_listens != false;
+}
+
 Verdict without_response(ClusterStatus& cluster) {
+    if (!cluster.members.empty() && std::ranges::all_of(cluster.members, has_tls_error)) {
+        cluster.problems.push_back(
+            {"nobody_answered", "",
+             "no member reported its state: " + cluster.members.front().error->message});
+        return Verdict::unknown;
+    }
     const std::string last = last_leader(cluster);
     const bool have_running_pods = std::ranges::all_of(
         cluster.members,
@@ -161,6 +175,15 @@ Verdict with_free_lock(ClusterStatus& cluster, bool is_complete) {
 /// The rules of docs/status.md, in the same order. The verdict is `no_leader` only if that is
 /// certain: docs/decisions/0004-unknown-or-no-leader.md.
 Verdict without_leader(ClusterStatus& cluster, bool is_complete) {
+    if (const auto leader = std::ranges::find_if(cluster.members, is_hidden_by_tls);
+        leader != cluster.members.end()) {
+        cluster.problems.push_back(
+            {"tls_failed", leader->name,
+             "is the running leader according to the DCS, but TLS to its REST API fails: " +
+                 leader->error->message +
+                 ". Check restapi.certfile there, and the CA of this host"});
+        return Verdict::unknown;
+    }
     if (std::ranges::none_of(cluster.members, has_responded)) {
         return without_response(cluster);
     }

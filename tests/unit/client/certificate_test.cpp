@@ -44,6 +44,27 @@ TEST_F(Certificate, OfAMemberIsReportedBeforeItExpires) {
     EXPECT_FALSE(cluster.find("pg3")->certificate) << "it uses plain HTTP";
 }
 
+TEST_F(Certificate, ThatHasExpiredIsOnlyCriticalWithoutARunningLeader) {
+    for (const std::string name : {"pg1", "pg2", "pg3"}) {
+        simulator_.tls(name, SimulatedTls::expired);
+        simulator_.put(SimulatedStore::etcd3, "/service/batman/members/" + name,
+                       R"({"state":"running","role":")" +
+                           std::string(name == "pg1" ? "primary" : "replica") +
+                           R"(","conn_url":"postgres://)" + simulator_.postgres(name).text() +
+                           R"(/postgres","api_url":"https://)" + simulator_.api(name).text() +
+                           R"(/patroni"})");
+    }
+    const Seeds seeds = Seeds::etcd3(simulator_.etcd().text(), "batman").value();
+    const auto has_critical =
+        ::testing::Contains(::testing::Field(&ClusterProblem::severity, Severity::critical));
+    const auto problems = status(seeds).clusters.at(0).problems;
+    EXPECT_THAT(problems, ::testing::Not(has_critical));
+    EXPECT_EQ(problems.back().kind, "tls_failed");
+    EXPECT_THAT(problems.back().message, HasSubstr("certificate has expired"));
+    simulator_.kill("pg1");
+    EXPECT_THAT(status(seeds).clusters.at(0).problems, has_critical);
+}
+
 TEST_F(Certificate, OfTheDcsIsReportedBeforeItExpires) {
     const std::string etcd = simulator_.etcd().text();
     simulator_.tls_etcd(SimulatedTls::valid);
