@@ -1,5 +1,7 @@
 #include "serve/tls_identity.hpp"
 
+#include "transport/certificate.hpp"
+
 #include <algorithm>
 #include <system_error>
 #include <utility>
@@ -49,6 +51,10 @@ TlsIdentity::Context TlsIdentity::context() {
         }
     }
     return context_;
+}
+
+std::optional<ValidityPeriod> TlsIdentity::validity() {
+    return transport::validity_of(SSL_CTX_get0_certificate(context()->native_handle()));
 }
 
 }  // namespace patroni::serve

@@ -1,12 +1,14 @@
 #pragma once
 
 #include <patroni/result.hpp>
+#include <patroni/timestamp.hpp>
 
 #include <boost/asio/ssl/context.hpp>
 
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace patroni::serve {
@@ -24,6 +26,7 @@ public:
     /// Error: config.
     Result<void> read();
     Context context();
+    std::optional<ValidityPeriod> validity();
 
 private:
     std::filesystem::file_time_type written_at() const;

@@ -1,5 +1,6 @@
 #include "transport/tls_stream.hpp"
 
+#include "transport/certificate.hpp"
 #include "transport/resolver.hpp"
 #include "transport/tls_error.hpp"
 
@@ -7,8 +8,6 @@
 #include <openssl/x509v3.h>
 
 #include <algorithm>
-#include <chrono>
-#include <ctime>
 #include <limits>
 #include <utility>
 
@@ -23,14 +22,6 @@ int stream_index() {
 
 int clamped(std::size_t size) {
     return static_cast<int>(std::min<std::size_t>(size, std::numeric_limits<int>::max()));
-}
-
-std::optional<WallTime> time_of(const ASN1_TIME* time) {
-    std::tm parts{};
-    if (ASN1_TIME_to_tm(time, &parts) != 1) {
-        return std::nullopt;
-    }
-    return WallTime(std::chrono::seconds(::timegm(&parts)));
 }
 
 }  // namespace
@@ -135,13 +126,7 @@ IoResult TlsStream::result_of(int returned) {
 }
 
 std::optional<ValidityPeriod> TlsStream::certificate() const {
-    const X509* certificate = SSL_get0_peer_certificate(ssl_.get());
-    if (certificate == nullptr) {
-        return std::nullopt;
-    }
-    const auto begins = time_of(X509_get0_notBefore(certificate));
-    const auto ends = time_of(X509_get0_notAfter(certificate));
-    return begins && ends ? std::optional(ValidityPeriod{*begins, *ends}) : std::nullopt;
+    return validity_of(SSL_get0_peer_certificate(ssl_.get()));
 }
 
 /// If the server's certificate was refused, OpenSSL's error does not say why.
