@@ -2,10 +2,15 @@
 
 #include "base/text.hpp"
 #include "codec/setting_value.hpp"
+#include "console/shapes.hpp"
+#include "console/write_outage.hpp"
 #include "patctl/render/change.hpp"
+#include "patctl/render/next_steps.hpp"
 #include "patctl/render/words.hpp"
+#include "topology/member_health.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace console {
 namespace {
@@ -38,30 +43,140 @@ const MemberHealth* best_candidate(const Row& row, bool may_lead = true) {
                : nullptr;
 }
 
-/// The primary without the leader lock must be stopped. If none has the lock, the user must choose.
+/// The primaries beside the leader, in a split brain.
+std::vector<const MemberHealth*> other_primaries(const ClusterStatus& status) {
+    std::vector<const MemberHealth*> others;
+    for (const MemberHealth& member : status.members) {
+        if (sign_of(status, member) == Sign::other_primary) {
+            others.push_back(&member);
+        }
+    }
+    return others;
+}
+
+/// False if no primary is known to hold the leader lock. Then the user must choose one.
+bool has_rightful_primary(const ClusterStatus& status) {
+    return status.primary || std::ranges::count(status.primaries_seen, status.lock_holder) > 0;
+}
+
+std::string names_of(const std::vector<const MemberHealth*>& members) {
+    return patroni::joined(members, " and ", &MemberHealth::name);
+}
+
+std::string split_brain_text(const ClusterStatus& status) {
+    const auto others = other_primaries(status);
+    if (!has_rightful_primary(status)) {
+        return "Split brain: " + names_of(others) + " are running as primary.";
+    }
+    if (status.primary) {
+        return "Split brain is possible: " + *status.primary +
+               " is the new primary, but PostgreSQL on " + names_of(others) +
+               " still accepts connections.";
+    }
+    return "Split brain: " + *status.lock_holder + " holds the leader lock, but " +
+           names_of(others) + (others.size() == 1 ? " is" : " are") + " also running as primary.";
+}
+
 std::string split_brain_advice(const ClusterStatus& status) {
-    const auto& names = status.primaries_seen;
-    const std::string holder = status.lock_holder.value_or("");
-    const auto wrong =
-        std::ranges::find_if(names, [&](const auto& name) { return name != holder; });
-    if (std::ranges::count(names, holder) == 0) {
-        std::string text = "No primary is known to hold the leader lock. Compare the data on ";
-        return text +
-               patroni::joined(names, " and ",
-                               [&](const std::string& name) {
-                                   const auto* one = status.find(name);
-                                   return one == nullptr || !one->timeline
-                                              ? name
-                                              : name + " (timeline " +
-                                                    std::to_string(*one->timeline) + ")";
-                               }) +
+    const auto others = other_primaries(status);
+    if (!has_rightful_primary(status)) {
+        const auto with_timeline = [](const MemberHealth* one) {
+            return one->name +
+                   (one->timeline ? " (timeline " + std::to_string(*one->timeline) + ")" : "");
+        };
+        return "No primary is known to hold the leader lock. Compare the data on " +
+               patroni::joined(others, " and ", with_timeline) +
                ", then stop PostgreSQL on all but one of them. Writes on the others will be lost.";
     }
-    const MemberHealth* one = status.find(*wrong);
-    return "Stop PostgreSQL on " + *wrong +
-           (one != nullptr && one->postgres ? " at " + one->postgres->text() : "") +
+    const auto with_address = [](const MemberHealth* one) {
+        return one->name + (one->postgres ? " at " + one->postgres->text() : "");
+    };
+    return "Stop PostgreSQL on " + patroni::joined(others, " and ", with_address) +
            ": it does not have the leader lock, and writes there will be lost." +
            (status.paused == true ? " Patroni does not do this while the cluster is paused." : "");
+}
+
+void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member) {
+    using patctl::render::shell_word;
+    if (member.pod) {
+        steps.push_back({"Stop the pod of " + member.name + " in the namespace of the cluster",
+                         "kubectl delete pod " + shell_word(member.name) + " --now"});
+        return;
+    }
+    if (member.postgres) {
+        steps.push_back(
+            {"Log in to the host of " + member.name, "ssh " + shell_word(member.postgres->host)});
+    }
+    // A hung Patroni would delay the next step until the timeout of systemd.
+    steps.push_back({"Stop Patroni there", "sudo systemctl stop patroni --no-block"});
+    const std::string port = member.postgres ? " -p " + std::to_string(member.postgres->port) : "";
+    steps.push_back(
+        {"Stop PostgreSQL there. To keep its last writes, copy its data directory "
+         "before Patroni starts again",
+         "sudo -u postgres \"$(pg_config --bindir)/pg_ctl\" stop -m immediate -D "
+         "\"$(sudo -u postgres psql" +
+             port + " -Atc 'show data_directory')\""});
+}
+
+struct CommandPurpose {
+    std::string_view begin;
+    std::string_view text;
+};
+constexpr std::array k_purposes{
+    CommandPurpose{"patctl doctor ", "Find the cause"},
+    CommandPurpose{"patctl wait ", "Wait for the next primary"},
+    CommandPurpose{"patctl explain ", "See why each member cannot take over"},
+    CommandPurpose{"patctl failover ", "Check what a manual failover would lose"},
+    CommandPurpose{"patctl resume ", "Check what Patroni does when the pause ends"},
+    CommandPurpose{"patctl restart ", "Check the restart"},
+    CommandPurpose{"patctl edit-config ", "Check the change that unblocks commits"},
+    CommandPurpose{"patctl flush ", "Check how to cancel the switchover"},
+};
+
+Step step_of(std::string command) {
+    const auto* const purpose = std::ranges::find_if(
+        k_purposes, [&](const CommandPurpose& one) { return command.starts_with(one.begin); });
+    return {std::string(purpose == k_purposes.end() ? "Show the details" : purpose->text),
+            std::move(command)};
+}
+
+std::string leader_text(const WatchedCluster& cluster) {
+    const ClusterStatus& status = cluster.status();
+    const auto outage = write_outage(cluster);
+    const std::string down = outage ? since_text(*outage) + " " : "";
+    if (status.primary) {
+        return down + "Primary " + *status.primary +
+               (outage ? " is running, but commits are blocked." : " accepts writes.");
+    }
+    if (status.standby_leader) {
+        return "Standby leader " + *status.standby_leader + " replicates from another cluster.";
+    }
+    if (status.verdict == patroni::Verdict::unknown && !outage && status.lock_holder) {
+        return *status.lock_holder + " holds the leader lock, but its state is unknown.";
+    }
+    return down + "No running primary was found.";
+}
+
+std::string candidate_text(const WatchedCluster& cluster) {
+    const ClusterStatus& status = cluster.status();
+    const MemberHealth* candidate = status.heir();
+    if (const auto outage = write_outage(cluster); outage && outage->failover_by) {
+        const auto next = std::ranges::find_if(status.members, &MemberHealth::takes_over);
+        return " Patroni should promote " + next->name + " by " + time_text(*outage->failover_by) +
+               " UTC.";
+    }
+    if (candidate != nullptr) {
+        return " " + candidate->name + " can take over" +
+               (is_without_loss(*candidate) && !candidate->replays_late()
+                    ? " with no data loss."
+                    : "; it " + patctl::render::missing_wal_text(*candidate) + ".");
+    }
+    const bool is_unknown = std::ranges::all_of(status.members, [](const MemberHealth& member) {
+        return !member.can_take_over.has_value() || patroni::topology::has_tls_error(member);
+    });
+    return status.members.size() <= 1 ? ""
+           : is_unknown               ? " The failover candidates are unknown."
+                                      : " There is no failover candidate.";
 }
 
 std::string critical_advice(const Row& row, const TimedProblem& problem) {
@@ -78,7 +193,7 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
                ": Patroni promotes it only without that tag. It " +
                patctl::render::missing_wal_text(*next) + ".";
     }
-    if (has_lost_store(row)) {
+    if (has_lost_store(row) || (row.store->outage() && !row.store->is_current())) {
         return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
     }
     if (problem.what.kind == "writes_wait") {
@@ -102,9 +217,24 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
 
 }  // namespace
 
+std::string state_text(const WatchedCluster& cluster) {
+    const ClusterStatus& status = cluster.status();
+    if (!other_primaries(status).empty()) {
+        return split_brain_text(status);
+    }
+    std::string text = leader_text(cluster) + candidate_text(cluster);
+    if (const auto& planned = status.scheduled_switchover) {
+        text += " A switchover" + (planned->to ? " to " + *planned->to : std::string()) +
+                " is scheduled for " + planned->at + ".";
+    }
+    return text + (status.paused == true
+                       ? " The cluster is paused: Patroni takes no action on its own."
+                       : "");
+}
+
 std::string advice(const Row& row) {
     const ClusterStatus& status = row.cluster->status();
-    if (status.primaries_seen.size() > 1) {
+    if (!other_primaries(status).empty()) {
         return split_brain_advice(status);
     }
     const TimedProblem* problem = row.problem();
@@ -125,6 +255,9 @@ std::string advice(const Row& row) {
     if (status.paused == true) {
         return "The cluster is paused: there is no automatic failover.";
     }
+    if (std::ranges::any_of(status.members, patroni::topology::has_tls_error)) {
+        return "Renew the certificate of the REST API, or start patctl serve with its CA.";
+    }
     if (status.heir() != nullptr) {
         return "Nothing urgent: a failover candidate is available.";
     }
@@ -135,12 +268,30 @@ std::string advice(const Row& row) {
                                  : "Writes work, but a failover is impossible.";
 }
 
-std::string failover_command(const Row& row) {
-    const MemberHealth* next = best_candidate(row);
-    return next == nullptr
-               ? ""
-               : patctl::render::command_text("failover", row.store->options, row.cluster->name()) +
-                     " --candidate " + patctl::render::shell_word(next->name) + " --dry-run";
+std::vector<Step> next_steps(const Row& row) {
+    using namespace patctl::render;
+    const ClusterStatus& status = row.cluster->status();
+    std::vector<Step> steps;
+    if (const auto others = other_primaries(status);
+        !others.empty() && has_rightful_primary(status)) {
+        std::ranges::for_each(others, [&](const auto* member) { add_stop_steps(steps, *member); });
+        return steps;
+    }
+    const StatusStyle style{
+        .format = patctl::Format::pretty, .source = row.store->options, .scope = status.scope};
+    bool has_failover = false;
+    for (std::string& command : next_commands(status, true, style)) {
+        has_failover = has_failover || command.starts_with("patctl failover");
+        // That command changes the cache of patctl. The page has a button for the console.
+        if (!patroni::contains(command, " --forget ")) {
+            steps.push_back(step_of(std::move(command)));
+        }
+    }
+    if (const MemberHealth* next = best_candidate(row); next != nullptr && !has_failover) {
+        steps.push_back(step_of(command_text("failover", row.store->options, row.cluster->name()) +
+                                " --candidate " + shell_word(next->name) + " --dry-run"));
+    }
+    return steps;
 }
 
 }  // namespace console

@@ -86,25 +86,24 @@ Html time_choices(const Row& row, const Change& change) {
     return html;
 }
 
-/// How long the last leader change of the same kind took: a planned switchover is much shorter than
-/// the failover after a crash.
-Html last_duration(const Row& row, const Change& change) {
+/// A failover is no measure for a switchover: it waits until the leader lock expires.
+Html expected_outage(const EventLog& events, const Change& change) {
+    constexpr std::size_t k_compared = 3;
     Html html;
-    const bool is_switchover = change.kind->command == "switchover";
-    const auto& changes = row.cluster->leadership().changes();
-    const auto last = std::find_if(changes.rbegin(), changes.rend(), [&](const LeaderChange& one) {
-        return one.is_planned == is_switchover && one.from != one.to;
-    });
-    if (change.kind->target == Target::candidate && last != changes.rend()) {
-        html << "<li>The last "_html << (is_switchover ? "switchover"_html : "failover"_html)
-             << (last->outage ? " interrupted writes for up to "_html
-                              : " left the leader lock free for "_html)
-             << static_cast<double>(last->outage.value_or(last->gap).count()) / 1000 << " s."_html;
+    const auto times = events.switchover_seconds(change.store, change.cluster, k_compared);
+    if (change.kind->command == "switchover" && !times.empty()) {
+        html << "<li>Expect no writes for up to <b>"_html << std::ranges::max(times)
+             << " s</b>. The last "_html << (times.size() == 1 ? "switchover" : "switchovers")
+             << " took "_html;
+        for (std::size_t i = 0; i < times.size(); ++i) {
+            html << (i == 0 ? "" : ", ") << times[i] << " s"_html;
+        }
+        html << "."_html;
     }
     return html;
 }
 
-Html plan_details(const Row& row, const Change& change) {
+Html plan_details(const EventLog& events, const Change& change) {
     Html html;
     html << "<ul class=facts>"_html;
     for (const Value& step : change.plan) {
@@ -122,7 +121,7 @@ Html plan_details(const Row& row, const Change& change) {
                                "  " + text_field(request, "member"));
         }
     }
-    html << last_duration(row, change) << "</ul>"_html
+    html << expected_outage(events, change) << "</ul>"_html
          << command_box(patroni::joined(requests, "\n"));
     return html;
 }
@@ -145,12 +144,14 @@ Html execute_form(const Row& row, const Change& change) {
     }
     html << "<button class=\"btn main\">"_html << button_text(change)
          << "</button><a class=btn href=\"/c/"_html << row.path()
-         << "\">Cancel</a><output class=warn></output></form>"_html;
+         << "\">Cancel</a><span class=dim>Valid until "_html << time_text(change.valid_until())
+         << " UTC, while the leader is the same</span><output class=warn></output></form>"_html;
     return html;
 }
 
-Html plan(const Row& row, const Change& change, const std::string& obstacle) {
-    Html html = plan_details(row, change);
+Html plan(const EventLog& events, const Row& row, const Change& change,
+          const std::string& obstacle) {
+    Html html = plan_details(events, change);
     if (obstacle.empty()) {
         html << execute_form(row, change);
     }
@@ -183,14 +184,14 @@ Html outcome(const Change& change) {
 Html crumb(const std::string& path, const std::string& store, const std::string& cluster) {
     Html html;
     html << "<div class=crumb><a href=\"/\">Clusters</a> / <a href=\"/?q=store:"_html << store
-         << "\">"_html << store << "</a> / <a href=\"/c/"_html << path << "\">"_html << cluster
-         << "</a></div>"_html;
+         << "\">"_html << store << "</a> / <a href=\"/c/"_html << path << "\">"_html
+         << short_name(cluster, 40) << "</a></div>"_html;
     return html;
 }
 
-Html progress_link(const Change* active_change) {
+Html progress_link(const std::optional<Change>& active_change) {
     Html html;
-    if (active_change != nullptr) {
+    if (active_change) {
         html << "<p class=calm><a href=\"/operations/"_html << active_change->id << "\">"_html
              << active_change->user << " is changing this cluster now: "_html
              << active_change->command << "</a></p>"_html;
@@ -198,8 +199,9 @@ Html progress_link(const Change* active_change) {
     return html;
 }
 
-Page change_page(const Row& row, const ChangeKind& kind, const Change* change,
-                 const std::string& obstacle, const Change* active_change) {
+Page change_page(const EventLog& events, const Row& row, const ChangeKind& kind,
+                 const Change* change, const std::string& obstacle,
+                 const std::optional<Change>& active_change) {
     const std::string cluster = row.cluster->name();
     Page page{std::string(kind.title) + " " + cluster, "", "", {}};
     Html& html = page.content;
@@ -221,7 +223,7 @@ Page change_page(const Row& row, const ChangeKind& kind, const Change* change,
     if (change != nullptr) {
         html << time_choices(row, *change);
         if (change->refusal.empty()) {
-            html << plan(row, *change, obstacle);
+            html << plan(events, row, *change, obstacle);
         } else {
             html << "<p class=\"calm alarm\">Not possible: "_html << change->refusal << "</p>"_html;
         }

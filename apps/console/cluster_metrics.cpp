@@ -2,6 +2,7 @@
 #include "base/wall_now.hpp"
 #include "console/api_documents.hpp"
 #include "console/shapes.hpp"
+#include "console/write_outage.hpp"
 #include "serve/metrics_page.hpp"
 
 #include <algorithm>
@@ -198,6 +199,21 @@ void add_state(ClusterMetrics& clusters) {
                  });
 }
 
+void add_write_outages(ClusterMetrics& clusters) {
+    const auto seconds = [](const std::optional<patroni::WallTime>& time) {
+        return time ? Number(patroni::epoch_seconds(*time)) : Number();
+    };
+    clusters.add("writes_down_since_timestamp_seconds",
+                 "Since when the cluster accepts no writes; absent if it does, or if unknown.",
+                 [&](const auto& one) { return seconds(one.writes_down_since()); });
+    clusters.add("failover_deadline_timestamp_seconds",
+                 "Latest time of the automatic failover while writes are down; absent if Patroni "
+                 "will promote no replica.",
+                 [&](const auto& one) {
+                     return seconds(write_outage(one).value_or(WriteOutage()).failover_by);
+                 });
+}
+
 void add_lags(ClusterMetrics& clusters) {
     clusters.add(
         "receive_lag_bytes", "Highest receive lag of a running standby; absent if unknown.",
@@ -274,6 +290,46 @@ void add_stores(const FleetMonitor& fleet, MetricsPage& page) {
     }
 }
 
+void add_alerts(const FleetMonitor& fleet, const std::string& url, MetricsPage& page) {
+    std::vector<std::pair<std::string, Alert>> alerts;
+    for (const auto& [store, of_store] : fleet.alerts()) {
+        for (const auto& [cause, alert] : of_store.firing()) {
+            alerts.emplace_back(store, alert);
+        }
+    }
+    if (std::string warning = fleet.certificate_warning(); !warning.empty()) {
+        alerts.emplace_back(
+            "", Alert{.problem = {"certificate_expires", "console", std::move(warning)}});
+    }
+    const auto labels_of = [](const std::string& store, const Alert& alert) {
+        return Labels{{"store", store},
+                      {"scope", alert.scope},
+                      {"group", alert.group ? std::to_string(*alert.group) : ""},
+                      {"problem", alert.problem.kind},
+                      {"member", alert.problem.member}};
+    };
+    page.begin("patctl_alerts", "gauge", "Number of the series of patctl_alert.");
+    page.add({}, std::uint64_t{alerts.size()});
+    page.begin(
+        "patctl_alert", "gauge",
+        "One series for each cause that needs attention; always 1, and absent when it is over.");
+    for (const auto& [store, alert] : alerts) {
+        Labels labels = labels_of(store, alert);
+        labels["severity"] = to_string(alert.problem.severity);
+        page.add(labels, std::uint64_t{1});
+    }
+    page.begin("patctl_alert_text", "gauge",
+               "Message of an alert, as it was when it began, and the URL of its page; always 1.");
+    for (const auto& [store, alert] : alerts) {
+        Labels labels = labels_of(store, alert);
+        labels["text"] = alert.problem.message;
+        labels["url"] =
+            url +
+            (alert.scope.empty() ? "/" : "/c/" + cluster_path(store, alert.scope, alert.group));
+        page.add(labels, std::uint64_t{1});
+    }
+}
+
 void add_process(const FleetMonitor& fleet, const OwnCounts& own, MetricsPage& page) {
     page.begin("patctl_http_requests_total", "counter", "HTTP requests to this process.");
     for (const auto& [key, times] : own.requests) {
@@ -323,11 +379,13 @@ std::string metrics(const FleetMonitor& fleet, const OwnCounts& own, const std::
     ClusterMetrics clusters(fleet, page);
     clusters.add_info();
     add_state(clusters);
+    add_write_outages(clusters);
     add_lags(clusters);
     add_maintenance(clusters);
     add_leader_changes(clusters);
     clusters.add_problems();
     clusters.add_texts(url);
+    add_alerts(fleet, url, page);
     add_stores(fleet, page);
     add_process(fleet, own, page);
     return page.take();

@@ -75,7 +75,7 @@ Html diagnosis_button(const Row& row, const std::string& text, bool is_main) {
     Html html;
     html << "<form data-post=\"/api/v1/clusters/"_html << row.path()
          << "/doctor\" data-then=\"/c/"_html << row.path() << "/doctor\"><button class=\"btn"_html
-         << (is_main ? " main" : "") << "\">"_html << text
+         << (is_main ? " main" : " quiet") << "\">"_html << text
          << "</button><output class=warn></output></form>"_html;
     return html;
 }
@@ -89,7 +89,7 @@ Page diagnosis_page(const Row& row, const Value& document) {
     const bool is_first = text_field(document, "began").empty();
     if (is_first || !text_field(document, "ended").empty()) {
         html << "<nav class=btns>"_html
-             << diagnosis_button(row, is_first ? "Find the cause" : "Examine again", is_first)
+             << diagnosis_button(row, is_first ? "Find the cause" : "Examine again", true)
              << "</nav>"_html;
     }
     html << "<h1>Causes: "_html << cluster << "</h1><p class=lead>"_html << summary_of(document)

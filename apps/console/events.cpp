@@ -1,9 +1,11 @@
 #include "console/events.hpp"
 
+#include "base/text.hpp"
 #include "console/shapes.hpp"
 #include "topology/analysis/problem_kinds.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <functional>
 #include <utility>
 
@@ -13,13 +15,14 @@ namespace {
 constexpr std::size_t k_max_events = 10'000;
 constexpr std::string_view k_switchover = "Switchover from ";
 constexpr std::string_view k_failover = "Failover from ";
+constexpr std::string_view k_no_writes = "; no writes for up to ";
 
 std::string leader_text(const LeaderChange& change) {
     const auto time = change.outage.value_or(change.gap).count();
     return (change.from == change.to ? change.to + " is leader again"
                                      : std::string(change.is_planned ? k_switchover : k_failover) +
                                            change.from.value_or("?") + " to " + change.to) +
-           (change.outage ? "; no writes for up to " : "; the leader lock was free for ") +
+           std::string(change.outage ? k_no_writes : "; the leader lock was free for ") +
            std::to_string(time / 1000) + "." + std::to_string(time % 1000 / 100) + " s";
 }
 
@@ -33,15 +36,20 @@ void sort_newest_first(std::vector<Event>& events) {
 std::vector<std::string_view> problem_kinds() {
     std::vector<std::string_view> kinds = patroni::topology::all_problem_kinds();
     kinds.insert(kinds.end(), k_lasting_problems.begin(), k_lasting_problems.end());
-    kinds.emplace_back("store_lost");
+    kinds.push_back(k_store_lost);
     return kinds;
 }
 
 std::vector<std::string_view> event_kinds() {
-    std::vector<std::string_view> kinds{"leader", k_change, k_work, k_host_lost, k_console_unseen};
+    std::vector<std::string_view> kinds{"leader", k_change,    k_work,
+                                        k_forget, k_host_lost, k_console_unseen};
     const auto problems = problem_kinds();
     kinds.insert(kinds.end(), problems.begin(), problems.end());
     return kinds;
+}
+
+std::string lost_host_text(const std::string& host) {
+    return "The host " + host + " is lost: no member there responds";
 }
 
 std::string sentence(const patroni::ClusterProblem& problem) {
@@ -132,7 +140,7 @@ void EventLog::on_lost_hosts(const std::string& store, const std::vector<LostHos
                     .kind = std::string(k_host_lost),
                     .member = host.name,
                     .is_critical = host.is_critical};
-        event.text = "The host " + host.name + " is lost: no member there responds";
+        event.text = lost_host_text(host.name);
         lost.insert(key_of(event));
         open(std::move(event));
     }
@@ -156,7 +164,7 @@ void EventLog::close_missing(const std::string& store, patroni::WallTime at, IsP
 
 void EventLog::on_store_outage(const std::string& store, const std::string& reason,
                                patroni::WallTime at) {
-    Event event{.at = at, .store = store, .kind = "store_lost", .is_critical = true};
+    Event event{.at = at, .store = store, .kind = std::string(k_store_lost), .is_critical = true};
     event.text = reason;
     open(std::move(event));
 }
@@ -185,6 +193,45 @@ std::vector<PlannedWork> EventLog::planned_work(const std::string& store,
         }
     }
     return works;
+}
+
+void EventLog::on_forgotten(const std::string& store, const std::string& cluster,
+                            const std::string& member, const std::string& user,
+                            patroni::WallTime now) {
+    add({.at = now,
+         .ended = now,
+         .store = store,
+         .cluster = cluster,
+         .kind = std::string(k_forget),
+         .member = member,
+         .text = user + ": forget " + member + ", which was removed or renamed"});
+}
+
+std::set<std::string> EventLog::forgotten(const std::string& store,
+                                          const std::string& cluster) const {
+    std::set<std::string> members;
+    for (const Event& event : events_) {
+        if (event.cluster == cluster && event.store == store) {
+            event.kind == k_forget ? void(members.insert(event.member))
+                                   : void(members.erase(event.member));
+        }
+    }
+    return members;
+}
+
+std::vector<double> EventLog::switchover_seconds(const std::string& store,
+                                                 const std::string& cluster,
+                                                 std::size_t max) const {
+    std::vector<double> times;
+    for (const Event& event : latest(max, [&](const Event& one) {
+             return one.kind == "leader" && one.store == store && one.cluster == cluster &&
+                    one.text.starts_with(k_switchover) && patroni::contains(one.text, k_no_writes);
+         })) {
+        const std::string_view number =
+            std::string_view(event.text).substr(event.text.rfind(k_no_writes) + k_no_writes.size());
+        std::from_chars(number.data(), number.data() + number.size(), times.emplace_back());
+    }
+    return times;
 }
 
 std::vector<patroni::WallTime> EventLog::failovers(const std::string& store,

@@ -20,6 +20,8 @@ namespace console {
 // Kinds of events, besides "leader" and the kinds of problems.
 inline constexpr std::string_view k_change = "change";
 inline constexpr std::string_view k_work = "work";
+inline constexpr std::string_view k_forget = "forget";
+inline constexpr std::string_view k_store_lost = "store_lost";
 inline constexpr std::string_view k_host_lost = "host_lost";  ///< `member` is the host.
 inline constexpr std::string_view k_console_unseen = "console_unseen";
 
@@ -53,6 +55,14 @@ public:
     std::vector<PlannedWork> planned_work(const std::string& store,
                                           const std::string& cluster) const;
 
+    void on_forgotten(const std::string& store, const std::string& cluster,
+                      const std::string& member, const std::string& user, patroni::WallTime now);
+    /// Members that were forgotten, and have had no event since.
+    std::set<std::string> forgotten(const std::string& store, const std::string& cluster) const;
+
+    /// How long the last `max` switchovers have interrupted writes, the newest first.
+    std::vector<double> switchover_seconds(const std::string& store, const std::string& cluster,
+                                           std::size_t max) const;
     std::vector<patroni::WallTime> failovers(const std::string& store,
                                              const std::string& cluster) const;
     std::vector<TimedProblem> open_problems(const std::string& store,
@@ -85,6 +95,7 @@ private:
     std::unique_ptr<EventHistory> history_;
 };
 
+std::string lost_host_text(const std::string& host);
 /// "pg2: 2.4 GB behind".
 std::string sentence(const patroni::ClusterProblem& problem);
 /// Also with its forecast and planned work.

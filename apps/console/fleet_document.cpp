@@ -37,6 +37,7 @@ Value store_document(const StoreLine& store) {
          {"silence", or_null(store.outage)},
          {"silent_since", store.outage.empty() ? Value() : Value(to_iso(store.outage_since))},
          {"lost_hosts", array_of(store.lost_hosts)},
+         {"without_writes", std::uint64_t{store.without_writes}},
          {"clusters",
           array_of(store.clusters, [](Urgency urgency) { return Value(to_string(urgency)); })}});
 }
@@ -69,6 +70,7 @@ StoreLine read_store(const Value& document) {
                     .is_current = flag_field(document, "current"),
                     .outage = text_field(document, "silence"),
                     .outage_since = read_time(document, "silent_since").value_or(WallTime())};
+    store.without_writes = natural_field(document, "without_writes").value_or(0);
     for (const Value& host : list_field(document, "lost_hosts")) {
         store.lost_hosts.push_back(text_of(host));
     }
@@ -121,6 +123,7 @@ ClusterLine read_line(const Value& document) {
              flag_field(problem, "open"), read_time(problem, "since").value_or(WallTime())});
     }
     line.advice = text_field(document, "advice");
+    line.writes_down_since = read_time(document, "writes_down_since");
     line.as_of = read_time(document, "as_of");
     return line;
 }
@@ -162,6 +165,7 @@ Value line_document(const ClusterLine& line) {
                                                          {"text", problem.text}});
                                })},
          {"advice", or_null(line.advice)},
+         {"writes_down_since", or_null(line.writes_down_since)},
          {"as_of", or_null(line.as_of)}});
 }
 
@@ -179,6 +183,7 @@ Value fleet_document(const FleetView& fleet, std::size_t offset) {
     for (const auto& [field, counter] : k_fleet_counters) {
         document.set(field, std::uint64_t{fleet.*counter});
     }
+    document.set("warnings", array_of(fleet.warnings));
     document.set("problem_words", array_of(problem_kinds()));
     document.set("total", std::uint64_t{fleet.total});
     document.set("clusters", std::move(clusters));
@@ -202,6 +207,9 @@ std::optional<FleetView> read_fleet_document(const Value& document) {
     fleet.problems = read_counts(document, "open_problems");
     for (const Value& word : list_field(document, "critical_problems")) {
         fleet.critical.insert(text_of(word));
+    }
+    for (const Value& warning : list_field(document, "warnings")) {
+        fleet.warnings.insert(text_of(warning));
     }
     for (const auto& [field, counter] : k_fleet_counters) {
         fleet.*counter = natural_field(document, field).value_or(0);

@@ -1,5 +1,6 @@
 #include "console/fleet_monitor.hpp"
 
+#include "base/certificate_expiry.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
 
@@ -58,9 +59,13 @@ const TimedProblem* Row::problem() const {
 }
 
 std::string Row::path() const {
-    const std::string scope = patroni::percent_encode_query(cluster->scope());
-    return patroni::percent_encode_query(store->name()) + "/" + scope +
-           (cluster->group() ? "/" + std::to_string(*cluster->group()) : "");
+    return cluster_path(store->name(), cluster->scope(), cluster->group());
+}
+
+std::string cluster_path(const std::string& store, const std::string& scope,
+                         std::optional<int> group) {
+    return patroni::percent_encode_query(store) + "/" + patroni::percent_encode_query(scope) +
+           (group ? "/" + std::to_string(*group) : "");
 }
 
 void FleetMonitor::add(std::string name, patroni::Seeds seeds,
@@ -75,6 +80,9 @@ void FleetMonitor::add(std::string name, patroni::Seeds seeds,
             for (auto& work : events_.planned_work(store.name(), cluster.name())) {
                 cluster.add_planned_work(std::move(work));
             }
+            for (const auto& member : events_.forgotten(store.name(), cluster.name())) {
+                cluster.forget(member, patroni::wall_now());
+            }
         }));
     stores_.back()->options = std::move(options);
 }
@@ -88,10 +96,13 @@ void FleetMonitor::start() {
     for (const auto& store : stores_) {
         store->start();
     }
+    started_at_ = patroni::wall_now();
     update_lost_hosts();
+    update_alerts();
 }
 
 void FleetMonitor::stop() {
+    alert_timer_.stop();
     host_timer_.stop();
     for (const auto& store : stores_) {
         store->stop();
@@ -150,6 +161,60 @@ std::size_t FleetMonitor::add_planned_work(std::string_view cluster, const Plann
         }
     }
     return count;
+}
+
+bool FleetMonitor::forget(const Row& row, const std::string& member, const std::string& user) {
+    if (!row.cluster->can_forget(member)) {
+        return false;
+    }
+    const auto store = std::ranges::find(stores_, row.store, &std::shared_ptr<WatchedStore>::get);
+    events_.on_forgotten(row.store->name(), row.cluster->name(), member, user, patroni::wall_now());
+    (*store)->forget(*row.cluster, member);
+    return true;
+}
+
+std::string FleetMonitor::certificate_warning() const {
+    const auto validity = own_certificate_ ? own_certificate_() : std::nullopt;
+    const std::string expiry = validity ? expiry_warning(*validity, patroni::wall_now()) : "";
+    return expiry.empty()
+               ? ""
+               : "The certificate of patctl serve " + expiry + ". Renew the file of --tls-cert";
+}
+
+StoreState FleetMonitor::state_of(const WatchedStore& store) const {
+    StoreState state{store.name()};
+    for (const auto& [name, cluster] : store.clusters()) {
+        if (cluster->checked_at()) {
+            state.clusters.push_back(cluster.get());
+        }
+    }
+    if (store.outage()) {
+        const std::string kind(store.is_current() ? k_members_unreachable : k_store_lost);
+        state.outage = {{kind, "", *store.outage(), patroni::Severity::critical},
+                        store.outage_since()};
+    }
+    for (const TimedProblem& problem : events_.open_problems(store.name(), "")) {
+        if (problem.what.kind == k_host_lost) {
+            state.lost_hosts.insert(problem.what.member);
+        }
+    }
+    if (!store.certificate_warning().empty()) {
+        state.certificate = {"certificate_expires", "DCS", store.certificate_warning()};
+    }
+    return state;
+}
+
+void FleetMonitor::update_alerts() {
+    // A shared cause is only visible after the first poll of all clusters.
+    constexpr std::chrono::seconds k_max_first_poll{30};
+    const auto now = patroni::wall_now();
+    for (const auto& store : stores_) {
+        if (alerts_.contains(store->name()) || store->is_complete() ||
+            now - started_at_ > k_max_first_poll) {
+            alerts_[store->name()].update(state_of(*store), now);
+        }
+    }
+    alert_timer_.start(std::chrono::seconds(1), [this] { update_alerts(); });
 }
 
 void FleetMonitor::update_lost_hosts() {

@@ -1,10 +1,13 @@
 #pragma once
 
 #include "client/runtime_impl.hpp"
+#include "console/alerts.hpp"
 #include "console/events.hpp"
 #include "console/watched_store.hpp"
 #include "transport/loop_timer.hpp"
 
+#include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -41,13 +44,20 @@ struct Row {
     std::string path() const;
 };
 
+/// "eu1/payments", percent-encoded.
+std::string cluster_path(const std::string& store, const std::string& scope,
+                         std::optional<int> group);
+
 class FleetMonitor {
 public:
     /// Called for visible changes of a cluster, or of a whole store (nullptr).
     using Changed = std::function<void(const WatchedStore&, const WatchedCluster*)>;
 
     FleetMonitor(patroni::Runtime& runtime, Changed changed)
-        : runtime_(runtime), changed_(std::move(changed)), host_timer_(runtime.impl().context) {}
+        : runtime_(runtime),
+          changed_(std::move(changed)),
+          host_timer_(runtime.impl().context),
+          alert_timer_(runtime.impl().context) {}
 
     /// `options`: those of patctl for the same store. Throws Failure (config unsupported).
     void add(std::string name, patroni::Seeds seeds, patroni::ClientOptions client_options,
@@ -63,6 +73,18 @@ public:
     void poll_soon(const Row& row);
     /// For the clusters of that name in all stores. Returns their number.
     std::size_t add_planned_work(std::string_view cluster, const PlannedWork& work);
+    /// Returns false unless `WatchedCluster::can_forget`.
+    bool forget(const Row& row, const std::string& member, const std::string& user);
+
+    /// By the name of the DCS.
+    const std::map<std::string, Alerts>& alerts() const noexcept { return alerts_; }
+    /// For a console with HTTPS.
+    void watch_certificate(std::function<std::optional<patroni::ValidityPeriod>()> validity) {
+        own_certificate_ = std::move(validity);
+    }
+    /// Empty unless the certificate of the console must be renewed.
+    std::string certificate_warning() const;
+
     EventLog& events() noexcept { return events_; }
     const EventLog& events() const noexcept { return events_; }
 
@@ -70,12 +92,18 @@ private:
     void on_change(const WatchedStore& store, const WatchedCluster* cluster,
                    const LeaderChange* change);
     void update_lost_hosts();
+    void update_alerts();
+    StoreState state_of(const WatchedStore& store) const;
 
     patroni::Runtime& runtime_;
     Changed changed_;
     std::vector<std::shared_ptr<WatchedStore>> stores_;
     EventLog events_;
     patroni::transport::LoopTimer host_timer_;
+    std::map<std::string, Alerts> alerts_;
+    patroni::transport::LoopTimer alert_timer_;
+    patroni::WallTime started_at_{};
+    std::function<std::optional<patroni::ValidityPeriod>()> own_certificate_;
 };
 
 }  // namespace console

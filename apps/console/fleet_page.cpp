@@ -29,6 +29,7 @@ Html filters(const FleetView& fleet, const std::string& query) {
     html << "<aside><h2>Clusters</h2>"_html;
     add_filter(html, "All clusters", "", fleet.size(), "", query);
     add_filter(html, "Needs attention now", "now", fleet.count(Urgency::critical), "crit", query);
+    add_filter(html, "Writes are down", "nowrites", fleet.without_writes, "crit", query);
     html << (fleet.problems.empty() ? ""_html : "<h2>Problems</h2>"_html);
     for (const auto& [kind, count] : fleet.problems) {
         add_filter(html, problem_name(kind), "problem:" + kind, count,
@@ -105,7 +106,7 @@ Html cluster_map(const StoreLine& store) {
 }
 
 void add_name(Html& html, const ClusterLine& line, bool has_stores) {
-    html << "<span class=name>"_html << line.name() << "</span>"_html;
+    html << "<span class=name>"_html << short_name(line.name(), 24) << "</span>"_html;
     if (has_stores) {
         html << " <span class=store>"_html << line.store << "</span>"_html;
     }
@@ -116,17 +117,24 @@ std::string age_text(const ProblemLine* problem) {
                               : patctl::render::duration_text(patroni::wall_now() - problem->since);
 }
 
+std::string summary_of(const ProblemLine* problem) {
+    return problem == nullptr
+               ? ""
+               : summary(problem->kind, problem->member, problem->text, problem->since);
+}
+
 void add_urgent(Html& html, const ClusterLine& line, bool has_stores) {
     const ProblemLine* problem = line.problem();
     html << "<a data-key=\""_html << line.store << "/"_html << line.name() << "\" href=\""_html
          << line.url << "\">"_html << mark(line.urgency, line.verdict, 15) << "<span>"_html;
     add_name(html, line, has_stores);
     html << "<br><span class=verdict>"_html
-         << (problem != nullptr ? problem_name(problem->kind) : "")
-         << "</span></span><span><span class=what>"_html
-         << (problem != nullptr ? problem->text : "") << "</span><br><span class=why>"_html
-         << line.advice << "</span></span>"_html << draw(line.signs) << "<span class=age>"_html
-         << age_text(problem) << "</span></a>"_html;
+         << (line.writes_down_since ? "Writes are down"
+             : problem != nullptr   ? problem_name(problem->kind)
+                                    : "")
+         << "</span></span><span><span class=what>"_html << summary_of(problem)
+         << "</span><br><span class=why>"_html << line.advice << "</span></span>"_html
+         << draw(line.signs) << "<span class=age>"_html << age_text(problem) << "</span></a>"_html;
 }
 
 void add_line(Html& html, const ClusterLine& line, bool has_stores) {
@@ -135,13 +143,12 @@ void add_line(Html& html, const ClusterLine& line, bool has_stores) {
          << (problem == nullptr ? "well" : "") << "\"><td>"_html << mark(line.urgency, line.verdict)
          << "<td><a href=\""_html << line.url << "\">"_html;
     add_name(html, line, has_stores);
-    html << "</a><td>"_html
-         << (problem != nullptr                   ? problem->text
-             : line.urgency == Urgency::unchecked ? "Not checked yet"
-                                                  : "")
-         << "<td>"_html << draw(line.signs) << "<td class=dim>"_html << line.leader_text()
-         << "<td class=lag>"_html << sparkline(line.lags) << "<span>"_html << size_text(line.lag)
-         << "</span><td class=age>"_html << age_text(problem);
+    html << "</a><td><span class=lines>"_html
+         << (line.urgency == Urgency::unchecked ? "Not checked yet" : summary_of(problem))
+         << "</span><td>"_html << draw(line.signs) << "<td class=dim>"_html
+         << short_name(line.leader_text(), 16) << "<td class=lag>"_html << sparkline(line.lags)
+         << "<span>"_html << size_text(line.lag) << "</span><td class=age>"_html
+         << age_text(problem);
 }
 
 Html cluster_list(const FleetView& fleet, std::size_t begin, std::size_t end) {
@@ -175,6 +182,9 @@ Page fleet_page(const FleetView& fleet, const std::string& query, std::size_t be
     Html& html = page.content;
     html << "<div class=shell>"_html << filters(fleet, query) << "<main><h1>"_html
          << fleet.headline() << "</h1><p class=lead>"_html << fleet.details() << "</p>"_html;
+    for (const std::string& warning : fleet.warnings) {
+        html << "<p class=\"lead warn\">"_html << warning << ".</p>"_html;
+    }
     const Search search(query);
     for (const std::string& word : search.unknown_words()) {
         html << "<p class=warn>Unknown filter “"_html << word << "”. Use: "_html << Search::k_syntax
@@ -198,7 +208,8 @@ Page fleet_page(const FleetView& fleet, const std::string& query, std::size_t be
              << std::min(k_page, fleet.total - end) << "</a></p>"_html;
     }
     html << "</main></div><footer><span><kbd>j</kbd> <kbd>k</kbd> move</span><span><kbd>↵</kbd> "
-            "open</span><span><kbd>/</kbd> search</span><span><kbd>g</kbd> <kbd>e</kbd> "
+            "open</span><span><kbd>/</kbd> search</span><span><kbd>1</kbd>–<kbd>5</kbd> "
+            "filter</span><span><kbd>g</kbd> <kbd>e</kbd> "
             "events</span><span><kbd>?</kbd> all keys</span><span class=range>"_html
          << (fleet.clusters.empty() ? 0 : begin + 1) << "–"_html << end << " of "_html
          << count_text(fleet.total) << "</span></footer>"_html;

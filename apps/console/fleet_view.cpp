@@ -44,12 +44,9 @@ std::size_t phrase_of(const std::string& kind) {
                                  k_phrases.size() - 1);
 }
 
-bool accepts_no_writes(const Row& row) {
-    return row.urgency == Urgency::critical &&
-           (row.cluster->status().verdict == patroni::Verdict::no_leader ||
-            std::ranges::any_of(row.cluster->problems(), [](const TimedProblem& problem) {
-                return problem.is_open() && problem.what.kind == "writes_wait";
-            }));
+/// Not during a leader change that ends within its alert delay.
+bool accepts_no_writes(const WatchedCluster& cluster) {
+    return cluster.has_critical() && cluster.writes_down_since();
 }
 
 void add_counts(FleetView::Counts& counts, const FleetView::Counts& others) {
@@ -84,6 +81,7 @@ ClusterLine line_of(const Row& row) {
         cluster.checked_at() ? status.members.size() : cluster.published().members.size();
     line.lag = worst_lag(status);
     line.lags = cluster.lags();
+    line.writes_down_since = cluster.writes_down_since();
     line.as_of = cluster.checked_at();
     if (line.as_of) {
         line.verdict = status.verdict;
@@ -97,7 +95,7 @@ ClusterLine line_of(const Row& row) {
         }
     }
     std::ranges::stable_sort(line.signs, {},
-                             [&](const auto& one) { return !status.is_led_by(one.first); });
+                             [](const auto& one) { return one.second != Sign::leader; });
     for (const TimedProblem& problem : cluster.problems()) {
         line.problems.push_back({problem.what.kind, problem.what.member, sentence(problem),
                                  problem.what.severity, problem.is_open(), problem.since});
@@ -122,7 +120,10 @@ FleetView::FleetView(const FleetMonitor& fleet, const std::string& query, std::s
     }
     for (const auto& store : fleet.stores()) {
         add(*store, fleet.events());
+        warnings.insert(store->certificate_warning());
     }
+    warnings.insert(fleet.certificate_warning());
+    warnings.erase("");
 }
 
 void FleetView::add(const Row& row) {
@@ -144,7 +145,7 @@ void FleetView::add(const Row& row) {
         return member.pending_restart.value_or(false);
     };
     const auto count_if = [](std::size_t& count, bool condition) { count += condition ? 1 : 0; };
-    count_if(without_writes, accepts_no_writes(row));
+    count_if(without_writes, accepts_no_writes(*row.cluster));
     count_if(pending_critical,
              row.cluster->has_pending_critical() && row.urgency != Urgency::critical);
     count_if(in_planned_work,
@@ -169,6 +170,7 @@ void FleetView::add(const WatchedStore& store, const EventLog& events) {
     }
     for (const auto& [name, cluster] : store.clusters()) {
         line.clusters.push_back(urgency_of(*cluster));
+        line.without_writes += accepts_no_writes(*cluster) ? 1 : 0;
     }
     stores.push_back(std::move(line));
 }
@@ -185,6 +187,7 @@ void FleetView::add(FleetView other, std::size_t max) {
     add_counts(first_problems, other.first_problems);
     add_counts(problems, other.problems);
     critical.merge(other.critical);
+    warnings.merge(other.warnings);
     for (const auto& [field, counter] : k_fleet_counters) {
         this->*counter += other.*counter;
     }
@@ -211,14 +214,37 @@ std::size_t FleetView::unreachable_stores() const {
         std::ranges::count_if(stores, [](const auto& store) { return !store.outage.empty(); }));
 }
 
+std::string FleetView::writes_headline() const {
+    const auto clusters_text = [](std::size_t number) {
+        return number_word(number) + (number == 1 ? " cluster" : " clusters");
+    };
+    for (const StoreLine& store : stores) {
+        if (!store.outage.empty() && !store.is_current && store.without_writes > 0) {
+            return (store.without_writes == store.clusters.size()
+                        ? "No cluster of " + store.name + " accepts writes"
+                        : "Writes are down in " + clusters_text(store.without_writes) + " of " +
+                              store.name) +
+                   ": the DCS is down";
+        }
+    }
+    if (without_writes == size()) {
+        return "No cluster accepts writes";
+    }
+    const std::size_t others = std::max(count(Urgency::critical), without_writes) - without_writes;
+    return "Writes are down in " + clusters_text(without_writes) +
+           (others == 0 ? ""
+                        : ", and " + number_word(others) +
+                              (others == 1 ? " more needs" : " more need") + " attention now");
+}
+
 std::string FleetView::headline() const {
     const auto sentence = [](std::size_t number, const std::string& one,
                              const std::string& several) {
         return capitalized(number_word(number)) + (number == 1 ? one : several);
     };
     const std::size_t now = count(Urgency::critical);
-    if (now > 0 && without_writes == size()) {
-        return "No cluster accepts writes";
+    if (without_writes > 0) {
+        return writes_headline();
     }
     if (now > 0) {
         return sentence(now, " cluster needs attention now", " clusters need attention now");
@@ -246,7 +272,9 @@ std::string FleetView::headline() const {
     if (!std::ranges::all_of(stores, &StoreLine::is_current) || count(Urgency::unchecked) > 0) {
         return "No problems found so far";
     }
-    return size() == 0 ? "No cluster found" : "No action needed";
+    return size() == 0        ? "No cluster found"
+           : warnings.empty() ? "No action needed"
+                              : "A certificate must be renewed";
 }
 
 std::string FleetView::details() const {

@@ -44,6 +44,7 @@ struct ClusterLine {
     std::vector<std::optional<std::uint64_t>> lags;
     std::vector<ProblemLine> problems;
     std::string advice;
+    std::optional<patroni::WallTime> writes_down_since;
     std::optional<patroni::WallTime> as_of;
 
     std::string name() const { return group ? scope + "/" + std::to_string(*group) : scope; }
@@ -63,6 +64,7 @@ struct StoreLine {
     patroni::WallTime outage_since{};
     std::vector<std::string> lost_hosts = {};
     std::vector<Urgency> clusters = {};
+    std::size_t without_writes = 0;
 
     static constexpr std::string_view k_console = "patctl serve";
     bool is_console() const { return source == k_console; }
@@ -78,7 +80,7 @@ struct FleetView {
     std::size_t size() const;
     std::size_t urgent_count() const { return count(Urgency::critical) + unreachable_stores(); }
     std::size_t unreachable_stores() const;
-    /// "Three clusters need attention now". Clusters come before an unreachable DCS.
+    /// "Writes are down in two clusters". Clusters come before an unreachable DCS.
     std::string headline() const;
     /// "One has two primaries, two have no leader. 42 degraded, 4,966 healthy."
     std::string details() const;
@@ -91,6 +93,7 @@ struct FleetView {
     Counts first_problems;  ///< The worst problem of each critical cluster.
     Counts problems;
     std::set<std::string> critical;
+    std::set<std::string> warnings;  ///< About the certificates of DCSs and consoles.
 
     std::size_t without_writes = 0;
     std::size_t pending_critical = 0;
@@ -101,6 +104,7 @@ struct FleetView {
     std::size_t mixed = 0;
 
 private:
+    std::string writes_headline() const;
     void add(const Row& row);
     void add(const WatchedStore& store, const EventLog& events);
 };

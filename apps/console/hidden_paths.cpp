@@ -63,4 +63,18 @@ std::string without_file_options(std::string command) {
     return command;
 }
 
+std::optional<Change> shown_change(const Change* change, bool is_operator) {
+    if (change == nullptr) {
+        return std::nullopt;
+    }
+    Change shown = *change;
+    if (!is_operator) {
+        shown.command = without_file_options(shown.command);
+        for (std::string* text : {&shown.refusal, &shown.messages, &shown.result}) {
+            *text = without_paths(*text);
+        }
+    }
+    return shown;
+}
+
 }  // namespace console

@@ -1,5 +1,8 @@
 #pragma once
 
+#include "console/changes.hpp"
+
+#include <optional>
 #include <string>
 
 namespace console {
@@ -12,5 +15,8 @@ std::string without_paths(const std::string& text);
 /// Removes the options of a patctl command that name a file, such as `-c`, and `--api-user`, which
 /// needs one. On another host patctl finds its own configuration.
 std::string without_file_options(std::string command);
+
+/// A change as a visitor may see it: for a viewer without the files of the console's host.
+std::optional<Change> shown_change(const Change* change, bool is_operator);
 
 }  // namespace console

@@ -83,17 +83,14 @@ void Leadership::on_history(const Cluster* before, const Cluster& now) {
             return;
         }
     }
-    terms_.clear();
+    leader_since_.reset();
+    std::optional<std::string> leader;  // Patroni records it since 2.1.1.
     for (auto& promotion : patroni::codec::read_history(key->second.value).value.entries) {
         const auto at =
             promotion.timestamp ? patroni::Timestamp::parse(*promotion.timestamp) : std::nullopt;
-        std::string leader = std::move(promotion.new_leader).value_or("");
-        const bool is_same = !terms_.empty() && !leader.empty() && terms_.back().leader == leader;
-        if (at && at->time && !is_same) {
-            if (!terms_.empty()) {
-                terms_.back().end = at->time;
-            }
-            terms_.push_back({std::move(leader), *at->time});
+        if (at && at->time && (!leader || leader != promotion.new_leader)) {
+            leader_since_ = at->time;
+            leader = std::move(promotion.new_leader);
         }
     }
 }

@@ -24,12 +24,6 @@ struct LeaderChange {
     std::optional<std::chrono::milliseconds> outage = {};
 };
 
-struct LeaderTerm {
-    std::string leader;  ///< Empty: Patroni records it since 2.1.1.
-    patroni::WallTime begin{};
-    std::optional<patroni::WallTime> end = {};
-};
-
 class Leadership {
 public:
     /// `failovers`: from before a restart of this program.
@@ -47,9 +41,8 @@ public:
         return std::exchange(finished_changes_, {});
     }
     std::size_t recent_failovers(patroni::WallTime now);
-    /// From Patroni's history, the latest last.
-    const std::vector<LeaderTerm>& terms() const noexcept { return terms_; }
-    std::optional<patroni::WallTime> leaderless_since() const noexcept { return leaderless_since_; }
+    /// From Patroni's history.
+    std::optional<patroni::WallTime> leader_since() const noexcept { return leader_since_; }
     /// Now, or at a scheduled time. Frequent polls then measure the outage.
     std::optional<patroni::WallTime> next_leader_change(const patroni::Cluster& published,
                                                         patroni::WallTime now) const;
@@ -61,7 +54,7 @@ private:
     void finish_change(std::optional<patroni::WallTime> first_write_at);
     void update_interruption(const patroni::ClusterStatus& now);
 
-    std::vector<LeaderTerm> terms_;
+    std::optional<patroni::WallTime> leader_since_;
     std::vector<LeaderChange> changes_;
     std::vector<LeaderChange> finished_changes_;
     std::vector<patroni::WallTime> failovers_;  ///< Of the last hour.

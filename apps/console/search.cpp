@@ -67,8 +67,8 @@ bool has_open_problem(const WatchedCluster& cluster, const std::string& kind) {
 }  // namespace
 
 bool has_changed_lately(const WatchedCluster& cluster) {
-    const auto& terms = cluster.leadership().terms();
-    return !terms.empty() && patroni::wall_now() - terms.back().begin < std::chrono::hours(24);
+    const auto since = cluster.leadership().leader_since();
+    return since && patroni::wall_now() - *since < std::chrono::hours(24);
 }
 
 bool has_mixed_versions(const patroni::ClusterStatus& status) {
@@ -119,15 +119,16 @@ bool Search::matches(const Row& row) const {
 bool Search::matches(const SearchTerm& term, const Row& row) const {
     const auto& status = row.cluster->status();
     const std::string& key = term.key;
-    return key.empty()        ? contains(row.cluster->name(), term.value) || has_member(term, row)
-           : key == "store"   ? patroni::to_lower(row.store->name()) == term.value
-           : key == "problem" ? has_open_problem(*row.cluster, term.value)
-           : key == "verdict" ? to_string(status.verdict) == term.value
-           : key == "paused"  ? status.paused == true
-           : key == "now"     ? row.urgency == Urgency::critical
-           : key == "changed" ? has_changed_lately(*row.cluster)
-           : key == "mixed"   ? has_mixed_versions(status)
-                              : key == "leads" || has_member(term, row);
+    return key.empty()         ? contains(row.cluster->name(), term.value) || has_member(term, row)
+           : key == "store"    ? patroni::to_lower(row.store->name()) == term.value
+           : key == "problem"  ? has_open_problem(*row.cluster, term.value)
+           : key == "verdict"  ? to_string(status.verdict) == term.value
+           : key == "paused"   ? status.paused == true
+           : key == "now"      ? row.urgency == Urgency::critical
+           : key == "nowrites" ? row.cluster->writes_down_since().has_value()
+           : key == "changed"  ? has_changed_lately(*row.cluster)
+           : key == "mixed"    ? has_mixed_versions(status)
+                               : key == "leads" || has_member(term, row);
 }
 
 bool Search::has_member(const SearchTerm& term, const Row& row) const {

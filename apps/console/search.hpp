@@ -18,7 +18,7 @@ bool has_mixed_versions(const patroni::ClusterStatus& status);
 class Search {
 public:
     static constexpr std::string_view k_syntax =
-        "store: problem: verdict: host: patroni: leads paused restart now changed mixed";
+        "store: problem: verdict: host: patroni: leads paused restart now nowrites changed mixed";
 
     explicit Search(std::string_view text);
 

@@ -1,5 +1,10 @@
 #include "console/shapes.hpp"
 
+#include "base/text.hpp"
+#include "base/utf8.hpp"
+#include "base/wall_now.hpp"
+#include "patctl/render/words.hpp"
+
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -7,9 +12,6 @@
 namespace console {
 namespace {
 
-using patroni::ClusterStatus;
-using patroni::MemberHealth;
-using patroni::Role;
 using patroni::Verdict;
 
 constexpr Markup k_split =
@@ -21,9 +23,6 @@ constexpr Markup k_unknown = "<circle class=s-unk cx=6.5 cy=6.5 r=5 />"_html;
 constexpr Markup k_degraded = "<path class=f-warn d=\"M6.5 1.7 12 11.4H1z\"/>"_html;
 constexpr Markup k_recovering = "<path class=s-warn d=\"M6.5 1.7 12 11.4H1z\"/>"_html;
 constexpr Markup k_healthy = "<circle class=f-ok cx=6.5 cy=6.5 r=2.6 />"_html;
-
-constexpr std::array<std::string_view, 6> k_signs{"leads",        "rival",    "synchronous",
-                                                  "asynchronous", "troubled", "gone"};
 
 std::pair<std::string_view, Markup> mark_of(Urgency urgency, std::optional<Verdict> verdict) {
     switch (urgency) {
@@ -54,6 +53,7 @@ constexpr std::array k_names{
     ProblemName{"unfenced_leader", "Old primary not fenced"},
     ProblemName{"former_leader_unseen", "Old primary unreachable"},
     ProblemName{"leader_unseen", "Leader unreachable"},
+    ProblemName{"tls_failed", "TLS to leader fails"},
     ProblemName{"lock_without_primary", "Leader not ready"},
     ProblemName{"without_lock", "Primary without lock"},
     ProblemName{"nobody_answered", "No member responds"},
@@ -92,29 +92,6 @@ Html mark(Urgency urgency, std::optional<Verdict> verdict, int size) {
     return html;
 }
 
-std::string_view to_string(Sign sign) noexcept {
-    return k_signs[static_cast<std::size_t>(sign)];
-}
-
-Sign sign_from(std::string_view word) noexcept {
-    const auto* const found = std::ranges::find(k_signs, word);
-    return found == k_signs.end() ? Sign::unhealthy : static_cast<Sign>(found - k_signs.begin());
-}
-
-Sign sign_of(const ClusterStatus& status, const MemberHealth& one) {
-    if (status.is_led_by(one.name)) {
-        return Sign::leader;
-    }
-    if (std::ranges::count(status.primaries_seen, one.name) > 0) {
-        return Sign::other_primary;
-    }
-    return one.role == Role::gone ? Sign::gone
-           : !one.healthy         ? Sign::unhealthy
-           : one.role == Role::sync_standby || one.role == Role::quorum_standby
-               ? Sign::synchronous
-               : Sign::asynchronous;
-}
-
 Html draw(Sign sign, const std::string& member) {
     constexpr std::array k_drawings{
         "<rect class=f-node x=1 y=1 width=9 height=9 rx=2 />"_html,
@@ -126,7 +103,7 @@ Html draw(Sign sign, const std::string& member) {
     };
     Html html;
     html << "<svg width=11 height=11 viewBox=\"0 0 11 11\" role=img aria-label=\""_html << member
-         << ": "_html << to_string(sign) << "\">"_html << k_drawings[static_cast<std::size_t>(sign)]
+         << ": "_html << sign_name(sign) << "\">"_html << k_drawings[static_cast<std::size_t>(sign)]
          << "</svg>"_html;
     return html;
 }
@@ -148,7 +125,7 @@ Html draw(const std::vector<std::pair<std::string, Sign>>& signs) {
 Html sparkline(const std::vector<std::optional<std::uint64_t>>& lags) {
     constexpr double k_width = 52;
     constexpr double k_height = 15;
-    std::uint64_t top = 1;
+    std::uint64_t top = 1'000'000;  // Smaller lags are normal, and stay flat.
     for (const auto& lag : lags) {
         top = std::max(top, lag.value_or(0));
     }
@@ -157,8 +134,7 @@ Html sparkline(const std::vector<std::optional<std::uint64_t>>& lags) {
     if (lags.size() < k_min) {
         return html;
     }
-    html << "<svg class="_html << (top > 1 ? "s-late" : "s-line")
-         << " width=52 height=15 aria-hidden=true><path d=\""_html;
+    html << "<svg class=s-line width=52 height=15 aria-hidden=true><path d=\""_html;
     for (std::size_t i = 0; i < lags.size(); ++i) {
         if (!lags[i]) {
             continue;
@@ -185,6 +161,61 @@ Html command_box(const std::string& text) {
             "height=8 rx=1.6 /><path class=s-dim d=\"M11.5 4v6.4a1.1 1.1 0 0 1-1.1 1.1H4\"/></svg>"
             "</button></div>"_html;
     return html;
+}
+
+std::string shortened(std::string_view name, std::size_t max) {
+    std::u32string points = patroni::decode_utf8(name);
+    if (points.size() <= max) {
+        return std::string(name);
+    }
+    points.replace(max / 2, points.size() - max + 1, U"…");
+    std::string text;
+    for (const char32_t point : points) {
+        patroni::append_utf8(text, point);
+    }
+    return text;
+}
+
+Html short_name(const std::string& name, std::size_t max) {
+    Html html;
+    const std::string text = shortened(name, max);
+    if (text == name) {
+        html << name;
+    } else {
+        html << "<span title=\""_html << name << "\">"_html << text << "</span>"_html;
+    }
+    return html;
+}
+
+std::string time_text(patroni::WallTime at) {
+    const std::string iso = patroni::to_iso(at);  // 2026-11-23T18:10:15.593Z
+    return iso.substr(0, 10) == patroni::to_iso(patroni::wall_now()).substr(0, 10)
+               ? iso.substr(11, 8)
+               : iso.substr(0, 10) + " " + iso.substr(11, 8);
+}
+
+std::string summary(std::string_view kind, const std::string& member, const std::string& sentence,
+                    patroni::WallTime since) {
+    if (member.empty() || !sentence.starts_with(member + ": ")) {
+        return sentence;
+    }
+    const std::string message = sentence.substr(member.size() + 2);
+    const std::string time = patctl::render::duration_text(patroni::wall_now() - since);
+    const std::string work =
+        message.substr(std::min(message.rfind(" (planned work"), message.size()));
+    if (kind == "gone" && !message.starts_with("responds")) {
+        return member + " has been gone for " + time + work;
+    }
+    if (kind == "no_answer" && !patroni::contains(message, "certificate")) {
+        return member + " has not responded for " + time + work;
+    }
+    constexpr std::array<std::string_view, 11> k_verbs{"is",   "was",      "has",      "holds",
+                                                       "may",  "does",     "reports",  "receives",
+                                                       "uses", "responds", "publishes"};
+    const bool begins_with_verb =
+        std::ranges::count(k_verbs,
+                           std::string_view(message).substr(0, message.find_first_of(" ,"))) > 0;
+    return begins_with_verb ? member + " " + message : sentence;
 }
 
 std::string count_text(std::size_t count) {

@@ -2,6 +2,7 @@
 
 #include "console/fleet_monitor.hpp"
 #include "console/html.hpp"
+#include "console/sign.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -17,25 +18,22 @@ namespace console {
 
 Html mark(Urgency urgency, std::optional<patroni::Verdict> verdict, int size = 13);
 
-enum class Sign {
-    leader,
-    other_primary,  ///< In a split brain.
-    synchronous,
-    asynchronous,
-    unhealthy,
-    gone,
-};
-/// The word in JSON documents: "troubled".
-std::string_view to_string(Sign sign) noexcept;
-/// Unknown words are `unhealthy`.
-Sign sign_from(std::string_view word) noexcept;
-Sign sign_of(const patroni::ClusterStatus& status, const patroni::MemberHealth& member);
 Html draw(Sign sign, const std::string& member);
 Html draw(const std::vector<std::pair<std::string, Sign>>& signs);
 Html sparkline(const std::vector<std::optional<std::uint64_t>>& lags);
 
 /// With a button that copies the text.
 Html command_box(const std::string& text);
+
+/// Cuts the middle of a name that is longer than `max` characters. Names often differ at their end.
+std::string shortened(std::string_view name, std::size_t max);
+/// The same, with the whole name as a tooltip.
+Html short_name(const std::string& name, std::size_t max = 28);
+/// "14:02:10" in UTC; with the date, unless it is today.
+std::string time_text(patroni::WallTime at);
+/// The short form of a problem's sentence for lists: "pg2 has been gone for 40 s".
+std::string summary(std::string_view kind, const std::string& member, const std::string& sentence,
+                    patroni::WallTime since);
 
 /// "5,012".
 std::string count_text(std::size_t count);

@@ -6,6 +6,7 @@
 #include "codec/json.hpp"
 #include "console/assets.hpp"
 #include "console/event_search.hpp"
+#include "console/hidden_paths.hpp"
 #include "console/html_pages.hpp"
 #include "console/responses.hpp"
 #include "console/search.hpp"
@@ -69,12 +70,13 @@ std::optional<Row> find_row(const FleetMonitor& fleet, std::string_view path) {
                             patroni::percent_decode(path.substr(slash + 1), false));
 }
 
-/// The cluster of /c/STORE/SCOPE/doctor or /api/v1/clusters/STORE/SCOPE/doctor.
-std::optional<Row> find_examined(const FleetMonitor& fleet, std::string_view path) {
+/// The cluster of /c/STORE/SCOPE/ACTION or /api/v1/clusters/STORE/SCOPE/ACTION.
+std::optional<Row> find_row_of(std::string_view action, const FleetMonitor& fleet,
+                               std::string_view path) {
     for (const std::string_view begin : {std::string_view("/c/"), k_clusters}) {
-        if (path.starts_with(begin) && path.substr(begin.size()).ends_with(k_doctor)) {
+        if (path.starts_with(begin) && path.substr(begin.size()).ends_with(action)) {
             path.remove_prefix(begin.size());
-            return find_row(fleet, path.substr(0, path.size() - k_doctor.size()));
+            return find_row(fleet, path.substr(0, path.size() - action.size()));
         }
     }
     return std::nullopt;
@@ -96,7 +98,7 @@ std::size_t number_in(const patroni::Query& query, std::string_view key, std::si
     return text ? patroni::parse_integer<std::size_t>(*text).value_or(fallback) : fallback;
 }
 
-/// Only pages that are the same for every visitor.
+/// Only pages that are the same for all operators, and for all viewers.
 bool is_cacheable(std::string_view path) {
     return path == "/" || (path.starts_with("/c/") && !path.ends_with(k_doctor) &&
                            find_change_kind(path.substr(path.rfind('/') + 1)) == nullptr);
@@ -199,7 +201,10 @@ void Site::on_post(const Request& request, const std::string& path, const Visito
     if (path == k_plans) {
         return create_plan(request, visitor, reply);
     }
-    if (const auto row = find_examined(fleet_, path)) {
+    if (const auto row = find_row_of("/forget", fleet_, path)) {
+        return reply(forget(request, *row, visitor));
+    }
+    if (const auto row = find_row_of(k_doctor, fleet_, path)) {
         diagnoses_.start(*row);
         return reply(
             json(diagnosis_document(*row, diagnoses_.find(*row), visitor.may_change), 202));
@@ -221,7 +226,7 @@ void Site::on_post(const Request& request, const std::string& path, const Visito
 
 void Site::reply_from_cache(const Request& request, std::string_view path, const Visitor& visitor,
                             const Reply& send) {
-    const std::string key = cache_.key_of(request);
+    const std::string key = (visitor.may_change ? "operator " : "") + cache_.key_of(request);
     if (auto cached = cache_.find(key)) {
         ++counts_.requests[{route_name(path), cached->status}];
         return send(*std::move(cached));
@@ -307,10 +312,10 @@ void Site::route(const Request& request, std::string_view path, const Visitor& v
     if (auto response = monitoring_response(path)) {
         return reply(*std::move(response));
     }
-    if (auto response = api_response(path)) {
+    if (auto response = api_response(path, visitor)) {
         return reply(*std::move(response));
     }
-    reply(page(request, path));
+    reply(page(request, path, visitor));
 }
 
 void Site::list_clusters(const Request& request, std::string_view path, const Reply& reply) {
@@ -373,7 +378,7 @@ std::optional<Response> Site::monitoring_response(std::string_view path) {
 
 std::optional<Response> Site::diagnosis_response(const Request& request, std::string_view path,
                                                  const Visitor& visitor) {
-    const auto row = find_examined(fleet_, path);
+    const auto row = find_row_of(k_doctor, fleet_, path);
     if (!row) {
         return std::nullopt;
     }
@@ -382,7 +387,7 @@ std::optional<Response> Site::diagnosis_response(const Request& request, std::st
                                         : html(diagnosis_page(*row, document), wants_part(request));
 }
 
-std::optional<Response> Site::api_response(std::string_view path) {
+std::optional<Response> Site::api_response(std::string_view path, const Visitor& visitor) {
     if (path.starts_with(k_clusters)) {
         const auto row = find_row(fleet_, path.substr(k_clusters.size()));
         if (!row) {
@@ -393,7 +398,7 @@ std::optional<Response> Site::api_response(std::string_view path) {
     }
     if (path.starts_with(k_operation)) {
         const auto change = changes_.find(std::string(path.substr(k_operation.size())));
-        return change ? json(change_document(*change))
+        return change ? json(change_document(*shown_change(change.get(), visitor.may_change)))
                       : respond(404, "there is no such operation\n");
     }
     if (path == "/api/v1/targets") {
@@ -405,17 +410,20 @@ std::optional<Response> Site::api_response(std::string_view path) {
     return std::nullopt;
 }
 
-Response Site::page(const Request& request, std::string_view path) {
+Response Site::page(const Request& request, std::string_view path, const Visitor& visitor) {
     const bool is_part = wants_part(request);
     if (path.starts_with("/c/")) {
         if (const auto row = find_row(fleet_, path.substr(3))) {
             fleet_.poll_soon(*row);
-            return html(cluster_page(fleet_, *row, changes_.active_change(*row).get()), is_part);
+            return html(cluster_page(fleet_, *row, visitor.may_change,
+                                     active_change(*row, visitor.may_change)),
+                        is_part);
         }
     } else if (path.starts_with(k_operation_page)) {
         const auto change = changes_.find(std::string(path.substr(k_operation_page.size())));
         if (change) {
-            return html(progress_page(fleet_, *change), is_part);
+            return html(progress_page(fleet_, *shown_change(change.get(), visitor.may_change)),
+                        is_part);
         }
     } else if (const std::string_view file = asset(path.substr(1)); !file.empty()) {
         return respond(200, std::string(file),

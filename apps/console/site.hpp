@@ -30,6 +30,7 @@ public:
 
     void serve(patroni::serve::Socket client) { server_.serve(std::move(client)); }
     void use_tls(std::unique_ptr<patroni::serve::TlsIdentity> identity) {
+        fleet_.watch_certificate([&own = *identity] { return own.validity(); });
         server_.use_tls(std::move(identity));
     }
     /// Called for visible changes of a cluster, or of a whole store (nullptr).
@@ -55,8 +56,8 @@ private:
                const Reply& reply);
     void list_clusters(const Request& request, std::string_view path, const Reply& reply);
     void list_events(const Request& request, std::string_view path, const Reply& reply);
-    Response page(const Request& request, std::string_view path);
-    std::optional<Response> api_response(std::string_view path);
+    Response page(const Request& request, std::string_view path, const Visitor& visitor);
+    std::optional<Response> api_response(std::string_view path, const Visitor& visitor);
     std::optional<Response> monitoring_response(std::string_view path);
     std::optional<Response> diagnosis_response(const Request& request, std::string_view path,
                                                const Visitor& visitor);
@@ -68,6 +69,8 @@ private:
                      const Visitor& visitor, const Reply& reply);
     void create_plan(const Request& request, const Visitor& visitor, const Reply& reply);
     Response execute(const Request& request, const std::string& id, const Visitor& visitor);
+    std::optional<Change> active_change(const Row& row, bool is_operator) const;
+    Response forget(const Request& request, const Row& row, const Visitor& visitor);
     Response silence(const Request& request, const Visitor& visitor);
     Response stop(const std::string& id, const Visitor& visitor);
     void publish_change(const std::string& path);

@@ -4,6 +4,7 @@
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "console/hidden_paths.hpp"
 #include "console/html_pages.hpp"
 #include "console/responses.hpp"
 #include "console/site.hpp"
@@ -65,8 +66,9 @@ void Site::show_change(const Request& request, const Row& row, const ChangeKind&
     const bool wants_choice =
         kind.target == ChangeKind::Target::replica || kind.target == ChangeKind::Target::any_member;
     if (wants_choice && member.empty() && !is_for_all) {
-        return reply(
-            html(change_page(row, kind, nullptr, "", changes_.active_change(row).get()), is_part));
+        return reply(html(change_page(fleet_.events(), row, kind, nullptr, "",
+                                      active_change(row, visitor.may_change)),
+                          is_part));
     }
     const std::string obstacle =
         !changes_.is_allowed(kind)
@@ -75,10 +77,12 @@ void Site::show_change(const Request& request, const Row& row, const ChangeKind&
                               : "";
     const auto at = patroni::find_parameter(patroni::parse_query(request.target), "at");
     changes_.plan(row, kind, std::move(member), at != "once", visitor.text(),
-                  [this, reply, is_part, obstacle](const std::shared_ptr<const Change>& change) {
+                  [this, reply, is_part, obstacle,
+                   is_operator = visitor.may_change](const std::shared_ptr<const Change>& change) {
                       const auto now = fleet_.find(change->store, change->cluster);
-                      reply(now ? html(change_page(*now, *change->kind, change.get(), obstacle,
-                                                   changes_.active_change(*now).get()),
+                      const Change shown = *shown_change(change.get(), is_operator);
+                      reply(now ? html(change_page(fleet_.events(), *now, *shown.kind, &shown,
+                                                   obstacle, active_change(*now, is_operator)),
                                        is_part)
                                 : html(missing_page(), is_part, 404));
                   });
@@ -102,10 +106,31 @@ void Site::create_plan(const Request& request, const Visitor& visitor, const Rep
     const ChangeKind& kind = *find_change_kind(text_field(*body, "action"));
     const std::string member =
         text_field(*body, kind.target == ChangeKind::Target::candidate ? "candidate" : "member");
-    changes_.plan(*row, kind, member, patroni::codec::flag_field(*body, "announce"), visitor.text(),
-                  [reply](const std::shared_ptr<const Change>& change) {
-                      reply(json(change_document(*change), 201));
-                  });
+    changes_.plan(
+        *row, kind, member, patroni::codec::flag_field(*body, "announce"), visitor.text(),
+        [reply, is_operator = visitor.may_change](const std::shared_ptr<const Change>& change) {
+            reply(json(change_document(*shown_change(change.get(), is_operator)), 201));
+        });
+}
+
+std::optional<Change> Site::active_change(const Row& row, bool is_operator) const {
+    return shown_change(changes_.active_change(row).get(), is_operator);
+}
+
+Response Site::forget(const Request& request, const Row& row, const Visitor& visitor) {
+    if (!visitor.may_change) {
+        return respond(403, "you are not an operator\n");
+    }
+    const auto body = patroni::codec::parse_json(request.body);
+    const std::string member = body ? text_field(*body, "member") : "";
+    if (member.empty()) {
+        return respond(400, "member: expected a name\n");
+    }
+    return fleet_.forget(row, member, visitor.text())
+               ? json(Value::object({{"forgotten", member}}))
+               : respond(409, "cannot forget " + patroni::in_quotes(member) +
+                                  ": it is not a missing member, or it may still be running. "
+                                  "Stop it, and wait until its member key expires\n");
 }
 
 Response Site::silence(const Request& request, const Visitor& visitor) {

@@ -1,6 +1,7 @@
 #include "base/byte_size.hpp"
 #include "codec/setting_value.hpp"
 #include "console/html_pages.hpp"
+#include "console/shapes.hpp"
 #include "patctl/render/words.hpp"
 #include "topology/member_health.hpp"
 
@@ -23,7 +24,8 @@ constexpr double k_line = 86;
 /// Where a member gets its WAL: from the member that reports the connection, or else from that of
 /// its `replicatefrom` tag, or else from the leader.
 const MemberHealth* source_of(const MemberHealth& member, const ClusterStatus& status) {
-    if (&member == status.leader()) {  // A leader ignores the tag.
+    const Sign sign = sign_of(status, member);
+    if (sign == Sign::leader || sign == Sign::other_primary) {  // A primary ignores the tag.
         return nullptr;
     }
     for (const MemberHealth& other : status.members) {
@@ -40,7 +42,9 @@ const MemberHealth* source_of(const MemberHealth& member, const ClusterStatus& s
             return named;
         }
     }
-    return status.leader();
+    return status.leader() != nullptr || status.primaries_seen.empty()
+               ? status.leader()
+               : status.find(status.lock_holder.value_or(""));
 }
 
 /// The replication tree. Replicas are on the right of their source.
@@ -139,24 +143,29 @@ private:
     }
 
     void add_node(Html& html, const MemberHealth& member, const Place& place) const {
-        const bool is_leader = status_.is_led_by(member.name) || member.role == Role::primary;
-        const std::string role = is_leader ? "leader" : patctl::render::role_text(member);
+        const Sign sign = sign_of(status_, member);
+        const std::string role = role_label(status_, member);
         const std::size_t room = 22 - std::min<std::size_t>(role.size(), 14) * 5 / 6;
         html << "<g class=\"node"_html
-             << (is_leader        ? " leads"
-                 : member.healthy ? ""
-                                  : " sick")
+             << (sign == Sign::leader          ? " leads"
+                 : sign == Sign::other_primary ? " rival"
+                 : member.healthy              ? ""
+                                               : " sick")
              << "\" transform=\"translate("_html << place.x << " "_html << place.y
              << ")\"><rect width=196 height=70 rx=9 /><text x=13 y=23 class=t-name>"_html
              << shortened(member.name, room) << "</text><text x=183 y=23 class=t-role>"_html << role
              << "</text><text x=13 y=41 class=t-dim>"_html
-             << (member.postgres ? member.postgres->text() : "no address")
-             << "</text><text x=13 y=57 class=t-dim>"_html << shortened(last_line(member), 32)
+             << (member.postgres ? shortened(member.postgres->text(), 30) : "no address")
+             << "</text><text x=13 y=57 class=t-dim>"_html << cut_at_end(last_line(member), 32)
              << "</text></g>"_html;
     }
 
     std::string last_line(const MemberHealth& member) const {
-        if (!member.obstacle.empty() && !status_.is_led_by(member.name)) {
+        const Sign sign = sign_of(status_, member);
+        if (sign == Sign::other_primary) {
+            return status_.lock_holder ? "writes here will be lost" : "has no leader lock";
+        }
+        if (!member.obstacle.empty() && sign != Sign::leader) {
             return member.obstacle;
         }
         if (member.can_take_over == true && member.role != Role::primary) {
@@ -165,7 +174,7 @@ private:
         return member.timeline ? "timeline " + std::to_string(*member.timeline) : member.state;
     }
 
-    static std::string shortened(const std::string& text, std::size_t most) {
+    static std::string cut_at_end(const std::string& text, std::size_t most) {
         return text.size() > most ? text.substr(0, most - 1) + "…" : text;
     }
 

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
+#include "codec/setting_value.hpp"
 #include "topology/assign_responses.hpp"
 #include "topology/member_health.hpp"
 #include "topology/status_report.hpp"
@@ -46,6 +47,18 @@ bool has_same_state(const Cluster& before, const Cluster& now) {
            std::ranges::equal(before.members, now.members, [](const auto& a, const auto& b) {
                return state_of(a) == state_of(b);
            });
+}
+
+/// The problem that proves that the cluster accepts no writes.
+bool stops_writes(const ClusterStatus& status, const TimedProblem& problem) {
+    const std::string& kind = problem.what.kind;
+    if (kind == "nobody_answered") {
+        return std::ranges::all_of(status.members, [](const patroni::MemberHealth& member) {
+            return member.postgres_listens == false;
+        });
+    }
+    return kind == "writes_wait" || (status.verdict == patroni::Verdict::no_leader &&
+                                     ProblemAges::identity(problem.what).first == "no_leader");
 }
 
 }  // namespace
@@ -92,6 +105,20 @@ void WatchedCluster::add_planned_work(PlannedWork work) {
     for (TimedProblem& problem : problems_) {
         problem.work = planned_work_for(problem.what);
     }
+}
+
+bool WatchedCluster::can_forget(const std::string& member) const {
+    const patroni::MemberHealth* found = status_.find(member);
+    return found != nullptr && found->role == patroni::Role::gone &&
+           found->postgres_listens != true && published_->leader != member;
+}
+
+void WatchedCluster::forget(const std::string& member, WallTime now) {
+    patroni::DiscoveredMember& vanished = vanished_[member];
+    vanished.name = member;
+    vanished.seen_at = now;
+    vanished.is_forgotten = true;
+    std::erase_if(problems_, [&](const TimedProblem& one) { return one.what.member == member; });
 }
 
 std::string WatchedCluster::planned_work_for(const patroni::ClusterProblem& problem) const {
@@ -153,7 +180,7 @@ void WatchedCluster::update_vanished(const Cluster& now, WallTime at) {
                (at - *one.second.seen_at > k_expected && !one.second.is_forgotten);
     });
     for (auto& [name, vanished] : vanished_) {
-        vanished.is_forgotten = patroni::codec::is_renamed(vanished, now.members);
+        vanished.is_forgotten |= patroni::codec::is_renamed(vanished, now.members);
     }
     while (vanished_.size() > patroni::Discovery::k_most_vanished) {
         vanished_.erase(std::ranges::min_element(
@@ -229,12 +256,14 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     if (has_lost_keys() && !is_store_down) {
         add_lost_keys();
     }
-    checked_at_ = now;
     leadership_.on_poll(before, status_);
+    roles_.add(status_, now);
     add_lasting_problems(now);
     update_lost_members(now);
     add_lag_sample(now);
     update_problems(now);
+    update_write_outage(now);
+    checked_at_ = now;
 }
 
 /// Patroni chooses a candidate by keys that cannot be read now.
@@ -305,6 +334,19 @@ void WatchedCluster::update_problems(WallTime now) {
         return std::tuple(one.what.severity != patroni::Severity::critical, !one.is_open());
     });
     problems_ = std::move(problems);
+}
+
+void WatchedCluster::update_write_outage(WallTime now) {
+    const auto problem = std::ranges::find_if(
+        problems_, [&](const TimedProblem& one) { return stops_writes(status_, one); });
+    if (problem == problems_.end() || patroni::codec::is_standby_cluster(published_->config)) {
+        writes_down_since_.reset();
+    } else if (!writes_down_since_) {
+        // A leader that was unreachable for longer than its ttl has renewed its lock, so it was
+        // running. The first poll continues the problem of an earlier run.
+        writes_down_since_ =
+            checked_at_ ? std::max(problem->since, now - status_.ttl) : problem->since;
+    }
 }
 
 std::string WatchedCluster::opening_message(const patroni::ClusterProblem& problem) const {

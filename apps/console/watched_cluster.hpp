@@ -2,6 +2,7 @@
 
 #include "console/lag_history.hpp"
 #include "console/leadership.hpp"
+#include "console/role_history.hpp"
 #include "topology/grouping.hpp"
 #include "topology/problem_ages.hpp"
 
@@ -60,6 +61,10 @@ public:
     /// From before a restart of this program.
     void restore(std::vector<TimedProblem> problems, std::vector<patroni::WallTime> failovers);
     void add_planned_work(PlannedWork work);
+    /// True for a member that has no member key and does not respond.
+    bool can_forget(const std::string& member) const;
+    /// The member is no longer expected, until it has a member key again.
+    void forget(const std::string& member, patroni::WallTime now);
 
     /// Returns true if the members should be polled immediately. New WAL positions are no reason.
     bool on_published(std::shared_ptr<const patroni::Cluster> now, patroni::WallTime at);
@@ -90,11 +95,14 @@ public:
     bool has_critical() const;
     bool has_open() const;
     bool has_pending_critical() const;
+    /// nullopt if the cluster accepts writes, if that is unknown, and for a standby cluster.
+    std::optional<patroni::WallTime> writes_down_since() const { return writes_down_since_; }
 
     /// The highest lag, once a minute in the last hour; nullopt: unknown.
     const std::vector<std::optional<std::uint64_t>>& lags() const noexcept { return lags_; }
     const LagHistory* lag_history(const std::string& member) const;
     std::optional<patroni::WallTime> lost_since(const std::string& member) const;
+    const RoleHistory& roles() const noexcept { return roles_; }
     const Leadership& leadership() const noexcept { return leadership_; }
     Leadership& leadership() noexcept { return leadership_; }
 
@@ -111,6 +119,7 @@ private:
     void update_lost_members(patroni::WallTime now);
     void add_lag_sample(patroni::WallTime now);
     void update_problems(patroni::WallTime now);
+    void update_write_outage(patroni::WallTime now);
     std::string planned_work_for(const patroni::ClusterProblem& problem) const;
     std::string opening_message(const patroni::ClusterProblem& problem) const;
 
@@ -131,6 +140,8 @@ private:
     std::map<std::string, patroni::WallTime> lost_;
     patroni::WallTime sampled_at_{};
     Leadership leadership_;
+    RoleHistory roles_;
+    std::optional<patroni::WallTime> writes_down_since_;
     std::optional<patroni::WallTime> paused_since_;
 };
 

@@ -1,5 +1,6 @@
 #include "console/watched_store.hpp"
 
+#include "base/certificate_expiry.hpp"
 #include "base/random_engine.hpp"
 #include "base/wall_now.hpp"
 #include "client/observe_member.hpp"
@@ -36,6 +37,8 @@ constexpr std::chrono::seconds k_outage_delay{10};
 constexpr std::chrono::seconds k_reread_delay{5};
 /// So many clusters do not fail together while their keys are renewed.
 constexpr std::size_t k_min_unresponsive = 10;
+constexpr std::chrono::minutes k_certificate_interval{5};
+constexpr std::chrono::seconds k_certificate_timeout{10};
 
 /// Differs if the pages look different, except for positions and times.
 auto visible_state(const WatchedCluster& cluster) {
@@ -71,7 +74,8 @@ WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni:
       backend_(patroni::dcs::make_backend(loop_.http(), seeds_).value()),
       poll_timer_(runtime.impl().context),
       retry_timer_(runtime.impl().context),
-      outage_timer_(runtime.impl().context) {}
+      outage_timer_(runtime.impl().context),
+      certificate_timer_(runtime.impl().context) {}
 
 void WatchedStore::start() {
     watch();
@@ -82,6 +86,7 @@ void WatchedStore::stop() {
     poll_timer_.stop();
     retry_timer_.stop();
     outage_timer_.stop();
+    certificate_timer_.stop();
     if (watch_) {
         watch_->cancel();
     }
@@ -93,6 +98,13 @@ void WatchedStore::poll_soon(const WatchedCluster& cluster) {
         patroni::wall_now() - *cluster.checked_at() > k_min_poll_age) {
         next->second = std::min(next->second, steady_clock::now());
     }
+}
+
+void WatchedStore::forget(const WatchedCluster& cluster, const std::string& member) {
+    const Name name{cluster.scope(), cluster.group()};
+    clusters_.at(name)->forget(member, patroni::wall_now());
+    next_polls_[name] = steady_clock::now();
+    changed_(*this, &cluster, nullptr);
 }
 
 void WatchedStore::watch() {
@@ -150,6 +162,9 @@ void WatchedStore::on_event(const StoreEvent& event) {
 }
 
 void WatchedStore::on_current() {
+    if (!is_current_ && std::ranges::any_of(seeds_.endpoints, &patroni::Origin::tls)) {
+        check_certificate();
+    }
     is_current_ = is_listed_ = true;
     for (const auto& [name, cluster] : clusters_) {
         if (!listed_.contains(name)) {
@@ -254,11 +269,12 @@ bool WatchedStore::are_pods_unreachable() const {
 bool WatchedStore::detect_isolation(const Poll& poll) {
     // Members without keys are down, not unreachable.
     const WatchedCluster& cluster = *clusters_.at(poll.name);
-    const bool is_unresponsive = !poll.responses.empty() && !cluster.has_lost_keys() &&
-                                 !cluster.published().members.empty() &&
-                                 std::ranges::none_of(poll.responses, [](const auto& one) {
-                                     return one.answer.has_value();
-                                 });
+    const bool is_unresponsive =
+        !poll.responses.empty() && !cluster.has_lost_keys() &&
+        !cluster.published().members.empty() &&
+        std::ranges::none_of(poll.responses, [](const auto& one) {
+            return one.answer || one.answer.error().kind == patroni::ErrorKind::tls;
+        });
     is_unresponsive ? void(unresponsive_.insert(poll.name)) : void(unresponsive_.erase(poll.name));
     const bool was_isolated = is_isolated_;
     is_isolated_ = (unresponsive_.size() >= k_min_unresponsive &&
@@ -275,6 +291,26 @@ bool WatchedStore::is_complete() const {
     return is_current_ && std::ranges::all_of(clusters_, [](const auto& cluster) {
                return cluster.second->checked_at().has_value();
            });
+}
+
+/// A watch can keep its connection for months, so a small read gets the current certificate.
+void WatchedStore::check_certificate() {
+    certificate_timer_.start(k_certificate_interval, [this] { check_certificate(); });
+    if (clusters_.empty()) {
+        return;
+    }
+    backend_->start_read(
+        clusters_.begin()->second->published().path, steady_clock::now() + k_certificate_timeout,
+        [weak = weak_from_this()](const patroni::Result<patroni::dcs::Snapshot>& read) {
+            const auto self = weak.lock();
+            if (self && read && read->certificate) {
+                const std::string expiry = expiry_warning(*read->certificate, patroni::wall_now());
+                self->certificate_warning_ =
+                    expiry.empty() ? ""
+                                   : "The certificate of the DCS " + self->name_ + " at " +
+                                         read->endpoint + " " + expiry + ". Renew it";
+            }
+        });
 }
 
 void WatchedStore::poll_due_clusters() {

@@ -44,6 +44,7 @@ public:
     void stop();
     /// Unless the cluster was polled within the last two seconds.
     void poll_soon(const WatchedCluster& cluster);
+    void forget(const WatchedCluster& cluster, const std::string& member);
 
     const std::string& name() const noexcept { return name_; }
     std::string options;
@@ -56,6 +57,8 @@ public:
     /// server on its own.
     const std::optional<std::string>& outage() const noexcept { return outage_; }
     patroni::WallTime outage_since() const noexcept { return outage_since_; }
+    /// Empty unless the certificate of the DCS must be renewed.
+    const std::string& certificate_warning() const noexcept { return certificate_warning_; }
 
     struct Counts {
         std::uint64_t changes = 0;
@@ -80,6 +83,7 @@ private:
     void publish_outage();
     bool detect_isolation(const Poll& poll);
     bool are_pods_unreachable() const;
+    void check_certificate();
     void poll_due_clusters();
     void poll(const Name& name, const WatchedCluster& cluster);
     void on_response(Poll& poll, std::size_t index, patroni::topology::Observation response);
@@ -99,6 +103,8 @@ private:
     patroni::transport::LoopTimer poll_timer_;
     patroni::transport::LoopTimer retry_timer_;
     patroni::transport::LoopTimer outage_timer_;
+    patroni::transport::LoopTimer certificate_timer_;
+    std::string certificate_warning_;
     std::map<Name, std::unique_ptr<WatchedCluster>> clusters_;
     /// Without the clusters that are being polled.
     std::map<Name, std::chrono::steady_clock::time_point> next_polls_;

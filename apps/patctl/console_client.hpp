@@ -15,8 +15,8 @@
 namespace patctl {
 
 /// Words of its search (console::Search), which cannot be the name of a cluster.
-inline constexpr std::array<std::string_view, 6> k_search_words{"leads",   "paused",  "now",
-                                                                "restart", "changed", "mixed"};
+inline constexpr std::array<std::string_view, 7> k_search_words{
+    "leads", "paused", "now", "restart", "changed", "mixed", "nowrites"};
 
 /// Sends a request to the `patctl serve` of --server, or on this host, with the token in
 /// `token_file` (empty: none). Returns the document. Error `config` if the request or the token is

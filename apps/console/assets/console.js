@@ -54,10 +54,10 @@ addEventListener("submit", async (event) => {
   if (!form.dataset.post) return;
   event.preventDefault();
   form.classList.add("sent");
-  const typed = form.elements.confirm ? { confirm: form.elements.confirm.value } : {};
+  const fields = Object.fromEntries(new FormData(form));
   try {
     const answer = await fetch(form.dataset.post,
-      { method: "POST", headers: { "Content-Type": "application/json", "X-Patctl": "1" }, body: JSON.stringify(typed) });
+      { method: "POST", headers: { "Content-Type": "application/json", "X-Patctl": "1" }, body: JSON.stringify(fields) });
     if (answer.ok) { if (form.dataset.then) location.href = form.dataset.then; return; }
     said.textContent = await answer.text();
   } catch { said.textContent = "patctl is not responding. Check the cluster before you try again"; }

@@ -1,5 +1,6 @@
 #include "console/site.hpp"
 
+#include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
 #include "codec/json.hpp"
 #include "codec/metrics_decoder.hpp"
@@ -30,8 +31,8 @@ using testing::Not;
 
 class ConsoleFleet : public patroni::testing::TestWithRuntime {
 protected:
-    void watch(const std::string& name = "eu1") {
-        fleet_.add(name, patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, " --etcd3 HOST");
+    void watch(const std::string& name = "eu1", const std::string& options = " --etcd3 HOST") {
+        fleet_.add(name, patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, options);
         fleet_.start();
         ASSERT_TRUE(run_until([&] { return fleet_.stores().front()->is_complete(); }));
     }
@@ -45,12 +46,25 @@ protected:
     std::string get(Site& site, const std::string& target, const std::string& headers = "") {
         return send(site, "GET " + target, headers);
     }
-    std::string send(Site& site, const std::string& line, const std::string& headers) {
+    std::string post(Site& site, const std::string& target, const std::string& user,
+                     const std::string& body) {
+        return send(site, "POST " + target,
+                    "User: " + user + "\r\nX-Patctl: 1\r\nContent-Type: application/json\r\n" +
+                        "Content-Length: " + std::to_string(body.size()) + "\r\n",
+                    body);
+    }
+    static Access with_operator_anna() {
+        Access access;
+        access.set_proxy({.address = "", .user_header = "User", .operators = {"anna"}});
+        return access;
+    }
+    std::string send(Site& site, const std::string& line, const std::string& headers,
+                     const std::string& body = "") {
         std::array<int, 2> ends{};
         EXPECT_EQ(socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()), 0);
         site.serve({runtime_.impl().context, {AF_UNIX, 0}, ends[0]});
-        const std::string request =
-            line + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n" + headers + "\r\n";
+        const std::string request = line + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n" +
+                                    headers + "\r\n" + body;
         EXPECT_EQ(write(ends[1], request.data(), request.size()), std::ssize(request));
         std::string text;
         EXPECT_TRUE(run_until([&] {
@@ -204,11 +218,20 @@ TEST(FleetView, NamesClustersBeforeAnUnreachableDcs) {
     fleet.stores.front().source = StoreLine::k_console;
     EXPECT_EQ(fleet.headline(), "One console is unreachable");
     fleet.stores.front().clusters.front() = Urgency::critical;
-    fleet.without_writes = 1;
     EXPECT_EQ(fleet.headline(), "One cluster needs attention now");
-    fleet.stores.front().clusters.back() = Urgency::critical;
-    fleet.without_writes = 2;
+}
+
+TEST(FleetView, NamesClustersWithoutWritesFirst) {
+    FleetView fleet;
+    StoreLine& store = fleet.stores.emplace_back();
+    store.name = "eu1";
+    store.clusters = {Urgency::critical, Urgency::critical};
+    fleet.without_writes = store.without_writes = 1;
+    EXPECT_EQ(fleet.headline(), "Writes are down in one cluster, and one more needs attention now");
+    fleet.without_writes = store.without_writes = 2;
     EXPECT_EQ(fleet.headline(), "No cluster accepts writes");
+    store.outage = "no answer";
+    EXPECT_EQ(fleet.headline(), "No cluster of eu1 accepts writes: the DCS is down");
 }
 
 TEST_F(ConsoleFleet, DetectsItsOwnIsolation) {
@@ -237,7 +260,7 @@ TEST_F(ConsoleFleet, AClusterHasAPage) {
     sim_.add_cluster({.scope = "one",
                       .members = {"a1", {"<script>", patroni::Value::object({{"zone", "\"x"}})}}});
     watch();
-    const std::string text = document(cluster_page(fleet_, *fleet_.find("eu1", "one")));
+    const std::string text = document(cluster_page(fleet_, *fleet_.find("eu1", "one"), true));
     EXPECT_THAT(text, HasSubstr("Primary a1 accepts writes."));
     EXPECT_THAT(text, HasSubstr("patctl status --etcd3 HOST one -v"));
     EXPECT_THAT(text, HasSubstr("&lt;script&gt;"));
@@ -253,9 +276,7 @@ TEST_F(ConsoleFleet, ShowsTheEvidenceOfADiagnosisOnlyToOperators) {
         << "#!/bin/sh\necho '{\"format\":\"patroni.doctor/1\",\"members\":[{}],\"findings\":[{"
            "\"cause\":\"is slow\",\"evidence\":\"user bob\"}]}'\n";
     std::filesystem::permissions(program, std::filesystem::perms::owner_all);
-    Access access;
-    access.set_proxy({.address = "", .user_header = "User", .operators = {"anna"}});
-    Site site(runtime_, fleet_, std::move(access), {.program = program});
+    Site site(runtime_, fleet_, with_operator_anna(), {.program = program});
     const std::string page = "/c/eu1/one/doctor";
     const std::string document = "/api/v1/clusters/eu1/one/doctor";
     const std::string viewer = "User: ben\r\n";
@@ -292,35 +313,141 @@ TEST_F(ConsoleFleet, SuggestsAManualFailover) {
         return std::ranges::all_of(fleet_.rows(),
                                    [](const Row& row) { return row.cluster->has_critical(); });
     }));
-    const std::string tagged = document(cluster_page(fleet_, *fleet_.find("eu1", "one")));
+    const std::string tagged = document(cluster_page(fleet_, *fleet_.find("eu1", "one"), true));
     EXPECT_THAT(tagged,
                 HasSubstr("a2 has the nofailover tag: Patroni promotes it only without that "
                           "tag. It may be missing writes after"));
     EXPECT_THAT(tagged, Not(HasSubstr("patctl failover"))) << "which would be refused";
-    const std::string late = document(cluster_page(fleet_, *fleet_.find("eu1", "two")));
+    const std::string late = document(cluster_page(fleet_, *fleet_.find("eu1", "two"), true));
     EXPECT_THAT(late, HasSubstr("You can fail over to b2 manually. It is 2"));
     EXPECT_THAT(late, HasSubstr("patctl failover --etcd3 HOST two --candidate b2 --dry-run"));
 }
 
-TEST_F(ConsoleFleet, ComparesSwitchoversOnlyWithSwitchovers) {
+TEST_F(ConsoleFleet, PredictsASwitchoverOnlyFromSwitchovers) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2", "a3"}});
     watch();
-    sim_.kill("a1");
-    sim_.promote("a2");
-    ASSERT_TRUE(run_until([&] {
-        return !fleet_.events().all().empty() &&
-               fleet_.find("eu1", "one")->cluster->status().primary == "a2";
-    }));
-    const auto row = *fleet_.find("eu1", "one");
-    for (const char* word : {"switchover", "failover"}) {
+    const auto log = [&](bool is_planned, int milliseconds) {
+        fleet_.events().on_leader_change("eu1", "one",
+                                         {.at = patroni::wall_now(),
+                                          .from = "a2",
+                                          .to = "a1",
+                                          .is_planned = is_planned,
+                                          .outage = std::chrono::milliseconds(milliseconds)});
+    };
+    const auto plan = [&] {
         Change change;
-        change.kind = find_change_kind(word);
-        change.member = "a3";
-        const std::string text = document(change_page(row, *change.kind, &change, "", nullptr));
-        EXPECT_EQ(text.find("The last failover") == std::string::npos,
-                  change.kind->command == "switchover")
-            << text;
-    }
+        change.kind = find_change_kind("switchover");
+        change.store = "eu1";
+        change.cluster = "one";
+        return document(change_page(fleet_.events(), *fleet_.find("eu1", "one"), *change.kind,
+                                    &change, "", {}));
+    };
+    log(false, 31'000);
+    EXPECT_THAT(plan(), Not(HasSubstr("Expect no writes")));
+    log(true, 2100);
+    log(true, 1400);
+    EXPECT_THAT(plan(), HasSubstr("up to <b>2.1 s</b>. The last switchovers took 1.4 s, 2.1 s."));
+}
+
+TEST_F(ConsoleFleet, ShowsWhichPrimaryToStop) {
+    sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}, .automatic_failover = true});
+    watch();
+    sim_.hang("a1");
+    sim_.silence("a1");
+    sim_.advance(std::chrono::seconds(90));
+    sim_.silence("a1", false);
+    ASSERT_TRUE(run_until([&] {
+        return fleet_.find("eu1", "one")->cluster->status().verdict == patroni::Verdict::split;
+    }));
+    EXPECT_THAT(get("/c/eu1/one"),
+                AllOf(HasSubstr("Stop PostgreSQL on a1"), HasSubstr("ssh 127.0.0.1"),
+                      HasSubstr("systemctl stop patroni"), HasSubstr("stop -m immediate"),
+                      HasSubstr("node rival"), Not(HasSubstr("a2 accepts writes")),
+                      Not(HasSubstr("Switch over…"))));
+}
+
+TEST_F(ConsoleFleet, ShowsNoButtonsAndNoFilesToAViewer) {
+    sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
+    watch("eu1", " -c /etc/secret.yml");
+    Site site(runtime_, fleet_, with_operator_anna(), {.program = "/bin/false"});
+    EXPECT_THAT(get(site, "/c/eu1/one", "User: anna\r\n"),
+                AllOf(HasSubstr("Switch over…"), HasSubstr("/etc/secret.yml")));
+    EXPECT_THAT(get(site, "/c/eu1/one", "User: ben\r\n"),
+                AllOf(HasSubstr("read-only access"), HasSubstr("patctl status one"),
+                      Not(HasSubstr("…</a>"))));
+    const std::string body = R"({"store":"eu1","scope":"one","action":"pause"})";
+    EXPECT_THAT(post(site, "/api/v1/plans", "anna", body), HasSubstr("secret.yml"));
+    EXPECT_THAT(post(site, "/api/v1/plans", "ben", body),
+                AllOf(HasSubstr("201 Created"), Not(HasSubstr("secret.yml"))));
+}
+
+TEST_F(ConsoleFleet, ForgetsARemovedMember) {
+    sim_.add_cluster({.scope = "one", .members = {"a1", "a2", "a3"}});
+    watch();
+    Site site(runtime_, fleet_, with_operator_anna());
+    const std::string forget = "/api/v1/clusters/eu1/one/forget";
+    const auto status = [&] { return fleet_.find("eu1", "one")->cluster->status(); };
+    EXPECT_THAT(post(site, forget, "anna", R"({"member":"a3"})"), HasSubstr("409 Conflict"));
+    sim_.kill("a3");
+    sim_.expire();
+    ASSERT_TRUE(run_until([&] { return status().find("a3")->has_reason("gone"); }));
+    EXPECT_THAT(get(site, "/c/eu1/one", "User: anna\r\n"),
+                AllOf(HasSubstr("<summary>a3 has been gone for "), HasSubstr("Forget a3")));
+    EXPECT_THAT(post(site, forget, "ben", R"({"member":"a3"})"), HasSubstr("403 Forbidden"));
+    EXPECT_THAT(post(site, forget, "anna", "{}"), HasSubstr("400 Bad Request"));
+    EXPECT_THAT(post(site, forget, "anna", R"({"member":"a3"})"), HasSubstr("200 OK"));
+    ASSERT_TRUE(run_until([&] { return status().find("a3") == nullptr; }));
+    EXPECT_THAT(status().problems, testing::IsEmpty());
+    EXPECT_THAT(fleet_.events().forgotten("eu1", "one"), testing::ElementsAre("a3"));
+    sim_.start("a3");
+    EXPECT_TRUE(run_until([&] { return status().find("a3") != nullptr; }));
+}
+
+TEST_F(ConsoleFleet, ReportsSinceWhenWritesAreDown) {
+    sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
+    sim_.add_cluster({.scope = "two", .members = {"b1"}});
+    watch();
+    EXPECT_THAT(metrics(fleet_, {}, ""), Not(HasSubstr("timestamp_seconds{")));
+    sim_.kill("a1");
+    sim_.expire();
+    ASSERT_TRUE(run_until(
+        [&] { return fleet_.find("eu1", "one")->cluster->writes_down_since().has_value(); }));
+    EXPECT_THAT(metrics(fleet_, {}, ""),
+                AllOf(HasSubstr("writes_down_since_timestamp_seconds{scope=\"one\""),
+                      HasSubstr("failover_deadline_timestamp_seconds{scope=\"one\"")));
+    EXPECT_THAT(get("/c/eu1/one"),
+                AllOf(HasSubstr("Writes are down since "), HasSubstr("should promote a2 by ")));
+    EXPECT_THAT(page("nowrites"), AllOf(HasSubstr("eu1/one"), Not(HasSubstr("eu1/two"))));
+}
+
+TEST_F(ConsoleFleet, WarnsOfTheCertificatesOfTheDcsAndOfItself) {
+    sim_.add_cluster({.scope = "one", .members = {"a1"}});
+    sim_.tls_etcd(patroni::SimulatedTls::expires_soon);
+    auto seeds = patroni::Seeds::etcd3("https://" + sim_.etcd().text()).value();
+    seeds.tls.ca_file = sim_.ca_certificate();
+    fleet_.add("eu1", seeds, {}, "");
+    fleet_.watch_certificate([now = patroni::wall_now()] {
+        return patroni::ValidityPeriod{now - std::chrono::days(360), now + std::chrono::days(4)};
+    });
+    fleet_.start();
+    ASSERT_TRUE(run_until(
+        [&] { return metrics(fleet_, {}, "").find("patctl_alerts 2\n") != std::string::npos; }));
+    EXPECT_THAT(page(), AllOf(HasSubstr("The certificate of the DCS eu1"),
+                              HasSubstr("The certificate of patctl serve expires in 3 days")));
+}
+
+TEST(EventsPage, GroupsByDayAndCutsLongNames) {
+    const patroni::WallTime now = patroni::wall_now();
+    const std::string name = "päyments-" + std::string(200, 'x') + "-eu-7";
+    const std::string text = document(events_page(
+        {{.at = now, .store = "eu1", .cluster = name, .kind = "leader"},
+         {.at = now - std::chrono::days(1), .store = "eu1", .cluster = "b", .kind = "lagging"},
+         {.at = now - std::chrono::days(1), .store = "eu1", .cluster = "b", .kind = "lagging"}},
+        "store:eu1"));
+    EXPECT_LT(text.find(">Today<"), text.find(">Yesterday<"));
+    EXPECT_EQ(text.find(">Yesterday<"), text.rfind(">Yesterday<"));
+    EXPECT_THAT(text, HasSubstr(">päyments-xxxxx…xxxxxxxx-eu-7<"));
+    EXPECT_THAT(text, HasSubstr("kind%3Alagging\">Receive lag <b>2</b>"));
 }
 
 TEST_F(ConsoleFleet, HasMetrics) {
@@ -347,7 +474,7 @@ TEST_F(ConsoleFleet, CountsMembersWithoutAKey) {
     EXPECT_EQ(*cluster_document(*row).find("members"), patroni::Value(3));
     EXPECT_THAT(metrics(fleet_, {}, ""),
                 HasSubstr("patroni_cluster_members{scope=\"one\",store=\"eu1\"} 3\n"));
-    EXPECT_THAT(document(cluster_page(fleet_, *row)), HasSubstr("3 members responded"));
+    EXPECT_THAT(document(cluster_page(fleet_, *row, true)), HasSubstr("3 members responded"));
 }
 
 TEST_F(ConsoleFleet, RefusesInvalidParameters) {

@@ -1,8 +1,7 @@
 #include "console/watched_cluster.hpp"
 
 #include "base/wall_now.hpp"
-#include "codec/cluster_decoder.hpp"
-#include "codec/member_decoder.hpp"
+#include "cluster_script.hpp"
 #include "console/events.hpp"
 
 #include <patroni/timestamp.hpp>
@@ -15,113 +14,10 @@
 namespace console {
 namespace {
 
-using patroni::Cluster;
-using patroni::MemberStatus;
-using patroni::topology::Observation;
 using std::chrono::seconds;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
-
-class ClusterScript {
-public:
-    void key(const std::string& name, const std::string& value) { keys_[name] = value; }
-    void remove(const std::string& name) { keys_.erase(name); }
-    void member(const std::string& name, const std::string& role) {
-        key("members/" + name, R"({"conn_url":"postgres://h:5432/p","api_url":"http://)" + name +
-                                   R"(:8008/patroni","state":"running","role":")" + role + R"("})");
-        respond(name, role);
-    }
-    /// Sets the role in responses of the member, independent of its key. Empty: it does not
-    /// respond.
-    void respond(const std::string& name, const std::string& role) { roles_[name] = role; }
-
-    void remove_keys() { keys_.clear(); }
-    /// Another cluster responds at the addresses of the members.
-    void set_scope(const std::string& scope) { scope_ = scope; }
-
-    void set_lag(const std::string& name, std::uint64_t bytes) { lags_[name] = bytes; }
-    void write(std::uint64_t bytes) { written_ += bytes; }
-
-    bool advance(seconds later = seconds(5)) {
-        now_ += later;
-        std::vector<patroni::codec::Entry> keys;
-        for (const auto& [name, value] : keys_) {
-            keys.push_back({name, value, ++revision_});
-        }
-        bool is_relevant = false;
-        if (keys.empty()) {
-            cluster.on_keys_lost(now_);
-        } else {
-            is_relevant = cluster.on_published(
-                std::make_shared<const Cluster>(patroni::codec::decode_cluster(
-                    "demo", "/service/demo/", std::move(keys), patroni::codec::RawKeys::kept)),
-                now_);
-        }
-        patroni::Discovery polled;
-        polled.source = "etcd3";
-        polled.members = cluster.members();
-        std::vector<Observation> responses;
-        for (const auto& one : polled.members) {
-            responses.push_back({answer(*one.name), now_, {}});
-        }
-        if (!cluster.has_lost_keys() || cluster.is_running(polled, responses, now_)) {
-            cluster.on_poll(std::move(polled), responses, now_, is_store_down);
-        }
-        is_removed = cluster.is_removed(now_);
-        return is_relevant;
-    }
-
-    std::vector<std::string> open() const {
-        std::vector<std::string> kinds;
-        for (const auto& problem : cluster.problems()) {
-            if (problem.is_open()) {
-                kinds.push_back(problem.what.kind);
-            }
-        }
-        return kinds;
-    }
-
-    WatchedCluster cluster{"demo", std::nullopt};
-    bool is_store_down = false;
-    bool is_removed = false;
-
-private:
-    patroni::Result<MemberStatus> answer(const std::string& name) {
-        const std::string& role = roles_[name];
-        if (role.empty()) {
-            return patroni::Error{.kind = patroni::ErrorKind::timeout, .message = "no answer"};
-        }
-        const std::string end = std::to_string(written_);
-        const std::string xlog =
-            role == "primary" ? R"({"location":)" + end + "}"
-                              : R"({"received_location":)" + end + R"(,"replayed_location":)" +
-                                    std::to_string(written_ - lags_[name]) + "}";
-        return patroni::codec::decode_member_status(
-            R"({"state":"running","role":")" + role + R"(","timeline":1,"xlog":)" + xlog +
-            R"(,"replication_state":"streaming","database_system_identifier":"7",)" +
-            R"("patroni":{"version":"4.1.4","scope":")" + scope_ + R"(","name":")" + name +
-            R"("}})");
-    }
-
-    std::map<std::string, std::string> keys_{{"initialize", "7"}, {"config", R"({"ttl":30})"}};
-    std::map<std::string, std::string> roles_;
-    std::string scope_ = "demo";
-    std::map<std::string, std::uint64_t> lags_;
-    std::uint64_t revision_ = 0;
-    std::uint64_t written_ = 1'000'000'000;
-    patroni::WallTime now_{std::chrono::hours(400'000)};
-};
-
-ClusterScript healthy_cluster() {
-    ClusterScript script;
-    script.key("leader", "pg1");
-    script.member("pg1", "primary");
-    script.member("pg2", "replica");
-    script.member("pg3", "replica");
-    script.advance();
-    return script;
-}
 
 TEST(WatchedCluster, HasNoProblems) {
     const ClusterScript script = healthy_cluster();
@@ -171,10 +67,28 @@ TEST(WatchedCluster, JoinsPromotionsOfTheSameLeader) {
         R"([[1,1,"x","2030-01-01T00:00:00+00:00","pg2"],[2,1,"x","2030-01-02T00:00:00+00:00","pg1"],)"
         R"([3,1,"x","2030-01-03T00:00:00+00:00","pg1"]])");
     script.advance();
-    const auto& terms = script.cluster.leadership().terms();
-    ASSERT_EQ(terms.size(), 2U);
-    EXPECT_EQ(terms.back().begin, patroni::Timestamp::parse("2030-01-02T00:00:00Z")->time);
-    EXPECT_EQ(terms.front().end, terms.back().begin);
+    EXPECT_EQ(script.cluster.leadership().leader_since(),
+              patroni::Timestamp::parse("2030-01-02T00:00:00Z")->time);
+}
+
+TEST(WatchedCluster, KnowsRolesOnlyForTheTimeOfItsPolls) {
+    ClusterScript script = healthy_cluster();
+    const patroni::WallTime begin = script.now();
+    script.respond("pg3", "");
+    script.advance(seconds(30));
+    script.advance(seconds(30));
+    script.advance(seconds(600));
+    std::vector<std::string> spans;
+    for (const RoleSpan& span : script.cluster.roles().spans()) {
+        if (span.member == "pg3") {
+            spans.push_back(std::string(sign_name(span.sign)) + " " +
+                            std::to_string((span.begin - begin) / seconds(1)) + "-" +
+                            std::to_string((span.end - begin) / seconds(1)));
+        }
+    }
+    EXPECT_THAT(spans, ElementsAre("replica 0-30", "down 30-60", "down 660-660"));
+    script.advance(std::chrono::hours(25));
+    EXPECT_EQ(script.cluster.roles().spans().front().begin, script.now());
 }
 
 TEST(WatchedCluster, ContinuesAnEventWhenWorkIsPlanned) {

@@ -1,0 +1,124 @@
+#pragma once
+
+#include "codec/cluster_decoder.hpp"
+#include "codec/member_decoder.hpp"
+#include "console/watched_cluster.hpp"
+
+#include <chrono>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace console {
+
+/// The keys and responses of one cluster, with a manual clock.
+class ClusterScript {
+public:
+    explicit ClusterScript(const std::string& scope = "demo")
+        : cluster(scope, std::nullopt), scope_(scope) {}
+
+    void key(const std::string& name, const std::string& value) { keys_[name] = value; }
+    void remove(const std::string& name) { keys_.erase(name); }
+    void member(const std::string& name, const std::string& role) {
+        key("members/" + name, R"({"conn_url":"postgres://h:5432/p","api_url":"http://)" + name +
+                                   R"(:8008/patroni","state":"running","role":")" + role + R"("})");
+        respond(name, role);
+    }
+    /// Sets the role in responses of the member, independent of its key. Empty: it does not
+    /// respond. "expired certificate": TLS fails.
+    void respond(const std::string& name, const std::string& role) { roles_[name] = role; }
+
+    void remove_keys() { keys_.clear(); }
+    /// Another cluster responds at the addresses of the members.
+    void set_scope(const std::string& scope) { scope_ = scope; }
+
+    void set_lag(const std::string& name, std::uint64_t bytes) { lags_[name] = bytes; }
+    void write(std::uint64_t bytes) { written_ += bytes; }
+
+    bool advance(std::chrono::seconds later = std::chrono::seconds(5)) {
+        now_ += later;
+        std::vector<patroni::codec::Entry> keys;
+        for (const auto& [name, value] : keys_) {
+            keys.push_back({name, value, ++revision_});
+        }
+        bool is_relevant = false;
+        if (keys.empty()) {
+            cluster.on_keys_lost(now_);
+        } else {
+            is_relevant = cluster.on_published(
+                std::make_shared<const patroni::Cluster>(patroni::codec::decode_cluster(
+                    cluster.scope(), "/service/" + cluster.scope() + "/", std::move(keys),
+                    patroni::codec::RawKeys::kept)),
+                now_);
+        }
+        patroni::Discovery polled;
+        polled.source = "etcd3";
+        polled.members = cluster.members();
+        std::vector<patroni::topology::Observation> responses;
+        for (const auto& one : polled.members) {
+            responses.push_back({answer(*one.name), now_, {}});
+        }
+        if (!cluster.has_lost_keys() || cluster.is_running(polled, responses, now_)) {
+            cluster.on_poll(std::move(polled), responses, now_, is_store_down);
+        }
+        is_removed = cluster.is_removed(now_);
+        return is_relevant;
+    }
+
+    patroni::WallTime now() const { return now_; }
+
+    std::vector<std::string> open() const {
+        std::vector<std::string> kinds;
+        for (const auto& problem : cluster.problems()) {
+            if (problem.is_open()) {
+                kinds.push_back(problem.what.kind);
+            }
+        }
+        return kinds;
+    }
+
+    WatchedCluster cluster;
+    bool is_store_down = false;
+    bool is_removed = false;
+
+private:
+    patroni::Result<patroni::MemberStatus> answer(const std::string& name) {
+        const std::string& role = roles_[name];
+        if (role.empty()) {
+            return patroni::Error{.kind = patroni::ErrorKind::timeout, .message = "no answer"};
+        }
+        if (role == "expired certificate") {
+            return patroni::Error{.kind = patroni::ErrorKind::tls, .message = role};
+        }
+        const std::string end = std::to_string(written_);
+        const std::string xlog =
+            role == "primary" ? R"({"location":)" + end + "}"
+                              : R"({"received_location":)" + end + R"(,"replayed_location":)" +
+                                    std::to_string(written_ - lags_[name]) + "}";
+        return patroni::codec::decode_member_status(
+            R"({"state":"running","role":")" + role + R"(","timeline":1,"xlog":)" + xlog +
+            R"(,"replication_state":"streaming","database_system_identifier":"7",)" +
+            R"("patroni":{"version":"4.1.4","scope":")" + scope_ + R"(","name":")" + name +
+            R"("}})");
+    }
+
+    std::map<std::string, std::string> keys_{{"initialize", "7"}, {"config", R"({"ttl":30})"}};
+    std::map<std::string, std::string> roles_;
+    std::string scope_;
+    std::map<std::string, std::uint64_t> lags_;
+    std::uint64_t revision_ = 0;
+    std::uint64_t written_ = 1'000'000'000;
+    patroni::WallTime now_{std::chrono::hours(400'000)};
+};
+
+inline ClusterScript healthy_cluster(const std::string& scope = "demo") {
+    ClusterScript script(scope);
+    script.key("leader", "pg1");
+    script.member("pg1", "primary");
+    script.member("pg2", "replica");
+    script.member("pg3", "replica");
+    script.advance();
+    return script;
+}
+
+}  // namespace console
