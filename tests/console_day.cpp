@@ -13,6 +13,7 @@
 #include <chrono>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,7 +26,7 @@ using std::chrono::steady_clock;
 
 constexpr seconds k_lasts{90};  // Longer than all alert delays.
 
-/// `scope` has three members, ".1" to ".3" after its name; the first one leads at the beginning.
+/// `scope` has three members, ".1" to ".3" after its name; the first one is the leader at first.
 using Happening = std::function<void(Simulator&, const std::string& scope)>;
 
 struct Trouble {
@@ -104,6 +105,29 @@ std::vector<Trouble> troubles() {
     };
 }
 
+/// Records the begin and the end of each critical alert.
+class Pager {
+public:
+    void update(const console::Alerts& alerts) {
+        std::set<console::Alerts::Cause> firing;
+        for (const auto& [cause, alert] : alerts.firing()) {
+            if (alert.problem.severity == patroni::Severity::critical) {
+                firing.insert(cause);
+                pages_[cause.cluster] += firing_.contains(cause) ? "" : alert.problem.kind;
+            }
+        }
+        for (const auto& cause : firing_) {
+            pages_[cause.cluster] += firing.contains(cause) ? "" : ", over";
+        }
+        firing_ = std::move(firing);
+    }
+    const std::map<std::string, std::string>& pages() const { return pages_; }
+
+private:
+    std::set<console::Alerts::Cause> firing_;
+    std::map<std::string, std::string> pages_;  ///< By cluster.
+};
+
 TEST(ConsoleDay, AlertsForTheRightProblems) {
     const auto kinds = troubles();
     Simulator sim;
@@ -144,23 +168,22 @@ TEST(ConsoleDay, AlertsForTheRightProblems) {
     fleet.start();
     runtime.run_for(seconds(5));
     ASSERT_EQ(fleet.rows().size(), 60U);
-    ASSERT_THAT(fleet.events().all(), testing::IsEmpty()) << "all of them are well";
+    ASSERT_THAT(fleet.events().all(), testing::IsEmpty()) << "all of them are healthy";
 
     const auto begin = steady_clock::now();
+    Pager pager;
+    const auto run_until = [&](steady_clock::time_point end) {
+        while (steady_clock::now() < end) {
+            runtime.run_for(std::chrono::milliseconds(100));
+            pager.update(fleet.alerts().at("eu1"));
+        }
+    };
     for (const auto& [at, happens] : plan) {
-        runtime.run_for(std::chrono::duration_cast<std::chrono::milliseconds>(
-            std::max(begin + at - steady_clock::now(), steady_clock::duration(0))));
+        run_until(begin + at);
         happens();
     }
-    runtime.run_for(seconds(60));
-    std::map<std::string, std::string> called;
-    for (const console::Event& event : fleet.events().all()) {
-        if (event.is_critical) {
-            std::string& calls = called[event.cluster];
-            calls += (calls.empty() ? "" : "; ") + event.kind + (event.ended ? ", over" : "");
-        }
-    }
-    EXPECT_EQ(called, expected);
+    run_until(steady_clock::now() + seconds(60));
+    EXPECT_EQ(pager.pages(), expected);
 }
 
 }  // namespace
