@@ -6,10 +6,14 @@ import (
 	"testing"
 )
 
+// The result must not depend on the module cache or the network, so the test has neither.
 func TestReferenceIsUpToDate(t *testing.T) {
-	expected, err := exec.Command("./write-reference", "--print").Output()
+	write := exec.Command("./write-reference", "--print")
+	write.Env = append(os.Environ(), "GOMODCACHE="+t.TempDir(), "GOPROXY=off")
+	write.Stderr = os.Stderr
+	expected, err := write.Output()
 	if err != nil {
-		t.Skip("needs a shell and go doc: ", err)
+		t.Fatal(err)
 	}
 	written, err := os.ReadFile("REFERENCE.md")
 	if err != nil || string(written) != string(expected) {
