@@ -1,21 +1,25 @@
 """Creates the wheel with the program `patctl`. A PEP 517 backend without dependencies.
 
 In a checkout, the wheel contains build/release/bin/patctl. If that does not exist, the backend builds a patctl without optimisation, in a third of the
-time. Without the compiler and libraries, the build fails. `--config-settings program=none` creates a wheel without the program.
+time. Without the compiler and libraries, the build fails.
+
+`--config-settings program=/PATH` packs another patctl, such as a static or cross-built one. `program=none` creates a wheel without the program.
+The program must have the version of the wheel. A file NOTICES beside the program is packed with it.
 """
 
 from __future__ import annotations
 
 import base64
+import contextlib
 import hashlib
 import io
+import json
 import pathlib
-import platform
 import re
 import shutil
+import struct
 import subprocess
 import sys
-import sysconfig
 import tarfile
 import zipfile
 
@@ -29,25 +33,35 @@ BUILD = (
      "-DPATRONI_BUILD_TESTS=OFF"],
     ["cmake", "--build", "build/wheel", "--target", "patctl"])
 NEEDED = ("cmake", "ninja", "clang++-19")
+#: The architectures in platform tags, by the class (1: 32 bits), byte order (1: little-endian) and machine in the ELF header.
+ARCHITECTURES = {(2, 1, 62): "x86_64", (2, 1, 183): "aarch64", (2, 1, 21): "ppc64le", (2, 2, 22): "s390x", (2, 1, 243): "riscv64",
+                 (1, 1, 3): "i686", (1, 1, 40): "armv7l"}
+#: The type of the ELF segment that names the dynamic loader.
+PT_INTERP = 3
 
 
 def build_wheel(wheel_directory: str, config_settings: dict[str, str] | None = None, metadata_directory: str | None = None) -> str:
     """Creates the wheel and returns its name."""
-    program = None if (config_settings or {}).get("program") == "none" else find_program()
     fields = project()
+    program = find_program((config_settings or {}).get("program"))
     files = {str(path.relative_to(HERE)): path.read_bytes() for path in sorted(HERE.glob("libpatroni/*")) if path.is_file()}
-    tag = "py3-none-any"
+    licences = {"LICENSE": licence()}
+    platforms = ["any"]
     info = f"libpatroni-{fields['version']}.dist-info/"
     if program:
-        files["libpatroni/bin/patctl"] = program
+        platforms = platforms_of(program)
+        check_version(program, fields["version"])
+        files["libpatroni/bin/patctl"] = program.read_bytes()
         files[info + "entry_points.txt"] = b"[console_scripts]\npatctl = libpatroni.program:main\n"
-        tag = f"py3-none-{platform_of(program)}"
-    files[info + "METADATA"] = metadata(fields)
-    files[info + "licenses/LICENSE"] = licence()
-    files[info + "WHEEL"] = f"Wheel-Version: 1.0\nGenerator: libpatroni\nRoot-Is-Purelib: {str(not program).lower()}\nTag: {tag}\n".encode()
+        if program.with_name("NOTICES").is_file():
+            licences["NOTICES"] = program.with_name("NOTICES").read_bytes()
+    files[info + "METADATA"] = metadata(fields, list(licences))
+    files.update({f"{info}licenses/{name}": content for name, content in licences.items()})
+    tags = "".join(f"Tag: py3-none-{platform}\n" for platform in platforms)
+    files[info + "WHEEL"] = f"Wheel-Version: 1.0\nGenerator: libpatroni\nRoot-Is-Purelib: {str(not program).lower()}\n{tags}".encode()
     rows = [f"{name},sha256={digest(content)},{len(content)}\n" for name, content in files.items()]
     files[info + "RECORD"] = "".join([*rows, f"{info}RECORD,,\n"]).encode()
-    name = f"libpatroni-{fields['version']}-{tag}.whl"
+    name = f"libpatroni-{fields['version']}-py3-none-{'.'.join(platforms)}.whl"
     with zipfile.ZipFile(pathlib.Path(wheel_directory, name), "w", zipfile.ZIP_DEFLATED) as wheel:
         for path, content in files.items():
             entry = zipfile.ZipInfo(path)  # With the date 1980, equal files result in equal wheels.
@@ -63,7 +77,7 @@ def build_sdist(sdist_directory: str, config_settings: dict[str, str] | None = N
     directory = f"libpatroni-{fields['version']}"
     sources = [HERE / name for name in ("backend.py", "pyproject.toml", "README.md")] + sorted(HERE.glob("libpatroni/*"))
     files = {str(path.relative_to(HERE)): path.read_bytes() for path in sources if path.is_file()}
-    files["PKG-INFO"], files["LICENSE"] = metadata(fields), licence()
+    files["PKG-INFO"], files["LICENSE"] = metadata(fields, ["LICENSE"]), licence()
     with tarfile.open(pathlib.Path(sdist_directory, directory + ".tar.gz"), "w:gz") as archive:
         for name, content in files.items():
             entry = tarfile.TarInfo(f"{directory}/{name}")
@@ -72,10 +86,17 @@ def build_sdist(sdist_directory: str, config_settings: dict[str, str] | None = N
     return directory + ".tar.gz"
 
 
-def find_program() -> bytes:
-    """Returns the content of patctl."""
+def find_program(setting: str | None) -> pathlib.Path | None:
+    """Returns the patctl to pack, for the value of `--config-settings program=`."""
+    if setting == "none":
+        return None
+    if setting is not None:
+        # pip runs the backend in another directory than that of the user.
+        if not pathlib.Path(setting).is_absolute() or not pathlib.Path(setting).is_file():
+            raise SystemExit(f"libpatroni: program={setting} is not the absolute path of a file. Give the absolute path of patctl, or `none`.")
+        return pathlib.Path(setting)
     if RELEASE.exists():
-        return RELEASE.read_bytes()
+        return RELEASE
     if not (PROJECT / "CMakePresets.json").exists():
         raise no_program("a source distribution does not contain the sources of patctl. Install a wheel")
     missing = [name for name in NEEDED if not shutil.which(name)]
@@ -85,7 +106,7 @@ def find_program() -> bytes:
     is_built = all(subprocess.run(command, cwd=PROJECT, stdout=sys.stderr, check=False).returncode == 0 for command in BUILD)
     if not is_built:
         raise no_program("patctl could not be built")
-    return QUICK.read_bytes()
+    return QUICK
 
 
 def no_program(reason: str) -> SystemExit:
@@ -93,34 +114,68 @@ def no_program(reason: str) -> SystemExit:
     return SystemExit(f"libpatroni: {reason}. If patctl is installed separately: pip install --config-settings program=none ...")
 
 
-def platform_of(program: bytes) -> str:
-    """Returns the platform tag for the oldest glibc that the program supports."""
-    versions = [int(minor) for minor in re.findall(rb"GLIBC_2\.(\d+)", program)]
-    if not versions:
-        return re.sub(r"[-.]", "_", sysconfig.get_platform())
-    return f"manylinux_2_{max(versions)}_{platform.machine()}"
+def check_version(program: pathlib.Path, version: str) -> None:
+    """Refuses a program of another version. A program that cannot run on this host must contain the version as a string."""
+    printed = ""
+    with contextlib.suppress(OSError, subprocess.SubprocessError):
+        printed = subprocess.run([program, "--version"], capture_output=True, text=True, timeout=60, check=True).stdout.strip()
+    if printed == f"patctl {version}":
+        return
+    if not printed and re.search(rb"(?<![\d.])" + re.escape(version.encode()) + rb"[\0\n]", program.read_bytes()):
+        return
+    found = f"reports `{printed}`" if printed else "does not run on this host and does not contain that version"
+    remedy = "Run scripts/build again" if program == RELEASE else "Build it from the same commit"
+    raise SystemExit(f"libpatroni: the wheel has version {version}, but {program} {found}. {remedy}.")
+
+
+def platforms_of(program: pathlib.Path) -> list[str]:
+    """Returns the platform tags for the architecture of the program and the oldest C library that it supports."""
+    content = program.read_bytes()
+    try:
+        magic, size, byte_order = struct.unpack_from("4sBB", content)
+        order = "<" if byte_order == 1 else ">"
+        machine, start, step, count = struct.unpack_from(order + ("18xH8xI10xHH" if size == 1 else "18xH12xQ14xHH"), content)
+        architecture = ARCHITECTURES.get((size, byte_order, machine)) if magic == b"\x7fELF" else None
+        segments = [struct.unpack_from(order + "I", content, start + number * step)[0] for number in range(count)] if architecture else []
+    except struct.error:
+        architecture = None
+    if not architecture:
+        raise SystemExit(f"libpatroni: {program} is not a Linux program for {', '.join(ARCHITECTURES.values())}. Give the path of patctl itself.")
+    if PT_INTERP not in segments:  # A static program needs no C library. pip accepts these versions on every architecture.
+        return [f"manylinux_2_17_{architecture}", f"musllinux_1_1_{architecture}"]
+    versions = [int(minor) for minor in re.findall(rb"GLIBC_2\.(\d+)", content)]
+    return [f"manylinux_2_{max(17, *versions)}_{architecture}" if versions else f"linux_{architecture}"]
+
+
+def section(name: str) -> str:
+    """Returns a section of pyproject.toml. Python before 3.11 has no TOML parser."""
+    return (HERE / "pyproject.toml").read_text(encoding="utf-8").split(f"[{name}]")[1].split("\n[")[0]
 
 
 def project() -> dict[str, str]:
     """Returns the fields of pyproject.toml, and the version of the project."""
-    text = (HERE / "pyproject.toml").read_text(encoding="utf-8").split("[project]")[1].split("\n[")[0]
-    fields = dict(re.findall(r'^([\w-]+) = "(.*)"$', text, re.MULTILINE))
-    # A checkout has the version in CMakeLists.txt, an sdist in PKG-INFO.
-    source, pattern = PROJECT / "CMakeLists.txt", r"project\(libpatroni VERSION ([\d.]+)"
+    return {**dict(re.findall(r'^([\w-]+) = "(.*)"$', section("project"), re.MULTILINE)), "version": project_version()}
+
+
+def project_version() -> str:
+    """Returns the version in PKG-INFO of an sdist, or the output of scripts/version in a checkout."""
     if (HERE / "PKG-INFO").exists():
-        source, pattern = HERE / "PKG-INFO", r"\nVersion: (.*)"
-    elif not source.exists():
-        raise SystemExit(f"libpatroni: {source} is missing, because pip before 21.3 copies this directory alone. "
+        return str(re.findall(r"\nVersion: (.*)", (HERE / "PKG-INFO").read_text(encoding="utf-8"))[0])
+    script = PROJECT / "scripts" / "version"
+    if not script.exists():
+        raise SystemExit(f"libpatroni: {script} is missing, because pip before 21.3 copies this directory alone. "
                          "Run `pip install --upgrade pip`, then try again.")
-    return {**fields, "version": re.findall(pattern, source.read_text(encoding="utf-8"))[0]}
+    return subprocess.run([script], cwd=PROJECT, stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
 
 
-def metadata(fields: dict[str, str]) -> bytes:
+def metadata(fields: dict[str, str], licences: list[str]) -> bytes:
     """Returns METADATA of the wheel, which is also PKG-INFO of the sdist."""
-    readme = (HERE / fields["readme"]).read_text(encoding="utf-8")
-    return (f"Metadata-Version: 2.4\nName: {fields['name']}\nVersion: {fields['version']}\nSummary: {fields['description']}\n"
-            f"License-Expression: {fields['license']}\nLicense-File: LICENSE\nRequires-Python: {fields['requires-python']}\n"
-            f"Description-Content-Type: text/markdown\n\n{readme}").encode()
+    lines = ["Metadata-Version: 2.4", f"Name: {fields['name']}", f"Version: {fields['version']}", f"Summary: {fields['description']}",
+             f"License-Expression: {fields['license']}", *(f"License-File: {name}" for name in licences),
+             f"Requires-Python: {fields['requires-python']}", "Description-Content-Type: text/markdown"]
+    for extra, requirements in re.findall(r"^(\w+) = (\[.*\])$", section("project.optional-dependencies"), re.MULTILINE):
+        lines += [f"Provides-Extra: {extra}", *(f'Requires-Dist: {one}; extra == "{extra}"' for one in json.loads(requirements))]
+    return "\n".join([*lines, "", (HERE / fields["readme"]).read_text(encoding="utf-8")]).encode()
 
 
 def licence() -> bytes:
