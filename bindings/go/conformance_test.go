@@ -29,7 +29,7 @@ func TestScenarios(t *testing.T) {
 			t.Fatal(err)
 		}
 		if phase.Story != last {
-			w = newWatcher(nil, nil, defaultSilence)
+			w = newWatcher(nil, nil, watchSettings{logger: quiet})
 			last, count = phase.Story, count+1
 		}
 		for _, received := range phase.Lines {

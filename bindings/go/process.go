@@ -55,7 +55,7 @@ func (p *process) hasEnded() bool {
 
 // run starts the program with these variables in its environment, and passes each line of its output to handle. It returns the reason for the
 // end of the program.
-func (p *process) run(ctx context.Context, command, variables []string, handle func(line)) error {
+func (p *process) run(ctx context.Context, command, variables []string, log func() *slog.Logger, handle func(line)) error {
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
 
@@ -63,7 +63,7 @@ func (p *process) run(ctx context.Context, command, variables []string, handle f
 	if err != nil {
 		return &Error{Kind: ErrConfig, Message: err.Error(), Delivery: NotSent}
 	}
-	var errorText errorOutput
+	errorText := errorOutput{log: log}
 	cmd := exec.CommandContext(ctx, command[0], command[1:]...)
 	cmd.Stdout, cmd.Stderr = writer, &errorText
 	cmd.Env = append(os.Environ(), variables...)
@@ -231,6 +231,7 @@ func (p *process) send(ctx context.Context, r request) (line, bool, error) {
 
 // errorOutput is the standard error of a program. It logs warnings and keeps the end of the other text.
 type errorOutput struct {
+	log        func() *slog.Logger
 	text       []byte
 	unfinished []byte // The incomplete last line.
 }
@@ -239,7 +240,7 @@ func (w *errorOutput) Write(text []byte) (int, error) {
 	lines := bytes.SplitAfter(append(w.unfinished, text...), []byte("\n"))
 	for _, line := range lines[:len(lines)-1] {
 		if bytes.HasPrefix(line, []byte("patctl: warning: ")) {
-			slog.Warn(string(bytes.TrimSpace(line)))
+			w.log().Warn(string(bytes.TrimSpace(line)))
 		} else {
 			w.text = tail(append(w.text, line...))
 		}

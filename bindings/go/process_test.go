@@ -159,8 +159,8 @@ func TestWarningIsLogged(t *testing.T) {
 	defer slog.SetDefault(slog.Default())
 	slog.SetDefault(slog.New(slog.NewTextHandler(&logged, nil)))
 	t.Setenv("FAKE", "warns")
-	w := newWatcher(nil, nil, defaultSilence)
-	err := newProcess(1, defaultSilence).run(w.life, []string{os.Args[0]}, nil, func(line) {})
+	w := newWatcher(nil, nil, watchSettings{})
+	err := newProcess(1, defaultSilence).run(w.life, []string{os.Args[0]}, nil, w.settings.log, func(line) {})
 	if err == nil || err.Error() != "patroni: config: the rest" {
 		t.Error(err)
 	}

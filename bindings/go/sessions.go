@@ -68,11 +68,11 @@ func (w *Watcher) OnCut(selection Selection, cut func()) (stop func()) {
 }
 
 // lostInUse removes and returns the sessions that must be closed now. It is called with the lock held.
-func (w *Watcher) lostInUse() []func() {
-	var lost []func()
+func (w *Watcher) lostInUse() []*session {
+	var lost []*session
 	for s := range w.sessions {
 		if w.isLostInUse(s.selection) {
-			lost = append(lost, s.cut)
+			lost = append(lost, s)
 			delete(w.sessions, s)
 		}
 	}

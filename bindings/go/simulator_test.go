@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"log/slog"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -60,9 +61,11 @@ func (s *simulator) watch(options ...WatchOption) *Watcher {
 	return watch(s.t, s.source(), options...)
 }
 
+var quiet = slog.New(slog.NewTextHandler(io.Discard, nil))
+
 func watch(t *testing.T, source string, options ...WatchOption) *Watcher {
 	t.Helper()
-	w, err := Watch(within(t, 10*time.Second), source, options...)
+	w, err := Watch(within(t, 10*time.Second), source, append([]WatchOption{Logger(quiet)}, options...)...)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,6 +3,7 @@ package patroni
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"os"
 	"strings"
 	"sync"
@@ -18,13 +19,13 @@ const (
 
 // Watcher follows one cluster, or all clusters in a DCS, for any number of pools and goroutines.
 type Watcher struct {
-	command    []string
-	variables  []string // Added to the environment of patctl.
-	maxSilence time.Duration
-	life       context.Context
-	end        context.CancelFunc
-	work       sync.WaitGroup // Its goroutines.
-	lastID     atomic.Uint64
+	command   []string
+	variables []string // Added to the environment of patctl.
+	settings  watchSettings
+	life      context.Context
+	end       context.CancelFunc
+	work      sync.WaitGroup // Its goroutines.
+	lastID    atomic.Uint64
 
 	mu       sync.Mutex
 	process  *process      // The last one with output.
@@ -49,13 +50,14 @@ func keyOf(scope string, group *int) clusterKey {
 	return clusterKey{scope, *group}
 }
 
-// WatchOption is an option of Watch: Scope, Program or Arguments.
+// WatchOption is an option of Watch: Scope, Logger, Program or Arguments.
 type WatchOption interface{ watch(*watchSettings) }
 
 type watchSettings struct {
 	program    string
 	arguments  []string
 	scope      string
+	logger     *slog.Logger
 	maxSilence time.Duration
 }
 
@@ -114,7 +116,7 @@ func Watch(ctx context.Context, source string, options ...WatchOption) (*Watcher
 		command = append(append(command, "--"), positional...)
 	}
 
-	w := newWatcher(command, variables, settings.maxSilence)
+	w := newWatcher(command, variables, settings)
 	w.work.Add(1)
 	go w.keepRunning()
 	if _, err := w.running(ctx, true); err != nil {
@@ -124,10 +126,10 @@ func Watch(ctx context.Context, source string, options ...WatchOption) (*Watcher
 	return w, nil
 }
 
-func newWatcher(command, variables []string, maxSilence time.Duration) *Watcher {
+func newWatcher(command, variables []string, settings watchSettings) *Watcher {
 	life, end := context.WithCancel(context.Background())
 	return &Watcher{
-		command: command, variables: variables, maxSilence: maxSilence, life: life, end: end, changed: make(chan struct{}),
+		command: command, variables: variables, settings: settings, life: life, end: end, changed: make(chan struct{}),
 		clusters: map[clusterKey]*Cluster{}, cleared: map[poolKey]cleared{}, sessions: map[*session]struct{}{}, readers: map[*reader]struct{}{},
 	}
 }
@@ -146,14 +148,18 @@ func (w *Watcher) keepRunning() {
 	delay := firstDelay
 	for number := uint64(1); w.life.Err() == nil; number++ {
 		start := time.Now()
-		p := newProcess(number, w.maxSilence)
-		err := p.run(w.life, w.command, w.variables, func(received line) { w.handle(p, received) })
+		p := newProcess(number, w.settings.maxSilence)
+		err := p.run(w.life, w.command, w.variables, w.settings.log, func(received line) { w.handle(p, received) })
 		w.mu.Lock()
 		w.lastErr = err
+		hasStarted := w.process != nil // Otherwise Watch returns the error.
 		w.notifyChanged()
 		w.mu.Unlock()
 		if time.Since(start) > resetAfter {
 			delay = firstDelay
+		}
+		if hasStarted && w.life.Err() == nil {
+			w.settings.log().Warn("patroni: lost patctl follow, trying again", "error", err, "delay", delay)
 		}
 		select {
 		case <-time.After(delay):
@@ -228,21 +234,24 @@ func (w *Watcher) handle(from *process, received line) {
 		w.process, w.lastErr = from, nil
 		w.notifyChanged()
 	}
+	var event Event
 	switch received.Event {
 	case "alive":
 	case "clear":
 		w.clear(received)
 	default:
-		w.update(from, received)
+		event = w.update(from, received)
 	}
 	lost := w.lostInUse()
 	w.mu.Unlock()
-	for _, cut := range lost {
-		cut()
+	for _, s := range lost {
+		s.cut()
 	}
+	w.logLost(lost)
+	w.logEvent(event)
 }
 
-func (w *Watcher) update(from *process, received line) {
+func (w *Watcher) update(from *process, received line) Event {
 	if received.Event == "current" && w.run != from.number {
 		w.run = from.number
 		w.clusters, w.cleared = map[clusterKey]*Cluster{}, map[poolKey]cleared{}
@@ -256,7 +265,9 @@ func (w *Watcher) update(from *process, received line) {
 	if now == nil {
 		now = &Cluster{Scope: received.Scope, Group: received.Group, Kind: "unknown"}
 	}
-	w.publish(Event{Kind: received.Event, At: received.At, Member: received.Member, Why: received.Why, Cluster: now})
+	event := Event{Kind: received.Event, At: received.At, Member: received.Member, Why: received.Why, Cluster: now}
+	w.publish(event)
+	return event
 }
 
 // Cluster returns the last known state of a cluster, or nil. An empty scope selects the only cluster. The default group of a Citus cluster is the

@@ -1,0 +1,56 @@
+package patroni
+
+import (
+	"log/slog"
+	"net"
+	"strconv"
+)
+
+// Logger sets the logger; the default is slog.Default(). The Watcher logs a new primary at the level Info. It logs a missing primary, closed
+// connections, and the warnings and restarts of patctl at the level Warn. The handler must return soon, because it delays events.
+func Logger(logger *slog.Logger) WatchOption {
+	return watchOption(func(settings *watchSettings) { settings.logger = logger })
+}
+
+func (s *watchSettings) log() *slog.Logger {
+	if s.logger == nil {
+		return slog.Default()
+	}
+	return s.logger
+}
+
+func (w *Watcher) logEvent(event Event) {
+	switch {
+	case (event.Kind == "writable" || event.Kind == "current") && event.Cluster.Writable != "":
+		w.logFor(event.Cluster.Scope, event.Cluster.Group).Info("patroni: new primary", "member", event.Cluster.Writable)
+	case event.Kind == "not_writable":
+		w.logFor(event.Cluster.Scope, event.Cluster.Group).Warn("patroni: no writable primary", "reason", event.Why)
+	}
+}
+
+// logLost logs one line for each server.
+func (w *Watcher) logLost(lost []*session) {
+	counts := map[poolKey]int{}
+	for _, s := range lost {
+		counts[s.selection.pool]++
+	}
+	for _, s := range lost {
+		if count := counts[s.selection.pool]; count > 0 {
+			w.logClosed(s.selection, "patroni: closed connections, because their writes could be lost", "count", count)
+			delete(counts, s.selection.pool)
+		}
+	}
+}
+
+func (w *Watcher) logClosed(selection Selection, message string, attributes ...any) {
+	address := net.JoinHostPort(selection.Host, strconv.Itoa(selection.Port))
+	w.logFor(selection.Scope, selection.Group).With("member", selection.Member.Name, "address", address).Warn(message, attributes...)
+}
+
+func (w *Watcher) logFor(scope string, group *int) *slog.Logger {
+	logger := w.settings.log().With("cluster", scope)
+	if group != nil {
+		return logger.With("group", *group)
+	}
+	return logger
+}
