@@ -17,6 +17,7 @@ from .model import (
            Selection,
 )
 from .monitor import Monitor, Plan
+from .options import ChangeOptions, Command, SelectOptions, Target
 
-__all__ = ["AsyncMonitor", "AsyncPlan", "Cluster", "ConfigurationError", "Event", "Guard", "HostPort", "Member", "Monitor", "Outcome",
-           "PatroniError", "PatroniTimeout", "Plan", "ScheduledSwitchover", "Selection"]
+__all__ = ["AsyncMonitor", "AsyncPlan", "ChangeOptions", "Cluster", "Command", "ConfigurationError", "Event", "Guard", "HostPort", "Member",
+           "Monitor", "Outcome", "PatroniError", "PatroniTimeout", "Plan", "ScheduledSwitchover", "SelectOptions", "Selection", "Target"]

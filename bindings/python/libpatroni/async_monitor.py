@@ -11,12 +11,13 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
 from .model import Event, Outcome, Selection
+from .options import ChangeOptions, Command, Target
 from .plan import BasePlan, Change
 from .request import Request
 from .subscription import Subscription
 
 if TYPE_CHECKING:
-    from typing_extensions import Self
+    from typing_extensions import Self, Unpack
 
 T = TypeVar("T")
 
@@ -45,7 +46,7 @@ class AsyncMonitor(BaseMonitor):
         """Like `Monitor.close`."""
         await asyncio.to_thread(self._end)
 
-    async def select(self, target: str = "primary", *, max_lag_bytes: int | None = None, tags: Mapping[str, str] | None = None,
+    async def select(self, target: Target = "primary", *, max_lag_bytes: int | None = None, tags: Mapping[str, str] | None = None,
                      names: Sequence[str] | None = None, or_primary: bool = True, wait: float = 30.0, scope: str | None = None,
                      group: int | None = None) -> Selection:
         """Like `Monitor.select`."""
@@ -59,7 +60,7 @@ class AsyncMonitor(BaseMonitor):
         """Like `Monitor.status`."""
         return await self._wait(self._status(), QUERY_LIMIT)
 
-    async def prepare(self, command: str, *, scope: str | None = None, **options: Any) -> AsyncPlan:
+    async def prepare(self, command: Command, *, scope: str | None = None, **options: Unpack[ChangeOptions]) -> AsyncPlan:
         """Like `Monitor.prepare`."""
         return await self._wait(Change.of(command, scope, options).prepare(partial(AsyncPlan, monitor=self)), QUERY_LIMIT)
 

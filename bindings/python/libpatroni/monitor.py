@@ -11,12 +11,13 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
 from .model import Event, Outcome, Selection
+from .options import ChangeOptions, Command, Target
 from .plan import BasePlan, Change
 from .request import Request
 from .subscription import Subscription
 
 if TYPE_CHECKING:
-    from typing_extensions import Self
+    from typing_extensions import Self, Unpack
 
 T = TypeVar("T")
 
@@ -41,7 +42,7 @@ class Monitor(BaseMonitor):
         """Ends the process and all waiting calls."""
         self._end()
 
-    def select(self, target: str = "primary", *, max_lag_bytes: int | None = None, tags: Mapping[str, str] | None = None,
+    def select(self, target: Target = "primary", *, max_lag_bytes: int | None = None, tags: Mapping[str, str] | None = None,
                names: Sequence[str] | None = None, or_primary: bool = True, wait: float = 30.0, scope: str | None = None,
                group: int | None = None) -> Selection:
         """Waits until a member matches, and returns one of the nearest.
@@ -60,7 +61,7 @@ class Monitor(BaseMonitor):
         """Returns the document of `patctl status -f json` (docs/schema/status-1.json)."""
         return self._wait(self._status(), QUERY_LIMIT)
 
-    def prepare(self, command: str, *, scope: str | None = None, **options: Any) -> Plan:
+    def prepare(self, command: Command, *, scope: str | None = None, **options: Unpack[ChangeOptions]) -> Plan:
         """Returns what a patctl command would do: `prepare("switchover", candidate="pg2")`. Changes nothing."""
         return self._wait(Change.of(command, scope, options).prepare(partial(Plan, monitor=self)), QUERY_LIMIT)
 

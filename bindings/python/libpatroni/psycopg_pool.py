@@ -34,6 +34,7 @@ from .guard import (
     sqlstate_of,
 )
 from .monitor import Monitor
+from .options import SelectOptions
 
 if TYPE_CHECKING:
     from typing_extensions import Self
@@ -189,7 +190,7 @@ class ConnectionPool(psycopg_pool.ConnectionPool[Connection]):
     or its `reconnect_timeout` has passed.
     """
 
-    def __init__(self, monitor: Monitor, conninfo: str = "", *, select: Mapping[str, Any] | None = None,
+    def __init__(self, monitor: Monitor, conninfo: str = "", *, select: SelectOptions | None = None,
                  connection_class: type[Connection] = Connection, kwargs: GivenParameters = None, **options: Any) -> None:
         self.route = _route(monitor, select, self, is_async=False)
         super().__init__(conninfo, connection_class=connection_class, kwargs=_with_route(kwargs, self.route), **options)
@@ -225,7 +226,7 @@ class ConnectionPool(psycopg_pool.ConnectionPool[Connection]):
 class AsyncConnectionPool(psycopg_pool.AsyncConnectionPool[AsyncConnection]):
     """Like `ConnectionPool`, with an AsyncMonitor."""
 
-    def __init__(self, monitor: AsyncMonitor, conninfo: str = "", *, select: Mapping[str, Any] | None = None,
+    def __init__(self, monitor: AsyncMonitor, conninfo: str = "", *, select: SelectOptions | None = None,
                  connection_class: type[AsyncConnection] = AsyncConnection, kwargs: GivenParameters = None, **options: Any) -> None:
         self.route = _route(monitor, select, self, is_async=True)
         super().__init__(conninfo, connection_class=connection_class, kwargs=_with_route(kwargs, self.route), **options)

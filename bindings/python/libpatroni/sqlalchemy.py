@@ -26,9 +26,11 @@ from .guard import CONNECT_TIMEOUT, Guard, check_arguments, is_login_error, sqls
 if TYPE_CHECKING:
     from sqlalchemy import Engine
     from sqlalchemy.ext.asyncio import AsyncEngine
+    from typing_extensions import Unpack
 
     from .async_monitor import AsyncMonitor
     from .monitor import Monitor
+    from .options import WaitingSelectOptions
 
 #: Where a connection keeps its guard.
 KEY = "libpatroni"
@@ -38,7 +40,7 @@ WAIT = 30.0
 ATTEMPTS = 3
 
 
-def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **select: Any) -> None:
+def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **select: Unpack[WaitingSelectOptions]) -> None:
     """Connects `engine` to the member that `monitor` selects. `select` are arguments of `Monitor.select`, such as `target="replica"`.
 
     `host`, `port` and `hostaddr` are ignored, even in the environment or a service file.
@@ -52,14 +54,15 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
         raise TypeError("an engine with creator=, async_creator= or pool= opens its own connections, so it cannot follow a cluster. "
                         "Pass the connection parameters in the URL or in connect_args.")
 
-    wait = select.pop("wait", WAIT)
+    selector: dict[str, Any] = dict(select)
+    wait = selector.pop("wait", WAIT)
 
     @event.listens_for(engine, "do_connect")
     def connect(dialect: Any, record: Any, arguments: Any, parameters: dict[str, Any]) -> Any:
         deadline = time.monotonic() + wait
         for attempt in range(1, ATTEMPTS + 1):
             try:
-                selection: Any = monitor.select(**select, wait=max(0.0, deadline - time.monotonic()))
+                selection: Any = monitor.select(**selector, wait=max(0.0, deadline - time.monotonic()))
                 guard = Guard(monitor, await_only(selection) if dialect.is_async else selection)
             except PatroniError as error:  # Programs repeat an OperationalError.
                 raise dialect.loaded_dbapi.OperationalError(str(error)) from error

@@ -1,0 +1,65 @@
+"""The types of options, so that a type checker finds a misspelt name or target."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from os import PathLike
+from typing import Literal, TypedDict
+
+#: The members to select from.
+Target = Literal["primary", "replica", "sync", "async", "standby_leader", "any"]
+#: The commands of patctl that change a cluster.
+Command = Literal["demote-cluster", "drain", "edit-config", "failover", "flush", "pause", "promote-cluster", "reinit", "reload", "remove",
+                  "restart", "resume", "switchover"]
+
+
+class SelectOptions(TypedDict, total=False):
+    """The arguments of `Monitor.select` without `wait`, for the `select` argument of a pool."""
+
+    target: Target
+    max_lag_bytes: int | None
+    tags: Mapping[str, str] | None
+    names: Sequence[str] | None
+    or_primary: bool
+    scope: str | None
+    group: int | None
+
+
+class WaitingSelectOptions(SelectOptions, total=False):
+    """Like `SelectOptions`, with `wait`."""
+
+    wait: float
+
+
+class ChangeOptions(TypedDict, total=False):
+    """The options of `Monitor.prepare`. `patctl COMMAND --help` describes them, with `-` instead of `_`."""
+
+    announce: float | str | None
+    any: bool
+    anyway: bool
+    api_password_file: str | PathLike[str] | None
+    api_user: str | None
+    apply: str | PathLike[str] | None
+    candidate: str | None
+    from_leader: bool
+    group: int | str | None
+    host: str | None
+    leader: str | None
+    member: str | list[str] | tuple[str, ...] | None
+    no_wait: bool
+    peer_token_file: str | PathLike[str] | None
+    pending: bool
+    pg: str | list[str] | tuple[str, ...] | None
+    pg_version: str | None
+    port: int | str | None
+    primary_slot_name: str | None
+    replace: str | PathLike[str] | None
+    restart_timeout: float | str | None
+    restore_command: str | None
+    resume: bool
+    role: Literal["leader", "primary", "standby-leader", "replica", "any"]
+    rolling: bool
+    scheduled: str | None
+    server: str | None
+    set: str | list[str] | tuple[str, ...] | None
+    timeout: float | str | None

@@ -1,0 +1,59 @@
+"""The types of options: mypy finds typing errors, and the types match patctl."""
+
+import inspect
+import re
+import subprocess
+import sys
+import typing
+
+import pytest
+from conftest import PACKAGE
+
+from libpatroni import ChangeOptions, Command, Monitor, SelectOptions
+
+PROGRAM = """\
+from sqlalchemy import Engine
+from libpatroni import AsyncMonitor, Monitor
+from libpatroni.psycopg_pool import ConnectionPool
+from libpatroni.sqlalchemy import follow
+
+async def use(monitor: Monitor, other: AsyncMonitor, engine: Engine) -> None:
+    monitor.select("replica")
+    monitor.select("replicas")  # wrong
+    await other.select("leader")  # wrong
+    monitor.prepare("switchover", candidate="pg2", announce=3)
+    monitor.prepare("switchover", canditate="pg2")  # wrong
+    await other.prepare("swichover")  # wrong
+    ConnectionPool(monitor, select={"target": "replica", "max_lag_bytes": 1})
+    ConnectionPool(monitor, select={"max_lag": 1})  # wrong
+    ConnectionPool(monitor, select={"target": "standby"})  # wrong
+    follow(engine, monitor, target="sync", wait=1)
+    follow(engine, monitor, targt="sync")  # wrong
+"""
+
+
+def test_mypy_finds_exactly_the_typing_errors(tmp_path):
+    pytest.importorskip("mypy")
+    (tmp_path / "program.py").write_text(PROGRAM)
+    result = subprocess.run([sys.executable, "-m", "mypy", "--strict", "--cache-dir=/dev/null", tmp_path / "program.py"],
+                            cwd=PACKAGE, capture_output=True, text=True, check=False)
+    found = set(re.findall(r"(\w+)\.py:(\d+): error", result.stdout))
+    assert found == {("program", str(number)) for number, line in enumerate(PROGRAM.splitlines(), 1) if "# wrong" in line}, result.stdout
+
+
+def test_the_options_are_those_of_select():
+    assert set(SelectOptions.__annotations__) == set(inspect.signature(Monitor.select).parameters) - {"self", "wait"}
+
+
+def test_the_commands_and_options_are_those_of_patctl(patctl):
+    def help_of(*command):
+        return subprocess.run([patctl, *command, "--help"], capture_output=True, text=True, check=False).stdout
+
+    def options(text):
+        return {name.replace("-", "_") for name in re.findall(r"^  (?:-\w,|   ) --([\w-]+)", text, re.MULTILINE)}
+
+    helps = {command: help_of(command) for command in set(re.findall(r"^  ([a-z][a-z-]+)", help_of(), re.MULTILINE))}
+    changes = {command: options(text) for command, text in helps.items() if "dry_run" in options(text)}
+    assert set(changes) == set(typing.get_args(Command))
+    of_the_monitor = options(helps["follow"]) - {"timeout"} | {"dry_run", "yes", "quiet", "explain"}
+    assert set().union(*changes.values()) - of_the_monitor == set(ChangeOptions.__annotations__)
