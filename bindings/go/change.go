@@ -3,6 +3,7 @@ package patroni
 import (
 	"context"
 	"encoding/json"
+	"slices"
 )
 
 // Step is a change to one cluster.
@@ -97,7 +98,7 @@ func (w *Watcher) change(ctx context.Context, change request) (*Outcome, error) 
 // Status is the current state of all clusters, as in `patctl status`.
 type Status struct {
 	Clusters []ClusterStatus `json:"clusters"`
-	// The whole document: docs/schema/status-1.json.
+	// The whole document: docs/schema/status-1.json. With a shared patctl follow, it has all clusters of that process.
 	Document json.RawMessage `json:"-"`
 }
 
@@ -127,5 +128,6 @@ func (w *Watcher) Status(ctx context.Context) (*Status, error) {
 	if err := json.Unmarshal(answer.Answer, &status); err != nil {
 		return nil, &Error{Kind: ErrProtocol, Message: err.Error(), Delivery: Answered}
 	}
+	status.Clusters = slices.DeleteFunc(status.Clusters, func(one ClusterStatus) bool { return w.isOtherCluster(one.Scope) })
 	return &status, nil
 }

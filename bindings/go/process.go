@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"log/slog"
 	"os"
@@ -25,7 +26,7 @@ const (
 	maxUnwritten   = 256 // Requests.
 )
 
-// process is one run of `patctl follow`.
+// process is one run of `patctl follow`, or one connection to a shared one.
 type process struct {
 	number     uint64
 	maxSilence time.Duration // Without output for this time, the program counts as hung.
@@ -84,6 +85,24 @@ func (p *process) run(ctx context.Context, command, variables []string, log func
 		return &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
 	}
 	// patctl exits when its output is closed. This also works behind a script, where a signal would only end the script.
+	wait, err := p.exchange(ctx, end, input, output, handle)
+	// The program has closed its output, so it must exit soon.
+	kill := time.AfterFunc(killDelay, func() { end(nil) })
+	waited := cmd.Wait()
+	kill.Stop()
+	end(nil)
+	wait()
+	if err == nil {
+		err = errorText.explain(waited)
+	}
+	return err
+}
+
+// exchange writes requests and reads lines until the output or the context ends, and closes the output. The error is nil if patctl has closed it.
+// Call wait after the end of the context.
+func (p *process) exchange(
+	ctx context.Context, end context.CancelCauseFunc, input io.Writer, output io.ReadCloser, handle func(line),
+) (wait func(), err error) {
 	stop := context.AfterFunc(ctx, func() { output.Close() })
 	var helpers sync.WaitGroup
 	helpers.Add(2)
@@ -103,20 +122,11 @@ func (p *process) run(ctx context.Context, command, variables []string, log func
 	if stop() {
 		output.Close()
 	}
-	// The program has closed its output, so it must exit soon.
-	kill := time.AfterFunc(killDelay, func() { end(nil) })
-	waited := cmd.Wait()
-	kill.Stop()
-	end(nil)
-	helpers.Wait()
-	if err == nil {
-		err = errorText.explain(waited)
-	}
-	return err
+	return helpers.Wait, err
 }
 
 // read returns nil when the program has closed its output.
-func (p *process) read(output *os.File, handle func(line), end context.CancelCauseFunc) error {
+func (p *process) read(output io.Reader, handle func(line), end context.CancelCauseFunc) error {
 	defer close(p.ended)
 	lines := bufio.NewScanner(output)
 	lines.Buffer(nil, longestLine)

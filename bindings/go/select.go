@@ -109,6 +109,9 @@ func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOp
 	if err := json.Unmarshal(answer.Answer, &selected); err != nil || selected.Postgres.Host == "" {
 		return Selection{}, &Error{Kind: ErrProtocol, Message: "patctl follow returned no address", Delivery: Answered}
 	}
+	if w.isOtherCluster(selected.Scope) {
+		return Selection{}, w.otherClusterError(selected.Scope)
+	}
 	return Selection{
 		Host: selected.Postgres.Host, Port: selected.Postgres.Port, Generation: selected.Generation, Member: selected.Member,
 		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), target == Primary, selected.Postgres},

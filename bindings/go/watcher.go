@@ -56,6 +56,7 @@ type WatchOption interface{ watch(*watchSettings) }
 type watchSettings struct {
 	program    string
 	arguments  []string
+	socket     string // The path of a shared patctl follow, or empty for a child process.
 	scope      string
 	logger     *slog.Logger
 	maxSilence time.Duration
@@ -85,23 +86,52 @@ func (s Scope) choose(r *request)             { r.Scope = string(s) }
 //
 // The source is a URL ("etcd3://10.0.0.1", "http://10.0.0.1:8008"), the path of a Patroni configuration file, or "" for the file that patctl finds
 // by default.
+//
+// The source "unix:/PATH" connects to a shared `patctl follow SOURCE --listen unix:/PATH` instead of starting patctl. Program and Arguments are then
+// an error, and Prepare returns ErrUnsupported. A lost connection counts as a restart of patctl.
 func Watch(ctx context.Context, source string, options ...WatchOption) (*Watcher, error) {
-	settings := watchSettings{program: os.Getenv("PATCTL"), maxSilence: defaultSilence}
+	settings := watchSettings{maxSilence: defaultSilence}
 	for _, option := range options {
 		option.watch(&settings)
+	}
+	var command, variables []string
+	var err error
+	if strings.HasPrefix(source, "unix:") {
+		settings.socket, err = socketPath(source, settings)
+	} else {
+		command, variables, err = commandFor(source, settings)
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	w := newWatcher(command, variables, settings)
+	w.work.Add(1)
+	go w.keepRunning()
+	if _, err := w.running(ctx, true); err != nil {
+		w.Close()
+		return nil, err
+	}
+	return w, nil
+}
+
+// commandFor returns the command line of patctl, and the variables to add to its environment.
+func commandFor(source string, settings watchSettings) (command, variables []string, err error) {
+	if settings.program == "" {
+		settings.program = os.Getenv("PATCTL")
 	}
 	if settings.program == "" {
 		settings.program = "patctl"
 	}
-	command := append([]string{settings.program, "follow"}, settings.arguments...)
-	var positional, variables []string
+	command = append([]string{settings.program, "follow"}, settings.arguments...)
+	var positional []string
 	switch {
 	case source == "":
 	case !strings.Contains(source, "://"):
 		if _, err := os.Stat(source); err != nil {
 			shown := source[strings.LastIndex(source, "@")+1:] // It may be a URL without a scheme, but with a password.
 			message := shown + ": " + errors.Unwrap(err).Error() + ". A URL begins with its scheme, such as etcd3:// or http://"
-			return nil, &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
+			return nil, nil, &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
 		}
 		command = append(command, "--config-file="+source)
 	case strings.Contains(source, "@"): // All users of this host can read the arguments of a process, but not its environment.
@@ -115,15 +145,7 @@ func Watch(ctx context.Context, source string, options ...WatchOption) (*Watcher
 	if len(positional) > 0 {
 		command = append(append(command, "--"), positional...)
 	}
-
-	w := newWatcher(command, variables, settings)
-	w.work.Add(1)
-	go w.keepRunning()
-	if _, err := w.running(ctx, true); err != nil {
-		w.Close()
-		return nil, err
-	}
-	return w, nil
+	return command, variables, nil
 }
 
 func newWatcher(command, variables []string, settings watchSettings) *Watcher {
@@ -134,7 +156,7 @@ func newWatcher(command, variables []string, settings watchSettings) *Watcher {
 	}
 }
 
-// Close ends patctl and all waiting calls, and returns when both have ended. A running change may have been carried out. Close the pools first:
+// Close ends patctl (or the connection to a shared one) and all waiting calls, and returns when both have ended. A running change may have been carried out. Close the pools first:
 // afterwards they only return ErrClosed.
 func (w *Watcher) Close() error {
 	w.end()
@@ -142,14 +164,20 @@ func (w *Watcher) Close() error {
 	return nil
 }
 
-// keepRunning starts patctl, and restarts it when it has ended.
+// keepRunning starts patctl or connects to it, and does so again after its end.
 func (w *Watcher) keepRunning() {
 	defer w.work.Done()
 	delay := firstDelay
 	for number := uint64(1); w.life.Err() == nil; number++ {
 		start := time.Now()
 		p := newProcess(number, w.settings.maxSilence)
-		err := p.run(w.life, w.command, w.variables, w.settings.log, func(received line) { w.handle(p, received) })
+		handle := func(received line) { w.handle(p, received) }
+		var err error
+		if w.settings.socket != "" {
+			err = p.connect(w.life, w.settings.socket, handle)
+		} else {
+			err = p.run(w.life, w.command, w.variables, w.settings.log, handle)
+		}
 		w.mu.Lock()
 		w.lastErr = err
 		hasStarted := w.process != nil // Otherwise Watch returns the error.
@@ -206,6 +234,9 @@ var errClosed = &Error{Kind: ErrClosed, Message: "the Watcher was closed", Deliv
 // ask sends a request. If the process ends before its response, and the request can be repeated, it is sent to the next process. ask also returns
 // the number of the process.
 func (w *Watcher) ask(ctx context.Context, r request, canRepeat bool) (line, uint64, error) {
+	if r.Scope == "" && r.Ask != "status" { // That question has no scope.
+		r.Scope = w.sharedScope()
+	}
 	for {
 		process, err := w.running(ctx, false)
 		if err != nil {
@@ -229,6 +260,9 @@ func (w *Watcher) ask(ctx context.Context, r request, canRepeat bool) (line, uin
 
 // handle processes a line that is not a response.
 func (w *Watcher) handle(from *process, received line) {
+	if w.isOtherCluster(received.Scope) {
+		return
+	}
 	w.mu.Lock()
 	if w.process != from {
 		w.process, w.lastErr = from, nil
