@@ -5,7 +5,6 @@ import (
 	"database/sql"
 	"database/sql/driver"
 	"errors"
-	"fmt"
 	"net"
 )
 
@@ -53,12 +52,18 @@ func (c *conn) connect(ctx context.Context, connector driver.Connector) (err err
 	}
 	switch {
 	case c.life.Err() != nil:
-		return CutError(c.selection)
+		return &Error{Kind: ErrReset, Message: "the login was ended, because " + c.selection.Member.Name + " is no longer the primary", Delivery: NotSent}
 	case !isInTime && !errors.Is(err, ctx.Err()):
-		return fmt.Errorf("%w while logging in", ctx.Err()) // lib/pq only knows that its socket was closed.
+		return loginError{ctx.Err()} // The error of lib/pq only shows that its socket was closed.
 	}
 	return err
 }
+
+// loginError is the error of a context that ended during a login.
+type loginError struct{ cause error }
+
+func (e loginError) Error() string { return e.cause.Error() + " while logging in" }
+func (e loginError) Unwrap() error { return e.cause }
 
 var errCut = errors.New("cut")
 
@@ -75,6 +80,21 @@ func (c *conn) begin(caller context.Context) (ctx context.Context, done func(err
 		}
 		if err != nil && caller.Err() == nil {
 			c.watcher.ReportError(c.selection, err)
+		}
+		return err
+	}
+}
+
+// beginStatement is begin for a statement that can write. lib/pq returns driver.ErrBadConn even after it has sent the statement, and database/sql
+// would then run the statement a second time.
+func (c *conn) beginStatement(caller context.Context) (context.Context, func(error) error) {
+	ctx, done := c.begin(caller)
+	if !c.selection.pool.isForWrites || !isLibPQ(c.Conn) {
+		return ctx, done
+	}
+	return ctx, func(err error) error {
+		if err = done(err); errors.Is(err, driver.ErrBadConn) {
+			return &Error{Kind: ErrReset, Message: "the connection to " + c.selection.Member.Name + " ended during a statement", Delivery: MayHaveBeenSent}
 		}
 		return err
 	}
@@ -132,7 +152,7 @@ func (c *conn) ExecContext(ctx context.Context, query string, args []driver.Name
 	if !isExecer {
 		return nil, driver.ErrSkip
 	}
-	ctx, done := c.begin(ctx)
+	ctx, done := c.beginStatement(ctx)
 	result, err := inner.ExecContext(ctx, query, args)
 	return result, done(err)
 }
@@ -142,7 +162,7 @@ func (c *conn) QueryContext(ctx context.Context, query string, args []driver.Nam
 	if !isQueryer {
 		return nil, driver.ErrSkip
 	}
-	ctx, done := c.begin(ctx)
+	ctx, done := c.beginStatement(ctx)
 	return newRows(done)(inner.QueryContext(ctx, query, args))
 }
 

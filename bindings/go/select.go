@@ -3,6 +3,7 @@ package patroni
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"time"
 )
 
@@ -96,6 +97,10 @@ func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOp
 		defer cancel()
 	}
 	answer, run, err := w.ask(ctx, r, true)
+	var failure *Error
+	if errors.As(err, &failure) && failure.Delivery == MayHaveBeenSent { // No statement has reached a server.
+		err = &Error{Kind: failure.Kind, Message: failure.Message, Delivery: NotSent}
+	}
 	if err != nil {
 		return Selection{}, err
 	}

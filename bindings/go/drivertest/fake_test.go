@@ -64,18 +64,21 @@ func follow(members []string) {
 		if request.Ask == "report" && request.Generation != 0 && request.SQLState != "57P01" {
 			send("clear", map[string]any{"clear": map[string]any{"target": request.Target, "postgres": request.Postgres, "generation": request.Generation}})
 		}
+		var failure any
 		if request.Ask == "select" {
+			failure = patroni.Error{Kind: patroni.ErrTimeout, Message: "no member matches", Delivery: patroni.NotSent}
 			for i, member := range members {
 				address := net.TCPAddr{}
 				fmt.Sscanf(member, "127.0.0.1:%d", &address.Port)
 				if (i == 0) == (request.Target == patroni.Primary) && !unreachable[address.Port] {
 					answer = map[string]any{"scope": "demo", "postgres": patroni.Address{Host: "127.0.0.1", Port: address.Port}, "generation": 1,
 						"member": map[string]any{"name": member}}
+					failure = nil
 					break
 				}
 			}
 		}
-		send("answer", map[string]any{"id": request.ID, "answer": answer})
+		send("answer", map[string]any{"id": request.ID, "answer": answer, "error": failure})
 	}
 }
 
@@ -97,13 +100,15 @@ func watch(t testing.TB, members ...*server) *patroni.Watcher {
 const all = math.MaxInt
 
 // server is a simulated PostgreSQL. It accepts every login, and returns an empty result for every statement. The statement "sleep" takes 300 ms,
-// and "hang" never ends. hang(true) makes the server itself unresponsive.
+// "hang" never ends, "fail SQLSTATE" fails, and "exit" and "COMMIT" close the session without a response.
+// hang(true) makes the server itself unresponsive.
 type server struct {
 	listener net.Listener
 
 	mu       sync.Mutex
 	hangs    bool
 	sessions []net.Conn
+	exits    int                 // The number of sessions that a statement has closed.
 	started  []map[string]string // The parameters of each login.
 }
 
@@ -206,7 +211,19 @@ func (s *server) talk(session net.Conn) {
 		if !isQuery || query.String == "hang" {
 			continue
 		}
-		switch query.String {
+		switch command, state, _ := strings.Cut(query.String, " "); strings.ToLower(command) {
+		case "exit", "commit":
+			s.mu.Lock()
+			s.exits++
+			s.mu.Unlock()
+			session.Close()
+			return
+		case "begin":
+			backend.Send(&pgproto3.CommandComplete{CommandTag: []byte("BEGIN")})
+			backend.Send(&pgproto3.ReadyForQuery{TxStatus: 'T'})
+			continue
+		case "fail":
+			backend.Send(&pgproto3.ErrorResponse{Severity: "ERROR", SeverityUnlocalized: "ERROR", Code: state})
 		case "sleep":
 			time.Sleep(300 * time.Millisecond)
 			fallthrough

@@ -20,34 +20,52 @@ const fakeDSN = "postgres://app@/shop?sslmode=disable"
 // execute runs a statement on a connection of a pool.
 type execute func(ctx context.Context, query string) error
 
-var pools = map[string]func(t testing.TB, watcher *patroni.Watcher, target patroni.Target) execute{
-	"pgxpool": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target) execute {
-		config, err := pgxpool.ParseConfig(fakeDSN + "&default_query_exec_mode=simple_protocol")
-		if err != nil {
-			t.Fatal(err)
-		}
-		pgxhook.Follow(config, watcher, target)
-		pool, err := pgxpool.NewWithConfig(t.Context(), config)
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(pool.Close)
+type openPool func(*patroni.Watcher, patroni.Target, ...patroni.SelectOption) execute
+
+var pools = map[string]func(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute{
+	"pgxpool": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute {
+		pool := openPgxpool(t, watcher, target, options...)
 		return func(ctx context.Context, query string) error {
 			_, err := pool.Exec(ctx, query)
 			return err
 		}
 	},
-	"stdlib": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target) execute {
-		return connect(t, watcher, new(stdlib.Driver).OpenConnector, fakeDSN+"&default_query_exec_mode=simple_protocol", target)
+	"OpenDBFromPool": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute {
+		db := stdlib.OpenDBFromPool(openPgxpool(t, watcher, target, options...))
+		t.Cleanup(func() { db.Close() })
+		return func(ctx context.Context, query string) error {
+			_, err := db.ExecContext(ctx, query)
+			return err
+		}
 	},
-	"pq": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target) execute {
-		return connect(t, watcher, pq.NewConnector, fakeDSN, target)
+	"stdlib": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute {
+		return connect(t, watcher, new(stdlib.Driver).OpenConnector, fakeDSN+"&default_query_exec_mode=simple_protocol", target, options...)
+	},
+	"pq": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute {
+		return connect(t, watcher, pq.NewConnector, fakeDSN, target, options...)
 	},
 }
 
-func connect[C driver.Connector](t testing.TB, watcher *patroni.Watcher, open func(string) (C, error), dsn string, target patroni.Target) execute {
+func openPgxpool(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) *pgxpool.Pool {
 	t.Helper()
-	connector, err := patroni.NewConnector(watcher, open, dsn, target)
+	config, err := pgxpool.ParseConfig(fakeDSN + "&default_query_exec_mode=simple_protocol")
+	if err != nil {
+		t.Fatal(err)
+	}
+	pgxhook.Follow(config, watcher, target, options...)
+	pool, err := pgxpool.NewWithConfig(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(pool.Close)
+	return pool
+}
+
+func connect[C driver.Connector](
+	t testing.TB, watcher *patroni.Watcher, open func(string) (C, error), dsn string, target patroni.Target, options ...patroni.SelectOption,
+) execute {
+	t.Helper()
+	connector, err := patroni.NewConnector(watcher, open, dsn, target, options...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,16 +79,18 @@ func connect[C driver.Connector](t testing.TB, watcher *patroni.Watcher, open fu
 }
 
 // forEachPool runs a test for all drivers at the same time.
-func forEachPool(t *testing.T, test func(t *testing.T, open func(watcher *patroni.Watcher, target patroni.Target) execute)) {
+func forEachPool(t *testing.T, test func(t *testing.T, open openPool)) {
 	for name, open := range pools {
 		t.Run(name, func(t *testing.T) {
-			test(t, func(watcher *patroni.Watcher, target patroni.Target) execute { return open(t, watcher, target) })
+			test(t, func(watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute {
+				return open(t, watcher, target, options...)
+			})
 		})
 	}
 }
 
 func TestEndedConnectionIsNotHandedOut(t *testing.T) {
-	forEachPool(t, func(t *testing.T, open func(*patroni.Watcher, patroni.Target) execute) {
+	forEachPool(t, func(t *testing.T, open openPool) {
 		primary := serve(t)
 		run := open(watch(t, primary), patroni.Primary)
 		for range 3 {
@@ -87,7 +107,7 @@ func TestEndedConnectionIsNotHandedOut(t *testing.T) {
 
 // pg_terminate_backend is not a shutdown.
 func TestOtherConnectionsStay(t *testing.T) {
-	forEachPool(t, func(t *testing.T, open func(*patroni.Watcher, patroni.Target) execute) {
+	forEachPool(t, func(t *testing.T, open openPool) {
 		primary := serve(t)
 		run := open(watch(t, primary), patroni.Primary)
 		failures := func() (count int) {
@@ -106,7 +126,7 @@ func TestOtherConnectionsStay(t *testing.T) {
 			t.Fatal(count)
 		}
 		time.AfterFunc(100*time.Millisecond, func() { primary.end("57P01", 1) })
-		if count := failures(); count > 1 { // database/sql repeats a statement of lib/pq.
+		if count := failures(); count != 1 {
 			t.Error("one session was terminated, but this number of statements failed: ", count)
 		}
 		time.Sleep(50 * time.Millisecond)
@@ -117,7 +137,7 @@ func TestOtherConnectionsStay(t *testing.T) {
 }
 
 func TestHungReplica(t *testing.T) {
-	forEachPool(t, func(t *testing.T, open func(*patroni.Watcher, patroni.Target) execute) {
+	forEachPool(t, func(t *testing.T, open openPool) {
 		nearest, other := serve(t), serve(t)
 		nearest.hang(true)
 		run := open(watch(t, serve(t), nearest, other), patroni.Replica)
@@ -146,7 +166,7 @@ func TestShortDeadline(t *testing.T) {
 
 // Running statements must not block the connections of the pool for long when their host hangs.
 func TestHostHangsLater(t *testing.T) {
-	forEachPool(t, func(t *testing.T, open func(*patroni.Watcher, patroni.Target) execute) {
+	forEachPool(t, func(t *testing.T, open openPool) {
 		nearest, other := serve(t), serve(t)
 		run := open(watch(t, serve(t), nearest, other), patroni.Replica)
 		if err := run(within(t, 5*time.Second), ""); err != nil {

@@ -1,0 +1,98 @@
+package patroni
+
+import (
+	"context"
+	"database/sql/driver"
+	"errors"
+	"io"
+	"net"
+	"os"
+	"reflect"
+	"strings"
+)
+
+// ErrorIsRetryable reports whether the failed transaction is certainly not committed, and another attempt can succeed. It accepts errors of this
+// package, pgx and lib/pq, including wrapped ones. It is true in these cases:
+//
+//   - No member matched in time, or the server accepted no connection.
+//   - The server rolled back after a serialization failure or a deadlock, or it is read-only (SQLSTATE 40001, 40P01, 25006).
+//
+// Repeat the whole transaction, and limit the attempts. A script or procedure with its own COMMIT may have committed earlier transactions.
+//
+// It is false if the connection was lost during a statement or COMMIT: see OutcomeIsUnknown.
+func ErrorIsRetryable(err error) bool {
+	return classify(err, false) == notCommitted && !errors.Is(err, context.Canceled)
+}
+
+// OutcomeIsUnknown reports whether the connection or the context ended before the server's response. A COMMIT, or a statement outside a
+// transaction, may then be committed or not. Repeat it only if it can run twice, like a read, or check its effect first.
+//
+// An error does not show which statement failed. If it was inside a transaction and you have not sent COMMIT, you can repeat the transaction.
+// The result is also true if the context ends while a pool waits for a connection, because the pool then returns only the context's error.
+func OutcomeIsUnknown(err error) bool { return classify(err, false) == mayBeCommitted }
+
+// errorClass is ordered: among joined errors, the highest class takes precedence.
+type errorClass int
+
+const (
+	otherError errorClass = iota
+	notCommitted
+	mayBeCommitted
+)
+
+// classify ignores SafeToRetry of pgx and driver.ErrBadConn as signs of an unsent statement. The drivers also use them after they have sent it.
+func classify(err error, isLogin bool) errorClass {
+	if err == nil {
+		return otherError
+	}
+	_, isOwnLogin := err.(loginError)
+	isLogin = isLogin || isOwnLogin || reflect.TypeOf(err).String() == "*pgconn.ConnectError"
+	lost := mayBeCommitted
+	if isLogin {
+		lost = notCommitted
+	}
+	switch typed := err.(type) {
+	case *Error:
+		switch {
+		case typed.Delivery == MayHaveBeenSent:
+			return lost
+		case typed.Delivery == NotSent && (typed.Kind == ErrTimeout || typed.Kind == ErrReset):
+			return notCommitted
+		}
+		return otherError
+	case interface{ SQLState() string }:
+		return classOfState(typed.SQLState(), lost)
+	case *net.OpError:
+		if typed.Op == "dial" {
+			return notCommitted
+		}
+		return lost
+	case interface{ Unwrap() []error }:
+		class := otherError
+		for _, one := range typed.Unwrap() {
+			class = max(class, classify(one, isLogin))
+		}
+		return class
+	}
+	switch err {
+	case io.EOF, io.ErrUnexpectedEOF, driver.ErrBadConn, net.ErrClosed, os.ErrDeadlineExceeded, context.DeadlineExceeded, context.Canceled:
+		return lost
+	}
+	if err.Error() == "conn closed" { // Of pgx. It has no other mark.
+		return lost
+	}
+	return classify(errors.Unwrap(err), isLogin)
+}
+
+func classOfState(state string, lost errorClass) errorClass {
+	switch state {
+	case "40001", "40P01", "25006", "57P03", "53300", "08001", "08004": // The last four reject a login.
+		return notCommitted
+	case "57P01", "57P02", "40003": // A shutdown can end the session after the commit, while it waits for a synchronous standby.
+		return lost
+	}
+	if strings.HasPrefix(state, "08") {
+		return lost
+	}
+	return otherError
+}
