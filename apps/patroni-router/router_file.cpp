@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <filesystem>
 #include <functional>
 #include <set>
@@ -480,7 +481,10 @@ private:
         }
         if (!driver.pgbouncer.empty()) {
             const auto number = std::hash<std::string>()(driver.pgbouncer + " " + driver.database);
-            driver.mark = settings_.control + ".paused-" + std::to_string(number);
+            // The directory of systemd's StateDirectory= also survives a reboot.
+            const char* state = std::getenv("STATE_DIRECTORY");
+            driver.mark = (state != nullptr ? std::string(state) + "/" : settings_.control + ".") +
+                          "paused-" + std::to_string(number);
             driver.pauses_on_stop = section.boolean("pause_on_stop").value_or(true);
             check_pgbouncer(section, driver);
         }
