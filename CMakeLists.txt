@@ -1,5 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
-project(libpatroni VERSION 0.1.0 LANGUAGES C CXX
+file(STRINGS VERSION patroni_release)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS VERSION)
+project(libpatroni VERSION ${patroni_release} LANGUAGES C CXX
         DESCRIPTION "Client library and command line for PostgreSQL clusters under Patroni")
 # The binary interface of the shared libraries. Add 1 when it breaks programs of the last release: tests/compat/run reports that.
 # The files are named after it as well, so that an installation keeps the libraries of earlier interfaces.
@@ -32,6 +34,7 @@ include(GNUInstallDirs)
 include(PatroniCompiler)
 include(PatroniDependencies)
 include(PatroniLayers)
+include(PatroniVersion)
 
 add_subdirectory(src)
 if(PATRONI_BUILD_SIMULATOR)

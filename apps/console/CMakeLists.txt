@@ -14,7 +14,6 @@ add_custom_command(OUTPUT "${embedded}"
 add_custom_target(console_assets DEPENDS "${embedded}") # without it, the file would need the libraries of patctl_console
 add_library(patctl_console STATIC ${sources} "${embedded}")
 add_dependencies(patctl_console console_assets)
-target_compile_definitions(patctl_console PRIVATE PATRONI_VERSION="${PROJECT_VERSION}")
 target_link_libraries(patctl_console
     PUBLIC patctl_commands patroni_serve patroni_boost
     PRIVATE patroni_compiler patroni::zlib patroni::sqlite Threads::Threads ${CMAKE_DL_LIBS})

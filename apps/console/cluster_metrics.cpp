@@ -1,3 +1,4 @@
+#include "base/build_version.hpp"
 #include "base/postgres_version.hpp"
 #include "base/wall_now.hpp"
 #include "console/api_documents.hpp"
@@ -349,7 +350,7 @@ void add_process(const FleetMonitor& fleet, const OwnCounts& own, MetricsPage& p
         page.add({}, history->lost_events());
     }
     page.begin("patctl_build_info", "gauge", "Version of this process; always 1.");
-    page.add({{"version", PATRONI_VERSION}}, std::uint64_t{1});
+    page.add({{"version", patroni::build_version()}}, std::uint64_t{1});
     rusage usage{};
     getrusage(RUSAGE_SELF, &usage);
     page.begin("process_cpu_seconds_total", "counter", "CPU time of this process.");

@@ -3,6 +3,5 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp")
 add_library(patctl_commands STATIC ${sources})
 target_include_directories(patctl_commands PUBLIC
     "${PROJECT_SOURCE_DIR}/apps" "${PROJECT_SOURCE_DIR}/src")
-target_compile_definitions(patctl_commands PRIVATE PATRONI_VERSION="${PROJECT_VERSION}")
 target_link_libraries(patctl_commands
     PUBLIC patroni_whole patroni_postgres PRIVATE patroni_compiler)

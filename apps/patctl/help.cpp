@@ -1,5 +1,6 @@
 #include "patctl/help.hpp"
 
+#include "base/build_version.hpp"
 #include "base/text.hpp"
 
 #include <algorithm>
@@ -138,7 +139,7 @@ std::string command_help(const CommandRow& command) {
 }
 
 std::string manual(const FurtherCommands& further) {
-    std::string text = ".TH PATCTL 1 \"\" \"patctl " PATRONI_VERSION
+    std::string text = std::string(".TH PATCTL 1 \"\" \"patctl ") + patroni::build_version() +
                        "\" \"User Commands\"\n.SH NAME\npatctl \\- inspect and manage PostgreSQL "
                        "clusters run by Patroni\n"
                        ".SH OVERVIEW\n" +

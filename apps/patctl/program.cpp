@@ -1,5 +1,6 @@
 #include "patctl/program.hpp"
 
+#include "base/build_version.hpp"
 #include "base/closest.hpp"
 #include "patctl/commands.hpp"
 #include "patctl/completion.hpp"
@@ -98,7 +99,7 @@ int dispatch(const std::vector<std::string>& arguments, Terminal& terminal,
     }
     const bool is_ours = other == further.end() || find_command(word) != nullptr;
     if (is_ours && std::ranges::count(arguments, "--version") > 0) {
-        terminal.out("patctl " PATRONI_VERSION "\n");
+        terminal.out(std::string("patctl ") + patroni::build_version() + "\n");
         return exit_done;
     }
     if (index == arguments.size()) {

@@ -6,6 +6,5 @@ target_link_libraries(patroni_route PUBLIC patroni_serve PRIVATE patroni_postgre
 
 add_executable(patroni-router patroni_router.cpp control.cpp)
 target_link_libraries(patroni-router PRIVATE patroni_route patroni_compiler)
-target_compile_definitions(patroni-router PRIVATE PATRONI_VERSION="${PROJECT_VERSION}")
 patroni_program(patroni-router)
 set_target_properties(patroni-router PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")

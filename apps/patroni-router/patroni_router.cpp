@@ -1,4 +1,5 @@
 // The program patroni-router; see docs/router.md.
+#include "base/build_version.hpp"
 #include "base/text.hpp"
 #include "patroni-router/control.hpp"
 #include "patroni-router/router.hpp"
@@ -267,14 +268,14 @@ int main(int argc, char** argv) {
             return 0;
         }
         if (word == "--version") {
-            std::cout << "patroni-router " PATRONI_VERSION "\n";
+            std::cout << "patroni-router " << patroni::build_version() << "\n";
             return 0;
         }
     }
     if (words == std::vector<std::string>{"man"}) {
         std::cout
-            << ".TH PATRONI-ROUTER 1 \"\" \"patroni-router " PATRONI_VERSION
-               "\" \"User Commands\"\n.SH NAME\npatroni-router \\- connects PostgreSQL clients to "
+            << ".TH PATRONI-ROUTER 1 \"\" \"patroni-router " << patroni::build_version()
+            << "\" \"User Commands\"\n.SH NAME\npatroni-router \\- connects PostgreSQL clients to "
                "the right member of a Patroni cluster\n.SH OVERVIEW\n"
             << patroni::verbatim_troff(k_usage) << ".SH SEE ALSO\n.BR patctl (1)\n";
         return 0;

@@ -1,5 +1,6 @@
 #include "protocol/request_text.hpp"
 
+#include "base/build_version.hpp"
 #include "base/text.hpp"
 
 #include <algorithm>
@@ -89,7 +90,7 @@ Result<std::string> request_text(const Request& request, std::string_view host, 
         append_header(text, "Host", host);
     }
     if (!find_header(request.headers, "User-Agent")) {
-        append_header(text, "User-Agent", "libpatroni/" PATRONI_VERSION);
+        append_header(text, "User-Agent", std::string("libpatroni/") + build_version());
     }
     append_header(text, "Connection", keep_alive ? "keep-alive" : "close");
     for (const auto& [name, value] : request.headers) {

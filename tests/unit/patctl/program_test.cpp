@@ -95,7 +95,9 @@ TEST(Program, PrintsItsVersion) {
     for (const auto& words : {Words{"--version"}, Words{"status", "--version"}}) {
         const auto printed = patctl(words);
         EXPECT_EQ(printed.code, 0);
-        EXPECT_THAT(printed.out, ::testing::MatchesRegex("patctl [0-9]+\\.[0-9]+\\.[0-9]+\n"));
+        EXPECT_THAT(printed.out,
+                    ::testing::MatchesRegex(
+                        "patctl [0-9]+\\.[0-9]+\\.[0-9]+(\\+[0-9]{14}\\.g[0-9a-f]{7})?\n"));
     }
 }
 
