@@ -16,6 +16,8 @@ namespace follow {
 
 // The requests that `patctl follow` reads: one JSON object per line. The answer has the same `id`.
 
+inline constexpr std::size_t k_max_line_bytes = 1024 * 1024;
+
 /// `Monitor::select`.
 struct Select {
     patroni::Selector selector;

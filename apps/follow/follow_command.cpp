@@ -1,13 +1,18 @@
 #include "follow/follow_command.hpp"
 
+#include "client/runtime_impl.hpp"
 #include "follow/follower.hpp"
 #include "follow/input_reader.hpp"
+#include "follow/socket_clients.hpp"
 #include "patctl/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/known_members.hpp"
 #include "patctl/source.hpp"
 #include "patctl/stop_signals.hpp"
+#include "serve/listener.hpp"
+#include "serve/process.hpp"
+#include "serve/systemd.hpp"
 
 #include <optional>
 #include <string>
@@ -37,6 +42,9 @@ patroni::Result<void> check_options(const Options& options) {
     if (options.format && options.format != patctl::Format::json) {
         return patctl::misuse("follow only prints JSON");
     }
+    if (options.listen && !options.listen->starts_with("unix:")) {
+        return patctl::misuse("--listen: expected a Unix socket, such as unix:/run/patctl/follow");
+    }
     for (const auto& file :
          {options.password_file, options.token_file, options.api_password_file}) {
         if (file == "-") {
@@ -47,32 +55,52 @@ patroni::Result<void> check_options(const Options& options) {
     return {};
 }
 
-/// Runs until the output is closed, all requests are answered, or the Monitor ends. Returns the
-/// exit code.
-int follow(const Options& options, const patctl::ResolvedSource& source, Terminal& terminal) {
-    patroni::Runtime runtime;
-    std::optional<std::string> end;
-    const auto stop = [&] { runtime.stop(); };
-    const patctl::StopSignals signals(runtime, stop);
-    patroni::MonitorOptions how{.known =
-                                    patctl::load_known_members(source.seeds, terminal.environment)};
-    how.lock_grace = options.lock_grace.value_or(how.lock_grace);
-    std::vector<std::string> arguments = options.source_words;
+void serve_standard_input(Followed& followed, const Options& options, Terminal& terminal) {
+    followed.change_arguments = options.source_words;
     if (options.url) {
-        arguments.push_back(*options.url);
+        followed.change_arguments->push_back(*options.url);
     }
-    Follower follower(
-        runtime, source, std::move(how), std::move(arguments),
-        [&](const std::string& line) { terminal.out(line); },
-        [&](const std::string& reason) {
-            end = reason;
-            runtime.stop();
-        });
-    const InputReader reader(runtime, STDIN_FILENO, STDOUT_FILENO,
+    const auto stop = [&] { followed.runtime.stop(); };
+    Follower follower(followed, [&](const std::string& line) { terminal.out(line); });
+    const InputReader reader(followed.runtime, STDIN_FILENO, STDOUT_FILENO,
                              {.on_line = [&](const std::string& line) { follower.on_line(line); },
                               .on_end = [&] { follower.on_input_end(stop); },
                               .on_output_closed = stop});
-    runtime.run_until_stopped();
+    followed.runtime.run_until_stopped();
+}
+
+/// Changes are refused, because they would use the credentials of this process. Throws Failure.
+void serve_socket(Followed& followed, const std::string& address, Terminal& terminal) {
+    constexpr int k_owner_and_group = 0660;
+    patroni::serve::prepare_process();
+    SocketClients clients(followed);
+    patroni::serve::Listener listener(
+        followed.runtime.impl().context,
+        [&](const std::string& line) { terminal.err("patctl: " + line + "\n"); });
+    listener.open(patroni::serve::parse_listen_address(address).value(), k_owner_and_group).value();
+    listener.set_handler(
+        [&](patroni::serve::Descriptor client) { clients.add(std::move(client)); });
+    patroni::serve::notify_systemd("READY=1");
+    followed.runtime.run_until_stopped();
+}
+
+/// Runs until the client has finished, or the Monitor ends. Returns the exit code.
+int follow(const Options& options, const patctl::ResolvedSource& source, Terminal& terminal) {
+    patroni::Runtime runtime;
+    const patctl::StopSignals signals(runtime, [&] { runtime.stop(); });
+    patroni::MonitorOptions how{.known =
+                                    patctl::load_known_members(source.seeds, terminal.environment)};
+    how.lock_grace = options.lock_grace.value_or(how.lock_grace);
+    std::optional<std::string> end;
+    Followed followed(runtime, source, std::move(how));
+    followed.monitor.start_events([&](const patroni::TopologyEvent& event) {
+        if (event.kind == patroni::TopologyEvent::Kind::ended) {
+            end = event.why;
+            runtime.post([&] { runtime.stop(); });  // After the clients have got this event.
+        }
+    });
+    options.listen ? serve_socket(followed, *options.listen, terminal)
+                   : serve_standard_input(followed, options, terminal);
     if (end) {
         terminal.err("patctl: follow has stopped: " + *end + "\n");
         return patctl::exit_nothing;

@@ -49,23 +49,27 @@ patroni::MonitorOptions with_access(patroni::MonitorOptions options,
 
 }  // namespace
 
-Follower::Follower(patroni::Runtime& runtime, const patctl::ResolvedSource& source,
-                   patroni::MonitorOptions options, std::vector<std::string> source_arguments,
-                   std::function<void(const std::string&)> print,
-                   std::function<void(const std::string&)> on_end)
-    : runtime_(runtime),
-      source_arguments_(std::move(source_arguments)),
-      scope_(source.seeds.scope),
+Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
+                   patroni::MonitorOptions options)
+    : runtime(loop),
+      scope(source.seeds.scope),
+      monitor(loop, source.seeds, with_access(std::move(options), source.client)),
+      client(loop, source.seeds, source.client) {}
+
+Follower::Follower(Followed& followed, std::function<void(const std::string&)> print)
+    : followed_(followed),
       print_(std::move(print)),
-      on_end_(std::move(on_end)),
-      heartbeat_timer_(runtime.impl().context),
-      monitor_(runtime, source.seeds, with_access(std::move(options), source.client)),
-      client_(runtime, source.seeds, source.client) {
+      heartbeat_timer_(followed.runtime.impl().context) {
     send_heartbeat();
-    monitor_.start_events([this](const patroni::TopologyEvent& event) { on_event(event); });
+    events_ = followed_.monitor.start_events(
+        while_alive([this](const patroni::TopologyEvent& event) { on_event(event); }));
 }
 
 Follower::~Follower() {
+    events_.cancel();
+    for (auto& [id, select] : selects_) {
+        select.cancel();
+    }
     for (const pid_t group : changes_) {
         ::kill(-group, SIGTERM);
     }
@@ -83,9 +87,6 @@ void Follower::send_heartbeat() {
 void Follower::on_event(const patroni::TopologyEvent& event) {
     print(event_line(event, event.now != printed_, patroni::wall_now()));
     printed_ = event.now;
-    if (event.kind == patroni::TopologyEvent::Kind::ended) {
-        on_end_(event.why);
-    }
 }
 
 void Follower::answer(const Value& id, Result<Value> answer) {
@@ -128,20 +129,20 @@ void Follower::handle(const Value& id, Select select) {
         return answer(id, patroni::Error{.kind = patroni::ErrorKind::limit,
                                          .message = "too many select questions are open"});
     }
-    selects_[key] = monitor_.start_select(
+    selects_[key] = followed_.monitor.start_select(
         std::move(select.selector), select.wait,
-        [this, id, key, target](const Result<patroni::Selection>& selection) {
+        while_alive([this, id, key, target](const Result<patroni::Selection>& selection) {
             selects_.erase(key);
             if (!selection) {
                 return answer(id, selection.error());
             }
             const auto& guard = pool_guard(*selection->topology, target);
             answer(id, selection_value(*selection, guard.generation(selection->postgres)));
-        });
+        }));
 }
 
 void Follower::handle(const Value& id, const Report& report) {
-    if (const auto cluster = monitor_.topology(report.pool.scope, report.pool.group)) {
+    if (const auto cluster = followed_.monitor.topology(report.pool.scope, report.pool.group)) {
         pool_guard(*cluster, report.pool.target)
             .report_error(report.postgres, report.generation, report.sqlstate);
     }
@@ -156,14 +157,20 @@ void Follower::handle(const Value& id, const Cancel&) {
 }
 
 void Follower::handle(const Value& id, const Status&) {
-    client_.start_status(k_status_timeout, [this, id](const Result<patroni::StatusReport>& report) {
-        answer(id, report ? Result<Value>(patroni::codec::status_document(*report))
-                          : Result<Value>(report.error()));
-    });
+    followed_.client.start_status(
+        k_status_timeout, while_alive([this, id](const Result<patroni::StatusReport>& report) {
+            answer(id, report ? Result<Value>(patroni::codec::status_document(*report))
+                              : Result<Value>(report.error()));
+        }));
 }
 
 void Follower::handle(const Value& id, const Change& change) {
     const std::string& command = change.command.front();
+    if (!followed_.change_arguments) {
+        return answer(id, patroni::Error{.kind = patroni::ErrorKind::unsupported,
+                                         .message = "a shared socket changes no cluster. Use the "
+                                                    "DCS as the source, or run patctl"});
+    }
     if (!is_change(command)) {
         return answer(id, patctl::misuse(patroni::in_quotes(command) +
                                          " is not a command that changes a cluster"));
@@ -174,7 +181,7 @@ void Follower::handle(const Value& id, const Change& change) {
     }
     const auto process = std::make_shared<pid_t>(0);
     const auto run = patroni::serve::run_patctl(
-        runtime_.impl().context, arguments_for(change), nullptr,
+        followed_.runtime.impl().context, arguments_for(change), nullptr,
         [this, id, process](const patroni::serve::PatctlResult& end) {
             changes_.erase(*process);
             answer(id, change_value(end));
@@ -188,13 +195,14 @@ void Follower::handle(const Value& id, const Change& change) {
 
 std::vector<std::string> Follower::arguments_for(const Change& change) const {
     const std::string& command = change.command.front();
-    const auto cluster = monitor_.topology(change.scope, change.group);
+    const auto cluster = followed_.monitor.topology(change.scope, change.group);
     const std::string scope = !change.scope.empty() ? change.scope
                               : cluster             ? cluster->scope
-                                                    : scope_;
+                                                    : followed_.scope;
     const auto group = change.group ? change.group : cluster ? cluster->group : std::nullopt;
     std::vector<std::string> arguments{"/proc/self/exe", command};
-    arguments.insert(arguments.end(), source_arguments_.begin(), source_arguments_.end());
+    arguments.insert(arguments.end(), followed_.change_arguments->begin(),
+                     followed_.change_arguments->end());
     // Before the client's options, whose last one could take them as its value.
     arguments.insert(arguments.end(), {"--format=json", change.execute ? "--yes" : "--dry-run"});
     if (group) {
@@ -221,7 +229,7 @@ patroni::PoolGuard& Follower::pool_guard(const patroni::Topology& cluster,
             .target = is_for_writes ? Selector::Target::primary : Selector::Target::replica,
             .scope = cluster.scope,
             .group = cluster.group};
-        guard = std::make_unique<patroni::PoolGuard>(monitor_, pool);
+        guard = std::make_unique<patroni::PoolGuard>(followed_.monitor, pool);
         guard->on_clear([this, pool](const patroni::PoolClear& clear) {
             print(clear_line(pool, clear, patroni::wall_now()));
         });

@@ -23,15 +23,25 @@
 
 namespace follow {
 
-/// Prints the events of a Monitor and answers requests, on the thread of the runtime.
+/// The clusters of a source. All clients share them, so there is one watch.
+struct Followed {
+    /// `loop` must outlive this object. Throws Failure.
+    Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
+             patroni::MonitorOptions options);
+
+    patroni::Runtime& runtime;
+    std::string scope;  ///< Empty: all clusters of the source.
+    patroni::Monitor monitor;
+    patroni::Client client;
+    /// The options of patctl for the same source; nullopt: changes are refused.
+    std::optional<std::vector<std::string>> change_arguments;
+};
+
+/// Prints the events for one client and answers its requests, on the thread of the runtime.
 class Follower {
 public:
-    /// `source_arguments`: options of patctl for the same source. `on_end` gets the reason when the
-    /// Monitor has ended. `runtime` must outlive this object. Throws Failure.
-    Follower(patroni::Runtime& runtime, const patctl::ResolvedSource& source,
-             patroni::MonitorOptions options, std::vector<std::string> source_arguments,
-             std::function<void(const std::string&)> print,
-             std::function<void(const std::string&)> on_end);
+    /// `followed` must outlive this object. `print` must not destroy it.
+    Follower(Followed& followed, std::function<void(const std::string&)> print);
     ~Follower();
     Follower(const Follower&) = delete;
     Follower& operator=(const Follower&) = delete;
@@ -59,14 +69,20 @@ private:
     patroni::PoolGuard& pool_guard(const patroni::Topology& cluster,
                                    patroni::Selector::Target target);
 
-    patroni::Runtime& runtime_;
-    std::vector<std::string> source_arguments_;
-    std::string scope_;  ///< Of the source; empty: all of its clusters.
+    /// The shared Monitor and Client can call back after this object was destroyed.
+    template <class Work>
+    auto while_alive(Work work) {
+        return [alive = std::weak_ptr(alive_), work = std::move(work)](const auto& argument) {
+            if (!alive.expired()) {
+                work(argument);
+            }
+        };
+    }
+
+    Followed& followed_;
     std::function<void(const std::string&)> print_;
-    std::function<void(const std::string&)> on_end_;
     patroni::transport::LoopTimer heartbeat_timer_;
-    patroni::Monitor monitor_;
-    patroni::Client client_;
+    patroni::Operation events_;
     std::map<Pool, std::unique_ptr<patroni::PoolGuard>> guards_;
     std::shared_ptr<const patroni::Topology> printed_;
     std::map<std::string, patroni::Operation> selects_;
@@ -74,6 +90,7 @@ private:
     std::size_t open_requests_ = 0;
     bool has_requests_ = false;
     std::function<void()> on_idle_;
+    std::shared_ptr<const bool> alive_ = std::make_shared<bool>(true);
 };
 
 }  // namespace follow

@@ -1,5 +1,7 @@
 #include "follow/input_reader.hpp"
 
+#include "follow/client_request.hpp"
+
 #include <array>
 #include <cerrno>
 #include <poll.h>
@@ -10,7 +12,6 @@
 namespace follow {
 namespace {
 
-constexpr std::size_t k_max_line_bytes = 1024 * 1024;
 /// No more input is read while so many lines wait.
 constexpr int k_max_waiting = 1000;
 constexpr int k_retry_ms = 20;

@@ -25,13 +25,11 @@ protected:
         sim_.add_cluster({.scope = "demo", .automatic_failover = true});
         source_.seeds = patroni::Seeds::etcd3(sim_.etcd().text(), "demo").value();
         sim_.run_real_time(30);
-        follower_.emplace(
-            runtime_, source_, patroni::MonitorOptions(), std::vector<std::string>(),
-            [this](const std::string& line) {
-                ASSERT_EQ(line.find('\n'), line.size() - 1) << "one line each";
-                lines_.push_back(patroni::codec::parse_json(line).value());
-            },
-            [](const std::string&) {});
+        followed_.emplace(runtime_, source_, patroni::MonitorOptions()).change_arguments.emplace();
+        follower_.emplace(*followed_, [this](const std::string& line) {
+            ASSERT_EQ(line.find('\n'), line.size() - 1) << "one line each";
+            lines_.push_back(patroni::codec::parse_json(line).value());
+        });
     }
 
     Value next(const std::string& event) {
@@ -57,6 +55,7 @@ protected:
     patroni::Runtime runtime_;
     std::vector<Value> lines_;
     std::size_t seen_ = 0;
+    std::optional<Followed> followed_;
     std::optional<Follower> follower_;
 };
 
