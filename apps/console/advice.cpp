@@ -30,28 +30,17 @@ bool has_lost_store(const Row& row) {
                                &TimedProblem::what);
 }
 
-/// The member for a manual failover, if there is no leader. `may_lead`: false selects members whose
-/// tags forbid it. nullptr: no such member responds.
-const MemberHealth* best_candidate(const Row& row, bool may_lead = true) {
+/// The member for a manual failover, if there is no leader. `is_allowed`: false selects members
+/// whose tags forbid it. nullptr: no such member responds.
+const MemberHealth* best_candidate(const Row& row, bool is_allowed = true) {
     const auto others = row.cluster->status().successors();
     const auto next = std::ranges::find_if(others, [&](const MemberHealth* one) {
-        return one->observed_at && patroni::codec::allows_promotion(one->tags) == may_lead;
+        return one->observed_at && patroni::codec::allows_promotion(one->tags) == is_allowed;
     });
     return has_open(row, "no_leader") && row.cluster->status().leader() == nullptr &&
                    !has_lost_store(row) && next != others.end()
                ? *next
                : nullptr;
-}
-
-/// The primaries beside the leader, in a split brain.
-std::vector<const MemberHealth*> other_primaries(const ClusterStatus& status) {
-    std::vector<const MemberHealth*> others;
-    for (const MemberHealth& member : status.members) {
-        if (sign_of(status, member) == Sign::other_primary) {
-            others.push_back(&member);
-        }
-    }
-    return others;
 }
 
 /// False if no primary is known to hold the leader lock. Then the user must choose one.
@@ -99,14 +88,15 @@ std::string split_brain_advice(const ClusterStatus& status) {
 void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member) {
     using patctl::render::shell_word;
     if (member.pod) {
-        steps.push_back({"Stop the pod of " + member.name + " in the namespace of the cluster",
-                         "kubectl delete pod " + shell_word(member.name) + " --now"});
+        // Another context can have a pod of the same name, so the user must name the right one.
+        steps.push_back({"Stop the pod of " + member.name +
+                             ". Insert the context and the namespace of this cluster",
+                         "kubectl delete pod " + shell_word(member.name) +
+                             " --now --context CONTEXT -n NAMESPACE"});
         return;
     }
-    if (member.postgres) {
-        steps.push_back(
-            {"Log in to the host of " + member.name, "ssh " + shell_word(member.postgres->host)});
-    }
+    steps.push_back({"Log in to the host of " + member.name,
+                     member.postgres ? "ssh " + shell_word(member.postgres->host) : ""});
     // A hung Patroni would delay the next step until the timeout of systemd.
     steps.push_back({"Stop Patroni there", "sudo systemctl stop patroni --no-block"});
     const std::string port = member.postgres ? " -p " + std::to_string(member.postgres->port) : "";
@@ -145,8 +135,14 @@ std::string leader_text(const WatchedCluster& cluster) {
     const auto outage = write_outage(cluster);
     const std::string down = outage ? since_text(*outage) + " " : "";
     if (status.primary) {
+        const auto has = [&](std::string_view kind) {
+            return std::ranges::count(status.problems, kind, &patroni::ClusterProblem::kind) > 0;
+        };
         return down + "Primary " + *status.primary +
-               (outage ? " is running, but commits are blocked." : " accepts writes.");
+               (outage                ? " is running, but commits are blocked."
+                : has("without_lock") ? " is running without the leader lock."
+                : has("not_synchronous") || has("service_address") ? " is running."
+                                                                   : " accepts writes.");
     }
     if (status.standby_leader) {
         return "Standby leader " + *status.standby_leader + " replicates from another cluster.";

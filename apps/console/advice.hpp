@@ -15,7 +15,7 @@ std::string advice(const Row& row);
 
 struct Step {
     std::string text;
-    std::string command;
+    std::string command;  ///< Can be empty.
 };
 /// Only the steps for a split brain change something as they are printed.
 std::vector<Step> next_steps(const Row& row);

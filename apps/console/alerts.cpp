@@ -1,5 +1,6 @@
 #include "console/alerts.hpp"
 
+#include "codec/setting_value.hpp"
 #include "console/events.hpp"
 #include "console/write_outage.hpp"
 #include "topology/member_health.hpp"
@@ -18,7 +19,9 @@ using patroni::WallTime;
 /// After the end of a cause, Patroni needs some HA loops to repair its effects.
 constexpr std::chrono::seconds k_recovery_time{60};
 /// For a DCS outage that has not stopped any writes.
-constexpr std::chrono::seconds k_outage_delay{60};
+constexpr std::chrono::seconds k_store_alert_delay{60};
+/// While many clusters are failing, the first alerts wait this long for the others.
+constexpr std::chrono::seconds k_grouping_delay{30};
 /// All clusters are polled in this time, so it shows how many use a certificate.
 constexpr std::chrono::seconds k_certificate_delay{60};
 /// Clusters that fail later than this after many others have a cause of their own.
@@ -31,30 +34,25 @@ constexpr const char* k_split = "split brain";
 constexpr const char* k_writes = "writes";
 constexpr const char* k_certificate = "certificate";
 
-bool is_split(const ClusterProblem& problem) {
-    return problem.severity == Severity::critical &&
-           (problem.kind == "two_primaries" || problem.kind == "unfenced_leader" ||
-            problem.kind == "without_lock");
-}
-
 /// The first critical problem of the cluster that other clusters can share, open or not.
-const TimedProblem* find_outage(const WatchedCluster& cluster) {
+const TimedProblem* find_failure(const WatchedCluster& cluster) {
     const auto found = std::ranges::find_if(cluster.problems(), [](const TimedProblem& problem) {
         return problem.what.severity == Severity::critical && problem.work.empty() &&
-               !is_split(problem.what);
+               !is_split_brain(problem.what);
     });
     return found == cluster.problems().end() ? nullptr : &*found;
 }
 
-bool has_open_outage(const WatchedCluster* cluster) {
-    const TimedProblem* outage = find_outage(*cluster);
-    return outage != nullptr && outage->is_open();
+bool has_open_failure(const WatchedCluster* cluster) {
+    const TimedProblem* failure = find_failure(*cluster);
+    return failure != nullptr && failure->is_open();
 }
 
 bool is_about_certificate(const WatchedCluster& cluster, const ClusterProblem& problem) {
     const MemberHealth* member = cluster.status().find(problem.member);
-    return problem.kind == "certificate_expires" ||
-           (member != nullptr && patroni::topology::has_tls_error(*member));
+    return problem.kind == "certificate_expires" || problem.kind == "tls_failed" ||
+           (problem.kind == "no_answer" && member != nullptr &&
+            patroni::topology::has_tls_error(*member));
 }
 
 bool has_certificate_problem(const WatchedCluster* cluster) {
@@ -63,18 +61,31 @@ bool has_certificate_problem(const WatchedCluster* cluster) {
     });
 }
 
-/// Such a problem ends when the unhealthy member is repaired, which has an alert of its own.
+/// Such a problem ends when an unhealthy member is repaired, which has an alert of its own.
 bool follows_from_member(const WatchedCluster& cluster, const ClusterProblem& problem) {
-    return (problem.kind == "no_candidate" || problem.kind == "not_synchronous" ||
-            problem.kind == "former_leader_unseen") &&
-           !std::ranges::all_of(cluster.status().members, &MemberHealth::healthy);
+    const auto could_help = [&](const MemberHealth& member) {
+        return !member.healthy && (problem.kind == "no_candidate"
+                                       ? patroni::codec::allows_promotion(member.tags)
+                                       : !patroni::codec::is_truthy(member.tags.find("nosync")));
+    };
+    return problem.kind == "former_leader_unseen" ||
+           ((problem.kind == "no_candidate" || problem.kind == "not_synchronous") &&
+            std::ranges::any_of(cluster.status().members, could_help));
+}
+
+/// It has the first kind of the problem, which the history keeps during a restart.
+Alert alert_of(const WatchedCluster& cluster, const TimedProblem& problem) {
+    return {
+        cluster.scope(),
+        cluster.group(),
+        {problem.first.kind, problem.first.member, sentence(problem.what), problem.what.severity}};
 }
 
 /// The cause and the alert of a warning.
 std::pair<Alerts::Cause, Alert> warning_of(const StoreState& store, const WatchedCluster& cluster,
-                                           const ClusterProblem& problem, bool shares_certificate) {
-    Alert alert{cluster.scope(), cluster.group(), problem};
-    alert.problem.message = sentence(problem);
+                                           const TimedProblem& warning, bool shares_certificate) {
+    const ClusterProblem& problem = warning.what;
+    const Alert alert = alert_of(cluster, warning);
     if (is_about_certificate(cluster, problem)) {
         if (!shares_certificate) {
             return {{cluster.name(), k_certificate}, alert};
@@ -101,12 +112,10 @@ std::pair<Alerts::Cause, Alert> warning_of(const StoreState& store, const Watche
 
 void Alerts::update(const StoreState& store, WallTime now) {
     before_ = std::exchange(firing_, {});
-    for (auto* delays : {&no_critical_until_, &no_warning_until_}) {
-        std::erase_if(*delays, [now](const auto& delay) { return delay.second <= now; });
-    }
-    for (const WatchedCluster* cluster : add_shared_outage(store, now)) {
-        no_critical_until_[cluster->name()] = now + k_recovery_time;
-    }
+    std::erase_if(covers_, [now](const auto& cover) { return cover.second.until <= now; });
+    std::erase_if(no_warning_until_, [now](const auto& delay) { return delay.second <= now; });
+    add_outage(store, now);
+    const bool are_many_failing = add_many_clusters(store, now);
     if (store.certificate) {
         add({"", "certificate of the DCS"}, {.problem = *store.certificate}, true);
     }
@@ -115,74 +124,102 @@ void Alerts::update(const StoreState& store, WallTime now) {
         std::cmp_greater_equal(std::ranges::count_if(store.clusters, has_certificate_problem),
                                k_min_shared);
     for (const WatchedCluster* cluster : store.clusters) {
-        add_cluster(store, *cluster, shares_certificate, now);
+        if (!cluster->problems().empty()) {
+            add_critical(*cluster, are_many_failing, now);
+            add_warnings(store, *cluster, shares_certificate, now);
+        }
     }
 }
 
-/// Adds the alert for a DCS outage, or for many clusters that fail together. Returns the clusters
-/// that it covers.
-std::set<const WatchedCluster*> Alerts::add_shared_outage(const StoreState& store, WallTime now) {
-    const Cause cause{"", k_writes};
-    const bool was_firing = before_.contains(cause);
-    std::set<const WatchedCluster*> failed;
+void Alerts::add_outage(const StoreState& store, WallTime now) {
+    std::set<std::string> with_failure;  // Causes that cover a cluster with an open failure.
     for (const WatchedCluster* cluster : store.clusters) {
-        const TimedProblem* outage = find_outage(*cluster);
-        if (outage != nullptr && !had_critical(*cluster) &&
-            (!was_firing || outage->since <= shared_outage_at_ + k_max_spread)) {
-            failed.insert(cluster);
+        if (store.outage &&
+            (store.outage->what.kind == k_store_lost || store.unreachable.contains(cluster))) {
+            covers_[cluster->name()] = {now + k_recovery_time, store.outage->what.kind};
+        }
+        if (has_open_failure(cluster) && is_new_failure(*cluster) &&
+            covers_.contains(cluster->name())) {
+            with_failure.insert(covers_.at(cluster->name()).cause);
         }
     }
-    const bool is_open = std::ranges::any_of(failed, has_open_outage);
-    shared_outage_at_ = was_firing && !store.outage ? shared_outage_at_ : now;
     if (store.outage) {
-        add(cause, {.problem = store.outage->what},
-            is_open || now - store.outage->since >= k_outage_delay);
-        return {store.clusters.begin(), store.clusters.end()};
+        const std::string& kind = store.outage->what.kind;
+        add({"", kind}, {.problem = store.outage->what},
+            with_failure.contains(kind) || now - store.outage->since >= k_store_alert_delay);
     }
+    // The alert lasts while it hides a failure. Otherwise short outages in a row could hide one.
+    for (const std::string& cause : with_failure) {
+        add({"", cause}, {}, false);
+    }
+}
+
+/// Returns true if so many clusters are failing that they have this alert, or may get it.
+bool Alerts::add_many_clusters(const StoreState& store, WallTime now) {
+    const Cause cause{"", std::string(k_many_clusters)};
+    const bool was_firing = before_.contains(cause);
+    many_failed_at_ = was_firing ? many_failed_at_ : now;
+    std::vector<const WatchedCluster*> failing;
+    std::ranges::copy_if(store.clusters, std::back_inserter(failing), [&](const auto* cluster) {
+        const TimedProblem* failure = find_failure(*cluster);
+        if (failure == nullptr || failure->since > many_failed_at_ + k_max_spread) {
+            return false;
+        }
+        const auto cover = covers_.find(cluster->name());
+        return is_new_failure(*cluster) &&
+               (cover == covers_.end() || cover->second.cause == cause.name);
+    });
     const std::size_t many =
         was_firing ? k_min_shared
                    : std::clamp((store.clusters.size() + 1) / 2, k_min_shared, k_always_shared);
-    if (!is_open || failed.size() < many) {
-        return {};
+    if (std::cmp_greater_equal(std::ranges::count_if(failing, has_open_failure), many)) {
+        add(cause,
+            {.problem = {cause.name, "",
+                         std::to_string(failing.size()) + " of " +
+                             std::to_string(store.clusters.size()) + " clusters of " + store.name +
+                             " have failed together. Check their DCS, hosts and network",
+                         Severity::critical}},
+            true);
+        for (const WatchedCluster* cluster : failing) {
+            covers_[cluster->name()] = {now + k_recovery_time, cause.name};
+        }
     }
-    add(cause,
-        {.problem = {std::string(k_many_clusters), "",
-                     std::to_string(failed.size()) + " of " +
-                         std::to_string(store.clusters.size()) + " clusters of " + store.name +
-                         " have failed together. Check their DCS, hosts and network",
-                     Severity::critical}},
-        true);
-    return failed;
+    return !was_firing && failing.size() >= many;
 }
 
-void Alerts::add_cluster(const StoreState& store, const WatchedCluster& cluster,
-                         bool shares_certificate, WallTime now) {
-    if (cluster.problems().empty()) {
-        return;
-    }
+void Alerts::add_critical(const WatchedCluster& cluster, bool may_be_shared, WallTime now) {
     const std::string name = cluster.name();
-    const bool is_covered = no_critical_until_.contains(name);
-    if (store.outage || cluster.has_critical() || cluster.has_pending_critical()) {
-        no_warning_until_[name] = now + k_recovery_time;
-    }
     const bool has_split = std::ranges::any_of(cluster.problems(), [](const TimedProblem& problem) {
-        return problem.is_open() && is_split(problem.what);
+        return problem.is_critical() && is_split_brain(problem.what);
     });
     for (const TimedProblem& problem : cluster.problems()) {
-        if (problem.is_critical()) {
-            Alert alert{cluster.scope(), cluster.group(), problem.what};
-            const auto outage = write_outage(cluster);
-            alert.problem.message =
-                (outage ? since_text(*outage) + " " : "") + sentence(problem.what);
-            const bool is_own = is_split(problem.what);
-            add({name, is_own ? k_split : k_writes}, std::move(alert),
-                is_own || (!is_covered && !has_split));
-        } else if (problem.is_open() && !follows_from_member(cluster, problem.what)) {
-            auto [cause, alert] = warning_of(store, cluster, problem.what, shares_certificate);
+        if (!problem.is_critical()) {
+            continue;
+        }
+        no_warning_until_[name] = now + k_recovery_time;
+        Alert alert = alert_of(cluster, problem);
+        if (const auto outage = write_outage(cluster)) {
+            alert.problem.message.insert(0, since_text(*outage) + " ");
+        }
+        const bool waits =
+            may_be_shared && now - problem.since < problem.what.hold + k_grouping_delay;
+        is_split_brain(problem.what) ? add({name, k_split}, std::move(alert), true)
+                                     : add({name, k_writes}, std::move(alert),
+                                           !covers_.contains(name) && !has_split && !waits);
+    }
+}
+
+void Alerts::add_warnings(const StoreState& store, const WatchedCluster& cluster,
+                          bool shares_certificate, WallTime now) {
+    const bool is_recovering =
+        covers_.contains(cluster.name()) || no_warning_until_.contains(cluster.name());
+    for (const TimedProblem& problem : cluster.problems()) {
+        if (problem.is_open() && !problem.is_critical() &&
+            !follows_from_member(cluster, problem.what)) {
+            auto [cause, alert] = warning_of(store, cluster, problem, shares_certificate);
             const bool is_early =
                 cause.name == k_certificate && now - problem.since < k_certificate_delay;
-            add(cause, std::move(alert),
-                !is_covered && !no_warning_until_.contains(name) && !is_early);
+            add(cause, std::move(alert), !is_recovering && !is_early);
         }
     }
 }
@@ -196,9 +233,10 @@ void Alerts::add(const Cause& cause, Alert alert, bool may_begin) {
     }
 }
 
-bool Alerts::had_critical(const WatchedCluster& cluster) const {
-    return before_.contains({cluster.name(), k_writes}) ||
-           before_.contains({cluster.name(), k_split});
+/// False if the cluster has a critical alert of its own.
+bool Alerts::is_new_failure(const WatchedCluster& cluster) const {
+    return !before_.contains({cluster.name(), k_writes}) &&
+           !before_.contains({cluster.name(), k_split});
 }
 
 }  // namespace console

@@ -25,7 +25,9 @@ struct Alert {
 struct StoreState {
     std::string name;
     std::vector<const WatchedCluster*> clusters = {};
-    std::optional<TimedProblem> outage = {};  ///< Why the clusters cannot be monitored.
+    /// `store_lost`, or `members_unreachable` for the clusters in `unreachable`.
+    std::optional<TimedProblem> outage = {};
+    std::set<const WatchedCluster*> unreachable = {};
     std::set<std::string> lost_hosts = {};
     std::optional<patroni::ClusterProblem> certificate = {};  ///< That of the DCS expires.
 };
@@ -46,19 +48,25 @@ public:
     const std::map<Cause, Alert>& firing() const noexcept { return firing_; }
 
 private:
-    std::set<const WatchedCluster*> add_shared_outage(const StoreState& store,
-                                                      patroni::WallTime now);
-    void add_cluster(const StoreState& store, const WatchedCluster& cluster,
-                     bool shares_certificate, patroni::WallTime now);
+    void add_outage(const StoreState& store, patroni::WallTime now);
+    bool add_many_clusters(const StoreState& store, patroni::WallTime now);
+    void add_critical(const WatchedCluster& cluster, bool may_be_shared, patroni::WallTime now);
+    void add_warnings(const StoreState& store, const WatchedCluster& cluster,
+                      bool shares_certificate, patroni::WallTime now);
     void add(const Cause& cause, Alert alert, bool may_begin);
-    bool had_critical(const WatchedCluster& cluster) const;
+    bool is_new_failure(const WatchedCluster& cluster) const;
+
+    /// Until then the cluster is recovering from a shared cause, and has no alert of its own.
+    struct Cover {
+        patroni::WallTime until{};
+        std::string cause;
+    };
 
     std::map<Cause, Alert> firing_;
     std::map<Cause, Alert> before_;  ///< Of the previous update.
-    /// When many clusters failed together, or when the DCS was last unreachable.
-    patroni::WallTime shared_outage_at_{};
-    /// By cluster: until then it is recovering, and no alert of that severity begins.
-    std::map<std::string, patroni::WallTime> no_critical_until_;
+    patroni::WallTime many_failed_at_{};
+    std::map<std::string, Cover> covers_;  ///< By cluster.
+    /// By cluster: it is recovering from a critical problem.
     std::map<std::string, patroni::WallTime> no_warning_until_;
 };
 

@@ -5,6 +5,7 @@
 #include "client/runtime_impl.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "console/hidden_paths.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/render/words.hpp"
 #include "transport/digest.hpp"
@@ -355,7 +356,11 @@ void Changes::end(Change& change, const PatctlResult& run) {
     }
     runs_.erase(change.id);
     ++counts_[{std::string(change.kind->command), change.outcome}];
-    fleet_.events().end_change(change.event, *change.ended, change.outcome + " " + change.result);
+    // Viewers read the events. An error in the configuration names a file.
+    const bool may_name_file = run.exit_code == patctl::exit_usage;
+    fleet_.events().end_change(
+        change.event, *change.ended,
+        change.outcome + " " + (may_name_file ? without_paths(change.result) : change.result));
     write_audit(change, "end", change.user, change.result);
     on_progress_(change);
 }

@@ -24,8 +24,10 @@ Html steps_card(const Row& row, bool is_operator) {
     html << "<section class=\"card advice\"><h2>Next steps</h2><p class=\"calm"_html
          << (is_alarm ? " alarm" : "") << "\">"_html << advice(row) << "</p><ol class=steps>"_html;
     for (const Step& step : next_steps(row)) {
-        html << "<li>"_html << step.text
-             << command_box(is_operator ? step.command : without_file_options(step.command));
+        html << "<li>"_html << step.text;
+        if (!step.command.empty()) {
+            html << command_box(is_operator ? step.command : without_file_options(step.command));
+        }
     }
     html << "</ol></section>"_html;
     return html;
@@ -82,10 +84,7 @@ std::vector<std::string_view> possible_changes(const Row& row) {
     if (status.paused == true) {
         commands.emplace_back("resume");
     }
-    const bool is_split = std::ranges::any_of(status.members, [&](const MemberHealth& member) {
-        return sign_of(status, member) == Sign::other_primary;
-    });
-    if (is_split) {
+    if (!other_primaries(status).empty()) {
         return commands;
     }
     if (status.leader() == nullptr && row.urgency == Urgency::critical) {

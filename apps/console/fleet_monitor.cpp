@@ -173,12 +173,13 @@ bool FleetMonitor::forget(const Row& row, const std::string& member, const std::
     return true;
 }
 
+/// It has no remaining time, which would change a label of the metrics.
 std::string FleetMonitor::certificate_warning() const {
     const auto validity = own_certificate_ ? own_certificate_() : std::nullopt;
-    const std::string expiry = validity ? expiry_warning(*validity, patroni::wall_now()) : "";
-    return expiry.empty()
-               ? ""
-               : "The certificate of patctl serve " + expiry + ". Renew the file of --tls-cert";
+    return validity && !expiry_warning(*validity, patroni::wall_now()).empty()
+               ? "The certificate of patctl serve is valid until " +
+                     patroni::to_iso(validity->ends) + ". Renew the file of --tls-cert"
+               : "";
 }
 
 StoreState FleetMonitor::state_of(const WatchedStore& store) const {
@@ -186,6 +187,9 @@ StoreState FleetMonitor::state_of(const WatchedStore& store) const {
     for (const auto& [name, cluster] : store.clusters()) {
         if (cluster->checked_at()) {
             state.clusters.push_back(cluster.get());
+        }
+        if (store.unresponsive().contains(name)) {
+            state.unreachable.insert(cluster.get());
         }
     }
     if (store.outage()) {

@@ -44,11 +44,6 @@ std::size_t phrase_of(const std::string& kind) {
                                  k_phrases.size() - 1);
 }
 
-/// Not during a leader change that ends within its alert delay.
-bool accepts_no_writes(const WatchedCluster& cluster) {
-    return cluster.has_critical() && cluster.writes_down_since();
-}
-
 void add_counts(FleetView::Counts& counts, const FleetView::Counts& others) {
     for (const auto& [word, count] : others) {
         counts[word] += count;

@@ -1,5 +1,7 @@
 #include "console/hidden_paths.hpp"
 
+#include "codec/fields.hpp"
+
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -30,6 +32,17 @@ bool is_path(std::string_view text, std::size_t at) {
            !text.substr(at).starts_with("/etc/hosts ");  // The same on every host.
 }
 
+/// Only an error can name a file. Other fields have the paths of requests.
+void hide_paths(patroni::Value& step) {
+    patroni::Value error = patroni::codec::object_field(step, "error");
+    if (error.if_object() != nullptr) {
+        for (auto& [name, value] : *error.if_object()) {
+            value = value.if_string() != nullptr ? without_paths(*value.if_string()) : value;
+        }
+        step.set("error", std::move(error));
+    }
+}
+
 }  // namespace
 
 std::string without_paths(const std::string& text) {
@@ -46,9 +59,10 @@ std::string without_paths(const std::string& text) {
 }
 
 std::string without_file_options(std::string command) {
-    constexpr std::array<std::string_view, 8> k_options{
+    constexpr std::array<std::string_view, 9> k_options{
         " -c ",           " --api-user ", " --password-file ", " --api-password-file ",
-        " --token-file ", " --cacert ",   " --cert ",          " --key "};
+        " --token-file ", " --cacert ",   " --cert ",          " --key ",
+        " --kubeconfig "};
     if (!command.starts_with("patctl ")) {
         return command;
     }
@@ -73,6 +87,8 @@ std::optional<Change> shown_change(const Change* change, bool is_operator) {
         for (std::string* text : {&shown.refusal, &shown.messages, &shown.result}) {
             *text = without_paths(*text);
         }
+        std::ranges::for_each(shown.plan, hide_paths);
+        std::ranges::for_each(shown.steps, hide_paths);
     }
     return shown;
 }

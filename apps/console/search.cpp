@@ -71,6 +71,10 @@ bool has_changed_lately(const WatchedCluster& cluster) {
     return since && patroni::wall_now() - *since < std::chrono::hours(24);
 }
 
+bool accepts_no_writes(const WatchedCluster& cluster) {
+    return cluster.has_critical() && cluster.writes_down_since();
+}
+
 bool has_mixed_versions(const patroni::ClusterStatus& status) {
     std::set<std::pair<int, int>> patronis;
     std::set<std::int64_t> postgres;
@@ -125,7 +129,7 @@ bool Search::matches(const SearchTerm& term, const Row& row) const {
            : key == "verdict"  ? to_string(status.verdict) == term.value
            : key == "paused"   ? status.paused == true
            : key == "now"      ? row.urgency == Urgency::critical
-           : key == "nowrites" ? row.cluster->writes_down_since().has_value()
+           : key == "nowrites" ? accepts_no_writes(*row.cluster)
            : key == "changed"  ? has_changed_lately(*row.cluster)
            : key == "mixed"    ? has_mixed_versions(status)
                                : key == "leads" || has_member(term, row);

@@ -11,6 +11,8 @@ namespace console {
 
 /// True if the leader has changed within the last day.
 bool has_changed_lately(const WatchedCluster& cluster);
+/// False during a leader change that ends within its alert delay.
+bool accepts_no_writes(const WatchedCluster& cluster);
 /// True if the members have different minor versions of Patroni, or versions of PostgreSQL.
 bool has_mixed_versions(const patroni::ClusterStatus& status);
 

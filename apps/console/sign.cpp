@@ -20,7 +20,7 @@ constexpr std::array k_signs{
 };
 
 bool is_unfenced(const patroni::ClusterStatus& status, const patroni::MemberHealth& member) {
-    return status.primary &&
+    return status.primary && status.primary == status.lock_holder &&
            std::ranges::any_of(status.problems, [&](const patroni::ClusterProblem& problem) {
                return problem.kind == "unfenced_leader" && problem.member == member.name;
            });
@@ -42,6 +42,16 @@ Sign sign_of(const patroni::ClusterStatus& status, const patroni::MemberHealth& 
            : member.role == Role::sync_standby || member.role == Role::quorum_standby
                ? Sign::synchronous
                : Sign::asynchronous;
+}
+
+std::vector<const patroni::MemberHealth*> other_primaries(const patroni::ClusterStatus& status) {
+    std::vector<const patroni::MemberHealth*> others;
+    for (const patroni::MemberHealth& member : status.members) {
+        if (sign_of(status, member) == Sign::other_primary) {
+            others.push_back(&member);
+        }
+    }
+    return others;
 }
 
 std::string_view to_string(Sign sign) noexcept {

@@ -3,6 +3,7 @@
 #include <patroni/status.hpp>
 
 #include <string_view>
+#include <vector>
 
 namespace console {
 
@@ -17,6 +18,8 @@ enum class Sign {
 };
 
 Sign sign_of(const patroni::ClusterStatus& status, const patroni::MemberHealth& member);
+/// The members whose sign is `other_primary`.
+std::vector<const patroni::MemberHealth*> other_primaries(const patroni::ClusterStatus& status);
 /// The word in JSON documents: "troubled".
 std::string_view to_string(Sign sign) noexcept;
 /// Unknown words are `unhealthy`.

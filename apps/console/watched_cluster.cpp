@@ -63,6 +63,11 @@ bool stops_writes(const ClusterStatus& status, const TimedProblem& problem) {
 
 }  // namespace
 
+bool is_split_brain(const patroni::ClusterProblem& problem) {
+    return problem.kind == "two_primaries" || problem.kind == "unfenced_leader" ||
+           problem.kind == "without_lock";
+}
+
 bool is_without_loss(const patroni::MemberHealth& standby) {
     return standby.lag_bytes == 0U && standby.lag_source == patroni::FactSource::live;
 }
@@ -83,6 +88,7 @@ void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<Wal
     leadership_.restore(std::move(failovers));
     for (TimedProblem& problem : problems_) {
         problem.opening_message = problem.what.message;
+        problem.first = {problem.what.kind, problem.what.member};
         ages_.remember(problem.what, problem.since, problem.seen);
     }
     const auto pause = std::ranges::find(problems_, k_paused_long,
@@ -93,9 +99,7 @@ void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<Wal
 }
 
 bool PlannedWork::explains(const patroni::ClusterProblem& problem) const {
-    constexpr std::array<std::string_view, 3> k_never{"two_primaries", "without_lock",
-                                                      "unfenced_leader"};
-    return std::ranges::count(k_never, std::string_view(problem.kind)) == 0 &&
+    return !is_split_brain(problem) &&
            (member.empty() || member == problem.member || problem.kind == "no_candidate");
 }
 
@@ -317,9 +321,14 @@ void WatchedCluster::update_problems(WallTime now) {
     for (auto& problem : status_.problems) {
         const WallTime since = ages_.update(problem);
         const LagHistory* lags = lag_history(problem.member);
-        problems.push_back({problem, since, now,
+        problems.push_back({problem,
+                            since,
+                            now,
                             lags != nullptr ? lags->forecast(problem.kind) : std::string(),
-                            planned_work_for(problem), opening_message(problem)});
+                            planned_work_for(problem),
+                            problem.message,
+                            {problem.kind, problem.member}});
+        keep_opening(problems.back());
     }
     for (TimedProblem& old : problems_) {
         const bool is_present = std::ranges::any_of(problems, [&](const TimedProblem& one) {
@@ -349,12 +358,16 @@ void WatchedCluster::update_write_outage(WallTime now) {
     }
 }
 
-std::string WatchedCluster::opening_message(const patroni::ClusterProblem& problem) const {
-    const auto open = std::ranges::find_if(problems_, [&](const TimedProblem& one) {
-        return one.has_outlasted_delay() && one.what.kind == problem.kind &&
-               one.what.member == problem.member;
-    });
-    return open == problems_.end() ? problem.message : open->opening_message;
+void WatchedCluster::keep_opening(TimedProblem& problem) const {
+    for (const TimedProblem& open : problems_) {
+        if (open.has_outlasted_delay() &&
+            ProblemAges::identity(open.what) == ProblemAges::identity(problem.what)) {
+            problem.first = open.first;
+            if (open.what.kind == problem.what.kind && open.what.member == problem.what.member) {
+                problem.opening_message = open.opening_message;
+            }
+        }
+    }
 }
 
 void WatchedCluster::update_lost_members(WallTime now) {

@@ -32,6 +32,11 @@ struct TimedProblem {
     std::string work = {};      ///< The planned work that causes it: "anna, until 14:30 UTC".
     /// The message when the problem opened. Times and sizes in `what.message` change.
     std::string opening_message = {};
+    /// As it first opened. The same trouble can change its kind later.
+    struct {
+        std::string kind = {};
+        std::string member = {};
+    } first = {};
 
     bool is_open() const { return work.empty() && has_outlasted_delay(); }
     bool has_outlasted_delay() const { return seen - since >= what.hold; }
@@ -121,7 +126,7 @@ private:
     void update_problems(patroni::WallTime now);
     void update_write_outage(patroni::WallTime now);
     std::string planned_work_for(const patroni::ClusterProblem& problem) const;
-    std::string opening_message(const patroni::ClusterProblem& problem) const;
+    void keep_opening(TimedProblem& problem) const;
 
     std::string scope_;
     std::optional<int> group_;
@@ -151,6 +156,8 @@ inline constexpr std::string_view k_paused_long = "paused_long";
 inline constexpr std::string_view k_keys_lost = "keys_lost";
 inline constexpr std::array k_lasting_problems{k_restless, k_paused_long, k_keys_lost};
 
+/// True if another server than the leader may accept writes.
+bool is_split_brain(const patroni::ClusterProblem& problem);
 /// By current reports of the leader and the standby.
 bool is_without_loss(const patroni::MemberHealth& standby);
 /// The highest lag of a running standby; nullopt: unknown.

@@ -57,6 +57,8 @@ public:
     /// server on its own.
     const std::optional<std::string>& outage() const noexcept { return outage_; }
     patroni::WallTime outage_since() const noexcept { return outage_since_; }
+    /// The clusters in which no member responds.
+    const std::set<Name>& unresponsive() const noexcept { return unresponsive_; }
     /// Empty unless the certificate of the DCS must be renewed.
     const std::string& certificate_warning() const noexcept { return certificate_warning_; }
 

@@ -27,7 +27,7 @@ std::optional<WriteOutage> write_outage(const WatchedCluster& cluster) {
 }
 
 std::string since_text(const WriteOutage& outage) {
-    return "Writes are down since " + time_text(outage.since) + " UTC.";
+    return "Writes have been down since " + time_text(outage.since) + " UTC.";
 }
 
 }  // namespace console

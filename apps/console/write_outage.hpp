@@ -18,7 +18,7 @@ struct WriteOutage {
 /// Returns nullopt if the cluster accepts writes, or if that is unknown.
 std::optional<WriteOutage> write_outage(const WatchedCluster& cluster);
 
-/// "Writes are down since 14:02:10 UTC."
+/// "Writes have been down since 14:02:10 UTC."
 std::string since_text(const WriteOutage& outage);
 
 }  // namespace console

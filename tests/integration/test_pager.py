@@ -47,7 +47,7 @@ class Pager(LabTestCase):
                                    "--storage.tsdb.path", cls.workspace.folder("prometheus"),
                                    "--web.listen-address", f"127.0.0.1:{cls.ports['prometheus']}"], cls.workspace.path / "prometheus.log")
         cls.addClassCleanup(processes.kill, process)
-        wait_until("Prometheus has scraped both consoles", lambda: len(cls.query("patctl_build_info")) == 2, 60)
+        wait_until("Prometheus has scraped both consoles", lambda: "Ready" in cls.get("prometheus", "/-/ready") and len(cls.query("patctl_build_info")) == 2, 60)
         cls.sent = {}
 
     @classmethod

@@ -72,6 +72,16 @@ bool is_hidden_by_tls(const MemberHealth& member) {
            member.postgres_listens != false;
 }
 
+/// True if the DCS or a port shows a danger that only the members can rule out.
+bool may_have_other_problem(const ClusterStatus& cluster) {
+    return (cluster.sync && cluster.sync->strict && cluster.sync->standbys.empty()) ||
+           std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
+               return member.holds_lock != true && member.postgres_listens == true &&
+                      !has_responded(member) &&
+                      (member.may_have_led || member.role == Role::primary);
+           });
+}
+
 Verdict without_response(ClusterStatus& cluster) {
     if (!cluster.members.empty() && std::ranges::all_of(cluster.members, has_tls_error)) {
         cluster.problems.push_back(
@@ -176,7 +186,7 @@ Verdict with_free_lock(ClusterStatus& cluster, bool is_complete) {
 /// certain: docs/decisions/0004-unknown-or-no-leader.md.
 Verdict without_leader(ClusterStatus& cluster, bool is_complete) {
     if (const auto leader = std::ranges::find_if(cluster.members, is_hidden_by_tls);
-        leader != cluster.members.end()) {
+        leader != cluster.members.end() && !may_have_other_problem(cluster)) {
         cluster.problems.push_back(
             {"tls_failed", leader->name,
              "is the running leader according to the DCS, but TLS to its REST API fails: " +

@@ -24,7 +24,7 @@ protected:
     void pass(int time_seconds) {
         for (int time = 0; time < time_seconds; time += 5) {
             for (ClusterScript& script : scripts_) {
-                script.is_store_down = store_.outage.has_value();
+                script.is_store_down = store_.outage && store_.outage->what.kind == "store_lost";
                 script.advance();
             }
             alerts_.update(store_, scripts_.front().now());
@@ -85,6 +85,75 @@ TEST_F(AlertRules, AShortDcsOutageWithoutEffectIsNoAlert) {
     EXPECT_THAT(sent_, IsEmpty());
     pass(15);
     EXPECT_THAT(sent_, ElementsAre("critical / store_lost"));
+}
+
+TEST_F(AlertRules, ShortDcsOutagesInARowDoNotHideAFailure) {
+    add_clusters(2);
+    demote(scripts_[0]);
+    for (int i = 0; i < 6; ++i) {
+        lose_store();
+        pass(20);
+        store_.outage.reset();
+        pass(40);
+        EXPECT_THAT(firing_, ElementsAre("critical / store_lost"));
+    }
+    EXPECT_EQ(sent_.size(), 1U);
+}
+
+TEST_F(AlertRules, ClustersThatDoNotRecoverWithTheDcsAreNamed) {
+    add_clusters(8);
+    lose_store();
+    std::for_each(scripts_.begin(), scripts_.begin() + 3, demote);
+    pass(100);
+    store_.outage.reset();
+    pass(100);
+    EXPECT_THAT(firing_, ElementsAre("critical c0/ no_leader", "critical c1/ no_leader",
+                                     "critical c2/ no_leader"));
+}
+
+TEST_F(AlertRules, UnreachableClustersDoNotHideAnotherOne) {
+    add_clusters(2);
+    store_.outage = {{"members_unreachable", "", "firewall", patroni::Severity::critical},
+                     scripts_.front().now()};
+    store_.unreachable = {&scripts_[0].cluster};
+    pass(100);
+    demote(scripts_[1]);
+    pass(30);
+    EXPECT_THAT(sent_, ElementsAre("critical / members_unreachable", "critical c1/ no_leader"));
+}
+
+TEST_F(AlertRules, FailoversOfOtherClustersAreNoSharedFailure) {
+    add_clusters(4);
+    demote(scripts_[0]);
+    scripts_[1].respond("pg1", "");
+    scripts_[2].respond("pg1", "");
+    pass(30);
+    promote(scripts_[1]);
+    promote(scripts_[2]);
+    pass(120);
+    EXPECT_THAT(sent_, ElementsAre("critical c0/ no_leader"));
+}
+
+TEST_F(AlertRules, ShortInterruptionsDoNotHideAWarning) {
+    add_clusters(1);
+    stop(scripts_[0], "pg3");
+    for (int i = 0; i < 8; ++i) {
+        demote(scripts_[0]);
+        pass(10);
+        promote(scripts_[0]);
+        pass(40);
+    }
+    EXPECT_THAT(sent_, ElementsAre("warning c0/pg3 gone"));
+}
+
+TEST_F(AlertRules, AnAlertKeepsItsKindAfterARestart) {
+    store_.clusters.push_back(&scripts_.emplace_back("c0").cluster);
+    ClusterScript& script = scripts_[0];
+    const auto since = script.now() - std::chrono::hours(1);
+    script.cluster.restore({{{"nobody_answered", "", "no member responded"}, since, since}}, {});
+    script.member("pg2", "replica");
+    pass(5);
+    EXPECT_THAT(sent_, ElementsAre("critical c0/ nobody_answered"));
 }
 
 TEST_F(AlertRules, ASplitBrainAlertsDuringADcsOutage) {

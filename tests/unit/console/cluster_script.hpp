@@ -57,6 +57,9 @@ public:
         std::vector<patroni::topology::Observation> responses;
         for (const auto& one : polled.members) {
             responses.push_back({answer(*one.name), now_, {}});
+            if (roles_[*one.name] == "expired certificate") {
+                responses.back().postgres_listens = true;
+            }
         }
         if (!cluster.has_lost_keys() || cluster.is_running(polled, responses, now_)) {
             cluster.on_poll(std::move(polled), responses, now_, is_store_down);

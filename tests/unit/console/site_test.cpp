@@ -415,8 +415,10 @@ TEST_F(ConsoleFleet, ReportsSinceWhenWritesAreDown) {
     EXPECT_THAT(metrics(fleet_, {}, ""),
                 AllOf(HasSubstr("writes_down_since_timestamp_seconds{scope=\"one\""),
                       HasSubstr("failover_deadline_timestamp_seconds{scope=\"one\"")));
-    EXPECT_THAT(get("/c/eu1/one"),
-                AllOf(HasSubstr("Writes are down since "), HasSubstr("should promote a2 by ")));
+    EXPECT_THAT(get("/c/eu1/one"), AllOf(HasSubstr("Writes have been down since "),
+                                         HasSubstr("should promote a2 by ")));
+    EXPECT_EQ(FleetView(fleet_, "nowrites", 1).total, 0U) << "it may be a switchover";
+    ASSERT_TRUE(run_until([&] { return FleetView(fleet_, "", 1).without_writes == 1; }));
     EXPECT_THAT(page("nowrites"), AllOf(HasSubstr("eu1/one"), Not(HasSubstr("eu1/two"))));
 }
 
@@ -433,7 +435,7 @@ TEST_F(ConsoleFleet, WarnsOfTheCertificatesOfTheDcsAndOfItself) {
     ASSERT_TRUE(run_until(
         [&] { return metrics(fleet_, {}, "").find("patctl_alerts 2\n") != std::string::npos; }));
     EXPECT_THAT(page(), AllOf(HasSubstr("The certificate of the DCS eu1"),
-                              HasSubstr("The certificate of patctl serve expires in 3 days")));
+                              HasSubstr("The certificate of patctl serve is valid until ")));
 }
 
 TEST(EventsPage, GroupsByDayAndCutsLongNames) {

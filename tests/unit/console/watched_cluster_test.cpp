@@ -71,6 +71,27 @@ TEST(WatchedCluster, JoinsPromotionsOfTheSameLeader) {
               patroni::Timestamp::parse("2030-01-02T00:00:00Z")->time);
 }
 
+TEST(WatchedCluster, NeverMarksTheLockHolderAsTheSecondPrimary) {
+    ClusterScript script = healthy_cluster();
+    script.respond("pg1", "expired certificate");
+    script.member("pg2", "primary");
+    script.advance();
+    ASSERT_EQ(script.cluster.status().primary, "pg2");
+    EXPECT_THAT(other_primaries(script.cluster.status()), IsEmpty());
+}
+
+TEST(WatchedCluster, IsCriticalIfTlsHidesBlockedCommits) {
+    ClusterScript script = healthy_cluster();
+    script.key("config", R"({"ttl":30,"synchronous_mode":true,"synchronous_mode_strict":true})");
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg2"})");
+    script.respond("pg1", "expired certificate");
+    script.advance();
+    EXPECT_FALSE(script.cluster.has_pending_critical());
+    script.key("sync", R"({"leader":"pg1","sync_standby":null})");
+    script.advance();
+    EXPECT_TRUE(script.cluster.has_pending_critical());
+}
+
 TEST(WatchedCluster, KnowsRolesOnlyForTheTimeOfItsPolls) {
     ClusterScript script = healthy_cluster();
     const patroni::WallTime begin = script.now();
