@@ -43,3 +43,8 @@ def error_from(fields: Mapping[str, Any]) -> PatroniError:
     kind = str(fields.get("kind"))
     error_type = {"timeout": PatroniTimeout, "config": ConfigurationError}.get(kind, PatroniError)
     return error_type(str(fields.get("message")), kind, str(fields.get("delivery")), fields.get("http_status"))
+
+
+def sqlstate_of(error: BaseException) -> str:
+    """Returns the SQLSTATE from psycopg, psycopg2 or asyncpg, or ""."""
+    return getattr(error, "sqlstate", None) or getattr(error, "pgcode", None) or ""

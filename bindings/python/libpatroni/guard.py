@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import inspect
 import os
@@ -9,11 +10,18 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from .base import BaseMonitor
+from .errors import sqlstate_of
 from .model import Selection
+from .retry import is_retryable, mark
 from .watched import Watched
 
 #: The default in seconds. A host that is down does not reject connections.
 CONNECT_TIMEOUT = 5
+#: Seconds to wait for a member, as in `Monitor.select`.
+WAIT = 30.0
+#: Seconds to wait for a member before a pool is checked again. It may have been closed.
+SELECT_WAIT = 1.0
+UNKNOWN_COMMIT = "Repeat the transaction, unless it was being committed: that commit may have succeeded."
 
 
 class Guard:
@@ -41,7 +49,9 @@ class Guard:
         try:
             yield
         except Exception as error:
-            if not is_login_error(error) and not is_parameter_error(error):
+            is_wrong = is_login_error(error) or is_parameter_error(error)
+            mark(error, is_temporary=not is_wrong and (isinstance(error, (OSError, asyncio.TimeoutError)) or is_retryable(error, idempotent=True)))
+            if not is_wrong:
                 # Drivers report a timeout only with the name of the exception.
                 sqlstate = sqlstate_of(error) or ("08001" if "Timeout" in type(error).__name__ else "")
                 self._monitor.report_error(self.selection, sqlstate, is_connected=False)
@@ -74,7 +84,7 @@ class Guard:
     @property
     def why_cut(self) -> str:
         """The error message to show if `is_cut`."""
-        return f"libpatroni closed the connection, because writes to {self.selection.member.name} could be lost. Repeat the transaction."
+        return f"libpatroni closed the connection, because writes to {self.selection.member.name} could be lost. {UNKNOWN_COMMIT}"
 
     def report_error(self, sqlstate: str = "") -> None:
         """Reports the SQLSTATE of an error, or "" if the socket failed."""
@@ -89,16 +99,12 @@ def check_arguments(monitor: BaseMonitor, select: Mapping[str, Any], *, is_async
 
 
 def is_login_error(error: BaseException) -> bool:
-    """Whether the server has rejected the credentials. Only psycopg 3 reports that."""
-    return getattr(getattr(error, "pgconn", None), "used_password", False)
+    """Whether the server has rejected the credentials. psycopg2 reports that only in the text."""
+    return (getattr(getattr(error, "pgconn", None), "used_password", False) or sqlstate_of(error).startswith("28")
+            or any(text in str(error) for text in ("authentication failed", "no password supplied")))
 
 
 def is_parameter_error(error: BaseException) -> bool:
     """Whether the parameters are wrong or lack the password, so that trying again does not help."""
     return (isinstance(error, (TypeError, ValueError)) or type(error).__name__ == "ProgrammingError"
             or getattr(getattr(error, "pgconn", None), "needs_password", False))
-
-
-def sqlstate_of(error: BaseException) -> str:
-    """Returns the SQLSTATE from psycopg or psycopg2, or ""."""
-    return getattr(error, "sqlstate", None) or getattr(error, "pgcode", None) or ""

@@ -4,7 +4,7 @@
         with pool.connection() as connection:
             connection.execute("INSERT INTO visits DEFAULT VALUES")
 
-A failover interrupts a transaction with an error, as without a pool. Repeat it: the pool waits for the next primary.
+A failover interrupts a transaction with an error, as without a pool. The next transaction waits for the next primary.
 """
 
 # The linters may run where the optional libraries are not installed.
@@ -25,22 +25,21 @@ import psycopg
 import psycopg_pool
 
 from .async_monitor import AsyncMonitor
-from .errors import PatroniError, PatroniTimeout
+from .errors import PatroniError, PatroniTimeout, sqlstate_of
 from .guard import (
     CONNECT_TIMEOUT,
+    SELECT_WAIT,
     Guard,
     check_arguments,
     is_parameter_error,
-    sqlstate_of,
 )
 from .monitor import Monitor
 from .options import SelectOptions
+from .retry import mark
 
 if TYPE_CHECKING:
     from typing_extensions import Self
 
-#: Seconds to wait for a member before the pool is checked again. It may have been closed.
-SELECT_WAIT = 1.0
 #: Seconds that a client waits for a connection after a lasting error. This is enough to get an idle connection.
 SHORT_WAIT = 0.01
 
@@ -98,7 +97,9 @@ class Route:
         except psycopg_pool.PoolTimeout as error:
             if self.last_error:
                 what = "couldn't get a connection" if self.is_lasting else error
-                raise psycopg_pool.PoolTimeout(f"{what}: {self.last_error}") from error
+                explained = psycopg_pool.PoolTimeout(f"{what}: {self.last_error}")
+                mark(explained, is_temporary=not self.is_lasting)
+                raise explained from error
             raise
 
     def parameters(self, guard: Guard, conninfo: str, given: Parameters) -> dict[str, Any]:

@@ -9,6 +9,7 @@ from concurrent.futures import Future
 from typing import Any, Callable, Generic, TypeVar
 
 from .errors import PatroniError
+from .retry import mark
 
 T = TypeVar("T")
 
@@ -41,6 +42,8 @@ class Request(Generic[T]):
         if self.future.done() or not self.future.set_running_or_notify_cancel():
             return
         if error:
+            if self.is_repeatable:  # Then `delivery` concerns a request that changes nothing.
+                mark(error, is_temporary=not error.is_lasting)
             self.future.set_exception(error)
             return
         try:

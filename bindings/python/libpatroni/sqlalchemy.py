@@ -6,7 +6,8 @@
         with engine.begin() as connection:
             connection.execute(text("INSERT INTO visits DEFAULT VALUES"))
 
-An AsyncEngine needs an AsyncMonitor. A failover interrupts a transaction with an error, as without a Monitor. Repeat it.
+An AsyncEngine needs an AsyncMonitor. A failover interrupts a transaction with an error, as without a Monitor. The next transaction waits for
+the next primary.
 """
 
 # The linters may run where the optional libraries are not installed.
@@ -20,8 +21,9 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import create_engine, event, exc
 from sqlalchemy.util import await_only
 
-from .errors import PatroniError
-from .guard import CONNECT_TIMEOUT, Guard, check_arguments, is_login_error, sqlstate_of
+from .errors import PatroniError, sqlstate_of
+from .guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, is_login_error
+from .retry import is_retryable, mark
 
 if TYPE_CHECKING:
     from sqlalchemy import Engine
@@ -34,8 +36,6 @@ if TYPE_CHECKING:
 
 #: Where a connection keeps its guard.
 KEY = "libpatroni"
-#: Seconds to wait for a member, as in `Monitor.select`.
-WAIT = 30.0
 #: How often a new connection is tried. A server that shuts down refuses connections before the leader lock changes.
 ATTEMPTS = 3
 
@@ -65,7 +65,9 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
                 selection: Any = monitor.select(**selector, wait=max(0.0, deadline - time.monotonic()))
                 guard = Guard(monitor, await_only(selection) if dialect.is_async else selection)
             except PatroniError as error:  # Programs repeat an OperationalError.
-                raise dialect.loaded_dbapi.OperationalError(str(error)) from error
+                converted = dialect.loaded_dbapi.OperationalError(str(error))
+                mark(converted, is_temporary=is_retryable(error))
+                raise converted from error
             # A new dictionary, because before SQLAlchemy 2.0.48 all threads share `parameters`.
             own = {"connect_timeout": CONNECT_TIMEOUT, **parameters, **guard.selection.parameters}
             try:

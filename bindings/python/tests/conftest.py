@@ -4,6 +4,7 @@ import os
 import pathlib
 import subprocess
 import sys
+import time
 
 import pytest
 
@@ -20,6 +21,13 @@ def program(variable, name):
     if not path:
         pytest.skip(f"no {name}. Set ${variable} to its path, or run scripts/build dev")
     return str(path)
+
+
+def wait_for(condition, limit=5):
+    deadline = time.monotonic() + limit
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.01)
 
 
 @pytest.fixture(scope="session")

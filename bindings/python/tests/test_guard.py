@@ -3,9 +3,9 @@
 import os
 import signal
 import socket
-import time
 
 import pytest
+from conftest import wait_for
 
 from libpatroni import Guard
 
@@ -17,13 +17,6 @@ def connection(request, monkeypatch):
         monkeypatch.setenv("FAKE_PORT", str(server.getsockname()[1]))
         with socket.create_connection(server.getsockname()[:2], timeout=5) as made, server.accept()[0]:
             yield made
-
-
-def wait_for(condition):
-    deadline = time.monotonic() + 5
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.01)
 
 
 def test_closes_a_connection_in_use(fake, connection):
@@ -43,7 +36,7 @@ def test_keeps_a_connection_in_use_without_data_loss(fake, connection):
     guard.report_error("08006")
     wait_for(lambda: not guard.is_current)
     connection.settimeout(0.2)
-    with pytest.raises(TimeoutError):
+    with pytest.raises(socket.timeout):
         connection.recv(1)
 
 

@@ -4,6 +4,8 @@ The cluster uses synchronous mode. Otherwise the last rows would be lost with th
 """
 
 import asyncio
+import concurrent.futures
+import contextlib
 import os
 import signal
 import sys
@@ -11,17 +13,21 @@ import threading
 import time
 
 import pytest
-from conftest import REPOSITORY
+from conftest import REPOSITORY, wait_for
 
 import libpatroni
 
 psycopg = pytest.importorskip("psycopg")
 psycopg_pool = pytest.importorskip("psycopg_pool")
+asyncpg = pytest.importorskip("asyncpg")
 sqlalchemy = pytest.importorskip("sqlalchemy")
 sys.path.insert(0, str(REPOSITORY / "tests" / "integration"))
 
 LOGIN = "user=postgres password=super-pass dbname=postgres"
 URL = "postgresql+{}://postgres:super-pass@/postgres"
+DSN = "postgresql://postgres:super-pass@/postgres"
+#: The pool of psycopg, engines of SQLAlchemy, and the pool of asyncpg.
+DRIVERS = ["pool", "psycopg", "psycopg2", "asyncpg"]
 INSERT = "INSERT INTO written VALUES ('{}', {})"
 
 
@@ -193,6 +199,96 @@ def test_a_terminated_session_does_not_affect_the_others(monitor):
         assert before - sessions() == {ended}
 
 
+@pytest.fixture
+def run_by(cluster, monitor, patctl):
+    """Returns a function that runs a statement in a transaction, with one of DRIVERS."""
+    from libpatroni.asyncpg import create_pool
+    from libpatroni.psycopg_pool import ConnectionPool
+    from libpatroni.sqlalchemy import follow
+
+    async def by_asyncpg(statement, password):
+        async with libpatroni.AsyncMonitor(cluster.source, "demo", program=patctl) as own, \
+                create_pool(own, DSN, password=password, min_size=1) as pool, pool.acquire() as connection, connection.transaction():
+            await connection.execute(statement)
+
+    def run(driver, statement, password="super-pass"):
+        if driver == "asyncpg":
+            asyncio.run(by_asyncpg(statement, password))
+        elif driver == "pool":
+            with ConnectionPool(monitor, LOGIN, min_size=1, open=True) as pool, pool.connection() as connection:
+                connection.execute(statement)
+        else:
+            engine = sqlalchemy.create_engine(URL.format(driver), connect_args={"password": password}, poolclass=sqlalchemy.NullPool)
+            follow(engine, monitor)
+            with engine.begin() as connection:
+                connection.execute(sqlalchemy.text(statement))
+
+    return run
+
+
+def verdicts(run, *arguments):
+    """Returns `is_retryable` for the error of a function: without arguments, and for an idempotent transaction."""
+    with pytest.raises(Exception) as caught:
+        run(*arguments)
+    return libpatroni.is_retryable(caught.value), libpatroni.is_retryable(caught.value, idempotent=True)
+
+
+@pytest.mark.parametrize("driver", DRIVERS)
+def test_which_errors_are_retryable(run_by, driver):
+    assert verdicts(run_by, driver, "SELECT 1 / 0") == (False, False)
+    assert verdicts(run_by, driver, "DO $$BEGIN RAISE serialization_failure; END$$") == (True, True)
+    assert verdicts(run_by, driver, "SELECT pg_terminate_backend(pg_backend_pid())") == (False, True)
+    if driver != "pool":  # It tries again until its timeout.
+        assert verdicts(run_by, driver, "SELECT 1", "wrong") == (False, False)
+
+
+def test_an_interrupted_commit_is_not_retryable(cluster, monitor, run_by):
+    """The sessions are terminated while their commits wait for the synchronous replica. The rows are committed nevertheless."""
+    from lab import processes
+
+    name = monitor.select("sync").member.name
+    primary, replica = cluster.primary(), next(one for one in cluster.members if one.name == name)
+    waiting = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'"
+    receivers = [pid for pid in processes.descendants(processes.postmaster(replica.data)) if "walreceiver" in processes.command_line(pid)]
+    with concurrent.futures.ThreadPoolExecutor(len(DRIVERS)) as threads, stopped(receivers):
+        results = threads.map(lambda driver: verdicts(run_by, driver, INSERT.format("in doubt", 1)), DRIVERS)
+        wait_for(lambda: int(primary.sql(f"SELECT count(*) {waiting}")) == len(DRIVERS), 20)
+        primary.sql(f"SELECT pg_terminate_backend(pid) {waiting}")
+        assert list(results) == [(False, True)] * len(DRIVERS)
+    assert int(primary.sql("SELECT count(*) FROM written WHERE writer = 'in doubt'")) == len(DRIVERS)
+
+
+@contextlib.contextmanager
+def stopped(pids):
+    """Within the context the processes are stopped, and their connections stay open."""
+    try:
+        for pid in pids:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGSTOP)
+        yield
+    finally:
+        for pid in pids:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGCONT)
+
+
+def test_asyncpg_reads_from_replicas_and_reports_errors(cluster, patctl):
+    from libpatroni.asyncpg import create_pool
+
+    async def use():
+        async with libpatroni.AsyncMonitor(cluster.source, "demo", program=patctl) as monitor:
+            async with create_pool(monitor, DSN, select={"target": "replica", "or_primary": False}, min_size=1) as pool:
+                assert await pool.fetchval("SELECT pg_is_in_recovery()")
+            async with create_pool(monitor, DSN, min_size=1, max_size=1, server_settings={"default_transaction_read_only": "on"}) as pool:
+                session = await pool.fetchval("SELECT pg_backend_pid()")
+                with pytest.raises(asyncpg.ReadOnlySQLTransactionError):
+                    await pool.fetch(INSERT.format("read-only", 1))
+                await asyncio.sleep(0.5)  # until the Monitor has the report
+                assert await pool.fetchval("SELECT pg_backend_pid()") != session
+
+    asyncio.run(use())
+
+
 class Writers:
     """Write until the end, and record the acknowledged rows."""
 
@@ -210,7 +306,7 @@ class Writers:
                 insert(INSERT.format(name, number))
                 written.append((time.monotonic(), number))
             except Exception as error:  # noqa: BLE001  A pool can raise any exception.
-                errors.append(repr(error))
+                errors.append(error)
             time.sleep(0.01)
 
     async def write_async(self, name, insert):
@@ -222,7 +318,7 @@ class Writers:
                 await insert(INSERT.format(name, number))
                 written.append((time.monotonic(), number))
             except Exception as error:  # noqa: BLE001
-                errors.append(repr(error))
+                errors.append(error)
             await asyncio.sleep(0.01)
 
 
@@ -256,12 +352,13 @@ def with_engine(writers, source, patctl, driver):
 async def with_async(writers, source, patctl):
     from sqlalchemy.ext.asyncio import create_async_engine
 
+    from libpatroni.asyncpg import create_pool
     from libpatroni.psycopg_pool import AsyncConnectionPool
     from libpatroni.sqlalchemy import follow
 
     engine = create_async_engine(URL.format("psycopg"))
     async with libpatroni.AsyncMonitor(source, "demo", program=patctl) as monitor, \
-            AsyncConnectionPool(monitor, LOGIN, min_size=2, open=False) as pool:
+            AsyncConnectionPool(monitor, LOGIN, min_size=2, open=False) as pool, create_pool(monitor, DSN, min_size=2) as of_asyncpg:
         follow(engine, monitor)
 
         async def insert(statement):
@@ -272,7 +369,12 @@ async def with_async(writers, source, patctl):
             async with engine.begin() as connection:
                 await connection.execute(sqlalchemy.text(statement))
 
-        await asyncio.gather(writers.write_async("async pool", insert), writers.write_async("async engine", insert_by_engine))
+        async def insert_by_asyncpg(statement):
+            async with of_asyncpg.acquire() as connection, connection.transaction():
+                await connection.execute(statement)
+
+        await asyncio.gather(writers.write_async("async pool", insert), writers.write_async("async engine", insert_by_engine),
+                             writers.write_async("asyncpg", insert_by_asyncpg))
         await engine.dispose()
 
 
@@ -318,5 +420,6 @@ def test_no_acknowledged_row_is_lost(cluster, patctl, end):
         print(f"{name}: {len(acknowledged)} rows, nothing for {waited:.1f} s, errors: {writers.errors[name]}")
         assert acknowledged <= found, f"{name}: lost {sorted(acknowledged - found)}"
         assert written[-1][0] > promoted + 2, f"{name} does not write after the failover: {writers.errors[name][-3:]}"
-    assert len(writers.written) == 5
+        assert all(libpatroni.is_retryable(error, idempotent=True) for error in writers.errors[name]), writers.errors[name]
+    assert len(writers.written) == 6
     primary.kill()  # The next test uses the other two members.

@@ -14,6 +14,7 @@ from libpatroni import ChangeOptions, Command, Monitor, SelectOptions
 PROGRAM = """\
 from sqlalchemy import Engine
 from libpatroni import AsyncMonitor, Monitor
+from libpatroni.asyncpg import create_pool
 from libpatroni.psycopg_pool import ConnectionPool
 from libpatroni.sqlalchemy import follow
 
@@ -27,6 +28,8 @@ async def use(monitor: Monitor, other: AsyncMonitor, engine: Engine) -> None:
     ConnectionPool(monitor, select={"target": "replica", "max_lag_bytes": 1})
     ConnectionPool(monitor, select={"max_lag": 1})  # wrong
     ConnectionPool(monitor, select={"target": "standby"})  # wrong
+    create_pool(other, select={"target": "any", "wait": 5})
+    create_pool(other, select={"name": ["pg1"]})  # wrong
     follow(engine, monitor, target="sync", wait=1)
     follow(engine, monitor, targt="sync")  # wrong
 """

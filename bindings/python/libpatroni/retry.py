@@ -1,0 +1,78 @@
+"""Decides whether a failed transaction can be repeated. Imports no driver."""
+
+from __future__ import annotations
+
+import enum
+
+from .errors import PatroniError, sqlstate_of
+
+#: The server has rejected the statement or rolled the transaction back: serialization_failure, deadlock_detected, read_only_sql_transaction,
+#: too_many_connections, cannot_connect_now.
+REJECTED = frozenset({"40001", "40P01", "25006", "53300", "57P03"})
+#: Like class 08, these can follow a successful commit: admin_shutdown, crash_shutdown, idle_session_timeout, statement_completion_unknown.
+INTERRUPTED = frozenset({"57P01", "57P02", "57P05", "40003"})
+#: The attribute of an error that `mark` sets.
+MARK = "_libpatroni_is_retryable"
+
+
+class Failure(enum.Enum):
+    """What an error shows about its transaction."""
+
+    NOT_COMMITTED = enum.auto()
+    CONNECTION_LOST = enum.auto()
+    OTHER = enum.auto()
+
+
+def is_retryable(error: BaseException, *, before_commit: bool = False, idempotent: bool = False) -> bool:
+    """Whether the failed transaction can be repeated safely, and may succeed then. Accepts errors of psycopg, psycopg2, asyncpg, SQLAlchemy,
+    Django and this package. Limit the number of attempts.
+
+    The result is true if the transaction was certainly not committed: no member or connection was available, the server is read-only, or
+    it has reported a serialization failure or a deadlock.
+
+    After a lost connection the result is false, because a `COMMIT` or a statement in autocommit mode may have succeeded. The error does not
+    show that. Two arguments make the result true:
+
+    - `before_commit`: the error occurred in an open transaction, before your program started to commit it.
+    - `idempotent`: a second run does no harm, as with a read.
+
+    The result concerns one transaction. Earlier commits remain, including those within a procedure or a string of several statements.
+    """
+    failure = _failure_of(error)
+    return failure is Failure.NOT_COMMITTED or (failure is Failure.CONNECTION_LOST and (before_commit or idempotent))
+
+
+def mark(error: BaseException, *, is_temporary: bool) -> None:
+    """Records that the error occurred before anything could be changed. Most drivers use the same class for a lost connection."""
+    setattr(error, MARK, is_temporary)
+
+
+def _failure_of(error: BaseException) -> Failure:
+    if hasattr(error, MARK):
+        return Failure.NOT_COMMITTED if getattr(error, MARK) else Failure.OTHER
+    if isinstance(error, PatroniError):
+        is_temporary = error.delivery == "not_sent" and not error.is_lasting and error.kind != "internal"
+        return Failure.NOT_COMMITTED if is_temporary else Failure.OTHER
+    classes = {f"{one.__module__.partition('.')[0]}.{one.__name__}" for one in type(error).__mro__}
+    if classes & {"sqlalchemy.DBAPIError", "django.Error"}:
+        original = getattr(error, "orig", None) or error.__cause__
+        return _failure_of(original) if original else Failure.OTHER
+    if classes & {"sqlalchemy.TimeoutError", "psycopg.ConnectionTimeout", "psycopg_pool.PoolTimeout", "psycopg_pool.TooManyRequests"}:
+        return Failure.NOT_COMMITTED
+    if "psycopg_pool.PoolClosed" in classes:
+        return Failure.OTHER
+    sqlstate = sqlstate_of(error)
+    if sqlstate in REJECTED:
+        return Failure.NOT_COMMITTED
+    if sqlstate:
+        return Failure.CONNECTION_LOST if sqlstate in INTERRUPTED or sqlstate.startswith("08") else Failure.OTHER
+    return Failure.CONNECTION_LOST if _is_lost_connection(error, classes) else Failure.OTHER
+
+
+def _is_lost_connection(error: BaseException, classes: set[str]) -> bool:
+    """For errors without a SQLSTATE."""
+    if classes & {"psycopg2.InterfaceError", "asyncpg.InterfaceError"}:
+        # The end of a transaction block raises this error after the original one. Any misuse of the driver has the same class.
+        return any(text in str(error) for text in ("connection already closed", "connection is closed", "released back to the pool"))
+    is_plain = type(error).__name__ == "DatabaseError" and "psycopg2.DatabaseError" in classes
+    return is_plain or bool(classes & {"psycopg.OperationalError", "psycopg2.OperationalError"})

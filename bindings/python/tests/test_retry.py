@@ -1,0 +1,50 @@
+"""`is_retryable` for errors before a connection exists. test_pools.py has the errors of real servers."""
+
+import pytest
+
+from libpatroni import PatroniError, is_retryable
+from libpatroni.plan import Change
+
+psycopg_pool = pytest.importorskip("psycopg_pool")
+sqlalchemy = pytest.importorskip("sqlalchemy")
+
+from libpatroni.psycopg_pool import ConnectionPool
+from libpatroni.sqlalchemy import follow
+
+
+def error_of(function, *arguments, **options):
+    with pytest.raises(Exception) as caught:
+        function(*arguments, **options)
+    return caught.value
+
+
+def test_other_errors_are_not_retryable():
+    for error in (ValueError(), ConnectionResetError(), TimeoutError(), psycopg_pool.PoolClosed(), PatroniError("a defect")):
+        assert not is_retryable(error, before_commit=True, idempotent=True)
+
+
+def test_errors_of_the_monitor(fake):
+    assert not is_retryable(error_of(fake("crashes")._wait, Change(("switchover",)).execute(), 10), before_commit=True)
+    monitor = fake("finds_nothing")
+    assert is_retryable(error_of(monitor.select, wait=0))
+    monitor.close()
+    assert not is_retryable(error_of(monitor.select, wait=0), idempotent=True)
+
+
+@pytest.mark.parametrize("driver", ["psycopg", "psycopg2"])
+@pytest.mark.parametrize("kind", ["works", "finds_nothing"])
+def test_an_engine_without_a_connection(fake, monkeypatch, driver, kind):
+    monkeypatch.setenv("FAKE_PORT", "1")
+    engine = sqlalchemy.create_engine(f"postgresql+{driver}://app@/app")
+    monitor = fake(kind)
+    follow(engine, monitor, wait=0.1)
+    assert is_retryable(error_of(engine.connect))
+    monitor.close()
+    assert not is_retryable(error_of(engine.connect), idempotent=True)
+
+
+@pytest.mark.parametrize(("conninfo", "expected"), [("user=app", True), ("no_such_option=1", False)])
+def test_a_pool_without_a_connection(fake, monkeypatch, conninfo, expected):
+    monkeypatch.setenv("FAKE_PORT", "1")
+    with ConnectionPool(fake("works"), conninfo, min_size=1, open=True) as pool:
+        assert is_retryable(error_of(pool.getconn, 0.5)) == expected
