@@ -21,6 +21,7 @@ option(PATRONI_INSTALL "Create the install rules" ${PROJECT_IS_TOP_LEVEL})
 option(PATRONI_PRECOMPILE "One precompiled header for all sources (clang)" OFF)
 option(PATRONI_WERROR "Warnings are errors" OFF)
 option(PATRONI_STATIC_DEPENDENCIES "Link everything but libc statically into the programs" OFF)
+option(PATRONI_STATIC_LIBC "With PATRONI_STATIC_DEPENDENCIES: link libc statically, too" OFF)
 set(PATRONI_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (address,undefined or thread)")
 
 # As a subproject: a unity build takes a third of the time, and these sources rarely change there.

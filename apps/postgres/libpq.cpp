@@ -2,6 +2,7 @@
 
 #include <dlfcn.h>
 #include <string>
+#include <sys/auxv.h>
 
 namespace postgres {
 namespace {
@@ -59,6 +60,12 @@ patroni::Result<const Libpq*> load() {
     static Libpq libpq{};
     // The ABI version is 5 since PostgreSQL 8.2.
     void* library = dlopen("libpq.so.5", RTLD_NOW | RTLD_LOCAL);
+    if (library == nullptr && getauxval(AT_BASE) == 0) {
+        return patroni::Error{.kind = patroni::ErrorKind::unsupported,
+                              .message =
+                                  "a static program cannot load PostgreSQL's client library. "
+                                  "Use the Debian package, or the archive without \"static\""};
+    }
     if (library == nullptr) {
         return patroni::Error{
             .kind = patroni::ErrorKind::unsupported,
