@@ -23,7 +23,7 @@ install(EXPORT patroniTargets NAMESPACE patroni:: DESTINATION "${package_dir}")
 
 configure_package_config_file(cmake/patroniConfig.cmake.in patroniConfig.cmake
     INSTALL_DESTINATION "${package_dir}")
-write_basic_package_version_file(patroniConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(patroniConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES
     "${CMAKE_CURRENT_BINARY_DIR}/patroniConfig.cmake"
     "${CMAKE_CURRENT_BINARY_DIR}/patroniConfigVersion.cmake"
