@@ -2,8 +2,9 @@
 cmake_minimum_required(VERSION 3.25)
 project(fetch_content_consumer LANGUAGES CXX)
 
+set(URL https://patroni.invalid/libpatroni.git CACHE STRING "Of the git repository")
 include(FetchContent)
-FetchContent_Declare(patroni GIT_REPOSITORY https://patroni.invalid/libpatroni.git)
+FetchContent_Declare(patroni GIT_REPOSITORY "${URL}" GIT_TAG main)
 FetchContent_MakeAvailable(patroni)
 
 foreach(target patctl patctl-demo patroni_simulator test_base)
