@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-import contextlib
+import math
 import os
 import weakref
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from .errors import ConfigurationError, PatroniError, PatroniTimeout
+from .channel import UNIX, SharedSocket, socket_path
+from .errors import ConfigurationError, PatroniTimeout
 from .follower import Follower
 from .model import Cluster, Selection
+from .process import Process
 from .program import find_program
 from .request import Request
 
@@ -28,25 +30,29 @@ class BaseMonitor:
     `options` are further options of patctl, such as `["--namespace=/db"]`. They can replace the source:
     `Monitor(None, options=["-c", "/etc/patroni/patroni.yml"])`. `program` is the path of patctl. The default is $PATCTL, then the one in this
     package, then the one in PATH.
+
+    The source `unix:/PATH` is the socket of a shared `patctl follow --listen unix:/PATH`. The Monitor then starts no process, and accepts neither
+    `options` nor `program`. It connects again if the socket is missing or closed. `prepare` is not supported there.
+
+    `hung_read_limit` closes the read connections of all pools to a server that has not responded for this many seconds. Long statements on a
+    healthy server continue. A read connection has any target but `primary`.
     """
 
     _is_async = False
 
     def __init__(self, source: str | None, scope: str | None = None, *, options: Iterable[str] = (),
-                 program: str | None = None) -> None:
-        arguments = list(options)
-        variables = {}
-        if source and "://" not in source:
-            if not os.path.exists(source):
-                shown = source.rpartition("@")[2]  # It may be a URL without a scheme, but with a password.
-                raise ConfigurationError(f"{shown}: no such file. A URL begins with its scheme, such as etcd3:// or http://", "config")
-            arguments.append("--config-file=" + source)
-            source = None
-        elif source and "@" in source:  # All users of this host can read the arguments of a process, but not its environment.
-            variables["PATCTL_SOURCE"] = source
-            source = None
-        positional = [argument for argument in (source, scope) if argument]
-        self._follower = Follower([find_program(program), "follow", *arguments, *(["--", *positional] if positional else [])], variables)
+                 program: str | None = None, hung_read_limit: float | None = None) -> None:
+        if hung_read_limit is not None and not 0 < hung_read_limit < math.inf:
+            raise ConfigurationError(f"hung_read_limit is {hung_read_limit}. Use a positive number of seconds, or None", "config")
+        if source and source.startswith(UNIX):
+            socket_path(source)
+            if list(options) or program:
+                raise ConfigurationError(f"options and program have no effect with {source}. Pass them to the shared `patctl follow`", "config")
+            self._follower = Follower(source, partial(SharedSocket, source), scope=scope, hung_read_limit=hung_read_limit)
+        else:
+            arguments, variables = _arguments(source, scope, options)
+            path = find_program(program)
+            self._follower = Follower(path, partial(Process, [path, "follow", *arguments], variables), hung_read_limit=hung_read_limit)
         self._follower.start()
         self._end = weakref.finalize(self, self._follower.close)  # also runs at the end of the interpreter
         if not self._is_async:
@@ -72,22 +78,42 @@ class BaseMonitor:
         After a failed connection attempt, set `is_connected=False`; 08001 then means that the server did not respond. Errors that do not concern
         the server, such as a statement timeout, are ignored.
         """
-        scope, group, target = selection.pool
-        if selection.run == self._follower.run:  # A later process does not know this generation.
-            with contextlib.suppress(PatroniError):  # This error must not hide the reported one.
-                self._follower.send(Request(
-                    "report", lambda _: None, is_repeatable=False, scope=scope, group=group, target=target, sqlstate=sqlstate,
-                    postgres={"host": selection.host, "port": selection.port}, generation=selection.generation if is_connected else 0))
+        self._follower.report(selection, sqlstate, selection.generation if is_connected else 0)
 
     def _select(self, target: str, max_lag_bytes: int | None, tags: Mapping[str, str] | None, names: Sequence[str] | None,
                 or_primary: bool, wait: float, scope: str | None, group: int | None) -> Request[Selection]:
+        own = self._follower.scope
+        if own and scope and scope != own:  # Its connections would never become stale.
+            raise ConfigurationError(f"this Monitor follows only {own}. Create a Monitor without a scope to select from {scope}", "config")
         return Request(
             "select", partial(self._follower.selection, is_for_writes=target == "primary"), wait=wait, target=target, max_lag_bytes=max_lag_bytes,
-            tags=tags, names=names, or_primary=or_primary, scope=scope, group=group)
+            tags=tags, names=names, or_primary=or_primary, scope=scope or own, group=group)
 
     def _status(self) -> Request[dict[str, Any]]:
-        return Request("status", dict)
+        own = self._follower.scope
+
+        def read(report: Mapping[str, Any]) -> dict[str, Any]:
+            return {**report, "clusters": [one for one in report["clusters"] if not own or one["scope"] == own]}
+
+        return Request("status", read)
 
     def _overdue(self, wait: float) -> PatroniTimeout:
         reason = self._follower.last_error
         return PatroniTimeout(f"patctl did not respond within {wait:g} s{': ' if reason else ''}{reason}", "timeout")
+
+
+def _arguments(source: str | None, scope: str | None, options: Iterable[str]) -> tuple[list[str], dict[str, str]]:
+    """Returns the arguments and the environment variables for `patctl follow`."""
+    arguments = list(options)
+    variables = {}
+    if source and "://" not in source:
+        if not os.path.exists(source):
+            shown = source.rpartition("@")[2]  # It may be a URL without a scheme, but with a password.
+            raise ConfigurationError(f"{shown}: no such file. A URL begins with its scheme, such as etcd3:// or http://", "config")
+        arguments.append("--config-file=" + source)
+        source = None
+    elif source and "@" in source:  # All users of this host can read the arguments of a process, but not its environment.
+        variables["PATCTL_SOURCE"] = source
+        source = None
+    positional = [argument for argument in (source, scope) if argument]
+    return [*arguments, *(["--", *positional] if positional else [])], variables

@@ -1,23 +1,23 @@
-"""Manages the process `patctl follow` for all users of a Monitor. Restarts it if it ends or hangs."""
+"""Communicates with `patctl follow` for all users of a Monitor. Restarts it, or connects again, if it ends or hangs."""
 
 from __future__ import annotations
 
+import contextlib
 import copy
-import errno
 import json
 import logging
 import os
-import signal
 import threading
 import time
 import weakref
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from concurrent.futures import Future
 from typing import Any, Callable, Optional, TypeVar
 
-from .errors import EXIT_USAGE, ConfigurationError, PatroniError, error_from
+from .channel import SILENCE_LIMIT, Channel, Unresponsive
+from .errors import ConfigurationError, PatroniError, error_from
+from .hung_reads import HungReads
 from .model import Cluster, Event, Member, Selection, time_from
-from .process import SILENCE_LIMIT, Process, Unresponsive
 from .request import Request
 from .subscription import Subscription
 from .watched import Watched
@@ -29,6 +29,7 @@ FIRST_DELAY, LONGEST_DELAY, RESET_AFTER = 0.1, 10.0, 60.0
 #: Seconds to wait for the first line of the process, which usually takes milliseconds.
 START_LIMIT = 5.0
 FORMAT = "patroni.follow/1"
+UNKNOWN_COMMIT = "Repeat the transaction, unless it was being committed: that commit may have succeeded"
 
 T = TypeVar("T")
 Key = tuple[Optional[str], Optional[int]]
@@ -37,23 +38,26 @@ Key = tuple[Optional[str], Optional[int]]
 class Follower:
     """Thread-safe. A separate thread communicates with the process."""
 
-    def __init__(self, command: Sequence[str], variables: Mapping[str, str] | None = None) -> None:
-        """`variables` are added to the environment of the process."""
-        self._command = command
-        self._variables = variables or {}
+    def __init__(self, name: str, open_channel: Callable[[], Channel], *, scope: str | None = None, hung_read_limit: float | None = None) -> None:
+        """`name` is the program or the socket. With a `scope`, events of other clusters are ignored."""
+        self.name = name
+        self.scope = scope
+        self._open_channel = open_channel
+        self._hung_read_limit = hung_read_limit
         self._subscriptions: weakref.WeakSet[Subscription] = weakref.WeakSet()
         self._is_closed = False
         #: The number of the process. Each process has its own generations, so connections of earlier ones are stale.
         self.run = 0
         self._reset()
-        _followers.add(self)
+        with _followers_lock:
+            _followers.add(self)
 
     def _reset(self) -> None:
         # RLock: the garbage collector may close another Monitor while this thread holds it.
         self._lock = threading.RLock()
         self._closing = threading.Event()
         self._thread: threading.Thread | None = None
-        self._process: Process | None = None
+        self._channel: Channel | None = None
         self._requests: dict[int, Request[Any]] = {}
         self._last_id = 0
         self._has_started = threading.Event()
@@ -63,6 +67,7 @@ class Follower:
         self.clusters: dict[Key, Cluster] = {}
         self._cleared: dict[tuple[Any, ...], int] = {}
         self._watched: weakref.WeakSet[Watched] = weakref.WeakSet()
+        self._hung_reads = HungReads(self._hung_read_limit, self._closing, self._report_hung) if self._hung_read_limit else None
 
     def start(self) -> None:
         """Starts the process if it is not running. Raises PatroniError after `close`."""
@@ -88,8 +93,8 @@ class Follower:
             self.run += 1  # All connections are stale now, because there are no further reports.
             self._closing.set()
             thread = self._thread
-            if self._process:
-                self._process.stop()
+            if self._channel:
+                self._channel.stop()
         if thread and thread is not threading.current_thread():
             thread.join()
         self._fail_requests(lambda _: True, PatroniError("the Monitor was closed", "cancelled"))
@@ -98,8 +103,8 @@ class Follower:
 
     def forget_parent(self) -> None:
         """Called after a fork. The process and the connections belong to the parent, and its threads do not exist here."""
-        if self._process:
-            self._process.abandon()
+        if self._channel:
+            self._channel.abandon()
         for subscription in list(self._subscriptions):
             subscription.forget_parent()
         self._subscriptions.clear()
@@ -115,16 +120,16 @@ class Follower:
             self._last_id += 1
             number = self._last_id
             self._requests[number] = request
-            if self._process:
-                self._process.send(request.line(number))
+            if self._channel:
+                self._channel.send(request.line(number))
         request.future.add_done_callback(lambda _: self._forget(number))
         return request.future
 
     def _forget(self, number: int) -> None:
         with self._lock:
             request = self._requests.pop(number, None)
-            if request and request.is_cancelled and self._process:
-                self._process.send(json.dumps({"id": number, "ask": "cancel"}).encode() + b"\n")
+            if request and request.is_cancelled and self._channel:
+                self._channel.send(json.dumps({"id": number, "ask": "cancel"}).encode() + b"\n")
 
     def subscribe(self) -> Subscription:
         """Returns the current state of each cluster, then all events."""
@@ -152,13 +157,27 @@ class Follower:
         """Closes this connection when its writes could be lost, even while it is in use."""
         with self._lock:
             self._watched.add(watched)
+        if self._hung_reads and not watched.selection.is_for_writes:
+            self._hung_reads.watch(watched)
+
+    def report(self, selection: Selection, sqlstate: str, generation: int) -> None:
+        """Reports an error of a connection. The generation of a failed connection attempt is 0."""
+        scope, group, target = selection.pool
+        if selection.run == self.run:  # A later process does not know this generation.
+            with contextlib.suppress(PatroniError):  # This error must not hide the reported one.
+                self.send(Request("report", lambda _: None, is_repeatable=False, scope=scope, group=group, target=target, sqlstate=sqlstate,
+                                  postgres={"host": selection.host, "port": selection.port}, generation=generation))
+
+    def _report_hung(self, selection: Selection) -> None:
+        self.report(selection, "08001", 0)
 
     def _has_other_primary(self, selection: Selection) -> bool:
         cluster = self.clusters.get((selection.scope, selection.group))
         return selection.is_for_writes and cluster is not None and cluster.writable not in (None, selection.member.name)
 
     def _close_connections(self, is_stale: Callable[[Selection], bool]) -> None:
-        closed = [watched.selection for watched in self._all(self._watched) if is_stale(watched.selection) and watched.cut()]
+        closed = [one.selection for one in self._all(self._watched)
+                  if is_stale(one.selection) and one.cut(f"writes to {one.selection.member.name} could be lost. {UNKNOWN_COMMIT}")]
         if closed:
             logger.warning("closed %d connections to %s (%s:%d), because their writes could be lost",
                            len(closed), closed[0].member.name, closed[0].host, closed[0].port)
@@ -173,7 +192,7 @@ class Follower:
             if self._closing.is_set():
                 return
             delay = FIRST_DELAY if time.monotonic() - start > RESET_AFTER else min(max(FIRST_DELAY, delay * 2), LONGEST_DELAY)
-            logger.warning("%s. It restarts in %.1f s", error, delay)
+            logger.warning("%s. The next attempt is in %.1f s", error, delay)
             with self._lock:
                 self.last_error = str(error)
                 if isinstance(error, ConfigurationError):
@@ -182,51 +201,42 @@ class Follower:
             self._fail_requests(lambda request: bool(self._rejection) or (request.is_sent and not request.is_repeatable), error)
 
     def _follow(self) -> PatroniError:
-        """Runs one process until its end. Returns the reason for its end."""
-        program = self._command[0]
+        """Runs one conversation until its end. Returns the reason for its end."""
         try:
-            process = Process(self._command, self._variables)
-        except OSError as error:
-            why = f"{program} cannot be started: {error.strerror}"
-            is_no_program = error.errno in (errno.ENOENT, errno.EACCES, errno.ENOEXEC)
-            return ConfigurationError(why, "config") if is_no_program else PatroniError(why, "limit")
-        self._attach(process)
-        line, why = b"", ""
+            channel = self._open_channel()
+        except PatroniError as error:
+            return error
+        self._attach(channel)
+        line, why, is_hung = b"", "", False
         try:
-            for line in process.lines():
+            for line in channel.lines():
                 self._handle(json.loads(line))
         except ConfigurationError as error:
             return error
         except Unresponsive:
-            why = f"{program} has printed nothing for {SILENCE_LIMIT:g} s"
-            process.kill()
+            why, is_hung = f"{self.name} has printed nothing for {SILENCE_LIMIT:g} s", True
         except (ValueError, LookupError, TypeError, AttributeError, OSError) as error:
-            why = f"{program} printed a line that is not from patctl follow: {line[:100]!r} ({error!r})"
+            why = f"{self.name} printed a line that is not from patctl follow: {line[:100]!r} ({error!r})"
         finally:
             with self._lock:
-                self._process = None
+                self._channel = None
                 self.run += 1
                 self._cleared.clear()
-            code, output = process.end()
-        if code == EXIT_USAGE and not why:
-            return ConfigurationError(output or f"{program} exited with code {code}", "config")
-        if not why:
-            end = f"was killed by {signal.Signals(-code).name}" if code < 0 else f"exited with code {code}"
-            why = ": ".join(filter(None, (f"{program} {end}", output)))
-        return PatroniError(why, "reset", "may_have_been_sent")
+            end = channel.end(is_hung=is_hung)
+        return PatroniError(why, "reset", "may_have_been_sent") if why else end
 
-    def _attach(self, process: Process) -> None:
+    def _attach(self, channel: Channel) -> None:
         with self._lock:
-            self._process = process
+            self._channel = channel
             for number, request in self._requests.items():
-                process.send(request.line(number))
+                channel.send(request.line(number))
             if self._closing.is_set():
-                process.stop()
+                channel.stop()
 
     def _handle(self, line: Mapping[str, Any]) -> None:
         if line["format"] != FORMAT:
             raise ConfigurationError(
-                f"{self._command[0]} uses the format {str(line['format'])[:40]!r}, but this package needs {FORMAT!r}: install both from one release",
+                f"{self.name} uses the format {str(line['format'])[:40]!r}, but this package needs {FORMAT!r}: install both from one release",
                 "config")
         self._rejection = ""
         self._has_started.set()
@@ -236,6 +246,8 @@ class Follower:
             request = self._requests.get(line["id"])
             if request:
                 request.finish(line["answer"], line["error"] and error_from(line["error"]))
+        elif self.scope and line["scope"] != self.scope:
+            return
         elif kind == "clear":
             self._clear(line["scope"], line["group"], line["clear"])
         elif kind != "alive":
@@ -275,9 +287,18 @@ class Follower:
 
 
 _followers: weakref.WeakSet[Follower] = weakref.WeakSet()
+_followers_lock = threading.RLock()
+
+
+def followers_of(name: str) -> list[Follower]:
+    """Returns the objects of this process that use a program or socket."""
+    with _followers_lock:
+        return [follower for follower in _followers if follower.name == name]
 
 
 def _after_fork() -> None:
+    global _followers_lock  # A thread of the parent may have held it.
+    _followers_lock = threading.RLock()
     for follower in list(_followers):
         follower.forget_parent()
 

@@ -21,7 +21,6 @@ CONNECT_TIMEOUT = 5
 WAIT = 30.0
 #: Seconds to wait for a member before a pool is checked again. It may have been closed.
 SELECT_WAIT = 1.0
-UNKNOWN_COMMIT = "Repeat the transaction, unless it was being committed: that commit may have succeeded."
 
 
 class Guard:
@@ -58,8 +57,8 @@ class Guard:
             raise
 
     def watch(self, socket: int) -> None:
-        """Closes the connection with this file descriptor when its writes could be lost, even in the middle of a statement. Keep the guard as long as
-        the connection."""
+        """Closes the connection with this file descriptor when its writes could be lost, even in the middle of a statement. The Monitor's
+        `hung_read_limit` also needs this call. Keep the guard as long as the connection."""
         self._watched = Watched(self.selection, socket)
         self._monitor._follower.watch(self._watched)
 
@@ -84,7 +83,7 @@ class Guard:
     @property
     def why_cut(self) -> str:
         """The error message to show if `is_cut`."""
-        return f"libpatroni closed the connection, because writes to {self.selection.member.name} could be lost. {UNKNOWN_COMMIT}"
+        return f"libpatroni closed the connection, because {self._watched.why_cut if self._watched else ''}."
 
     def report_error(self, sqlstate: str = "") -> None:
         """Reports the SQLSTATE of an error, or "" if the socket failed."""

@@ -5,8 +5,13 @@ from __future__ import annotations
 import contextlib
 import select
 import socket
+import struct
+from typing import Any
 
 from .model import Selection
+
+#: The field tcpi_last_data_recv of Linux's TCP_INFO, in milliseconds.
+LAST_DATA_RECEIVED = struct.Struct("52xI")
 
 
 class Watched:
@@ -14,10 +19,28 @@ class Watched:
 
     def __init__(self, selection: Selection, file: int) -> None:
         self.selection = selection
-        self.is_cut = False
+        self.why_cut = ""
         self._file = file
         with self._connection() as connection:
             self._name = _name_of(connection)
+
+    @property
+    def server(self) -> Any:
+        """The socket address of the server."""
+        return self._name[1]
+
+    @property
+    def is_cut(self) -> bool:
+        """Whether `cut` has closed the connection."""
+        return bool(self.why_cut)
+
+    @property
+    def silence(self) -> float | None:
+        """The seconds since the server has sent data, or None if the connection is closed."""
+        with contextlib.suppress(OSError), self._connection() as connection:
+            if not self.is_cut and _name_of(connection) == self._name:
+                return float(LAST_DATA_RECEIVED.unpack(connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, LAST_DATA_RECEIVED.size))[0] / 1000)
+        return None
 
     @property
     def has_ended(self) -> bool:
@@ -33,12 +56,12 @@ class Watched:
                 return unread.startswith(b"E") and b"\0VFATAL\0" in unread
         return False
 
-    def cut(self) -> bool:
+    def cut(self, why: str) -> bool:
         """Closes the connection, even in the middle of a statement. Returns False if it was closed already."""
         # The driver may have closed its descriptor, and another connection may have the same number now.
         with contextlib.suppress(OSError), self._connection() as connection:
             if not self.is_cut and _name_of(connection) == self._name:
-                self.is_cut = True  # This must be set before another thread can notice the end.
+                self.why_cut = why  # This must be set before another thread can notice the end.
                 connection.shutdown(socket.SHUT_RDWR)
                 return True
         return False
@@ -48,5 +71,5 @@ class Watched:
         return socket.fromfd(self._file, socket.AF_INET6, socket.SOCK_STREAM)
 
 
-def _name_of(connection: socket.socket) -> object:
+def _name_of(connection: socket.socket) -> tuple[Any, Any]:
     return connection.getsockname(), connection.getpeername()

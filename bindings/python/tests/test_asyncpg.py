@@ -1,9 +1,9 @@
 """The pool of asyncpg with a simulated server."""
 
 import asyncio
-import time
 
 import pytest
+from conftest import wait_for
 from postgres import Postgres
 
 from libpatroni import PatroniError, PatroniTimeout, is_retryable
@@ -42,8 +42,9 @@ def test_a_stale_connection_is_replaced_before_setup(fake, server):
         prepared.append(len(server.sessions))
 
     async def use(pool):
+        guard = pool._holders[0]._con.guard
         server.announce_end(server.sessions[0])
-        time.sleep(0.1)  # The event loop does not run, so asyncpg cannot notice the end.
+        wait_for(lambda: not guard.is_current)  # The event loop does not run, so asyncpg cannot notice the end.
         await pool.acquire()
 
     run(monitor, use, setup=setup)

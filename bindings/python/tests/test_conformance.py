@@ -16,7 +16,7 @@ def test_scenarios():
     count = 0
     with open(file) as phases:
         for story, lines in itertools.groupby(map(json.loads, phases), lambda phase: phase["story"]):
-            follower = Follower(["patctl"])
+            follower = Follower("patctl", None)
             for phase in lines:
                 for line in phase["lines"]:
                     follower._handle(line)

@@ -19,8 +19,8 @@ from libpatroni import (
     Monitor,
     PatroniError,
     PatroniTimeout,
+    channel,
     follower,
-    process,
 )
 from libpatroni.plan import Change
 
@@ -48,7 +48,7 @@ def test_connections_are_stale_after_a_restart(fake, tmp_path):
 
 
 def test_a_hung_process_is_restarted(fake, tmp_path, monkeypatch):
-    monkeypatch.setattr(process, "SILENCE_LIMIT", 0.5)
+    monkeypatch.setattr(channel, "SILENCE_LIMIT", 0.5)
     monitor = fake("hangs")
     with pytest.raises(PatroniTimeout, match="has printed nothing"):
         monitor.select(wait=1)
@@ -56,7 +56,7 @@ def test_a_hung_process_is_restarted(fake, tmp_path, monkeypatch):
 
 
 def test_a_suspended_process_is_replaced_immediately(fake, tmp_path, monkeypatch):
-    monkeypatch.setattr(process, "SILENCE_LIMIT", 0.5)
+    monkeypatch.setattr(channel, "SILENCE_LIMIT", 0.5)
     monkeypatch.setattr(follower, "SILENCE_LIMIT", 0.5)
     monitor = fake("works")
     old = monitor.select()
@@ -115,7 +115,7 @@ def test_a_source_without_a_scheme_is_a_file(patctl, simulator, tmp_path):
 @pytest.mark.parametrize("url", ["etcd3://root:secret@127.0.0.1:1", "http://root:secret@127.0.0.1:1"])
 def test_the_process_list_shows_no_password(patctl, url):
     with Monitor(url, "demo", program=patctl) as monitor:
-        process = pathlib.Path(f"/proc/{monitor._follower._process._process.pid}")
+        process = pathlib.Path(f"/proc/{monitor._follower._channel._process.pid}")
         assert b"secret" not in (process / "cmdline").read_bytes()
         assert url.encode() in (process / "environ").read_bytes()
 
@@ -171,7 +171,7 @@ def test_the_end_of_the_interpreter_ends_the_process(simulator, patctl):
 from libpatroni import Monitor
 monitor = Monitor({simulator.source!r}, "demo", program={patctl!r})
 monitor.select()
-print(monitor._follower._process._process.pid, flush=True)
+print(monitor._follower._channel._process.pid, flush=True)
 {end}"""
         child = subprocess.run([sys.executable, "-c", script], cwd=PACKAGE, stdout=subprocess.PIPE, timeout=20, check=False)
         deadline = time.monotonic() + 5

@@ -1,0 +1,164 @@
+"""One conversation with `patctl follow`. Only the thread that reads its output waits."""
+
+from __future__ import annotations
+
+import abc
+import contextlib
+import os
+import selectors
+import socket
+import threading
+import time
+from collections.abc import Iterator
+
+from .errors import ConfigurationError, PatroniError
+
+#: Seconds without output after which patctl counts as hung. It prints a line at least every five seconds.
+SILENCE_LIMIT = 15.0
+LONGEST_LINE = 256 * 1024 * 1024
+#: The start of a source that is the socket of a shared `patctl follow`.
+UNIX = "unix:"
+#: In bytes, on Linux.
+LONGEST_SOCKET_PATH = 107
+
+
+class Unresponsive(Exception):
+    """patctl is running, but prints nothing."""
+
+
+class Channel(abc.ABC):
+    """`send` and `stop` are thread-safe. Only the thread that reads can call the other functions."""
+
+    #: Different descriptors for questions, for output and for standard error.
+    _input: int
+    _output: int
+    _error_output: int | None = None
+
+    def __init__(self) -> None:
+        self._wake_reader, self._wake_writer = os.pipe()
+        for file in (self._wake_reader, self._wake_writer):
+            os.set_blocking(file, False)
+        self._lock = threading.RLock()
+        self._unsent = bytearray()
+        self._is_stopped = False
+        self._is_closed = False
+
+    def send(self, line: bytes) -> None:
+        """Sends the line as soon as patctl reads it. Does not wait."""
+        with self._lock:
+            self._unsent += line
+            self._wake_up()
+
+    def stop(self) -> None:
+        """Ends `lines`."""
+        with self._lock:
+            self._is_stopped = True
+            self._wake_up()
+
+    def lines(self) -> Iterator[bytes]:
+        """Yields the output until it ends or `stop` is called. Raises Unresponsive."""
+        rest = bytearray()
+        last_output = time.monotonic()
+        with selectors.PollSelector() as selector:
+            for file in (self._output, self._error_output, self._wake_reader):
+                if file is not None:
+                    selector.register(file, selectors.EVENT_READ)
+            while not self._is_stopped:
+                self._write(selector)
+                ready = {key.fd for key, _ in selector.select(max(0.0, last_output + SILENCE_LIMIT - time.monotonic()))}
+                if self._wake_reader in ready:
+                    os.read(self._wake_reader, 4096)
+                if self._error_output is not None and self._error_output in ready and not self._read_errors():
+                    selector.unregister(self._error_output)
+                if self._output in ready:
+                    text = b""
+                    with contextlib.suppress(ConnectionResetError):  # A socket was closed with unread questions.
+                        text = os.read(self._output, 65536)
+                    if not text:
+                        return
+                    last_output = time.monotonic()
+                    rest += text
+                    if b"\n" in text:
+                        *lines, last = rest.split(b"\n")
+                        rest = last
+                        yield from map(bytes, lines)
+                    elif len(rest) > LONGEST_LINE:
+                        raise ValueError("a line of more than 256 MiB")
+                elif time.monotonic() - last_output >= SILENCE_LIMIT:
+                    raise Unresponsive
+
+    @abc.abstractmethod
+    def end(self, *, is_hung: bool) -> PatroniError:
+        """Ends the conversation. Returns the error to report if patctl has ended it."""
+
+    def abandon(self) -> None:
+        """Called after a fork: the conversation belongs to the parent, and only the parent may read the output."""
+        self._lock = threading.RLock()  # A thread of the parent may have held it.
+        self._close()
+
+    def _read_errors(self) -> bool:
+        """Reads from `_error_output`. Returns False at its end."""
+        return False
+
+    def _wake_up(self) -> None:
+        if not self._is_closed:
+            with contextlib.suppress(BlockingIOError):
+                os.write(self._wake_writer, b"!")
+
+    def _write(self, selector: selectors.BaseSelector) -> None:
+        with self._lock:
+            try:
+                while self._unsent:
+                    del self._unsent[:os.write(self._input, self._unsent[:65536])]
+            except BlockingIOError:
+                pass
+            except ConnectionError:  # patctl is exiting.
+                self._unsent.clear()
+            has_unsent = bool(self._unsent)
+        if has_unsent != (self._input in selector.get_map()):
+            if has_unsent:
+                selector.register(self._input, selectors.EVENT_WRITE)
+            else:
+                selector.unregister(self._input)
+
+    def _close(self) -> None:
+        with self._lock:
+            self._is_closed = True
+        os.close(self._wake_reader)
+        os.close(self._wake_writer)
+
+
+class SharedSocket(Channel):
+    """A connection to `patctl follow --listen`. Raises PatroniError if it cannot connect."""
+
+    def __init__(self, source: str) -> None:
+        self._source = source
+        try:
+            with contextlib.ExitStack() as on_error:
+                self._socket = on_error.enter_context(socket.socket(socket.AF_UNIX))
+                self._socket.setblocking(False)
+                self._socket.connect(socket_path(source))
+                self._duplicate = on_error.enter_context(self._socket.dup())
+                super().__init__()
+                on_error.pop_all()
+        except OSError as error:
+            raise PatroniError(f"cannot connect to {source}: {error.strerror}. Check that `patctl follow --listen {source}` is running",
+                               "connect_refused") from error
+        self._input, self._output = self._duplicate.fileno(), self._socket.fileno()
+
+    def end(self, *, is_hung: bool) -> PatroniError:
+        self._close()
+        return PatroniError(f"{self._source} has closed the connection", "reset", "may_have_been_sent")
+
+    def _close(self) -> None:
+        super()._close()
+        self._socket.close()
+        self._duplicate.close()
+
+
+def socket_path(source: str) -> str:
+    """Returns the path in `unix:/PATH`. Raises ConfigurationError."""
+    path = source.removeprefix(UNIX)
+    if not path.startswith("/") or "\0" in path or len(os.fsencode(path)) > LONGEST_SOCKET_PATH:
+        raise ConfigurationError(f"{source}: not the path of a socket. Use an absolute path of at most {LONGEST_SOCKET_PATH} bytes", "config")
+    return path
