@@ -2,6 +2,7 @@
 
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import time
@@ -21,6 +22,11 @@ def program(variable, name):
     if not path:
         pytest.skip(f"no {name}. Set ${variable} to its path, or run scripts/build dev")
     return str(path)
+
+
+def example(text):
+    """Returns the first Python example of README.md that contains the text."""
+    return next(one for one in re.findall(r"```python\n(.*?)```", (PACKAGE / "README.md").read_text(encoding="utf-8"), re.DOTALL) if text in one)
 
 
 def wait_for(condition, limit=5):

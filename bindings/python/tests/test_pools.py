@@ -13,9 +13,10 @@ import threading
 import time
 
 import pytest
-from conftest import REPOSITORY, wait_for
+from conftest import REPOSITORY, example, wait_for
 
 import libpatroni
+from libpatroni.testing import FakeCluster
 
 psycopg = pytest.importorskip("psycopg")
 psycopg_pool = pytest.importorskip("psycopg_pool")
@@ -272,6 +273,24 @@ def stopped(pids):
                 os.kill(pid, signal.SIGCONT)
 
 
+def test_a_read_on_a_hung_host_ends(cluster, patctl):
+    from lab import processes
+
+    from libpatroni.psycopg_pool import ConnectionPool
+
+    with libpatroni.Monitor(cluster.source, "demo", program=patctl, hung_read_limit=2) as monitor:
+        name = monitor.select("async").member.name
+        replica = next(one for one in cluster.members if one.name == name)
+        with ConnectionPool(monitor, LOGIN, select={"target": "replica", "names": [name]}, min_size=1, open=True) as pool, \
+                concurrent.futures.ThreadPoolExecutor(1) as threads, pool.connection() as connection:
+            connection.execute("SELECT pg_sleep(2.5)")  # The limit does not apply to a healthy server.
+            postmaster = processes.postmaster(replica.data)
+            with stopped([replica._process.pid, postmaster, *processes.descendants(postmaster)]):
+                error = threads.submit(connection.execute, "SELECT 1").exception(timeout=3.5)
+            assert f"{name} is not responding" in str(error)
+            assert libpatroni.is_retryable(error, idempotent=True)
+
+
 def test_asyncpg_reads_from_replicas_and_reports_errors(cluster, patctl):
     from libpatroni.asyncpg import create_pool
 
@@ -287,6 +306,81 @@ def test_asyncpg_reads_from_replicas_and_reports_errors(cluster, patctl):
                 assert await pool.fetchval("SELECT pg_backend_pid()") != session
 
     asyncio.run(use())
+
+
+@pytest.fixture
+def fake_cluster(cluster, monitor, monkeypatch):
+    """Its members have the address of the real primary, which has the user, database and table of the examples in README.md."""
+    primary = monitor.select()
+    monkeypatch.setenv("PGPASSWORD", "app-pass")
+    with psycopg.connect(f"{primary.conninfo} {LOGIN}", autocommit=True) as connection:
+        if not connection.execute("SELECT 1 FROM pg_roles WHERE rolname = 'app'").fetchone():
+            connection.execute("CREATE USER app PASSWORD 'app-pass'")
+            connection.execute("CREATE DATABASE app OWNER app")
+    with psycopg.connect(f"{primary.conninfo} user=app") as connection:
+        connection.execute("DROP TABLE IF EXISTS visits; CREATE TABLE visits (id serial)")
+    with FakeCluster(address=(primary.host, primary.port)) as made:
+        yield made
+
+
+def test_the_example_for_fastapi(fake_cluster):
+    client = pytest.importorskip("fastapi.testclient")
+    names = {}
+    exec(example("FastAPI").replace("etcd3://10.0.0.1", fake_cluster.source), names)  # noqa: S102
+    with client.TestClient(names["app"]) as site:
+        assert site.post("/visits").json() == 1
+        fake_cluster.fail_over()
+        assert site.post("/visits").json() == 2
+
+
+def test_the_example_for_django(fake_cluster, tmp_path, monkeypatch):
+    django = pytest.importorskip("django")
+    (tmp_path / "mysite" / "patroni").mkdir(parents=True)
+    (tmp_path / "mysite/patroni/base.py").write_text(example("DatabaseWrapper").replace("etcd3://10.0.0.1", fake_cluster.source))
+    (tmp_path / "mysite/settings.py").write_text(example("DATABASES"))
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setenv("DJANGO_SETTINGS_MODULE", "mysite.settings")
+    django.setup()
+    from django.core.signals import request_started
+    from django.db import OperationalError, connection
+    from mysite.patroni.base import monitor
+
+    def session():
+        with connection.cursor() as cursor:
+            cursor.execute("SELECT pg_backend_pid()")
+            return cursor.fetchone()[0], connection.guard.selection.member.name
+
+    def request():
+        request_started.send(None)
+        return session()
+
+    with monitor:
+        assert request() == request()
+        fake_cluster.fail_over("pg2")
+        assert request()[1] == "pg2"
+        fake_cluster.fail_over("pg3")
+        with pytest.raises(OperationalError) as caught:  # within a request
+            session()
+        assert (libpatroni.is_retryable(caught.value), libpatroni.is_retryable(caught.value, idempotent=True)) == (False, True)
+        assert request()[1] == "pg3"
+        connection.close()
+
+
+def test_the_example_repeats_an_interrupted_transaction(fake_cluster):
+    from libpatroni.psycopg_pool import Connection, ConnectionPool
+
+    class Interrupted(Connection):
+        def execute(self, *arguments):
+            if fake_cluster.primary == "pg1":
+                fake_cluster.fail_over()
+            return super().execute(*arguments)
+
+    with libpatroni.Monitor(fake_cluster.source) as monitor, \
+            ConnectionPool(monitor, "user=app", connection_class=Interrupted, min_size=1, open=True) as pool:
+        names = {"pool": pool}
+        exec(example("is_retryable"), names)  # noqa: S102
+        with pool.connection() as connection:
+            assert (names["attempts_left"], connection.execute("SELECT count(*) FROM visits").fetchone()) == (1, (1,))
 
 
 class Writers:
