@@ -6,5 +6,5 @@
 //	primary, err := watcher.Select(ctx, patroni.Primary)
 //
 // [NewConnector] makes a database/sql pool follow the cluster, with any driver. The module pgxhook does so for pgxpool. Other pools can use
-// [Watcher.IsCurrent], [Watcher.OnCut] and [Watcher.ReportError].
+// [Watcher.IsCurrent], [Watcher.OnCut] and [Watcher.ReportError]. The package patronitest has a fake cluster for tests.
 package patroni
