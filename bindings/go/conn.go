@@ -14,22 +14,25 @@ type conn struct {
 	driver.Conn
 	watcher   *Watcher
 	selection Selection
-	life      context.Context // Ends when the connection must be closed, even while it is in use.
+	life      context.Context // Ends when the connection must be closed, even while it is in use. Its cause is the error for the caller.
+	guard     *HangGuard
 	forget    func()
 	dialer    *dialer
 	socket    net.Conn // nil if the driver hides it.
 }
 
 func newConn(watcher *Watcher, selection Selection) *conn {
-	life, end := context.WithCancel(context.Background())
+	life, end := context.WithCancelCause(context.Background())
 	dialer := newDialer(selection)
-	stop := watcher.OnCut(selection, func() {
-		end()
+	cut := func(reason error) {
+		end(reason)
 		dialer.close()
-	})
-	return &conn{watcher: watcher, selection: selection, life: life, dialer: dialer, forget: func() {
+	}
+	stop := watcher.OnCut(selection, func() { cut(CutError(selection)) })
+	guard := watcher.NewHangGuard(selection, nil, cut)
+	return &conn{watcher: watcher, selection: selection, life: life, guard: guard, dialer: dialer, forget: func() {
 		stop()
-		end()
+		end(net.ErrClosed)
 	}}
 }
 
@@ -72,11 +75,13 @@ var errCut = errors.New("cut")
 func (c *conn) begin(caller context.Context) (ctx context.Context, done func(error) error) {
 	ctx, cancel := context.WithCancelCause(caller)
 	stop := context.AfterFunc(c.life, func() { cancel(errCut) })
+	c.guard.Begin()
 	return ctx, func(err error) error {
 		defer cancel(nil)
+		c.guard.End()
 		if !stop() {
 			// Even after a success: a former primary can acknowledge a write that is lost.
-			return CutError(c.selection)
+			return context.Cause(c.life)
 		}
 		if err != nil && caller.Err() == nil {
 			c.watcher.ReportError(c.selection, err)
@@ -103,12 +108,12 @@ func (c *conn) beginStatement(caller context.Context) (context.Context, func(err
 // IsValid is called when the connection comes back to the pool.
 func (c *conn) IsValid() bool {
 	inner, isValidator := c.Conn.(driver.Validator)
-	return c.watcher.IsCurrent(c.selection) && (!isValidator || inner.IsValid())
+	return c.life.Err() == nil && c.watcher.IsCurrent(c.selection) && (!isValidator || inner.IsValid())
 }
 
 // ResetSession is called before the connection is handed out again.
 func (c *conn) ResetSession(ctx context.Context) error {
-	if !c.watcher.IsCurrent(c.selection) || c.socket != nil && HasEnded(c.socket) {
+	if c.life.Err() != nil || !c.watcher.IsCurrent(c.selection) || c.socket != nil && HasEnded(c.socket) {
 		return driver.ErrBadConn
 	}
 	inner, isResetter := c.Conn.(driver.SessionResetter)

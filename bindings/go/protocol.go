@@ -46,4 +46,6 @@ type request struct {
 	Generation  *uint64           `json:"generation,omitempty"`
 	SQLState    string            `json:"sqlstate,omitempty"`
 	Command     []string          `json:"command,omitempty"`
+
+	maxHang time.Duration // Not sent.
 }

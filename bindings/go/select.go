@@ -19,7 +19,7 @@ const (
 	Any           Target = "any"            // Any running member.
 )
 
-// SelectOption is an option of Select: MaxLag, Tag, Names, NoPrimary, Scope or Group.
+// SelectOption is an option of Select: MaxLag, Tag, Names, NoPrimary, Scope, Group or MaxHang.
 type SelectOption interface{ choose(*request) }
 
 type selectOption func(*request)
@@ -65,8 +65,9 @@ type Selection struct {
 	Scope      string
 	Group      *int // Of a Citus cluster.
 
-	run  uint64 // The number of the process. Each process has its own generations.
-	pool poolKey
+	run     uint64 // The number of the process. Each process has its own generations.
+	pool    poolKey
+	maxHang time.Duration
 }
 
 const (
@@ -120,5 +121,6 @@ func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOp
 	return Selection{
 		Host: selected.Postgres.Host, Port: selected.Postgres.Port, Generation: selected.Generation, Member: selected.Member,
 		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), target == Primary, selected.Postgres},
+		maxHang: r.maxHang,
 	}, nil
 }

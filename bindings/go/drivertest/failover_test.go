@@ -9,12 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/jackc/pgx/v5/pgxpool"
 	"github.com/jackc/pgx/v5/stdlib"
 	"github.com/lib/pq"
 
 	"libpatroni.internal/patroni"
-	"libpatroni.internal/patroni/pgxhook"
 )
 
 const dsn = "postgres://postgres:super-pass@/postgres?sslmode=disable"
@@ -28,6 +26,8 @@ type pool struct {
 	mu           sync.Mutex
 	acknowledged []int64
 	lastError    error
+	retryable    []int64 // These rows must not exist.
+	unexplained  []error // Neither retryable nor of unknown outcome.
 }
 
 func (p *pool) write(isStopped *atomic.Bool) {
@@ -42,6 +42,11 @@ func (p *pool) write(isStopped *atomic.Bool) {
 			p.count.Add(1)
 		} else {
 			p.lastError = err
+			if patroni.ErrorIsRetryable(err) {
+				p.retryable = append(p.retryable, number)
+			} else if !patroni.OutcomeIsUnknown(err) {
+				p.unexplained = append(p.unexplained, err)
+			}
 		}
 		p.mu.Unlock()
 		time.Sleep(5 * time.Millisecond)
@@ -72,18 +77,12 @@ func TestNoRowIsLost(t *testing.T) {
 	if _, err := libpq.Exec("CREATE TABLE written (pool text, number bigint)"); err != nil {
 		t.Fatal(err)
 	}
-	config, err := pgxpool.ParseConfig(dsn)
-	if err != nil {
-		t.Fatal(err)
-	}
-	pgxhook.Follow(config, l.watcher, patroni.Primary)
-	direct, err := pgxpool.NewWithConfig(context.Background(), config)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer direct.Close()
+	direct := openPgxpool(t, l.watcher, dsn, patroni.Primary)
+	fromPool := stdlib.OpenDBFromPool(openPgxpool(t, l.watcher, dsn, patroni.Primary))
+	defer fromPool.Close()
 	pools := []*pool{
 		sqlPool("pq", libpq),
+		sqlPool("OpenDBFromPool", fromPool),
 		sqlPool("stdlib", openSQL(t, l, new(stdlib.Driver).OpenConnector, dsn)),
 		{name: "pgxpool", insert: func(ctx context.Context, number int64) error {
 			_, err := direct.Exec(ctx, "INSERT INTO written VALUES ('pgxpool', $1)", number)
@@ -125,8 +124,14 @@ func TestNoRowIsLost(t *testing.T) {
 
 	for _, one := range pools {
 		t.Logf("%s: %d rows acknowledged, %d tried; last error: %v", one.name, len(one.acknowledged), one.last.Load(), one.lastError)
-		if missing := missingRows(t, libpq, one); len(missing) > 0 {
+		if missing := missingRows(t, libpq, one.name, one.acknowledged); len(missing) > 0 {
 			t.Errorf("%s: %d acknowledged rows are missing: %v", one.name, len(missing), missing)
+		}
+		if missing := missingRows(t, libpq, one.name, one.retryable); len(missing) < len(one.retryable) {
+			t.Errorf("%s: some of the rows %v exist, although their errors were retryable", one.name, one.retryable)
+		}
+		if len(one.unexplained) > 0 {
+			t.Errorf("%s: errors without a class: %v", one.name, one.unexplained)
 		}
 	}
 }
@@ -141,9 +146,9 @@ func waitForOther(t *testing.T, l *lab, old string) {
 	t.Fatal("there was no failover")
 }
 
-func missingRows(t *testing.T, db *sql.DB, one *pool) []int64 {
+func missingRows(t *testing.T, db *sql.DB, pool string, numbers []int64) []int64 {
 	t.Helper()
-	rows, err := db.Query("SELECT number FROM written WHERE pool = $1", one.name)
+	rows, err := db.Query("SELECT number FROM written WHERE pool = $1", pool)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -154,13 +159,16 @@ func missingRows(t *testing.T, db *sql.DB, one *pool) []int64 {
 		if err := rows.Scan(&number); err != nil {
 			t.Fatal(err)
 		}
+		if found[number] {
+			t.Errorf("%s: row %d was written twice", pool, number)
+		}
 		found[number] = true
 	}
 	if rows.Err() != nil {
 		t.Fatal(rows.Err())
 	}
 	var missing []int64
-	for _, number := range one.acknowledged {
+	for _, number := range numbers {
 		if !found[number] {
 			missing = append(missing, number)
 		}

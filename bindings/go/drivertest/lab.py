@@ -3,10 +3,14 @@
     freeze    suspends Patroni on the primary. PostgreSQL continues
     thaw      resumes this Patroni, and waits until the cluster is healthy
     kill      kill -9 of the primary and its Patroni
+    hang      suspends Patroni and PostgreSQL on every replica
+    resume    resumes them
 
 Prints the name of the primary after each command. Without the lab, it prints "missing: REASON".
 """
 
+import contextlib
+import os
 import pathlib
 import signal
 import sys
@@ -14,13 +18,22 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tests/integration"))
 sys.dont_write_bytecode = True
 
-from lab import cluster, etcd, parts, waiting, workspace
+from lab import cluster, etcd, parts, processes, waiting, workspace
 
 
 def primary_with_standby(members):
     """Waits for a synchronous standby, because otherwise there is no failover."""
     waiting.wait_until("a synchronous standby", lambda: any(member.get("/sync")[0] == 200 for member in members.replicas()))
     return members.primary()
+
+
+def signal_host(member, number):
+    member.signal(number)
+    postmaster = processes.postmaster(member.data)
+    os.kill(postmaster, number)
+    for pid in processes.descendants(postmaster):
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, number)
 
 
 def main():
@@ -33,17 +46,24 @@ def main():
         print("missing:", reason, flush=True)
         return
     print(f"etcd3://{store.address}", flush=True)
-    frozen = None
+    frozen, hung = None, []
     for command in map(str.strip, sys.stdin):
         if command == "thaw":
             frozen.signal(signal.SIGCONT)
             members.wait_until_healthy()
+        elif command == "resume":
+            for member in hung:
+                signal_host(member, signal.SIGCONT)
         primary = primary_with_standby(members)
         if command == "freeze":
             primary.signal(signal.SIGSTOP)
             frozen = primary
         elif command == "kill":
             primary.kill()
+        elif command == "hang":
+            hung = members.replicas()
+            for member in hung:
+                signal_host(member, signal.SIGSTOP)
         print(primary.name, flush=True)
 
 

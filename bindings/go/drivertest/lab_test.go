@@ -17,13 +17,13 @@ import (
 
 // lab is the cluster of lab.py.
 type lab struct {
-	t       *testing.T
+	t       testing.TB
 	input   io.Writer
 	output  *bufio.Scanner
 	watcher *patroni.Watcher
 }
 
-func startLab(t *testing.T) *lab {
+func startLab(t testing.TB) *lab {
 	t.Helper()
 	if os.Getenv("PATCTL") == "" {
 		t.Skip("set $PATCTL to the program of scripts/build dev")
@@ -65,7 +65,7 @@ func (l *lab) do(command string) string {
 	return l.output.Text()
 }
 
-func within(t *testing.T, limit time.Duration) context.Context {
+func within(t testing.TB, limit time.Duration) context.Context {
 	ctx, cancel := context.WithTimeout(context.Background(), limit)
 	t.Cleanup(cancel)
 	return ctx

@@ -15,7 +15,10 @@ import (
 	"libpatroni.internal/patroni/pgxhook"
 )
 
-const fakeDSN = "postgres://app@/shop?sslmode=disable"
+const (
+	fakeDSN   = "postgres://app@/shop?sslmode=disable"
+	simpleDSN = fakeDSN + "&default_query_exec_mode=simple_protocol" // For pgx.
+)
 
 // execute runs a statement on a connection of a pool.
 type execute func(ctx context.Context, query string) error
@@ -24,14 +27,14 @@ type openPool func(*patroni.Watcher, patroni.Target, ...patroni.SelectOption) ex
 
 var pools = map[string]func(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute{
 	"pgxpool": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute {
-		pool := openPgxpool(t, watcher, target, options...)
+		pool := openPgxpool(t, watcher, simpleDSN, target, options...)
 		return func(ctx context.Context, query string) error {
 			_, err := pool.Exec(ctx, query)
 			return err
 		}
 	},
 	"OpenDBFromPool": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute {
-		db := stdlib.OpenDBFromPool(openPgxpool(t, watcher, target, options...))
+		db := stdlib.OpenDBFromPool(openPgxpool(t, watcher, simpleDSN, target, options...))
 		t.Cleanup(func() { db.Close() })
 		return func(ctx context.Context, query string) error {
 			_, err := db.ExecContext(ctx, query)
@@ -39,16 +42,16 @@ var pools = map[string]func(t testing.TB, watcher *patroni.Watcher, target patro
 		}
 	},
 	"stdlib": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute {
-		return connect(t, watcher, new(stdlib.Driver).OpenConnector, fakeDSN+"&default_query_exec_mode=simple_protocol", target, options...)
+		return connect(t, watcher, new(stdlib.Driver).OpenConnector, simpleDSN, target, options...)
 	},
 	"pq": func(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) execute {
 		return connect(t, watcher, pq.NewConnector, fakeDSN, target, options...)
 	},
 }
 
-func openPgxpool(t testing.TB, watcher *patroni.Watcher, target patroni.Target, options ...patroni.SelectOption) *pgxpool.Pool {
+func openPgxpool(t testing.TB, watcher *patroni.Watcher, dsn string, target patroni.Target, options ...patroni.SelectOption) *pgxpool.Pool {
 	t.Helper()
-	config, err := pgxpool.ParseConfig(fakeDSN + "&default_query_exec_mode=simple_protocol")
+	config, err := pgxpool.ParseConfig(dsn)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ func TestCutError(t *testing.T) {
 	ours, theirs := net.Pipe()
 	defer theirs.Close()
 	s := &link{Conn: ours, session: newSession(nil, patroni.Selection{Member: patroni.Member{Name: "pg1"}}, patroni.Primary)}
-	s.cut()
+	s.cut(patroni.CutError(s.session.selection))
 	for _, use := range []func([]byte) (int, error){s.Read, s.Write} {
 		if _, err := use(make([]byte, 1)); !errors.Is(err, patroni.ErrReset) || !strings.Contains(err.Error(), "pg1") {
 			t.Error(err)

@@ -98,15 +98,16 @@ func (s *session) dial(ctx context.Context, connect func(context.Context) (net.C
 		return nil, err
 	}
 	made := &link{Conn: conn, session: s, login: ctx, slow: slow}
-	made.forget = s.watcher.OnCut(s.selection, made.cut)
+	made.guard = s.watcher.NewHangGuard(s.selection, connect, made.cut)
+	made.forget = s.watcher.OnCut(s.selection, func() { made.cut(patroni.CutError(s.selection)) })
 	return made, nil
 }
 
 // dialToCancel is called when a statement is cancelled, and for each failed connection. pgxpool replaces the connection only after pgx has sent
 // this request.
 func (s *session) dialToCancel(ctx context.Context, connect func(context.Context) (net.Conn, error)) (net.Conn, error) {
-	if s.link != nil && s.link.isCut.Load() {
-		return nil, patroni.CutError(s.selection)
+	if s.link != nil && s.link.cutError.Load() != nil {
+		return nil, *s.link.cutError.Load()
 	}
 	return socket.DialToCancel(ctx, connect, func(err error) {
 		s.reportFailedLogin(err)
@@ -138,7 +139,8 @@ type link struct {
 	slow      *time.Timer // Reports a login that takes too long.
 	forget    func()
 	isGivenUp atomic.Bool
-	isCut     atomic.Bool
+	cutError  atomic.Pointer[error] // Why the connection was closed while in use.
+	guard     *patroni.HangGuard
 }
 
 func linkOf(conn net.Conn) *link {
@@ -157,8 +159,8 @@ func linkOf(conn net.Conn) *link {
 // NetConn is for patroni.HasEnded.
 func (l *link) NetConn() net.Conn { return l.Conn }
 
-func (l *link) cut() {
-	l.isCut.Store(true)
+func (l *link) cut(reason error) {
+	l.cutError.Store(&reason)
 	l.Conn.Close()
 }
 
@@ -169,12 +171,16 @@ func (l *link) SetDeadline(end time.Time) error {
 }
 
 func (l *link) Read(buffer []byte) (int, error) {
+	l.guard.Begin()
 	size, err := l.Conn.Read(buffer)
+	l.guard.End()
 	return size, l.check(err)
 }
 
 func (l *link) Write(text []byte) (int, error) {
+	l.guard.Begin()
 	size, err := l.Conn.Write(text)
+	l.guard.End()
 	return size, l.check(err)
 }
 
@@ -182,8 +188,8 @@ func (l *link) check(err error) error {
 	if err == nil {
 		return nil
 	}
-	if l.isCut.Load() {
-		return patroni.CutError(l.session.selection)
+	if reason := l.cutError.Load(); reason != nil {
+		return *reason
 	}
 	isLogin := !l.session.isOpen.Load()
 	if isLogin && !errors.Is(l.login.Err(), context.Canceled) || !isLogin && !l.isGivenUp.Load() {
