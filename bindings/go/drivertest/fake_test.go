@@ -61,7 +61,7 @@ func follow(members []string) {
 		if request.Ask == "report" && request.Generation == 0 {
 			unreachable[request.Postgres.Port] = true
 		}
-		if request.Ask == "report" && request.Generation != 0 && request.SQLState != "57P01" {
+		if request.Ask == "report" && request.Generation != 0 && request.SQLState == "" {
 			send("clear", map[string]any{"clear": map[string]any{"target": request.Target, "postgres": request.Postgres, "generation": request.Generation}})
 		}
 		var failure any
@@ -71,7 +71,7 @@ func follow(members []string) {
 				address := net.TCPAddr{}
 				fmt.Sscanf(member, "127.0.0.1:%d", &address.Port)
 				if (i == 0) == (request.Target == patroni.Primary) && !unreachable[address.Port] {
-					answer = map[string]any{"scope": "demo", "postgres": patroni.Address{Host: "127.0.0.1", Port: address.Port}, "generation": 1,
+					answer = map[string]any{"scope": "demo", "postgres": patroni.Address{Host: "127.0.0.1", Port: address.Port}, "generation": request.ID,
 						"member": map[string]any{"name": member}}
 					failure = nil
 					break
