@@ -18,6 +18,7 @@ import (
 //   - The server rolled back after a serialization failure or a deadlock, or it is read-only (SQLSTATE 40001, 40P01, 25006).
 //
 // Repeat the whole transaction, and limit the attempts. A script or procedure with its own COMMIT may have committed earlier transactions.
+// Write only through a pool for Primary: in other pools, database/sql itself repeats a statement of lib/pq after a lost connection.
 //
 // It is false if the connection was lost during a statement or COMMIT: see OutcomeIsUnknown.
 func ErrorIsRetryable(err error) bool {
