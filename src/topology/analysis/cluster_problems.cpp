@@ -231,10 +231,15 @@ Problems find_initialize_problems(const ClusterStatus& cluster, const PublishedV
         !std::ranges::all_of(members, waits_for_data)) {
         return {};
     }
+    if (initialize.empty()) {  // As Patroni creates it before initdb.
+        return {{"uninitialized", "",
+                 "a member has begun to create the cluster. If none runs initdb, " + key +
+                     " is left from a failed attempt: remove it with patctl remove"}};
+    }
     return {{"bad_value", "",
              key + ": it is left from an earlier cluster, and no member has data. All members wait "
                    "for the leader of that cluster. If its data is lost, remove its keys with "
-                   "`patctl remove`"}};
+                   "patctl remove"}};
 }
 
 }  // namespace patroni::topology

@@ -48,10 +48,11 @@ constexpr std::array k_kinds = {
     ProblemKind{"lagging", Severity::warning, 60s},
     ProblemKind{"replay_lag", Severity::warning, 5min},
     ProblemKind{"replay_paused", Severity::warning, 10min},
+    // After a member was renamed, its old key remains until it expires.
+    ProblemKind{"scope_mismatch", Severity::warning, 10s, true},
+    ProblemKind{"name_mismatch", Severity::warning, 10s, true},
     // These do not recover on their own.
     ProblemKind{"no_address", Severity::warning, 0s},
-    ProblemKind{"scope_mismatch", Severity::warning, 0s},
-    ProblemKind{"name_mismatch", Severity::warning, 0s},
     ProblemKind{"unlisted_member", Severity::warning, 0s},
     ProblemKind{"two_system_identifiers", Severity::warning, 0s},
     ProblemKind{"ambiguous_cluster", Severity::warning, 0s},

@@ -355,7 +355,10 @@ TEST(ProblemKinds, SeverityAndDelay) {
     problem = renamed.only().problems.at(0);
     EXPECT_EQ(problem.kind, "name_mismatch");
     EXPECT_EQ(problem.severity, Severity::warning);
-    EXPECT_FALSE(problem.is_pending()) << "nobody but a person puts that right";
+    problem.lasted = std::chrono::seconds(30);
+    EXPECT_TRUE(problem.is_pending()) << "the old key of a renamed member remains for the ttl";
+    problem.lasted = std::chrono::seconds(40);
+    EXPECT_FALSE(problem.is_pending());
 }
 
 }  // namespace
