@@ -100,12 +100,14 @@ void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member) {
     // A hung Patroni would delay the next step until the timeout of systemd.
     steps.push_back({"Stop Patroni there", "sudo systemctl stop patroni --no-block"});
     const std::string port = member.postgres ? " -p " + std::to_string(member.postgres->port) : "";
+    steps.push_back({"Stop PostgreSQL there",
+                     "sudo -u postgres \"$(pg_config --bindir)/pg_ctl\" stop -m immediate -D "
+                     "\"$(sudo -u postgres psql" +
+                         port + " -Atc 'show data_directory')\""});
     steps.push_back(
-        {"Stop PostgreSQL there. To keep its last writes, copy its data directory "
-         "before Patroni starts again",
-         "sudo -u postgres \"$(pg_config --bindir)/pg_ctl\" stop -m immediate -D "
-         "\"$(sudo -u postgres psql" +
-             port + " -Atc 'show data_directory')\""});
+        {"Copy its data directory if you need its last writes. Then start Patroni, which discards "
+         "them",
+         "sudo systemctl restart patroni"});
 }
 
 struct CommandPurpose {
@@ -189,7 +191,7 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
                ": Patroni promotes it only without that tag. It " +
                patctl::render::missing_wal_text(*next) + ".";
     }
-    if (has_lost_store(row) || (row.store->outage() && !row.store->is_current())) {
+    if (has_lost_store(row) || row.store->is_down()) {
         return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
     }
     if (problem.what.kind == "writes_wait") {
@@ -242,7 +244,8 @@ std::string advice(const Row& row) {
     }
     if (problem != nullptr && problem->what.severity == patroni::Severity::critical) {
         const auto left = problem->what.hold - (problem->seen - problem->since);
-        const bool is_manual = status.paused == true || problem->what.kind == "unfenced_leader";
+        const bool is_manual = status.paused == true || row.store->is_down() ||
+                               problem->what.kind == "unfenced_leader";
         return problem->is_open() || is_manual ? critical_advice(row, *problem)
                                                : "Patroni usually recovers from this on its "
                                                  "own. If not, it needs attention in " +
@@ -286,6 +289,11 @@ std::vector<Step> next_steps(const Row& row) {
     if (const MemberHealth* next = best_candidate(row); next != nullptr && !has_failover) {
         steps.push_back(step_of(command_text("failover", row.store->options, row.cluster->name()) +
                                 " --candidate " + shell_word(next->name) + " --dry-run"));
+    }
+    for (Step& step : steps) {
+        if (const auto at = step.command.rfind(" --dry-run"); at != std::string::npos) {
+            step.command.insert(at, row.store->login_options);
+        }
     }
     return steps;
 }

@@ -30,7 +30,7 @@ constexpr std::size_t k_min_shared = 3;
 constexpr std::size_t k_always_shared = 50;
 
 // Names of causes.
-constexpr const char* k_split = "split brain";
+constexpr const char* k_split_brain = "split brain";
 constexpr const char* k_writes = "writes";
 constexpr const char* k_certificate = "certificate";
 
@@ -132,10 +132,16 @@ void Alerts::update(const StoreState& store, WallTime now) {
 }
 
 void Alerts::add_outage(const StoreState& store, WallTime now) {
+    if (store.outage && store.outage->what.kind == k_store_lost) {
+        store_lost_at_ = now;
+    }
     std::set<std::string> with_failure;  // Causes that cover a cluster with an open failure.
     for (const WatchedCluster* cluster : store.clusters) {
-        if (store.outage &&
-            (store.outage->what.kind == k_store_lost || store.unreachable.contains(cluster))) {
+        // After a restart during the outage, the clusters are known only at its end.
+        if (now < store_lost_at_ + k_recovery_time) {
+            covers_[cluster->name()] = {store_lost_at_ + k_recovery_time,
+                                        std::string(k_store_lost)};
+        } else if (store.outage && store.unreachable.contains(cluster)) {
             covers_[cluster->name()] = {now + k_recovery_time, store.outage->what.kind};
         }
         if (has_open_failure(cluster) && is_new_failure(*cluster) &&
@@ -203,9 +209,9 @@ void Alerts::add_critical(const WatchedCluster& cluster, bool may_be_shared, Wal
         }
         const bool waits =
             may_be_shared && now - problem.since < problem.what.hold + k_grouping_delay;
-        is_split_brain(problem.what) ? add({name, k_split}, std::move(alert), true)
-                                     : add({name, k_writes}, std::move(alert),
-                                           !covers_.contains(name) && !has_split && !waits);
+        is_split_brain(problem.what)
+            ? add({name, k_split_brain}, alert, true)
+            : add({name, k_writes}, alert, !covers_.contains(name) && !has_split && !waits);
     }
 }
 
@@ -216,27 +222,27 @@ void Alerts::add_warnings(const StoreState& store, const WatchedCluster& cluster
     for (const TimedProblem& problem : cluster.problems()) {
         if (problem.is_open() && !problem.is_critical() &&
             !follows_from_member(cluster, problem.what)) {
-            auto [cause, alert] = warning_of(store, cluster, problem, shares_certificate);
+            const auto [cause, alert] = warning_of(store, cluster, problem, shares_certificate);
             const bool is_early =
                 cause.name == k_certificate && now - problem.since < k_certificate_delay;
-            add(cause, std::move(alert), !is_recovering && !is_early);
+            add(cause, alert, !is_recovering && !is_early && !cluster.is_resolved(problem));
         }
     }
 }
 
 /// An alert that was firing continues unchanged.
-void Alerts::add(const Cause& cause, Alert alert, bool may_begin) {
+void Alerts::add(const Cause& cause, const Alert& alert, bool may_begin) {
     if (const auto known = before_.find(cause); known != before_.end()) {
         firing_.insert(*known);
     } else if (may_begin) {
-        firing_.try_emplace(cause, std::move(alert));
+        firing_.try_emplace(cause, alert);
     }
 }
 
 /// False if the cluster has a critical alert of its own.
 bool Alerts::is_new_failure(const WatchedCluster& cluster) const {
     return !before_.contains({cluster.name(), k_writes}) &&
-           !before_.contains({cluster.name(), k_split});
+           !before_.contains({cluster.name(), k_split_brain});
 }
 
 }  // namespace console

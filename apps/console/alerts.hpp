@@ -53,7 +53,7 @@ private:
     void add_critical(const WatchedCluster& cluster, bool may_be_shared, patroni::WallTime now);
     void add_warnings(const StoreState& store, const WatchedCluster& cluster,
                       bool shares_certificate, patroni::WallTime now);
-    void add(const Cause& cause, Alert alert, bool may_begin);
+    void add(const Cause& cause, const Alert& alert, bool may_begin);
     bool is_new_failure(const WatchedCluster& cluster) const;
 
     /// Until then the cluster is recovering from a shared cause, and has no alert of its own.
@@ -63,7 +63,8 @@ private:
     };
 
     std::map<Cause, Alert> firing_;
-    std::map<Cause, Alert> before_;  ///< Of the previous update.
+    std::map<Cause, Alert> before_;      ///< Of the previous update.
+    patroni::WallTime store_lost_at_{};  ///< The last time of an outage.
     patroni::WallTime many_failed_at_{};
     std::map<std::string, Cover> covers_;  ///< By cluster.
     /// By cluster: it is recovering from a critical problem.

@@ -139,8 +139,9 @@ Html execute_form(const Row& row, const Change& change) {
     html << "<form class=end data-post=\"/api/v1/plans/"_html << change.id
          << "/execute\" data-then=\"/operations/"_html << change.id << "\">"_html;
     if (change.kind->can_lose_data) {
-        html << "<input name=confirm required autocomplete=off placeholder=\"Type "_html
-             << row.cluster->name() << " to continue\">"_html;
+        html
+            << "<input name=confirm required autocomplete=off aria-label=\"Cluster name\" placeholder=\"Type "_html
+            << shortened(row.cluster->name(), 16) << " to continue\">"_html;
     }
     html << "<button class=\"btn main\">"_html << button_text(change)
          << "</button><a class=btn href=\"/c/"_html << row.path()
@@ -207,7 +208,7 @@ Page change_page(const EventLog& events, const Row& row, const ChangeKind& kind,
     Html& html = page.content;
     html << "<main class=\"wide narrow\" data-cluster=\""_html << row.path() << "\">"_html
          << crumb(row.path(), row.store->name(), cluster) << "<h1>"_html << kind.title << ": "_html
-         << cluster << "</h1>"_html << progress_link(active_change);
+         << short_name(cluster, 60) << "</h1>"_html << progress_link(active_change);
     if (row.cluster->status().paused == true && kind.command != "resume") {
         html
             << "<p class=\"lead warn\">The cluster is paused: maintenance may be in progress, and there is no automatic failover.</p>"_html;
@@ -227,6 +228,9 @@ Page change_page(const EventLog& events, const Row& row, const ChangeKind& kind,
         } else {
             html << "<p class=\"calm alarm\">Not possible: "_html << change->refusal << "</p>"_html;
         }
+    } else {
+        html << "<p class=end><a class=btn href=\"/c/"_html << row.path()
+             << "\">Cancel</a></p>"_html;
     }
     html << "</main>"_html;
     return page;

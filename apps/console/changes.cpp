@@ -98,7 +98,8 @@ std::shared_ptr<Change> new_change(const Row& row, const ChangeKind& kind, std::
     change->planned_at = patroni::wall_now();
     using patctl::render::shell_word;
     change->command =
-        patctl::render::command_text(kind.command, row.store->options, change->cluster) +
+        patctl::render::command_text(kind.command, row.store->options + row.store->login_options,
+                                     change->cluster) +
         (kind.target == Target::any_member && change->member.empty() ? " --rolling"
          : change->member.empty()                                    ? ""
          : kind.target == Target::candidate ? " --candidate " + shell_word(change->member)

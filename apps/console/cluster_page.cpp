@@ -5,6 +5,7 @@
 #include "console/html_pages.hpp"
 #include "console/shapes.hpp"
 #include "patctl/render/words.hpp"
+#include "topology/member_health.hpp"
 
 #include <algorithm>
 
@@ -33,6 +34,14 @@ Html steps_card(const Row& row, bool is_operator) {
     return html;
 }
 
+Html outage_line(const WatchedStore& store) {
+    Html html;
+    if (store.outage()) {
+        html << "<p class=\"lead warn\">"_html << *store.outage() << ".</p>"_html;
+    }
+    return html;
+}
+
 Html topology_card(const Row& row) {
     const auto& members = row.cluster->status().members;
     const auto responses = std::ranges::count_if(
@@ -41,7 +50,6 @@ Html topology_card(const Row& row) {
     html << "<section class=\"card topology\"><h2>Topology <span>as of "_html
          << time_text(*row.cluster->checked_at()) << " UTC · "_html << responses << " of "_html
          << members.size() << " members responded"_html
-         << (row.store->outage() ? " · the DCS or many members are unreachable" : "")
          << "</span></h2>"_html << topology_drawing(*row.cluster) << "</section>"_html;
     return html;
 }
@@ -56,6 +64,10 @@ Html forget_button(const Row& row, const std::string& member) {
 }
 
 bool may_recover(const ClusterStatus& status, const TimedProblem& problem) {
+    const MemberHealth* member = status.find(problem.what.member);
+    if (member != nullptr && patroni::topology::has_tls_error(*member)) {
+        return false;
+    }
     return !problem.is_open() && problem.work.empty() && status.paused != true &&
            problem.what.kind != "unfenced_leader" && status.verdict != patroni::Verdict::split;
 }
@@ -81,6 +93,9 @@ void add_problem(Html& html, const Row& row, const TimedProblem& problem, bool i
 std::vector<std::string_view> possible_changes(const Row& row) {
     const ClusterStatus& status = row.cluster->status();
     std::vector<std::string_view> commands;
+    if (row.store->is_down()) {
+        return commands;
+    }
     if (status.paused == true) {
         commands.emplace_back("resume");
     }
@@ -142,16 +157,16 @@ Page cluster_page(const FleetMonitor& fleet, const Row& row, bool is_operator,
     html << "<main class=\"wide cluster\" data-cluster=\""_html << row.path() << "\">"_html
          << crumb(row.path(), row.store->name(), cluster.name())
          << (cluster.checked_at() ? actions(row, is_operator) : Html()) << "<h1>"_html
-         << mark(row.urgency, cluster.status().verdict, 17) << " "_html << cluster.name()
-         << "</h1>"_html;
+         << mark(row.urgency, cluster.status().verdict, 17) << " "_html
+         << short_name(cluster.name(), 60) << "</h1>"_html;
     if (!cluster.checked_at()) {
         html << "<p class=lead>Its members have not been checked yet.</p></main>"_html;
         return page;
     }
     html << (row.urgency == Urgency::critical ? "<p class=\"lead crit\">"_html
                                               : "<p class=lead>"_html)
-         << state_text(cluster) << "</p>"_html << progress_link(active_change)
-         << "<div class=grid><div>"_html << topology_card(row);
+         << state_text(cluster) << "</p>"_html << outage_line(*row.store)
+         << progress_link(active_change) << "<div class=grid><div>"_html << topology_card(row);
     if (!cluster.problems().empty()) {
         html << "<section class=card><h2>Problems</h2>"_html;
         for (const TimedProblem& problem : cluster.problems()) {

@@ -1,7 +1,9 @@
 #include "console/events.hpp"
 
 #include "base/text.hpp"
+#include "codec/json.hpp"
 #include "console/shapes.hpp"
+#include "patctl/known_members.hpp"
 #include "topology/analysis/problem_kinds.hpp"
 
 #include <algorithm>
@@ -13,6 +15,7 @@ namespace console {
 namespace {
 
 constexpr std::size_t k_max_events = 10'000;
+constexpr std::string_view k_vanished = "vanished";
 constexpr std::string_view k_switchover = "Switchover from ";
 constexpr std::string_view k_failover = "Failover from ";
 constexpr std::string_view k_no_writes = "; no writes for up to ";
@@ -41,8 +44,7 @@ std::vector<std::string_view> problem_kinds() {
 }
 
 std::vector<std::string_view> event_kinds() {
-    std::vector<std::string_view> kinds{"leader", k_change,    k_work,
-                                        k_forget, k_host_lost, k_console_unseen};
+    std::vector<std::string_view> kinds{"leader", k_change, k_work, k_host_lost, k_console_unseen};
     const auto problems = problem_kinds();
     kinds.insert(kinds.end(), problems.begin(), problems.end());
     return kinds;
@@ -73,6 +75,12 @@ void EventLog::set_history(std::unique_ptr<EventHistory> history) {
     history_ = std::move(history);
     for (Event& event : history_->read(k_max_events)) {
         last_id_ = event.id;
+        if (event.kind == k_vanished) {
+            if (!event.ended) {
+                vanished_[key_of(event)] = event;
+            }
+            continue;
+        }
         if (!event.ended && event.kind == k_change) {
             event.ended = event.at;
             event.text += "; patctl serve ended before the result was known";
@@ -125,10 +133,25 @@ void EventLog::on_problems(const std::string& store, const WatchedCluster& clust
                   [&](const Key& key) { return key[1] != name || now.contains(key); });
 }
 
+template <class IsPresent>
+void EventLog::end_vanished(const Key& first, patroni::WallTime at, IsPresent is_present) {
+    for (auto row = vanished_.lower_bound(first);
+         row != vanished_.end() && row->first[0] == first[0];) {
+        if (is_present(row->first)) {
+            ++row;
+        } else {
+            row->second.ended = at;
+            save(row->second);
+            row = vanished_.erase(row);
+        }
+    }
+}
+
 void EventLog::on_store_read(const std::string& store, const std::set<std::string>& names,
                              patroni::WallTime now) {
     close_missing(store, now,
                   [&](const Key& key) { return key[2] == k_host_lost || names.contains(key[1]); });
+    end_vanished({store}, now, [&](const Key& key) { return names.contains(key[1]); });
 }
 
 void EventLog::on_lost_hosts(const std::string& store, const std::vector<LostHost>& hosts,
@@ -195,25 +218,34 @@ std::vector<PlannedWork> EventLog::planned_work(const std::string& store,
     return works;
 }
 
-void EventLog::on_forgotten(const std::string& store, const std::string& cluster,
-                            const std::string& member, const std::string& user,
-                            patroni::WallTime now) {
-    add({.at = now,
-         .ended = now,
-         .store = store,
-         .cluster = cluster,
-         .kind = std::string(k_forget),
-         .member = member,
-         .text = user + ": forget " + member + ", which was removed or renamed"});
+void EventLog::on_vanished(const std::string& store, const WatchedCluster& cluster,
+                           patroni::WallTime now) {
+    const std::string name = cluster.name();
+    end_vanished({store, name}, now, [&](const Key& key) {
+        return key[1] != name || cluster.vanished().contains(key[3]);
+    });
+    for (const auto& [member, vanished] : cluster.vanished()) {
+        Event row{.at = now,
+                  .store = store,
+                  .cluster = name,
+                  .kind = std::string(k_vanished),
+                  .member = member,
+                  .text = patroni::codec::to_json(patctl::row_of(vanished))};
+        Event& known = vanished_[key_of(row)];
+        if (known.text != row.text) {
+            row.id = known.id != 0 ? known.id : ++last_id_;
+            save(known = std::move(row));
+        }
+    }
 }
 
-std::set<std::string> EventLog::forgotten(const std::string& store,
-                                          const std::string& cluster) const {
-    std::set<std::string> members;
-    for (const Event& event : events_) {
-        if (event.cluster == cluster && event.store == store) {
-            event.kind == k_forget ? void(members.insert(event.member))
-                                   : void(members.erase(event.member));
+std::vector<patroni::DiscoveredMember> EventLog::vanished(const std::string& store,
+                                                          const std::string& cluster) const {
+    std::vector<patroni::DiscoveredMember> members;
+    for (auto row = vanished_.lower_bound({store, cluster});
+         row != vanished_.end() && row->first[0] == store && row->first[1] == cluster; ++row) {
+        if (const auto json = patroni::codec::parse_json(row->second.text)) {
+            members.push_back(patctl::member_of(*json));
         }
     }
     return members;

@@ -20,7 +20,6 @@ namespace console {
 // Kinds of events, besides "leader" and the kinds of problems.
 inline constexpr std::string_view k_change = "change";
 inline constexpr std::string_view k_work = "work";
-inline constexpr std::string_view k_forget = "forget";
 inline constexpr std::string_view k_store_lost = "store_lost";
 inline constexpr std::string_view k_host_lost = "host_lost";  ///< `member` is the host.
 inline constexpr std::string_view k_console_unseen = "console_unseen";
@@ -55,10 +54,11 @@ public:
     std::vector<PlannedWork> planned_work(const std::string& store,
                                           const std::string& cluster) const;
 
-    void on_forgotten(const std::string& store, const std::string& cluster,
-                      const std::string& member, const std::string& user, patroni::WallTime now);
-    /// Members that were forgotten, and have had no event since.
-    std::set<std::string> forgotten(const std::string& store, const std::string& cluster) const;
+    /// Stores the members without a key in the history, because nothing else has their addresses.
+    void on_vanished(const std::string& store, const WatchedCluster& cluster,
+                     patroni::WallTime now);
+    std::vector<patroni::DiscoveredMember> vanished(const std::string& store,
+                                                    const std::string& cluster) const;
 
     /// How long the last `max` switchovers have interrupted writes, the newest first.
     std::vector<double> switchover_seconds(const std::string& store, const std::string& cluster,
@@ -87,11 +87,15 @@ private:
     void close_missing(const std::string& store, patroni::WallTime at, IsPresent is_present);
     void add(Event event);
     void save(const Event& event);
+    template <class IsPresent>
+    void end_vanished(const Key& first, patroni::WallTime at, IsPresent is_present);
     Event* find(std::uint64_t id);
 
     std::deque<Event> events_;
     std::uint64_t last_id_ = 0;
     std::map<Key, std::uint64_t> open_;
+    /// Rows of the history that are no events: their text is JSON.
+    std::map<Key, Event> vanished_;
     std::unique_ptr<EventHistory> history_;
 };
 

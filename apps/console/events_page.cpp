@@ -25,12 +25,11 @@ std::string kind_name(const std::string& kind) {
     return kind == "leader"   ? "Leader changes"
            : kind == k_change ? "Changes"
            : kind == k_work   ? "Planned work"
-           : kind == k_forget ? "Forgotten members"
                               : problem_name(kind);
 }
 
 std::string end_text(const Event& event) {
-    if (event.kind == "leader" || event.kind == k_work || event.kind == k_forget) {
+    if (event.kind == "leader" || event.kind == k_work) {
         return "";
     }
     if (event.kind == k_change) {

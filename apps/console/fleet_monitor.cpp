@@ -69,7 +69,8 @@ std::string cluster_path(const std::string& store, const std::string& scope,
 }
 
 void FleetMonitor::add(std::string name, patroni::Seeds seeds,
-                       patroni::ClientOptions client_options, std::string options) {
+                       patroni::ClientOptions client_options, std::string options,
+                       std::string login_options) {
     stores_.push_back(std::make_shared<WatchedStore>(
         runtime_, std::move(name), std::move(seeds), std::move(client_options),
         [this](const WatchedStore& store, const WatchedCluster* cluster,
@@ -80,11 +81,10 @@ void FleetMonitor::add(std::string name, patroni::Seeds seeds,
             for (auto& work : events_.planned_work(store.name(), cluster.name())) {
                 cluster.add_planned_work(std::move(work));
             }
-            for (const auto& member : events_.forgotten(store.name(), cluster.name())) {
-                cluster.forget(member, patroni::wall_now());
-            }
+            cluster.restore_vanished(events_.vanished(store.name(), cluster.name()));
         }));
     stores_.back()->options = std::move(options);
+    stores_.back()->login_options = std::move(login_options);
 }
 
 void FleetMonitor::start() {
@@ -168,7 +168,15 @@ bool FleetMonitor::forget(const Row& row, const std::string& member, const std::
         return false;
     }
     const auto store = std::ranges::find(stores_, row.store, &std::shared_ptr<WatchedStore>::get);
-    events_.on_forgotten(row.store->name(), row.cluster->name(), member, user, patroni::wall_now());
+    const auto now = patroni::wall_now();
+    events_.begin_change({.at = now,
+                          .ended = now,
+                          .store = row.store->name(),
+                          .cluster = row.cluster->name(),
+                          .kind = std::string(k_change),
+                          .member = member,
+                          .text = user + ": forget the member " + member},
+                         [] {});
     (*store)->forget(*row.cluster, member);
     return true;
 }
@@ -193,13 +201,18 @@ StoreState FleetMonitor::state_of(const WatchedStore& store) const {
         }
     }
     if (store.outage()) {
-        const std::string kind(store.is_current() ? k_members_unreachable : k_store_lost);
+        const std::string kind(store.is_down() ? k_store_lost : k_members_unreachable);
         state.outage = {{kind, "", *store.outage(), patroni::Severity::critical},
                         store.outage_since()};
     }
     for (const TimedProblem& problem : events_.open_problems(store.name(), "")) {
         if (problem.what.kind == k_host_lost) {
             state.lost_hosts.insert(problem.what.member);
+        } else if (problem.what.kind == k_store_lost && !store.is_current()) {
+            // Also an outage from before a restart.
+            state.outage = {
+                {problem.what.kind, "", problem.what.message, patroni::Severity::critical},
+                problem.since};
         }
     }
     if (!store.certificate_warning().empty()) {
@@ -213,9 +226,10 @@ void FleetMonitor::update_alerts() {
     constexpr std::chrono::seconds k_max_first_poll{30};
     const auto now = patroni::wall_now();
     for (const auto& store : stores_) {
-        if (alerts_.contains(store->name()) || store->is_complete() ||
+        const StoreState state = state_of(*store);
+        if (alerts_.contains(state.name) || state.outage || store->is_complete() ||
             now - started_at_ > k_max_first_poll) {
-            alerts_[store->name()].update(state_of(*store), now);
+            alerts_[state.name].update(state, now);
         }
     }
     alert_timer_.start(std::chrono::seconds(1), [this] { update_alerts(); });
@@ -239,6 +253,7 @@ void FleetMonitor::on_change(const WatchedStore& store, const WatchedCluster* cl
         events_.on_leader_change(store.name(), cluster->name(), *change);
     } else if (cluster != nullptr) {
         events_.on_problems(store.name(), *cluster);
+        events_.on_vanished(store.name(), *cluster, patroni::wall_now());
     } else if (store.outage()) {
         events_.on_store_outage(store.name(), *store.outage(), store.outage_since());
     } else if (store.is_current()) {

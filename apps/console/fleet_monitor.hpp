@@ -61,7 +61,7 @@ public:
 
     /// `options`: those of patctl for the same store. Throws Failure (config unsupported).
     void add(std::string name, patroni::Seeds seeds, patroni::ClientOptions client_options,
-             std::string options);
+             std::string options, std::string login_options = {});
     void start();
     void stop();
 

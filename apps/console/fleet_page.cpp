@@ -199,7 +199,7 @@ Page fleet_page(const FleetView& fleet, const std::string& query, std::size_t be
     }
     const std::size_t end = std::min(begin + k_page, fleet.clusters.size());
     html << cluster_list(fleet, std::min(begin, end), end);
-    if (fleet.clusters.empty()) {
+    if (fleet.clusters.empty() && !query.empty()) {
         html << "<p class=more>No cluster matches.</p>"_html;
     }
     if (end < fleet.total) {

@@ -42,7 +42,7 @@ std::string cell(std::string text, std::size_t width) {
     return text;
 }
 
-std::string sign_of(Urgency urgency) {
+std::string urgency_mark(Urgency urgency) {
     switch (urgency) {
         case Urgency::critical:
             return "\x1b[1;31m!!\x1b[0m";
@@ -61,7 +61,7 @@ std::string sign_of(Urgency urgency) {
 std::string line_of(const ClusterLine& line, std::size_t columns) {
     constexpr std::size_t k_others = 3 + 24 + 1 + 1 + 15 + 9 + 8;
     const ProblemLine* problem = line.problem();
-    return sign_of(line.urgency) + " " + cell(safe(line.name()), 24) + " " +
+    return urgency_mark(line.urgency) + " " + cell(safe(line.name()), 24) + " " +
            cell(problem != nullptr ? safe(problem->text) : "",
                 columns > k_others + 20 ? columns - k_others : 20) +
            " " + cell(safe(line.leader_text()), 15) + cell(patctl::render::size_text(line.lag), 9) +

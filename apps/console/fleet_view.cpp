@@ -264,6 +264,9 @@ std::string FleetView::headline() const {
         return sentence(pending_critical, " cluster may need attention soon",
                         " clusters may need attention soon");
     }
+    if (const auto today = count(Urgency::degraded) + count(Urgency::unknown); today > 0) {
+        return sentence(today, " cluster needs attention today", " clusters need attention today");
+    }
     if (!std::ranges::all_of(stores, &StoreLine::is_current) || count(Urgency::unchecked) > 0) {
         return "No problems found so far";
     }
@@ -298,7 +301,7 @@ std::string FleetView::details() const {
         }
     };
     add(count(Urgency::degraded), "degraded");
-    add(count(Urgency::unknown), "cannot be judged");
+    add(count(Urgency::unknown), "in an unknown state");
     add(count(Urgency::recovering) - in_planned_work, "with a problem that may resolve on its own");
     add(in_planned_work, "in planned work");
     add(count(Urgency::unchecked), "not checked yet");

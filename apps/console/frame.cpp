@@ -56,10 +56,14 @@ std::string document(const Page& page) {
     return html.take() + part(page) + "\n</body></html>\n";
 }
 
-Page missing_page() {
+Page missing_page(const FleetMonitor& fleet) {
     Page page{"Not found", "", "", {}};
+    const bool is_known = std::ranges::all_of(fleet.stores(), &WatchedStore::is_current);
     page.content
-        << "<main class=wide><h1>Page not found</h1><p class=lead>If it was the page of a cluster, the cluster was removed from its DCS. <a href=\"/\">All clusters</a></p></main>"_html;
+        << "<main class=wide><h1>Page not found</h1><p class=lead>If it was the page of a cluster, "_html
+        << (is_known ? "the cluster was removed from its DCS."
+                     : "its state is unknown, because a DCS cannot be read.")
+        << " <a href=\"/\">All clusters</a></p></main>"_html;
     return page;
 }
 

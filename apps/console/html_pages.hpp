@@ -34,7 +34,7 @@ Page change_page(const EventLog& events, const Row& row, const ChangeKind& kind,
 Page diagnosis_page(const Row& row, const patroni::Value& document);
 Page progress_page(const FleetMonitor& fleet, const Change& change);
 Page events_page(const std::vector<Event>& events, const std::string& query, bool is_audit = false);
-Page missing_page();
+Page missing_page(const FleetMonitor& fleet);
 
 std::string document(const Page& page);
 /// Only the content, which the script of an open page requests.

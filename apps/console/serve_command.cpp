@@ -17,6 +17,7 @@
 #include <boost/asio/ip/address.hpp>
 
 #include <algorithm>
+#include <filesystem>
 
 namespace console {
 namespace {
@@ -285,8 +286,8 @@ void serve(const Options& options, Terminal& terminal) {
         }
     });
     for (auto& [name, source, arguments] : sources) {
-        fleet.add(name, std::move(source.seeds), std::move(source.client),
-                  source.described + api_login_options(options));
+        fleet.add(name, std::move(source.seeds), std::move(source.client), source.described,
+                  api_login_options(options));
     }
     if (const auto file = history_file(options, terminal)) {
         fleet.events().set_history(EventHistory::open(*file, log).value());
@@ -307,12 +308,31 @@ void serve(const Options& options, Terminal& terminal) {
     fleet.stop();
 }
 
+/// The commands on the pages name these files, and are run in another directory.
+Options with_absolute_paths(Options options) {
+    const auto resolve = [](std::string& file) {
+        std::error_code error;
+        const auto path = std::filesystem::absolute(file, error);
+        file = error || file == "-" ? file : path.string();
+    };
+    for (auto* file : {&options.config_file, &options.kubeconfig, &options.password_file,
+                       &options.token_file, &options.api_password_file}) {
+        if (*file) {
+            resolve(**file);
+        }
+    }
+    for (auto* file : {&options.ca_file, &options.certificate_file, &options.key_file}) {
+        resolve(*file);
+    }
+    return options;
+}
+
 int run_serve(const Options& options, Terminal& terminal) {
     if (options.new_token) {
         return print_new_token(*options.new_token, terminal);
     }
     try {
-        serve(options, terminal);
+        serve(with_absolute_paths(options), terminal);
         return patctl::exit_done;
     } catch (const patroni::Failure& failure) {
         return patctl::report_failure(failure.error(), terminal);

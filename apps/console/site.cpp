@@ -431,7 +431,7 @@ Response Site::page(const Request& request, std::string_view path, const Visitor
                        : path.ends_with(".js") ? "text/javascript; charset=utf-8"
                                                : "image/svg+xml");
     }
-    return html(missing_page(), is_part, 404);
+    return html(missing_page(fleet_), is_part, 404);
 }
 
 /// The first change is published immediately, those of the next second together.

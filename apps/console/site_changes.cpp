@@ -84,7 +84,7 @@ void Site::show_change(const Request& request, const Row& row, const ChangeKind&
                       reply(now ? html(change_page(fleet_.events(), *now, *shown.kind, &shown,
                                                    obstacle, active_change(*now, is_operator)),
                                        is_part)
-                                : html(missing_page(), is_part, 404));
+                                : html(missing_page(fleet_), is_part, 404));
                   });
 }
 

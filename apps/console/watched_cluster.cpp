@@ -98,6 +98,19 @@ void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<Wal
     }
 }
 
+void WatchedCluster::restore_vanished(const std::vector<patroni::DiscoveredMember>& members) {
+    for (const patroni::DiscoveredMember& member : members) {
+        if (!member.name || !member.seen_at) {
+            continue;
+        }
+        vanished_[*member.name] = member;
+        if (std::ranges::count(problems_, *member.name,
+                               [](const auto& one) { return one.what.member; }) == 0) {
+            ages_.remember({"gone", *member.name, ""}, *member.seen_at, *member.seen_at);
+        }
+    }
+}
+
 bool PlannedWork::explains(const patroni::ClusterProblem& problem) const {
     return !is_split_brain(problem) &&
            (member.empty() || member == problem.member || problem.kind == "no_candidate");

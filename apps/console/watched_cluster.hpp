@@ -65,6 +65,7 @@ public:
 
     /// From before a restart of this program.
     void restore(std::vector<TimedProblem> problems, std::vector<patroni::WallTime> failovers);
+    void restore_vanished(const std::vector<patroni::DiscoveredMember>& members);
     void add_planned_work(PlannedWork work);
     /// True for a member that has no member key and does not respond.
     bool can_forget(const std::string& member) const;
@@ -107,6 +108,8 @@ public:
     const std::vector<std::optional<std::uint64_t>>& lags() const noexcept { return lags_; }
     const LagHistory* lag_history(const std::string& member) const;
     std::optional<patroni::WallTime> lost_since(const std::string& member) const;
+    /// The members whose keys have expired within a day, and the forgotten ones.
+    const std::map<std::string, patroni::DiscoveredMember>& vanished() const { return vanished_; }
     const RoleHistory& roles() const noexcept { return roles_; }
     const Leadership& leadership() const noexcept { return leadership_; }
     Leadership& leadership() noexcept { return leadership_; }

@@ -47,7 +47,8 @@ public:
     void forget(const WatchedCluster& cluster, const std::string& member);
 
     const std::string& name() const noexcept { return name_; }
-    std::string options;
+    std::string options;        ///< Of patctl for this DCS.
+    std::string login_options;  ///< For the commands that change a cluster.
     std::string source() const { return std::string(to_string(seeds_.kind)); }
     const std::map<Name, std::unique_ptr<WatchedCluster>>& clusters() const { return clusters_; }
     /// Connected, and read completely.
@@ -56,6 +57,8 @@ public:
     /// Why the clusters cannot be checked. Set after ten seconds, because a watch moves to another
     /// server on its own.
     const std::optional<std::string>& outage() const noexcept { return outage_; }
+    /// True during an outage of the DCS itself.
+    bool is_down() const noexcept { return outage_ && !is_current(); }
     patroni::WallTime outage_since() const noexcept { return outage_since_; }
     /// The clusters in which no member responds.
     const std::set<Name>& unresponsive() const noexcept { return unresponsive_; }

@@ -99,48 +99,6 @@ std::optional<std::filesystem::path> cache_directory(const Environment& environm
     return home ? std::optional(std::filesystem::path(*home) / ".cache" / "patctl") : std::nullopt;
 }
 
-std::optional<std::string> if_any(std::string text) {
-    return text.empty() ? std::nullopt : std::optional(std::move(text));
-}
-
-DiscoveredMember member_of(const Value& row) {
-    DiscoveredMember member;
-    member.name = if_any(text_field(row, "name"));
-    member.scope = if_any(text_field(row, "scope"));
-    if (auto api = patroni::parse_origin(text_field(row, "api_url"), 8008)) {
-        member.api = *std::move(api);
-    }
-    if (auto postgres = patroni::parse_host_port(text_field(row, "postgres"), 5432)) {
-        member.postgres = *std::move(postgres);
-    }
-    if (const auto seen_at = patroni::Timestamp::parse(text_field(row, "seen_at"))) {
-        member.seen_at = seen_at->time;
-    }
-    member.led_by = text_field(row, "led_by");
-    if (const auto silent = patroni::Timestamp::parse(text_field(row, "silent_since"))) {
-        member.silent_since = silent->time;
-    }
-    member.system_identifier = text_field(row, "system_identifier");
-    member.is_forgotten = patroni::codec::flag_field(row, "forgotten");
-    return member;
-}
-
-Value row_of(const DiscoveredMember& member) {
-    Value row =
-        Value::object({{"name", member.display_name()},
-                       {"scope", member.scope.value_or("")},
-                       {"api_url", or_null(member.api)},
-                       {"postgres", member.postgres ? Value(member.postgres->text()) : Value()},
-                       {"seen_at", or_null(member.seen_at)},
-                       {"led_by", member.led_by},
-                       {"silent_since", or_null(member.silent_since)},
-                       {"system_identifier", member.system_identifier}});
-    if (member.is_forgotten) {
-        row.set("forgotten", true);
-    }
-    return row;
-}
-
 /// Replaces the file atomically, because another process may be reading it.
 void write_file(const std::filesystem::path& file, const std::string& text) {
     std::filesystem::path fresh = file;
@@ -305,7 +263,49 @@ void forget_everywhere(const std::vector<DiscoveredMember>& forgotten,
     }
 }
 
+std::optional<std::string> if_any(std::string text) {
+    return text.empty() ? std::nullopt : std::optional(std::move(text));
+}
+
 }  // namespace
+
+DiscoveredMember member_of(const Value& row) {
+    DiscoveredMember member;
+    member.name = if_any(text_field(row, "name"));
+    member.scope = if_any(text_field(row, "scope"));
+    if (auto api = patroni::parse_origin(text_field(row, "api_url"), 8008)) {
+        member.api = *std::move(api);
+    }
+    if (auto postgres = patroni::parse_host_port(text_field(row, "postgres"), 5432)) {
+        member.postgres = *std::move(postgres);
+    }
+    if (const auto seen_at = patroni::Timestamp::parse(text_field(row, "seen_at"))) {
+        member.seen_at = seen_at->time;
+    }
+    member.led_by = text_field(row, "led_by");
+    if (const auto silent = patroni::Timestamp::parse(text_field(row, "silent_since"))) {
+        member.silent_since = silent->time;
+    }
+    member.system_identifier = text_field(row, "system_identifier");
+    member.is_forgotten = patroni::codec::flag_field(row, "forgotten");
+    return member;
+}
+
+Value row_of(const DiscoveredMember& member) {
+    Value row =
+        Value::object({{"name", member.display_name()},
+                       {"scope", member.scope.value_or("")},
+                       {"api_url", or_null(member.api)},
+                       {"postgres", member.postgres ? Value(member.postgres->text()) : Value()},
+                       {"seen_at", or_null(member.seen_at)},
+                       {"led_by", member.led_by},
+                       {"silent_since", or_null(member.silent_since)},
+                       {"system_identifier", member.system_identifier}});
+    if (member.is_forgotten) {
+        row.set("forgotten", true);
+    }
+    return row;
+}
 
 patroni::Discovery load_known_members(const patroni::Seeds& source,
                                       const Environment& environment) {

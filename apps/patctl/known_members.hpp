@@ -6,6 +6,7 @@
 #include <patroni/seeds.hpp>
 #include <patroni/status.hpp>
 #include <patroni/topology.hpp>
+#include <patroni/value.hpp>
 
 #include <optional>
 #include <string>
@@ -16,6 +17,10 @@ namespace patctl {
 // A cache of the members of each source and the nodes of its DCS, for the time when the DCS does
 // not respond. It is in $XDG_CACHE_HOME/patctl or ~/.cache/patctl, one file per source, with names,
 // addresses and synchronous_mode, without secrets. The files can be removed at any time.
+
+/// A member as JSON, in this cache and in the history of the console.
+patroni::Value row_of(const patroni::DiscoveredMember& member);
+patroni::DiscoveredMember member_of(const patroni::Value& row);
 
 /// Returns no members if there is no file.
 patroni::Discovery load_known_members(const patroni::Seeds& source,

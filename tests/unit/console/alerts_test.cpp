@@ -156,6 +156,31 @@ TEST_F(AlertRules, AnAlertKeepsItsKindAfterARestart) {
     EXPECT_THAT(sent_, ElementsAre("critical c0/ nobody_answered"));
 }
 
+TEST_F(AlertRules, AClusterThatIsFoundAfterADcsOutageHasTimeToRecover) {
+    add_clusters(1);
+    const auto clusters = std::exchange(store_.clusters, {});
+    lose_store();
+    demote(scripts_[0]);
+    pass(100);
+    store_.outage.reset();
+    store_.clusters = clusters;
+    pass(10);
+    promote(scripts_[0]);
+    pass(100);
+    EXPECT_THAT(sent_, ElementsAre("critical / store_lost"));
+}
+
+TEST_F(AlertRules, TheReturnOfTheOnlyCandidateIsNoAlert) {
+    add_clusters(1);
+    stop(scripts_[0], "pg3");
+    stop(scripts_[0], "pg2");
+    pass(120);
+    scripts_[0].member("pg2", "replica");
+    scripts_[0].member("pg3", "replica");
+    pass(60);
+    EXPECT_THAT(sent_, IsEmpty());
+}
+
 TEST_F(AlertRules, ASplitBrainAlertsDuringADcsOutage) {
     add_clusters(1);
     lose_store();

@@ -398,9 +398,34 @@ TEST_F(ConsoleFleet, ForgetsARemovedMember) {
     EXPECT_THAT(post(site, forget, "anna", R"({"member":"a3"})"), HasSubstr("200 OK"));
     ASSERT_TRUE(run_until([&] { return status().find("a3") == nullptr; }));
     EXPECT_THAT(status().problems, testing::IsEmpty());
-    EXPECT_THAT(fleet_.events().forgotten("eu1", "one"), testing::ElementsAre("a3"));
+    EXPECT_TRUE(fleet_.events().vanished("eu1", "one").at(0).is_forgotten);
+    EXPECT_THAT(get(site, "/audit", "User: ben\r\n"), HasSubstr("forget the member a3"));
     sim_.start("a3");
     EXPECT_TRUE(run_until([&] { return status().find("a3") != nullptr; }));
+}
+
+TEST_F(ConsoleFleet, KeepsTheAddressesOfAGoneMemberDuringARestart) {
+    sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}, .automatic_failover = true});
+    const std::string file = patroni::testing::own_file("history.db");
+    const auto start = [&](FleetMonitor& fleet) {
+        fleet.events().set_history(EventHistory::open(file, [](const auto&) {}).value());
+        fleet.add("eu1", patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, "");
+        fleet.start();
+        return run_until([&] { return fleet.stores().front()->is_complete(); });
+    };
+    {
+        FleetMonitor before(runtime_, [](const auto&, const auto*) {});
+        ASSERT_TRUE(start(before));
+        sim_.hang("a1");
+        sim_.silence("a1");
+        sim_.advance(std::chrono::seconds(90));
+        ASSERT_TRUE(run_until([&] { return !before.events().vanished("eu1", "one").empty(); }));
+        before.stop();
+    }
+    sim_.silence("a1", false);
+    ASSERT_TRUE(start(fleet_));
+    EXPECT_EQ(fleet_.find("eu1", "one")->cluster->status().verdict, patroni::Verdict::split);
+    EXPECT_THAT(get("/events"), Not(HasSubstr("api_url"))) << "it is no event";
 }
 
 TEST_F(ConsoleFleet, ReportsSinceWhenWritesAreDown) {
