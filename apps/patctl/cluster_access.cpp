@@ -6,6 +6,7 @@
 #include "patctl/member_choice.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
+#include "patctl/status_client.hpp"
 
 #include <algorithm>
 #include <thread>
@@ -139,10 +140,34 @@ Result<void> ClusterAccess::open() {
     return {};
 }
 
+/// Like `patctl status`, uses the API server of Kubernetes if only that reaches the pods.
+void ClusterAccess::choose_route(const std::string& scope) {
+    const bool is_in_pod = terminal_.environment.set("KUBERNETES_SERVICE_HOST").has_value();
+    if (source_.seeds.kind != patroni::Seeds::Kind::kubernetes ||
+        source_.seeds.kubernetes.through_api_server || is_in_pod || options_.api_user) {
+        return;
+    }
+    const auto query = [&] {
+        client_.reset();
+        return loop_.run<patroni::StatusReport>([&](auto done) {
+            return client_for(scope).start_status(
+                options_.has_timeout ? options_.timeout / 3 : k_status_timeout, std::move(done));
+        });
+    };
+    // The command itself reports an error of the source.
+    if (const auto direct = query(); direct && are_pods_unreachable(source_.seeds, *direct)) {
+        source_.seeds.kubernetes.through_api_server = true;
+        const auto through = query();
+        source_.seeds.kubernetes.through_api_server = through && !has_no_response(*through);
+    }
+    client_.reset();
+}
+
 Result<std::string> ClusterAccess::open_all() {
     if (auto opened = open(); !opened) {
         return std::move(opened).error();
     }
+    choose_route(source_.seeds.scope);
     if (!is_store(source_.seeds.kind) || source_.seeds.scope.empty()) {
         return std::string();
     }
@@ -187,6 +212,7 @@ Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
         }
         scope = *std::move(only);
     }
+    choose_route(scope);
     return options_.group ? scope + "/" + std::to_string(*options_.group) : scope;
 }
 

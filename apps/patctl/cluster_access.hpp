@@ -80,6 +80,7 @@ public:
 private:
     patroni::Result<void> open();
     patroni::Result<std::string> only_cluster();
+    void choose_route(const std::string& scope);
     patroni::Client& client_for(const std::string& scope);
 
     const Options& options_;

@@ -60,6 +60,14 @@ Result<OperationPlan> ClusterChanger::plan(const std::string& cluster, patroni::
         planned.error().delivery = patroni::Delivery::not_sent;
         return planned;
     }
+    if (planned->refusal && planned->refusal->reason == patroni::Reason::no_cluster && !group) {
+        // The error of a status ends with the clusters that exist.
+        if (const auto seen = access_.status(cluster);
+            !seen && seen.error().kind == ErrorKind::not_found) {
+            const std::string& text = seen.error().message;
+            planned->refusal->message += text.substr(std::min(text.rfind("; "), text.size()));
+        }
+    }
     if (options_.announced) {
         check_announcement(*planned);
     }
@@ -127,7 +135,13 @@ Result<void> ClusterChanger::send(OperationReport& report) {
     // The API server of Kubernetes removes passwords.
     const bool lacks_password = result->outcome.reason == patroni::Reason::not_authenticated &&
                                 access_.source().seeds.kubernetes.through_api_server;
-    if (lacks_password || result->outcome.reason == patroni::Reason::certificate_required) {
+    // A Role can allow pods/exec, but neither pods/proxy nor writes to the DCS.
+    const bool lacks_permission =
+        result->outcome.reason == patroni::Reason::access_denied &&
+        access_.source().seeds.kind == patroni::Seeds::Kind::kubernetes &&
+        result->outcome.message.starts_with("no response from the member");
+    if (lacks_password || lacks_permission ||
+        result->outcome.reason == patroni::Reason::certificate_required) {
         change_in_pod(report.plan, *result);
     }
     report.steps = result->steps;

@@ -92,7 +92,9 @@ private:
             "\n");
         const patroni::Seeds& seeds = access_.source().seeds;
         if (seeds.kind == patroni::Seeds::Kind::kubernetes && seeds.name_space != "*") {
-            reporter_.warn("", "only clusters in namespace " + render::safe(seeds.name_space) +
+            std::string_view names = seeds.name_space;
+            names.remove_suffix(names.ends_with(',') ? 1 : 0);
+            reporter_.warn("", "only clusters in namespace " + render::safe(names) +
                                    " were checked. For others, use -A or -n A,B");
         }
         if (!skipped_.empty()) {

@@ -7,6 +7,7 @@
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source.hpp"
+#include "patctl/status_client.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -71,60 +72,6 @@ int exit_code(const StatusReport& report) {
         });
     return silent > 0 || entries_lost ? exit_partly : exit_done;
 }
-
-/// True if no member has responded.
-bool has_no_response(const StatusReport& report) {
-    return std::ranges::all_of(report.clusters, [](const auto& cluster) {
-        return std::ranges::all_of(cluster.members,
-                                   [](const auto& member) { return member.error.has_value(); });
-    });
-}
-
-/// Addresses of pods are usually unreachable from outside Kubernetes.
-bool are_pods_unreachable(const patroni::Seeds& seeds, const StatusReport& report) {
-    const auto is_unreachable = [](const auto& member) {
-        return member.error && member.error->delivery == patroni::Delivery::not_sent;
-    };
-    return seeds.kind == patroni::Seeds::Kind::kubernetes && !seeds.kubernetes.through_api_server &&
-           !report.clusters.empty() &&
-           std::ranges::all_of(report.clusters, [&](const auto& cluster) {
-               return std::ranges::all_of(cluster.members, is_unreachable);
-           });
-}
-
-/// Uses the API server of Kubernetes if no pod can be reached.
-class StatusClient {
-public:
-    StatusClient(const patroni::Seeds& seeds, const patroni::ClientOptions& how)
-        : seeds_(seeds), how_(how), client_(seeds, how) {}
-
-    StatusReport status(std::chrono::milliseconds timeout) {
-        StatusReport report = client_.status(timeout);
-        if (!are_pods_unreachable(seeds_, report) || std::exchange(has_tried_, true)) {
-            return report;
-        }
-        patroni::Seeds through = seeds_;
-        through.kubernetes.through_api_server = true;
-        try {
-            patroni::Client other(through, how_);
-            StatusReport answer = other.status(timeout);
-            // Otherwise the API server does not help, or refuses.
-            if (!has_no_response(answer)) {
-                client_ = std::move(other);
-                return answer;
-            }
-        } catch (const patroni::Failure&) {
-            return report;
-        }
-        return report;
-    }
-
-private:
-    patroni::Seeds seeds_;
-    patroni::ClientOptions how_;
-    patroni::Client client_;
-    bool has_tried_ = false;
-};
 
 /// Prints the status. With -w on a terminal it overwrites the previous one without flickering.
 class Screen {

@@ -7,6 +7,7 @@
 #include "dcs/find_endpoints.hpp"
 #include "discovery/dcs_members.hpp"
 #include "discovery/registrator.hpp"
+#include "transport/connect_limit.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/diagnosis.hpp>
@@ -51,6 +52,7 @@ public:
                                               (consul ? "" : "Bearer ") + seeds_.token.reveal());
         }
         call.deadlines.total = deadline_;
+        transport::extend_connect_limit(call.deadlines);
         call.limits.body_bytes = k_max_body_bytes;
         call.tls = std::make_shared<TlsSettings>(seeds_.tls);
         http_.start(std::move(call),

@@ -2,6 +2,7 @@
 
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
+#include "transport/connect_limit.hpp"
 #include "transport/network_error.hpp"
 
 #include <algorithm>
@@ -185,6 +186,9 @@ std::optional<Refusal> EndpointTurns::check_identity(const Snapshot& now,
 transport::Call EndpointTurns::call(protocol::Request request) const {
     transport::Call call = access_.call(index_, std::move(request));
     call.deadlines.total = end_of_turn_;
+    if (access_.endpoints.size() == 1 && !access_.nodes && !access_.search) {
+        transport::extend_connect_limit(call.deadlines);
+    }
     return call;
 }
 

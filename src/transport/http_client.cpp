@@ -2,6 +2,7 @@
 
 #include "protocol/tunnel.hpp"
 #include "transport/client_core.hpp"
+#include "transport/connect_limit.hpp"
 #include "transport/resolver.hpp"
 
 #include <utility>
@@ -16,6 +17,7 @@ Done through_proxy(Call& call, Done done) {
     const Origin host = call.origin;
     call.behind = host.address;
     host.proxy->redirect(call);
+    extend_connect_limit(call.deadlines);
     return [host, proxy = call.origin,
             done = std::move(done)](Result<protocol::Response> result) mutable {
         if (result) {

@@ -72,6 +72,16 @@ class PodsKubernetes(LabTestCase):
         result = self.patctl("reload", *self.source(), "demo", "node1", THROUGH, "--yes")
         self.assert_exit(result, 0)
 
+    def test_3_other_commands_use_the_api_server_automatically(self):
+        for command in (["explain", "demo"], ["reload", "demo", "node1", "--yes"], ["switchover", "demo", "--dry-run"]):
+            result = self.patctl(*command, *self.source(), "-f", "pretty")
+            self.assert_exit(result, 0)
+            self.assertNotIn("not responding", result.out + result.err)
+
+    def test_3_a_wrong_name_gets_a_hint(self):
+        result = self.patctl("restart", *self.source(), "node1", "--dry-run", "-f", "pretty")
+        self.assertIn('"node1" is a member of the cluster "demo"', result.out + result.err)
+
     def test_3_rejected_change_that_needs_a_password(self):
         result = self.patctl("reload", *self.source(), "demo", "node2", THROUGH, "--yes")
         self.assert_exit(result, 1)

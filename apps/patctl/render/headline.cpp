@@ -36,10 +36,11 @@ std::string leader_part(const ClusterStatus& cluster) {
         return (is_standby_leader ? "standby leader " : "primary ") + safe(holder->name) +
                " does not respond" + (is_standby_leader ? "" : "; it may still accept writes");
     }
-    if (cluster.lock_holder) {
-        return "no running primary; " + safe(*cluster.lock_holder) + " has the leader lock";
-    }
-    return "no running primary";
+    const std::string text = cluster.verdict == patroni::Verdict::unknown
+                                 ? "no primary has responded"
+                                 : "no running primary";
+    return cluster.lock_holder ? text + "; " + safe(*cluster.lock_holder) + " has the leader lock"
+                               : text;
 }
 
 /// False for an address of `--api` that is down, and that the other members do not list.

@@ -172,7 +172,10 @@ Refusal ApiServer::explain(const protocol::Response& response, const std::string
         error.kind = ErrorKind::unauthorized;
         error.message =
             "this Kubernetes user is not allowed to " + what +
-            (what.ends_with("all namespaces") ? ". Name the namespaces instead: -n A,B" : "") +
+            (what.ends_with("all namespaces") ? ". Name the namespaces instead: -n A,B"
+             : what.ends_with(" in default")
+                 ? ". If the cluster is in another namespace, add -n NAME"
+                 : "") +
             ". Its Role needs get, list and watch on pods and on configmaps or endpoints. Changes "
             "also need patch and create, and removing a cluster needs delete";
     } else if (response.status == 404 &&

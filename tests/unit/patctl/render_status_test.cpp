@@ -141,7 +141,7 @@ TEST(StatusScreen, UnknownWithAGoneMember) {
     status.scope = "";
     status.problems = {{"gone", "old", "has no member key any more"}};
     EXPECT_EQ(pretty(report_of({status})), R"(
-UNKNOWN  (unknown cluster)  no running primary; 0 of 2 members healthy; 1 problem
+UNKNOWN  (unknown cluster)  no primary has responded; 0 of 2 members healthy; 1 problem
    MEMBER  ROLE  ADDRESS            STATE  TL  RECV LAG  REPLAY LAG  AS OF
 !  old     gone  ?                  -       ?         -           -  etcd
 !  pg1     ?     api 10.0.0.1:8008  ?       ?         ?           ?  ?

@@ -1,0 +1,22 @@
+#pragma once
+
+#include "transport/http_client.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+namespace patroni::transport {
+
+/// For a server without an alternative: a long time limit also applies to connecting and to the TLS
+/// handshake, which are slow on some networks.
+inline void extend_connect_limit(Deadlines& deadlines) {
+    using std::chrono::milliseconds;
+    constexpr milliseconds k_max{10'000};
+    if (deadlines.total != SteadyTime::max()) {
+        const auto third = (deadlines.total - std::chrono::steady_clock::now()) / 3;
+        deadlines.connect =
+            std::max(deadlines.connect, std::min(std::chrono::floor<milliseconds>(third), k_max));
+    }
+}
+
+}  // namespace patroni::transport
