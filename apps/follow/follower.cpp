@@ -25,6 +25,7 @@ using patroni::Value;
 constexpr std::chrono::seconds k_heartbeat{5};
 constexpr std::chrono::milliseconds k_status_timeout{2500};
 constexpr std::size_t k_max_changes = 32;
+constexpr std::size_t k_max_statuses = 100;
 constexpr std::size_t k_max_selects = 10'000;
 constexpr std::chrono::hours k_change_timeout{24};
 
@@ -157,8 +158,14 @@ void Follower::handle(const Value& id, const Cancel&) {
 }
 
 void Follower::handle(const Value& id, const Status&) {
+    if (open_statuses_ >= k_max_statuses) {
+        return answer(id, patroni::Error{.kind = patroni::ErrorKind::limit,
+                                         .message = "too many status questions are open"});
+    }
+    ++open_statuses_;
     followed_.client.start_status(
         k_status_timeout, while_alive([this, id](const Result<patroni::StatusReport>& report) {
+            --open_statuses_;
             answer(id, report ? Result<Value>(patroni::codec::status_document(*report))
                               : Result<Value>(report.error()));
         }));
@@ -168,8 +175,8 @@ void Follower::handle(const Value& id, const Change& change) {
     const std::string& command = change.command.front();
     if (!followed_.change_arguments) {
         return answer(id, patroni::Error{.kind = patroni::ErrorKind::unsupported,
-                                         .message = "a shared socket changes no cluster. Use the "
-                                                    "DCS as the source, or run patctl"});
+                                         .message = "changes are not supported on a shared socket. "
+                                                    "Use the DCS as the source, or run patctl"});
     }
     if (!is_change(command)) {
         return answer(id, patctl::misuse(patroni::in_quotes(command) +

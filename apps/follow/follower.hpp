@@ -87,6 +87,7 @@ private:
     std::shared_ptr<const patroni::Topology> printed_;
     std::map<std::string, patroni::Operation> selects_;
     std::set<pid_t> changes_;
+    std::size_t open_statuses_ = 0;
     std::size_t open_requests_ = 0;
     bool has_requests_ = false;
     std::function<void()> on_idle_;

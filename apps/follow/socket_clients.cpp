@@ -110,7 +110,7 @@ private:
     patroni::serve::Socket socket_;
     std::optional<Follower> follower_;  ///< Empty after `close`.
     std::array<char, 4096> buffer_{};
-    std::string received_;  ///< The begin of a line.
+    std::string received_;  ///< An incomplete line.
     std::string unsent_;
     std::string sending_;
     bool is_writing_ = false;

@@ -83,8 +83,18 @@ TEST_F(SharedSocket, AnswersTheLastQuestionAndRefusesChanges) {
         receive(peer);
         return peer.has_ended;
     }));
-    EXPECT_THAT(peer.received, HasSubstr("a shared socket changes no cluster"));
+    EXPECT_THAT(peer.received, HasSubstr("changes are not supported on a shared socket"));
     EXPECT_THAT(peer.received, HasSubstr(R"("generation":1)"));
+}
+
+TEST_F(SharedSocket, LimitsTheOpenStatusQuestionsOfAClient) {
+    Peer peer = connect();
+    std::string questions;
+    for (int id = 0; id <= 100; ++id) {
+        questions += R"({"id":)" + std::to_string(id) + R"(,"ask":"status"})" + "\n";
+    }
+    send(peer, questions);
+    EXPECT_TRUE(receives(peer, "too many status questions are open"));
 }
 
 TEST_F(SharedSocket, RemovesAClientThatLeavesWithOpenQuestions) {
