@@ -55,7 +55,7 @@ func (c *conn) connect(ctx context.Context, connector driver.Connector) (err err
 	}
 	switch {
 	case c.life.Err() != nil:
-		return &Error{Kind: ErrReset, Message: "the login was ended, because " + c.selection.Member.Name + " is no longer the primary", Delivery: NotSent}
+		return &Error{Kind: ErrReset, Message: "the connection attempt was cancelled, because " + c.selection.Member.Name + " is no longer the primary", Delivery: NotSent}
 	case !isInTime && !errors.Is(err, ctx.Err()):
 		return loginError{ctx.Err()} // The error of lib/pq only shows that its socket was closed.
 	}
@@ -90,11 +90,11 @@ func (c *conn) begin(caller context.Context) (ctx context.Context, done func(err
 	}
 }
 
-// beginStatement is begin for a statement that can write. lib/pq returns driver.ErrBadConn even after it has sent the statement, and database/sql
-// would then run the statement a second time.
+// beginStatement is begin for a statement that can write. lib/pq, and pgx 5.9 to 5.12, return driver.ErrBadConn even after they have
+// sent the statement. database/sql would then run the statement a second time.
 func (c *conn) beginStatement(caller context.Context) (context.Context, func(error) error) {
 	ctx, done := c.begin(caller)
-	if !c.selection.pool.isForWrites || !isLibPQ(c.Conn) {
+	if !c.selection.pool.isForWrites {
 		return ctx, done
 	}
 	return ctx, func(err error) error {
@@ -210,13 +210,20 @@ func (c *conn) BeginTx(ctx context.Context, options driver.TxOptions) (driver.Tx
 	if err != nil {
 		return nil, done(err)
 	}
-	return &tx{begun, done}, nil
+	c.guard.End() // An idle transaction does not wait for the server.
+	return &tx{begun, c.guard, done}, nil
 }
 
 type tx struct {
 	driver.Tx
-	done func(error) error
+	guard *HangGuard
+	done  func(error) error
 }
 
-func (t *tx) Commit() error   { return t.done(t.Tx.Commit()) }
-func (t *tx) Rollback() error { return t.done(t.Tx.Rollback()) }
+func (t *tx) Commit() error   { return t.end(t.Tx.Commit) }
+func (t *tx) Rollback() error { return t.end(t.Tx.Rollback) }
+
+func (t *tx) end(statement func() error) error {
+	t.guard.Begin()
+	return t.done(statement())
+}

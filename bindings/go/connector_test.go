@@ -10,7 +10,8 @@ import (
 	"time"
 )
 
-// plainDriver has only the required functions. The statement "hang" runs until its context ends. Others fail with their text as SQLSTATE.
+// plainDriver has only the required functions. The statement "hang" runs until its context ends, and "lost" ends the connection.
+// Others fail with their text as SQLSTATE.
 type plainDriver struct {
 	dsn      string
 	hasEnded *bool
@@ -28,6 +29,8 @@ func (d plainDriver) Begin() (driver.Tx, error)                 { return d, nil 
 func (d plainDriver) Commit() error                             { return nil }
 func (d plainDriver) Rollback() error                           { return nil }
 
+var lostStatements int
+
 type plainStmt struct {
 	driver plainDriver
 	query  string
@@ -43,6 +46,10 @@ func (s plainStmt) ExecContext(ctx context.Context, _ []driver.NamedValue) (driv
 	if s.query == "hang" {
 		<-ctx.Done()
 		return nil, ctx.Err()
+	}
+	if s.query == "lost" {
+		lostStatements++
+		return nil, driver.ErrBadConn
 	}
 	*s.driver.hasEnded = strings.HasPrefix(s.query, "57P")
 	return nil, sqlError(s.query)
@@ -78,6 +85,14 @@ func whereTo(t *testing.T, db *sql.DB) string {
 		t.Fatal(err)
 	}
 	return dsn
+}
+
+func TestLostWriteIsNotRepeated(t *testing.T) {
+	lostStatements = 0
+	_, err := openPlain(t, startSimulator(t).watch()).ExecContext(within(t, 20*time.Second), "lost")
+	if lostStatements != 1 || !OutcomeIsUnknown(err) {
+		t.Errorf("the statement ran %d times: %v", lostStatements, err)
+	}
 }
 
 func TestPoolFollows(t *testing.T) {

@@ -28,11 +28,6 @@ func socketOf(connection driver.Conn) net.Conn {
 	return nil
 }
 
-func isLibPQ(connection driver.Conn) bool {
-	of := reflect.TypeOf(connection)
-	return of.Kind() == reflect.Pointer && of.Elem().PkgPath() == "github.com/lib/pq"
-}
-
 // result calls a method that has no arguments and one result. It returns the zero Value if there is no such method.
 func result(method reflect.Value) reflect.Value {
 	if !method.IsValid() || method.Type().NumIn() != 0 || method.Type().NumOut() != 1 {

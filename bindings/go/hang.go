@@ -27,11 +27,24 @@ type HangGuard struct {
 	interval time.Duration // Half of the limit.
 	dial     func(context.Context) (net.Conn, error)
 	hung     func()
+	last     *lastProbe
 
 	mu       sync.Mutex
 	timer    *time.Timer
 	waiting  int    // Calls between Begin and End.
 	progress uint64 // Increases with each Begin and End.
+}
+
+type probeKey struct {
+	address  string
+	interval time.Duration
+}
+
+// lastProbe is shared by the guards of one server, because PostgreSQL starts a process for each probe.
+type lastProbe struct {
+	mu     sync.Mutex // Locked during a probe.
+	end    time.Time
+	isHung bool
 }
 
 // NewHangGuard returns nil if the selection was made without MaxHang. dial connects to the selected address; nil means TCP. If the host is hung, the
@@ -40,11 +53,12 @@ func (w *Watcher) NewHangGuard(selection Selection, dial func(context.Context) (
 	if selection.maxHang <= 0 {
 		return nil
 	}
+	address, interval := net.JoinHostPort(selection.Host, strconv.Itoa(selection.Port)), selection.maxHang/2
+	last, _ := w.probes.LoadOrStore(probeKey{address, interval}, new(lastProbe))
 	if dial == nil {
-		address := net.JoinHostPort(selection.Host, strconv.Itoa(selection.Port))
 		dial = func(ctx context.Context) (net.Conn, error) { return new(net.Dialer).DialContext(ctx, "tcp", address) }
 	}
-	return &HangGuard{interval: selection.maxHang / 2, dial: dial, hung: sync.OnceFunc(func() {
+	return &HangGuard{interval: interval, dial: dial, last: last.(*lastProbe), hung: sync.OnceFunc(func() {
 		failed := selection
 		failed.Generation = 0
 		w.ReportError(failed, os.ErrDeadlineExceeded) // New connections avoid the member.
@@ -91,11 +105,11 @@ func (g *HangGuard) check() {
 	if !isWaiting {
 		return
 	}
-	isHung := g.probe()
+	isHung, next := g.sharedProbe()
 	g.mu.Lock()
 	isSameWait := g.progress == before
 	if isSameWait && !isHung {
-		g.timer.Reset(g.interval)
+		g.timer.Reset(time.Until(next))
 	}
 	g.mu.Unlock()
 	if isSameWait && isHung {
@@ -103,15 +117,30 @@ func (g *HangGuard) check() {
 	}
 }
 
+// sharedProbe uses a recent response of the server, or the result of a probe that is running. Otherwise it probes. next is the time for the next probe.
+func (g *HangGuard) sharedProbe() (isHung bool, next time.Time) {
+	start, last := time.Now(), g.last
+	last.mu.Lock()
+	defer last.mu.Unlock()
+	if last.end.Before(start) && (last.isHung || start.Sub(last.end) >= g.interval) {
+		last.isHung = g.probe()
+		last.end = time.Now()
+	}
+	return last.isHung, last.end.Add(g.interval)
+}
+
 // gssRequest is a GSSENCRequest. PostgreSQL responds with one byte before any login. After an SSLRequest, it would log the missing handshake.
 var gssRequest = []byte{0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x30}
 
-// probe returns true if the host does not respond. A refusal is a response, and a local error proves nothing.
+// probe returns true if the host does not respond. A refusal is a response, and a local or DNS error proves nothing.
 func (g *HangGuard) probe() bool {
 	end := time.Now().Add(g.interval)
 	ctx, cancel := context.WithDeadline(context.Background(), end)
 	defer cancel()
 	socket, err := g.dial(ctx)
+	if dnsError := new(net.DNSError); errors.As(err, &dnsError) {
+		return false
+	}
 	if err == nil {
 		defer socket.Close()
 		defer context.AfterFunc(ctx, func() { socket.Close() })() // A tunnel may not support deadlines.

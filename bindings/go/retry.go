@@ -8,17 +8,18 @@ import (
 	"net"
 	"os"
 	"reflect"
+	"slices"
 	"strings"
 )
 
 // ErrorIsRetryable reports whether the failed transaction is certainly not committed, and another attempt can succeed. It accepts errors of this
 // package, pgx and lib/pq, including wrapped ones. It is true in these cases:
 //
-//   - No member matched in time, or the server accepted no connection.
+//   - No member matched in time, the DCS was unreachable, or the server accepted no connection.
 //   - The server rolled back after a serialization failure or a deadlock, or it is read-only (SQLSTATE 40001, 40P01, 25006).
 //
 // Repeat the whole transaction, and limit the attempts. A script or procedure with its own COMMIT may have committed earlier transactions.
-// Write only through a pool for Primary: in other pools, database/sql itself repeats a statement of lib/pq after a lost connection.
+// Write only through a pool for Primary: in other pools, database/sql itself can repeat a statement after a lost connection.
 //
 // It is false if the connection was lost during a statement or COMMIT: see OutcomeIsUnknown.
 func ErrorIsRetryable(err error) bool {
@@ -41,6 +42,9 @@ const (
 	mayBeCommitted
 )
 
+// lastingKinds are the errors for which waiting does not help.
+var lastingKinds = []Kind{ErrCancelled, ErrClosed, ErrConfig, ErrProtocol, ErrUnauthorized, ErrUnsupported, "internal", "not_found", "tls"}
+
 // classify ignores SafeToRetry of pgx and driver.ErrBadConn as signs of an unsent statement. The drivers also use them after they have sent it.
 func classify(err error, isLogin bool) errorClass {
 	if err == nil {
@@ -57,7 +61,7 @@ func classify(err error, isLogin bool) errorClass {
 		switch {
 		case typed.Delivery == MayHaveBeenSent:
 			return lost
-		case typed.Delivery == NotSent && (typed.Kind == ErrTimeout || typed.Kind == ErrReset):
+		case typed.Delivery == NotSent && !slices.Contains(lastingKinds, typed.Kind):
 			return notCommitted
 		}
 		return otherError
@@ -79,7 +83,7 @@ func classify(err error, isLogin bool) errorClass {
 	case io.EOF, io.ErrUnexpectedEOF, driver.ErrBadConn, net.ErrClosed, os.ErrDeadlineExceeded, context.DeadlineExceeded, context.Canceled:
 		return lost
 	}
-	if err.Error() == "conn closed" { // Of pgx. It has no other mark.
+	if err.Error() == "conn closed" { // pgx identifies this error only by its text.
 		return lost
 	}
 	return classify(errors.Unwrap(err), isLogin)

@@ -19,7 +19,7 @@ func TestErrorClasses(t *testing.T) {
 		otherError: {nil, sql.ErrNoRows, errClosed, sqlError("23505"), sqlError("28P01"), sqlError("57014"), &Error{Kind: ErrUnsupported, Delivery: NotSent}},
 		notCommitted: {
 			&Error{Kind: ErrTimeout, Delivery: NotSent}, sqlError("40001"), sqlError("40P01"), sqlError("25006"), sqlError("57P03"),
-			&net.OpError{Op: "dial", Err: io.EOF}, loginError{context.DeadlineExceeded},
+			&net.OpError{Op: "dial", Err: io.EOF}, loginError{context.DeadlineExceeded}, &Error{Kind: "connect_refused", Delivery: NotSent},
 		},
 		mayBeCommitted: {
 			CutError(Selection{}), driver.ErrBadConn, io.ErrUnexpectedEOF, context.DeadlineExceeded, context.Canceled, sqlError("57P01"),

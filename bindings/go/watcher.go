@@ -26,6 +26,7 @@ type Watcher struct {
 	end       context.CancelFunc
 	work      sync.WaitGroup // Its goroutines.
 	lastID    atomic.Uint64
+	probes    sync.Map // The *lastProbe of each probeKey.
 
 	mu       sync.Mutex
 	process  *process      // The last one with output.
