@@ -72,7 +72,7 @@ def build_wheel(wheel_directory: str, config_settings: dict[str, str] | None = N
 
 
 def build_sdist(sdist_directory: str, config_settings: dict[str, str] | None = None) -> str:
-    """Creates an archive with only the Python sources. A wheel from this archive has no program."""
+    """Creates an archive with only the Python sources. Installing it needs `--config-settings program=`."""
     fields = project()
     directory = f"libpatroni-{fields['version']}"
     sources = [HERE / name for name in ("backend.py", "pyproject.toml", "README.md")] + sorted(HERE.glob("libpatroni/*"))

@@ -40,10 +40,13 @@ class BaseMonitor:
 
     _is_async = False
 
-    def __init__(self, source: str | None, scope: str | None = None, *, options: Iterable[str] = (),
+    def __init__(self, source: str | os.PathLike[str] | None, scope: str | None = None, *, options: Iterable[str] = (),
                  program: str | None = None, hung_read_limit: float | None = None) -> None:
         if hung_read_limit is not None and not 0 < hung_read_limit < math.inf:
             raise ConfigurationError(f"hung_read_limit is {hung_read_limit}. Use a positive number of seconds, or None", "config")
+        if isinstance(options, str):
+            raise ConfigurationError('options is a string. Use a list, such as ["--user=app"]', "config")
+        source = None if source is None else os.fspath(source)
         if source and source.startswith(UNIX):
             socket_path(source)
             if list(options) or program:

@@ -192,7 +192,7 @@ class Follower:
             if self._closing.is_set():
                 return
             delay = FIRST_DELAY if time.monotonic() - start > RESET_AFTER else min(max(FIRST_DELAY, delay * 2), LONGEST_DELAY)
-            logger.warning("%s. The next attempt is in %.1f s", error, delay)
+            logger.warning("%s%s", error, "" if isinstance(error, ConfigurationError) else f". The next attempt is in {delay:.1f} s")
             with self._lock:
                 self.last_error = str(error)
                 if isinstance(error, ConfigurationError):

@@ -81,6 +81,8 @@ class FakeCluster:
         addresses = address if isinstance(address, Mapping) else dict.fromkeys(members, address)
         if isinstance(members, str) or not members or not {*addresses, *synchronous, *(tags or {})} <= set(members):
             raise ValueError("members must be a list of names, with every name in address, synchronous and tags")
+        if any(isinstance(one, str) for one in addresses.values()):
+            raise ValueError('address must be a host and a port, such as ("127.0.0.1", 5432)')
         self._scope = scope
         self._members = {
             name: Member(name, "sync_standby" if name in synchronous else "replica", "streaming",
@@ -123,6 +125,8 @@ class FakeCluster:
         the least lag."""
         with self._changing(to):
             candidates = [one for one in self._running() if not one.writable and to in (None, one.name)]
+            if to is not None and to == self.primary:
+                raise ValueError(f"{to} is the primary already. Name a replica")
             if not candidates:
                 raise ValueError(f"there is no failover candidate{f' named {to}' if to else ''}. Call recover() for a frozen member first")
             new = min(candidates, key=lambda one: (one.role != "sync_standby", one.lag_bytes or 0))
@@ -143,7 +147,7 @@ class FakeCluster:
         return new.name
 
     def freeze(self, member: str | None = None) -> None:
-        """Lets a member hang until its keys have expired. The default is the primary: its write connections are closed, and `select` waits
+        """Simulates a hung member whose keys have expired. The default is the primary: its write connections are closed, and `select` waits
         until `fail_over`."""
         with self._changing(member):
             name = member or self.primary
@@ -155,7 +159,7 @@ class FakeCluster:
             self._remove(name)
 
     def recover(self, member: str) -> None:
-        """Lets a frozen member or a former primary join again, as a replica."""
+        """Adds a frozen member or a former primary to the cluster again, as a replica."""
         with self._changing(member):
             if member not in self._frozen:
                 raise ValueError(f"{member} is not frozen")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import errno
 import select
 import socket
 import struct
@@ -37,9 +38,13 @@ class Watched:
     @property
     def silence(self) -> float | None:
         """The seconds since the server has sent data, or None if the connection is closed."""
-        with contextlib.suppress(OSError), self._connection() as connection:
-            if not self.is_cut and _name_of(connection) == self._name:
-                return float(LAST_DATA_RECEIVED.unpack(connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, LAST_DATA_RECEIVED.size))[0] / 1000)
+        try:
+            with self._connection() as connection:
+                if not self.is_cut and _name_of(connection) == self._name:
+                    return float(LAST_DATA_RECEIVED.unpack(connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, LAST_DATA_RECEIVED.size))[0] / 1000)
+        except OSError as error:
+            if error.errno in (errno.EMFILE, errno.ENFILE):  # The connection cannot be examined now.
+                return 0.0
         return None
 
     @property

@@ -1,5 +1,6 @@
 """`hung_read_limit` with a server that accepts connections in the kernel only, like a stopped process."""
 
+import errno
 import select
 import socket
 import threading
@@ -63,6 +64,18 @@ def test_a_server_that_refuses_new_connections_is_not_hung(cluster, server):
             server.close()
             time.sleep(2 * LIMIT)
             assert guard.is_current
+
+
+def test_a_lack_of_descriptors_does_not_end_the_check(cluster, monkeypatch):
+    def fail(*_):
+        raise OSError(errno.EMFILE, "too many open files")
+
+    with Monitor(cluster.source, hung_read_limit=LIMIT) as monitor:
+        _guard, connection = connect(monitor, "replica")
+        with monkeypatch.context() as patch:
+            patch.setattr(socket, "fromfd", fail)
+            time.sleep(2 * LIMIT)
+        assert connection.recv(1) == b""
 
 
 @pytest.mark.parametrize("limit", [0, -1, float("nan"), float("inf")])

@@ -3,6 +3,7 @@
 import asyncio
 import itertools
 import os
+import pathlib
 import threading
 
 import pytest
@@ -122,3 +123,15 @@ def test_cleanup():
         monitor.select()
     assert set(os.listdir("/proc/self/fd")) <= before[0] and set(threading.enumerate()) <= before[1]
     assert not os.path.exists(cluster.source.removeprefix("unix:"))
+
+
+def test_wrong_arguments_are_named():
+    with pytest.raises(ValueError, match="address must be"):
+        FakeCluster(address="127.0.0.1:5432")
+    with FakeCluster() as cluster:
+        with pytest.raises(ValueError, match="pg1 is the primary already"):
+            cluster.fail_over("pg1")
+        with pytest.raises(ConfigurationError, match="options is a string"):
+            Monitor(cluster.source, options="--user=app")
+        with Monitor(pathlib.Path(cluster.source)) as monitor:
+            assert monitor.select().member.name == "pg1"
