@@ -314,7 +314,7 @@ class AnnouncedSwitchover(LabTestCase):
             wait_until("PgBouncer is checked", lambda: "pool_mode" in log.read_text(), 10)
             time.sleep(3)
         self.assertEqual(log.read_text().count("driver of demo/replica: PgBouncer: pool_mode is session for reads"), 1)
-        self.assertNotIn("driver of demo/primary", log.read_text())
+        self.assertNotIn("driver of demo/primary", log.read_text().partition("shutting down")[0])
         self.assertEqual([pooler_log.read_text().count(f"RECONNECT '{name}'") for name in ("demo", "reads")], [1, 1])
 
     def test_systemd_passes_the_password(self):
@@ -324,7 +324,9 @@ class AnnouncedSwitchover(LabTestCase):
         with self.second_router(f"pool_mode = transaction\nauth_type = plain\nauth_file = {users}",
                                 {"CREDENTIALS_DIRECTORY": str(self.workspace.path)}) as (log, pooler_log):
             wait_until("PgBouncer is controlled", lambda: "RECONNECT 'demo'" in pooler_log.read_text(), 10)
-        self.assertNotIn("driver of", log.read_text())
+        running, _, stopping = log.read_text().partition("shutting down")
+        self.assertNotIn("driver of", running)
+        self.assertIn("demo stays paused until the router starts again", stopping)
 
     @contextlib.contextmanager
     def second_router(self, more, environment=None):
