@@ -271,6 +271,8 @@ class AnnouncedSwitchover(LabTestCase):
         with self.clients(8, ["demo"]):  # A restart of the router ends the sessions of readers.
             subprocess.run([parts.built("patroni-router"), "hold", "demo/primary", *control], check=True, stdout=subprocess.DEVNULL)
             wait_until("clients wait", self.is_paused, 5)
+            # A pause is in effect before the open transactions end. Killing the router would abort them.
+            wait_until("PgBouncer closes its server connections", lambda: "|demo|" not in self.console("SHOW SERVERS"), 5)
             processes.kill(self.router)
             self.start_router()
             wait_until("clients continue", lambda: not self.is_paused(), 5)
