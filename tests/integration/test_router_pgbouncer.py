@@ -43,8 +43,9 @@ drivers:
 status_listen: "off"
 control: {control}
 """
-WORK = {"demo": "BEGIN;\nINSERT INTO work DEFAULT VALUES;\nSELECT count(*) FROM pg_class;\nSELECT 1;\nCOMMIT;\n",
-        "reads": "SELECT count(*) FROM pg_class;\n"}
+# With pg_sleep, each client is nearly always inside a transaction, and needs little CPU time.
+WORK = {"demo": "BEGIN;\nINSERT INTO work DEFAULT VALUES;\nSELECT pg_sleep(0.04);\nSELECT 1;\nCOMMIT;\n",
+        "reads": "SELECT pg_sleep(0.04);\n"}
 
 
 class AnnouncedSwitchover(LabTestCase):
