@@ -43,11 +43,14 @@ endfunction()
 
 # unit/ mirrors src/ and apps/.
 file(GLOB folders CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/unit" "unit/*")
-list(REMOVE_ITEM folders faults allocation)
+list(REMOVE_ITEM folders faults descriptors allocation)
 patroni_tests(test_unit unit 8 ${folders})
-# Every fault of a server, every missing descriptor.
+# Every fault of a server.
 patroni_tests(test_faults unit-faults 4 faults)
 target_sources(tests_faults PRIVATE unit/dcs/zookeeper_server.cpp)
+# Every missing descriptor. These tests cannot run with the sanitizers, so CI builds this small program a second time.
+patroni_tests(test_descriptors unit-faults 1 descriptors)
+target_sources(tests_descriptors PRIVATE unit/faults/fault_cell.cpp unit/faults/fault_lab.cpp)
 # With an operator new of its own.
 patroni_tests(test_allocation unit-faults 1 allocation)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

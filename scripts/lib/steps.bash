@@ -4,19 +4,20 @@
 begin_steps() {
     passed=0 failed=0 skipped=0 notes=() times=() ended=no
     background=() # "PID NUMBER TITLE" of each running background step
+    long=()       # the same for the steps that only wait_for_all waits for
     logs=$(mktemp -d)
     trap finish EXIT
     trap 'exit 130' INT
     trap 'exit 143' TERM
 }
 end_steps() {
-    wait_for_background
+    wait_for_all
     ended=yes
 }
 
 finish() {
     local status=$? one
-    for one in "${background[@]}"; do kill -- "-${one%% *}" 2>/dev/null; done
+    for one in "${background[@]}" "${long[@]}"; do kill -- "-${one%% *}" 2>/dev/null; done
     if [ $ended = no ]; then
         failed=$((failed + 1))
         notes+=("FAIL    ended before all steps were done (exit $status)")
@@ -64,7 +65,7 @@ step() { # TITLE COMMAND...
 
 # Runs a step in the background. `wait_for_background` waits for all of them and shows their output.
 background_step() { # TITLE COMMAND...
-    local title=$1 number=${#times[@]}.${#background[@]}
+    local title=$1 number=${#times[@]}.${#background[@]}.${#long[@]}
     shift
     set -m # its own process group, which can be stopped as a whole
     {
@@ -76,6 +77,16 @@ background_step() { # TITLE COMMAND...
     } &
     set +m
     background+=("$! $number $title")
+}
+# Runs a step in the background, past `wait_for_background`.
+long_step() { # TITLE COMMAND...
+    background_step "$@"
+    long+=("${background[-1]}")
+    unset 'background[-1]'
+}
+wait_for_all() {
+    background+=("${long[@]}") long=()
+    wait_for_background
 }
 wait_for_background() { # fails if a background step failed
     local one pid number title status all=0
