@@ -1,6 +1,7 @@
 # The programs of bench/run. They also measure internal parts of the library.
 find_package(benchmark REQUIRED)
 find_package(CURL REQUIRED)
+find_package(simdjson REQUIRED)
 
 function(patroni_bench name)
     add_executable(bench_${name} ${name}.cpp)
@@ -23,5 +24,8 @@ patroni_bench(monitor_load patroni_whole)
 patroni_bench(poll patroni_whole patroni_boost)
 patroni_bench(tls patroni_whole patroni_boost OpenSSL::SSL OpenSSL::Crypto)
 patroni_bench(curl CURL::libcurl)
+patroni_bench(cluster patroni::simulator)
+patroni_bench(status patroni_whole)
+patroni_bench(by_hand CURL::libcurl simdjson::simdjson)
 patroni_bench(decode patroni_whole patroni_boost benchmark::benchmark)
 patroni_bench(count patroni_whole patroni_boost)

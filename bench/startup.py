@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares `patronictl list` with the drop-in, `patctl discover` and `patctl status`:  bench/startup.py [-n RUNS] [--patctl FILE]
+"""Compares `patronictl list` with the drop-in, `patctl` and a minimal C program:  bench/startup.py [-n RUNS] [--patctl FILE]
 
 Starts a cluster of three members (Patroni 4.1 on etcd v3, from scripts/lab-install). The programs run alternately, so that other load affects
 them equally. All read the same configuration file of a member. The peak memory comes from separate runs with GNU time, because a child process
@@ -7,6 +7,8 @@ of Python inherits Python's peak.
 """
 
 import argparse
+import base64
+import json
 import os
 import pathlib
 import statistics
@@ -58,8 +60,19 @@ class Program:
         self.memory.append(int(done.stderr.split()[-1]) * 1024)
 
 
-def programs(members, patctl, folder):
-    """Returns the programs to compare. The first one is the reference."""
+def encoded(text):
+    return base64.b64encode(text.encode()).decode()
+
+
+def minimal_list(etcd, folder):
+    """Builds the C program and returns its command line."""
+    subprocess.run([parts.program("cc"), "-O2", "-static", pathlib.Path(__file__).with_name("minimal_list.c"), "-o", folder / "minimal_list"], check=True)
+    body = json.dumps({"key": encoded("/service/demo/"), "range_end": encoded("/service/demo0"), "limit": "1000"})
+    return [folder / "minimal_list", etcd.address.split(":")[1], body]
+
+
+def programs(members, etcd, patctl, folder):
+    """Returns the programs to compare. The first one is the reference, and the last one is the lower limit."""
     environment = {"PATH": os.environ["PATH"], "HOME": str(folder), "XDG_CONFIG_HOME": str(folder), "LANG": "C.UTF-8"}
     config = members.members[0].config
     return [
@@ -67,6 +80,7 @@ def programs(members, patctl, folder):
         Program("the drop-in's list", [patctl.parent / "patronictl", "-c", config, "list"], environment),
         Program("patctl discover", [patctl, "discover", "-c", config], environment),
         Program("patctl status", [patctl, "status", "-c", config], environment),
+        Program("static C program, the same request", minimal_list(etcd, folder), environment),
     ]
 
 
@@ -83,8 +97,8 @@ def measure(compared, runs):
 
 def table(compared):
     base = compared[0]
-    lines = ["| program | wall, median (min-max) | CPU, median | peak memory | wall, times faster | CPU, times less | memory, times less |",
-             "|---|---|---|---|---|---|---|"]
+    lines = ["| program | wall, median (min-max) | CPU, median | peak memory | wall, times faster | CPU, times less | memory, times less | wall / C program |",
+             "|---|---|---|---|---|---|---|---|"]
     for program in compared:
         wall, cpu, memory = (statistics.median(values) for values in (program.wall, program.cpu, program.memory))
         ratios = ["", "", ""]
@@ -92,7 +106,7 @@ def table(compared):
             pairs = ((base.wall, wall), (base.cpu, cpu), (base.memory, memory))
             ratios = [f"{statistics.median(values) / mine:.1f}" if mine else "?" for values, mine in pairs]
         lines.append(f"| {program.title} | {wall * 1e3:.2f} ms ({min(program.wall) * 1e3:.2f}-{max(program.wall) * 1e3:.2f})"
-                     f" | {cpu * 1e3:.2f} ms | {memory / 1e6:.1f} MB | {' | '.join(ratios)} |")
+                     f" | {cpu * 1e3:.2f} ms | {memory / 1e6:.1f} MB | {' | '.join(ratios)} | {wall / statistics.median(compared[-1].wall):.1f} |")
     return "\n".join(lines)
 
 
@@ -118,15 +132,17 @@ def main():
         patctl = parts.patctl()
         parts.program("time")
         space = workspace.Workspace("bench")
-        members = cluster.modern_cluster(space, Etcd(space).start())
+        etcd = Etcd(space).start()
+        members = cluster.modern_cluster(space, etcd)
     except parts.Missing as reason:
         sys.exit(f"startup.py: {reason}")
     members.start()
     time.sleep(3)  # every member has published its key
-    compared = programs(members, patctl, space.folder("home"))
+    compared = programs(members, etcd, patctl, space.folder("home"))
     for program in compared:
-        program.check(members.names)
-        program.check(members.names)  # the second run has its files in the page cache
+        expected = [encoded(f"/service/demo/members/{name}") for name in members.names] if program is compared[-1] else members.names
+        program.check(expected)
+        program.check(expected)  # the second run has its files in the page cache
     print(f"{environment(patctl)}; {options.n} runs of each, alternately")
     measure(compared, options.n)
     print(table(compared))
