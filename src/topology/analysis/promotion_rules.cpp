@@ -68,6 +68,16 @@ PromotionRules::PromotionRules(const ClusterStatus& cluster, const PublishedView
         request_ = stored_->waiting_switchover ? stored_->waiting_switchover
                                                : stored_->scheduled_switchover;
     }
+    for (const MemberHealth& member : cluster.members) {
+        if (is_competitor(member)) {
+            competitors_.push_back({&member, position_of(member),
+                                    codec::failover_priority(member.tags),
+                                    is_last_leader(member.name)});
+        }
+        if (second_primary_ == nullptr && is_second_primary(member)) {
+            second_primary_ = &member;
+        }
+    }
 }
 
 // Eligibility
@@ -92,21 +102,21 @@ std::string PromotionRules::obstacle(const MemberHealth& member) const {
         return "is " + byte_size_text(lag_of(member)) + " behind (limit " +
                byte_size_text(max_lag_) + ")";
     }
-    const auto primary = std::ranges::find_if(
-        cluster_.members, [&](const MemberHealth& other) { return is_second_primary(other); });
-    if (primary != cluster_.members.end()) {
-        return "is waiting until " + primary->name + ", a second primary, has stopped";
+    if (second_primary_ != nullptr) {
+        return "is waiting until " + second_primary_->name + ", a second primary, has stopped";
     }
     return has_quorum(member) ? "" : "would have too few votes for the quorum";
 }
 
 /// One of the members that it reaches must have the last commit. The last leader has it itself.
 bool PromotionRules::has_quorum(const MemberHealth& member) const {
-    const auto votes = std::ranges::count_if(cluster_.members, [&](const MemberHealth& other) {
-        return other.name != member.name && is_competitor(other) && position_of(other) > 0;
+    if (!is_quorum_ || is_last_leader(member.name)) {
+        return true;
+    }
+    const auto votes = std::ranges::count_if(competitors_, [&](const Competitor& other) {
+        return other.member->name != member.name && other.position > 0;
     });
-    return !is_quorum_ || is_last_leader(member.name) ||
-           votes - (is_synchronous(member.name) ? 0 : 1) >= quorum_;
+    return votes - (is_synchronous(member.name) ? 0 : 1) >= quorum_;
 }
 
 /// While a second primary has a member key, no other member acquires the lock.
@@ -201,21 +211,22 @@ bool PromotionRules::wins_race(const MemberHealth& member) const {
     const std::int64_t priority = codec::failover_priority(member.tags);
     std::int64_t votes = is_quorum_ && is_synchronous(member.name) ? 0 : -1;
     bool has_most_wal = true;
-    for (const MemberHealth& other : cluster_.members) {
-        const bool was_leader = is_last_leader(other.name);
-        if (other.name == member.name || !is_competitor(other) ||
-            (request_ && (request_->from == other.name || was_leader))) {
+    for (const Competitor& other : competitors_) {
+        const std::string& name = other.member->name;
+        const bool is_better =
+            other.position > position ||
+            (other.position == position && position > 0 && other.priority > priority);
+        // Without a quorum, votes do not matter.
+        if ((!is_better && !is_quorum_) || name == member.name ||
+            (request_ && (request_->from == name || other.was_leader))) {
             continue;
         }
-        const std::uint64_t other_position = position_of(other);
-        const bool has_priority = other_position == position && other_position > 0 &&
-                                  priority < codec::failover_priority(other.tags);
-        if (!was_leader && (other_position > position || has_priority)) {
+        if (is_better && !other.was_leader) {
             return false;
         }
-        if (other_position > position) {
+        if (other.position > position) {
             has_most_wal = false;
-        } else if (other_position > 0) {
+        } else if (other.position > 0) {
             ++votes;
         }
     }

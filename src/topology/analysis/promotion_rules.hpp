@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 namespace patroni::topology {
 
@@ -29,6 +30,14 @@ public:
     bool accepts_switchover() const;
 
 private:
+    /// Each member is compared with all competitors, so their values are calculated once.
+    struct Competitor {
+        const MemberHealth* member;
+        std::uint64_t position;
+        std::int64_t priority;
+        bool was_leader;
+    };
+
     bool is_synchronous(const std::string& member) const;
     bool is_last_leader(const std::string& member) const;
 
@@ -61,6 +70,8 @@ private:
     std::set<std::string> sync_names_;
     std::int64_t min_timeline_;
     std::optional<ScheduledSwitchover> request_;
+    std::vector<Competitor> competitors_;
+    const MemberHealth* second_primary_ = nullptr;
 };
 
 }  // namespace patroni::topology
