@@ -39,7 +39,7 @@ public:
     Value(std::uint64_t value);
     Value(Number value) : data_(std::move(value)) {}
     Value(std::string value) : data_(std::move(value)) {}
-    Value(std::string_view value) : data_(std::string(value)) {}
+    Value(std::string_view value) : data_(std::in_place_type<std::string>, value) {}
     Value(const char* value) : data_(std::string(value)) {}
     Value(Array value) : data_(std::move(value)) {}
     Value(Object value) : data_(std::move(value)) {}

@@ -52,22 +52,20 @@ std::optional<std::string> decode_base64(std::string_view text) {
     while (padding < 2 && padding < text.size() && text[text.size() - 1 - padding] == '=') {
         ++padding;
     }
-    std::string bytes;
-    bytes.reserve(text.size() / 4 * 3);
-    std::uint32_t group = 0;
     const std::size_t symbols = text.size() - padding;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const int value = i < symbols ? k_values[static_cast<unsigned char>(text[i])] : 0;
-        if (value < 0) {
+    std::string bytes(text.size() / 4 * 3, '\0');
+    char* out = bytes.data();
+    for (std::size_t i = 0; i < text.size(); i += 4) {
+        const auto value = [&](std::size_t k) -> int {
+            return i + k < symbols ? k_values[static_cast<unsigned char>(text[i + k])] : 0;
+        };
+        const int group = value(0) << 18 | value(1) << 12 | value(2) << 6 | value(3);
+        if (group < 0) {
             return std::nullopt;
         }
-        group = group << 6 | static_cast<std::uint32_t>(value);
-        if (i % 4 == 3) {
-            bytes += static_cast<char>(group >> 16 & 255);
-            bytes += static_cast<char>(group >> 8 & 255);
-            bytes += static_cast<char>(group & 255);
-            group = 0;
-        }
+        *out++ = static_cast<char>(group >> 16);
+        *out++ = static_cast<char>(group >> 8);
+        *out++ = static_cast<char>(group);
     }
     bytes.resize(bytes.size() - padding);
     return bytes;

@@ -18,7 +18,8 @@ std::optional<std::string> string_field(const Value& object, std::string_view ke
 }
 
 std::string text_field(const Value& object, std::string_view key) {
-    return string_field(object, key).value_or(std::string());
+    const std::string* text = find_text(object, key);
+    return text ? *text : std::string();
 }
 
 std::optional<std::int64_t> int_field(const Value& object, std::string_view key) {
@@ -59,7 +60,7 @@ std::optional<Lsn> lsn_field(const Value& object, std::string_view key) {
 }
 
 std::optional<Timestamp> timestamp_field(const Value& object, std::string_view key) {
-    const auto text = string_field(object, key);
+    const std::string* text = find_text(object, key);
     return text ? Timestamp::parse(*text) : std::nullopt;
 }
 
@@ -96,7 +97,7 @@ std::optional<HostPort> address_fields(const Value& object, std::string_view hos
 }
 
 std::optional<Origin> api_field(const Value& object, std::string_view key) {
-    const auto text = string_field(object, key);
+    const std::string* text = find_text(object, key);
     // parse_origin also accepts "host:port", which Patroni never publishes.
     if (!text || text->find("://") == std::string::npos) {
         return std::nullopt;

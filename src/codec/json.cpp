@@ -35,8 +35,9 @@ public:
     static constexpr std::size_t max_string_size = static_cast<std::size_t>(-1);
 
     Builder() {
-        values_.reserve(32);
-        keys_.reserve(32);
+        // Larger blocks would miss the fast path of glibc's malloc.
+        values_.reserve(24);
+        keys_.reserve(24);
     }
 
     Value root() { return std::move(values_.front()); }
@@ -73,7 +74,8 @@ public:
         return true;
     }
     bool on_key(Text last, std::size_t, error_code&) {
-        keys_.push_back(whole(last));
+        keys_.emplace_back(whole(last));
+        partial_.clear();
         return true;
     }
     bool on_string_part(Text part, std::size_t, error_code&) {
@@ -89,17 +91,13 @@ public:
     // Other numbers keep their text, so that they are written unchanged. So does "-0".
     bool on_int64(std::int64_t number, Text last, error_code& error) {
         if (number == 0 && (last.size() > 1 || !partial_.empty())) {
-            return push(Value::Number{whole(last)}, error);
+            return push(Value::Number{std::string(whole(last))}, error);
         }
-        partial_.clear();
         return push(number, error);
     }
-    bool on_uint64(std::uint64_t number, Text, error_code& error) {
-        partial_.clear();
-        return push(number, error);
-    }
+    bool on_uint64(std::uint64_t number, Text, error_code& error) { return push(number, error); }
     bool on_double(double, Text last, error_code& error) {
-        return push(Value::Number{whole(last)}, error);
+        return push(Value::Number{std::string(whole(last))}, error);
     }
     bool on_bool(bool value, error_code& error) { return push(value, error); }
     bool on_null(error_code& error) { return push(nullptr, error); }
@@ -114,16 +112,13 @@ private:
             return false;
         }
         values_.emplace_back(std::forward<T>(value));
+        partial_.clear();
         return true;
     }
 
     /// Joins `last` with the parts before it.
-    std::string whole(Text last) {
-        if (partial_.empty()) {
-            return std::string(view(last));
-        }
-        partial_ += view(last);
-        return std::exchange(partial_, {});
+    std::string_view whole(Text last) {
+        return partial_.empty() ? view(last) : std::string_view(partial_ += view(last));
     }
 
     std::vector<Value> values_;

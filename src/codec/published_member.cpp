@@ -55,7 +55,7 @@ void read_data(Read<PublishedMember>& decoded, const Value& data) {
     // Patroni prefers `conn_kwargs` too.
     if (const Value* arguments = data.find("conn_kwargs"); arguments && arguments->if_object()) {
         member.postgres = address_fields(*arguments, "host", "port", postgres_port);
-    } else if (const auto url = string_field(data, "conn_url")) {
+    } else if (const std::string* url = find_text(data, "conn_url")) {
         member.postgres = postgres_address(*url);
         if (!member.postgres) {
             decoded.problem = "conn_url has no usable host and port";

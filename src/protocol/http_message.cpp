@@ -2,10 +2,9 @@
 
 #include "base/text.hpp"
 
-#include <ctime>
-#include <iomanip>
-#include <locale>
-#include <sstream>
+#include <algorithm>
+#include <array>
+#include <chrono>
 
 namespace patroni::protocol {
 
@@ -19,13 +18,27 @@ std::optional<std::string_view> find_header(const std::vector<Header>& headers,
     return std::nullopt;
 }
 
+/// std::get_time would need as long as the rest of the exchange.
 std::optional<WallTime> date_of(const Response& response) {
-    std::tm parts{};
-    std::istringstream text(std::string(response.header("Date").value_or("")));
-    text.imbue(std::locale::classic());
-    text >> std::get_time(&parts, "%a, %d %b %Y %H:%M:%S");
-    return text.fail() ? std::nullopt
-                       : std::optional(WallTime(std::chrono::seconds(::timegm(&parts))));
+    using namespace std::chrono;
+    constexpr std::string_view k_form = "Sun, 06 Nov 1994 08:49:37";
+    constexpr std::array<std::string_view, 12> k_months = {
+        "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
+    const std::string_view text = response.header("Date").value_or("");
+    if (text.size() < k_form.size()) {
+        return std::nullopt;
+    }
+    bool is_valid = true;
+    const auto number = [&](std::size_t position, std::size_t digits, unsigned max) {
+        const auto value = parse_integer<unsigned>(text.substr(position, digits));
+        is_valid = is_valid && value && *value <= max;
+        return value.value_or(0);
+    };
+    const auto month_index = std::ranges::find(k_months, text.substr(8, 3)) - k_months.begin();
+    const year_month_day date(year(static_cast<int>(number(12, 4, 9999))),
+                              month(static_cast<unsigned>(month_index) + 1), day(number(5, 2, 31)));
+    const seconds time(number(17, 2, 23) * 3600 + number(20, 2, 59) * 60 + number(23, 2, 60));
+    return is_valid && date.ok() ? std::optional<WallTime>(sys_days(date) + time) : std::nullopt;
 }
 
 Error answered_error(ErrorKind kind, const Response& response, std::string message,

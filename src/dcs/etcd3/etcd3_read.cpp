@@ -96,7 +96,7 @@ Step ReadPrefix::resume(const protocol::Response& response) {
     }
     Arrived arrived{head_, std::nullopt};
     const std::string_view last_key = last_field(body, "\"key\"");
-    if (last_field(body, "\"more\"") == "true" && !last_key.empty()) {
+    if (first_field(body, "\"more\"") == "true" && !last_key.empty()) {
         auto last = decode_base64(last_key);
         if (!last || *last < next_key_) {
             return Refusal{undecodable(response, "more keys, but no last key"), false, true};
@@ -121,7 +121,7 @@ Result<Page> ReadPrefix::decode(const protocol::Response& response) {
         const std::string* key = codec::find_text(row, "key");
         const std::string* value = codec::find_text(row, "value");
         auto decoded_key = key != nullptr ? decode_base64(*key) : std::nullopt;
-        auto decoded_value = decode_base64(value != nullptr ? *value : std::string());
+        auto decoded_value = decode_base64(value != nullptr ? *value : std::string_view());
         // Without an order, a server could be read indefinitely.
         if (!decoded_key || !decoded_value || !decoded_key->starts_with(prefix_) ||
             *decoded_key <= last_key_) {
