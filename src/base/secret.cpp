@@ -1,5 +1,7 @@
 #include <patroni/secret.hpp>
 
+#include <cstring>
+
 namespace patroni {
 
 // Short strings are stored inside the object, where a plain move would leave the secret.
@@ -29,13 +31,9 @@ Secret::~Secret() {
 }
 
 void Secret::wipe() noexcept {
-    // Includes the capacity, where an earlier, longer text can remain. `volatile` keeps the
-    // compiler from removing the writes.
+    // Includes the capacity, where an earlier, longer text can remain.
     text_.resize(text_.capacity());
-    volatile char* bytes = text_.data();
-    for (std::size_t i = 0; i < text_.size(); ++i) {
-        bytes[i] = '\0';
-    }
+    ::explicit_bzero(text_.data(), text_.size());
     text_.clear();
 }
 

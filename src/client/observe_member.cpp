@@ -44,7 +44,7 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
     }
     auto on_response = [&http, port, step, started_at = steady_clock::now(),
                         timeout = port_timeout(access.deadlines.total),
-                        done = std::move(done)](Result<MemberStatus> response) mutable {
+                        done = std::move(done)](Result<MemberStatus>&& response) mutable {
         const auto time = steady_clock::now() - started_at;
         const bool checks_port = port && must_check_port(response);
         topology::Observation seen{std::move(response), wall_now(),

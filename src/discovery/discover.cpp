@@ -2,6 +2,7 @@
 
 #include "base/closest.hpp"
 #include "base/operation_of.hpp"
+#include "base/sort_by.hpp"
 #include "base/text.hpp"
 #include "codec/member_decoder.hpp"
 #include "dcs/backend.hpp"
@@ -20,11 +21,9 @@ namespace {
 
 // The order of most sources is random.
 void sort_members(Discovery& discovery) {
-    std::sort(discovery.members.begin(), discovery.members.end(),
-              [](const DiscoveredMember& a, const DiscoveredMember& b) {
-                  return std::make_tuple(a.scope.value_or(""), a.display_name(), a.api) <
-                         std::make_tuple(b.scope.value_or(""), b.display_name(), b.api);
-              });
+    sort_by(discovery.members, [](const DiscoveredMember& member) {
+        return std::make_tuple(member.scope.value_or(""), member.display_name(), member.api);
+    });
 }
 
 Discovery listed_members(const Seeds& seeds) {

@@ -113,7 +113,7 @@ Result<MemberStatus> decode(const GetStatus&, const protocol::Response& response
     // The status does not matter if the document is from Patroni.
     auto status = codec::decode_member_status(response.body);
     if (!status) {
-        return refusal("/patroni", response, std::move(status).error());
+        status = refusal("/patroni", response, std::move(status).error());
     }
     return status;
 }

@@ -34,11 +34,10 @@ void correct_clock(MemberStatus& status, std::optional<WallTime> now_there) {
 }
 
 template <class T>
-Result<T> at(const Origin& origin, Result<T> result) {
+void set_endpoint(Result<T>& result, const Origin& origin) {
     if (!result) {
         result.error().endpoint = origin.text();
     }
-    return result;
 }
 
 }  // namespace
@@ -58,7 +57,8 @@ Operation get_status(transport::HttpClient& http, const MemberAccess& access,
                                   .endpoint = origin.text(),
                                   .delivery = Delivery::answered});
             }
-            auto status = at(origin, decode(GetStatus{}, *result));
+            auto status = decode(GetStatus{}, *result);
+            set_endpoint(status, origin);
             if (status && by_our_clock) {
                 correct_clock(*status, protocol::date_of(*result));
             }
@@ -85,7 +85,8 @@ Operation get_cluster(transport::HttpClient& http, const MemberAccess& access,
                 }
                 return done(std::move(error));
             }
-            auto overview = at(origin, decode(GetCluster{}, *result));
+            auto overview = decode(GetCluster{}, *result);
+            set_endpoint(overview, origin);
             if (overview) {
                 return done(ClusterResponse{std::move(*overview), std::nullopt});
             }

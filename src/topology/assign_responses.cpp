@@ -138,6 +138,9 @@ std::optional<std::vector<Observation>> assign_responses(
 std::optional<Discovery> set_names_by_address(const Discovery& discovery,
                                               const std::vector<Observation>& observations,
                                               const std::map<Origin, std::string>& names) {
+    if (names.empty()) {
+        return std::nullopt;
+    }
     std::map<std::string, std::set<std::string>> start_times;
     for (const Observation& observation : observations) {
         if (const auto server = server_of(observation)) {

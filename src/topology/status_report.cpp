@@ -1,5 +1,6 @@
 #include "topology/status_report.hpp"
 
+#include "base/sort_by.hpp"
 #include "codec/dynamic_config.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/failover_candidates.hpp"
@@ -134,6 +135,7 @@ private:
     void add_members() {
         const auto preferred = preferred_addresses();
         std::vector<GoneMember> gone = view_.gone();
+        status_.members.reserve(group_.members.size() + gone.size());
         for (const std::size_t index : group_.members) {
             const auto& member = discovery_.members[index];
             const auto& observation = observations_[index];
@@ -155,9 +157,8 @@ private:
             listed_.insert(record);
         }
         add_gone_members(gone);
-        std::ranges::sort(status_.members, [](const MemberHealth& a, const MemberHealth& b) {
-            return std::tie(a.name, a.discovered.api) < std::tie(b.name, b.discovered.api);
-        });
+        sort_by(status_.members,
+                [](const MemberHealth& row) { return std::tie(row.name, row.discovered.api); });
     }
 
     /// Returns the member with the lowest address for each server: one server can be listed under

@@ -7,7 +7,7 @@
 
 #include <boost/asio/io_context.hpp>
 
-#include <deque>
+#include <list>
 #include <map>
 #include <memory>
 #include <span>
@@ -44,7 +44,7 @@ public:
 private:
     struct Queue {
         bool is_busy = false;
-        std::deque<std::weak_ptr<Waiter>> waiting;
+        std::list<std::weak_ptr<Waiter>> waiting;  ///< An empty deque would allocate.
     };
 
     boost::asio::io_context& context_;

@@ -39,8 +39,14 @@ bool is_responding(const ClusterStatus& cluster, const ReplicationConnection& st
 /// Finds addresses such as localhost, the default of `connect_address`. If all members have one,
 /// the whole cluster is on one host.
 Problems find_local_addresses(const PublishedView& published) {
+    const auto is_remote = [](const PublishedMember& member) {
+        return (member.api && !is_local_host(member.api->address.host)) ||
+               (member.postgres && !is_local_host(member.postgres->host));
+    };
+    if (published.members().size() < 2 || std::ranges::none_of(published.members(), is_remote)) {
+        return {};
+    }
     Problems problems;
-    bool has_other_hosts = false;
     const auto check = [&](const PublishedMember& member, const HostPort& address,
                            const std::string& section) {
         if (is_local_host(address.host)) {
@@ -48,8 +54,6 @@ Problems find_local_addresses(const PublishedView& published) {
                                 "publishes " + address.text() +
                                     ", which other hosts cannot reach: set " + section +
                                     ".connect_address in its configuration"});
-        } else {
-            has_other_hosts = true;
         }
     };
     for (const PublishedMember& member : published.members()) {
@@ -60,7 +64,7 @@ Problems find_local_addresses(const PublishedView& published) {
             check(member, *member.postgres, "postgresql");
         }
     }
-    return has_other_hosts && published.members().size() > 1 ? problems : Problems();
+    return problems;
 }
 
 /// True if the member has no data, and Patroni does nothing about it.
@@ -225,10 +229,10 @@ Problems find_initialize_problems(const ClusterStatus& cluster, const PublishedV
                      ". A Patroni that is restarted may take them for another cluster and stop"}};
     }
     // Patroni runs initdb only if this key does not exist.
-    std::vector<MemberHealth> members = cluster.members;
-    std::erase_if(members, [](const MemberHealth& member) { return member.role == Role::gone; });
-    if (published.lock_holder() || members.empty() ||
-        !std::ranges::all_of(members, waits_for_data)) {
+    const auto has_key = [](const MemberHealth& member) { return member.role != Role::gone; };
+    const auto waiting = std::ranges::count_if(cluster.members, waits_for_data);
+    if (published.lock_holder() || waiting == 0 ||
+        waiting != std::ranges::count_if(cluster.members, has_key)) {
         return {};
     }
     if (initialize.empty()) {  // As Patroni creates it before initdb.
