@@ -251,9 +251,11 @@ std::vector<std::string> Section::unknown_keys(std::span<const std::string_view>
                                                UnknownKeys which) const {
     std::vector<std::string> warnings;
     for (const std::string_view key : keys()) {
-        const auto close = closest(to_lower(key), known);
-        const bool counts = which == UnknownKeys::all || !close.empty();
-        if (counts && std::ranges::find(known, key) == known.end()) {
+        if (std::ranges::find(known, key) != known.end()) {
+            continue;
+        }
+        const auto close = closest(key, known);
+        if (which == UnknownKeys::all || !close.empty()) {
             warnings.push_back(
                 place(key) + ": " + escape_untrusted(without_secret(path(key)), 80) +
                 " is not a known key" +
