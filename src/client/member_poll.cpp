@@ -22,6 +22,7 @@ constexpr int k_source_percent = 60;
 constexpr int k_members_percent = 80;
 /// For the responses of all members: 60,000 with 2 kB each.
 constexpr std::size_t k_budget_bytes = std::size_t{128} * 1024 * 1024;
+constexpr std::size_t k_min_batch = 8;
 /// `silent_since` is continued if the last poll is not older than this.
 constexpr std::chrono::minutes k_max_gap{1};
 
@@ -58,8 +59,10 @@ MemberPoll::MemberPoll(transport::HttpClient& http, discovery::Request request)
       budget_(std::make_shared<transport::Budget>(
           request_.deadline, transport::Budget::Limits{.bytes = k_budget_bytes})) {}
 
-void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Error>)> done) {
+void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::size_t)> on_member,
+                       Callback<void(std::optional<Error>)> done) {
     owner_ = std::move(owner);
+    on_member_ = std::move(on_member);
     done_ = std::move(done);
     started_at_ = steady_clock::now();
     if (request_.silence) {
@@ -77,6 +80,7 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
 }
 
 void MemberPoll::cancel() {
+    is_cancelled_ = true;
     for (auto& operation : operations_) {
         operation.cancel();
     }
@@ -174,14 +178,17 @@ void MemberPoll::merge_known_members() {
     std::map<MemberKey, std::optional<WallTime>> silent_since;
     if (wall_now() - known->found_at < k_max_gap) {
         for (const DiscoveredMember& member : known->members) {
-            silent_since.emplace(key_of(member), member.silent_since);
+            if (member.silent_since) {
+                silent_since.emplace(key_of(member), member.silent_since);
+            }
         }
     }
     std::set<MemberKey> listed;
     for (DiscoveredMember& member : discovery_.members) {
-        const auto before = silent_since.find(key_of(member));
+        MemberKey key = key_of(member);
+        const auto before = silent_since.find(key);
         member.silent_since = before != silent_since.end() ? before->second : std::nullopt;
-        listed.insert(key_of(member));
+        listed.insert(listed.end(), std::move(key));
     }
     const bool is_in_overview = is_overview_of_known_cluster();
     for (DiscoveredMember& member : known->vanished(listed, wall_now())) {
@@ -223,6 +230,7 @@ void MemberPoll::remember_members() {
         return;
     }
     std::vector<DiscoveredMember> members;
+    members.reserve(discovery_.members.size());
     std::ranges::copy_if(discovery_.members, std::back_inserter(members),
                          [](const DiscoveredMember& member) { return !member.seen_at; });
     for (DiscoveredMember& member : members) {
@@ -293,21 +301,32 @@ void MemberPoll::add_unlisted_seeds() {
 
 void MemberPoll::query_members() {
     const auto count = discovery_.members.size();
-    observations_.assign(
-        count, {.answer = Error{.kind = ErrorKind::timeout, .message = "has not responded yet"}});
+    observations_.resize(count);
     has_ended_.resize(count);
-    pending_ = count;
-    const auto deadline = part_of(request_.deadline, k_members_percent);
-    for (std::size_t index = 0; index < count; ++index) {
+    if (count == 0) {
+        return end(std::nullopt);
+    }
+    query_batch(0, part_of(request_.deadline, k_members_percent));
+}
+
+/// The event loop runs between two batches, so the first members already respond while the others
+/// are being connected. Batches grow, so that a busy loop needs few turns for thousands of members.
+void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) {
+    const std::size_t count = discovery_.members.size();
+    const std::size_t next = std::min(count, first + std::max(k_min_batch, first / 8));
+    for (std::size_t index = first; index < next; ++index) {
         const DiscoveredMember& member = discovery_.members[index];
         operations_.push_back(
             observe_member(http_, member.api, member.postgres, access(index, deadline),
-                           [this, owner = owner_.lock(), index](topology::Observation seen) {
+                           [this, owner = owner_.lock(), index](topology::Observation&& seen) {
                                on_observation(index, std::move(seen));
                            }));
     }
-    if (count == 0) {
-        end(std::nullopt);
+    if (next < count) {
+        operations_.push_back(
+            http_.wait(std::chrono::milliseconds(0), [this, owner = owner_.lock(), next, deadline] {
+                is_cancelled_ ? end(std::nullopt) : query_batch(next, deadline);
+            }));
     }
 }
 
@@ -318,12 +337,15 @@ rest::MemberAccess MemberPoll::access(std::size_t index, transport::SteadyTime d
             .budget = budget_};
 }
 
-void MemberPoll::on_observation(std::size_t index, topology::Observation seen) {
+void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen) {
     auto& silent_since = discovery_.members[index].silent_since;
     silent_since = seen.answer ? std::nullopt : std::optional(silent_since.value_or(seen.at));
     observations_[index] = std::move(seen);
     has_ended_[index] = true;
-    if (--pending_ == 0) {
+    while (reported_ < has_ended_.size() && has_ended_[reported_]) {
+        on_member_(reported_++);
+    }
+    if (reported_ == has_ended_.size()) {
         const bool is_silent = std::ranges::none_of(
             observations_, [](const auto& one) { return one.answer.has_value(); });
         end(is_silent ? seed_error_ : std::nullopt);

@@ -28,7 +28,9 @@ public:
 
     /// `owner` is the object that holds this one; pending requests keep it alive. `done` is called
     /// once: with the error of the source, or without one after all members responded or failed.
-    void start(std::weak_ptr<void> owner, Callback<void(std::optional<Error>)> done);
+    /// Before that, `on_member` gets the index of each member that has ended, in ascending order.
+    void start(std::weak_ptr<void> owner, Callback<void(std::size_t)> on_member,
+               Callback<void(std::optional<Error>)> done);
     /// `done` is still called.
     void cancel();
 
@@ -57,7 +59,8 @@ private:
     void remember_members();
 
     void query_members();
-    void on_observation(std::size_t index, topology::Observation seen);
+    void query_batch(std::size_t first, transport::SteadyTime deadline);
+    void on_observation(std::size_t index, topology::Observation&& seen);
     void end(std::optional<Error> error);
 
     transport::HttpClient& http_;
@@ -65,6 +68,7 @@ private:
     std::shared_ptr<transport::Budget> budget_;
     transport::SteadyTime started_at_{};
     std::weak_ptr<void> owner_;
+    Callback<void(std::size_t)> on_member_;
     Callback<void(std::optional<Error>)> done_;
     /// The error of a seed that did not list the members. It is the result if the seed does not
     /// report its own state either.
@@ -72,7 +76,8 @@ private:
     Discovery discovery_;
     std::vector<topology::Observation> observations_;
     std::vector<bool> has_ended_;
-    std::size_t pending_ = 0;
+    std::size_t reported_ = 0;  ///< The next index for `on_member_`.
+    bool is_cancelled_ = false;
     std::vector<Operation> operations_;
 };
 

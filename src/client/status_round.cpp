@@ -3,8 +3,6 @@
 #include "base/wall_now.hpp"
 #include "client/postgres_port.hpp"
 #include "codec/gone_members.hpp"
-#include "rest/member_api.hpp"
-#include "rest/member_caller.hpp"
 
 #include <algorithm>
 
@@ -25,20 +23,25 @@ StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request
       done_(std::move(done)),
       started_at_(steady_clock::now()),
       wants_config_(request.wants_config),
-      members_(std::make_shared<MemberPoll>(http, std::move(request))) {}
+      members_(std::make_shared<MemberPoll>(http, std::move(request))),
+      requests_(http, *members_, deadline_, wants_config_) {}
 
 void StatusRound::start() {
-    members_->start(weak_from_this(), [this](std::optional<Error> error) {
-        if (error) {
-            return done_(std::move(*error));
-        }
-        query_clusters();
-    });
+    requests_.set_owner(weak_from_this());
+    members_->start(
+        weak_from_this(), [this](std::size_t member) { requests_.on_observation(member); },
+        [this](std::optional<Error> error) {
+            if (error) {
+                return done_(std::move(*error));
+            }
+            query_clusters();
+        });
 }
 
 void StatusRound::cancel() {
     is_cancelled_ = true;
     members_->cancel();
+    requests_.cancel();
     for (auto& operation : operations_) {
         operation.cancel();
     }
@@ -63,7 +66,6 @@ void StatusRound::query_clusters() {
     }
 }
 
-/// Patroni has `GET /cluster` since 1.6.1.
 std::vector<std::shared_ptr<StatusRound::ClusterQuery>> StatusRound::make_cluster_queries() const {
     std::vector<std::shared_ptr<ClusterQuery>> queries;
     const auto& discovery = members_->discovery();
@@ -73,9 +75,7 @@ std::vector<std::shared_ptr<StatusRound::ClusterQuery>> StatusRound::make_cluste
         }
         auto query = std::make_shared<ClusterQuery>();
         for (const std::size_t index : group.members) {
-            const auto& status = members_->observations()[index].answer;
-            if (status && status->version &&
-                find_capability("GET", "/cluster")->works_in(*status->version)) {
+            if (requests_.has_overview(index)) {
                 query->candidates.push_back(index);
             }
         }
@@ -89,19 +89,16 @@ std::vector<std::shared_ptr<StatusRound::ClusterQuery>> StatusRound::make_cluste
 void StatusRound::query_cluster(const std::shared_ptr<ClusterQuery>& query) {
     const auto candidates_left = query->candidates.size() - query->next;
     const std::size_t index = query->candidates[query->next++];
-    const auto deadline = part_of(deadline_, static_cast<int>(90 / candidates_left));
-    operations_.push_back(rest::get_cluster(
-        http_, members_->access(index, deadline),
-        [self = shared_from_this(), query, index](Result<rest::ClusterResponse> answer) {
-            auto overview = rest::overview_of(std::move(answer));
+    requests_.get_overview(
+        index, candidates_left, [this, query, index](Result<ClusterOverview> overview) {
             const bool retries =
-                !overview && !self->is_cancelled_ && query->next < query->candidates.size();
-            self->overviews_.push_back({index, std::move(overview)});
+                !overview && !is_cancelled_ && query->next < query->candidates.size();
+            overviews_.push_back({index, std::move(overview)});
             if (retries) {
-                return self->query_cluster(query);
+                return query_cluster(query);
             }
-            self->query_details(self->overviews_.size() - 1);
-        }));
+            query_details(overviews_.size() - 1);
+        });
 }
 
 void StatusRound::query_details(std::size_t overview) {
@@ -115,8 +112,12 @@ void StatusRound::query_details(std::size_t overview) {
 }
 
 void StatusRound::query_config(std::size_t overview) {
-    query<GetConfig>(overview, [this, overview](Value config) {
-        overviews_[overview].overview->config = std::move(config);
+    ++pending_;
+    requests_.get_config(overviews_[overview].member, [this, overview](Result<Value> config) {
+        if (config) {
+            overviews_[overview].overview->config = *std::move(config);
+        }
+        end_query();
     });
 }
 
@@ -127,10 +128,14 @@ void StatusRound::query_history(std::size_t overview) {
     if (leader == nullptr || leader->timeline.value_or(1) <= 1) {
         return;
     }
-    query<GetHistory>(overview, [this, overview](const History& history) {
-        codec::add_former_leaders(*overviews_[overview].overview, history.entries, wall_now(),
-                                  members_->known());
-        check_former_leaders(overview);
+    ++pending_;
+    requests_.get_history(overviews_[overview].member, [this, overview](Result<History> history) {
+        if (history) {
+            codec::add_former_leaders(*overviews_[overview].overview, history->entries, wall_now(),
+                                      members_->known());
+            check_former_leaders(overview);
+        }
+        end_query();
     });
 }
 
@@ -153,20 +158,6 @@ void StatusRound::check_former_leaders(std::size_t overview) {
     }
 }
 
-template <typename Request>
-void StatusRound::query(std::size_t overview, std::function<void(typename Request::Data)> on_data) {
-    ++pending_;
-    rest::MemberCaller caller(http_, members_->access(overviews_[overview].member, deadline_));
-    operations_.push_back(caller.start(Request{}, part_of(deadline_, 50),
-                                       [self = shared_from_this(), on_data = std::move(on_data)](
-                                           Result<Reply<typename Request::Data>> reply) {
-                                           if (reply) {
-                                               on_data(std::move(reply->data));
-                                           }
-                                           self->end_query();
-                                       }));
-}
-
 void StatusRound::end_query() {
     if (--pending_ == 0) {
         finish();
@@ -175,6 +166,7 @@ void StatusRound::end_query() {
 
 /// A cancelled round has no report: members without a response would look unreachable.
 void StatusRound::finish() {
+    requests_.cancel();  // Early requests that were not needed.
     if (is_cancelled_) {
         return done_(Error{.kind = ErrorKind::cancelled, .message = "status was cancelled"});
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/cluster_requests.hpp"
 #include "client/member_poll.hpp"
 #include "topology/status_report.hpp"
 #include "transport/http_client.hpp"
@@ -9,7 +10,6 @@
 #include <patroni/status.hpp>
 
 #include <chrono>
-#include <functional>
 #include <memory>
 #include <vector>
 
@@ -18,7 +18,7 @@ namespace patroni {
 /// The work behind `Client::status`, with one deadline:
 /// 1. A MemberPoll discovers and queries all members.
 /// 2. One member of each cluster is queried for `GET /cluster`, unless the DCS or the seed has
-///    described the cluster.
+///    described the cluster. ClusterRequests starts with this during step 1.
 /// 3. src/topology makes the report.
 ///
 /// The object keeps itself alive until `done` was called.
@@ -46,8 +46,6 @@ private:
     void query_config(std::size_t overview);
     void query_history(std::size_t overview);
     void check_former_leaders(std::size_t overview);
-    template <typename Request>
-    void query(std::size_t overview, std::function<void(typename Request::Data)> on_data);
     void end_query();
     void finish();
 
@@ -57,6 +55,7 @@ private:
     std::chrono::steady_clock::time_point started_at_;
     bool wants_config_;
     std::shared_ptr<MemberPoll> members_;
+    ClusterRequests requests_;
     std::vector<topology::OverviewAnswer> overviews_;
     std::size_t pending_ = 0;
     bool is_cancelled_ = false;

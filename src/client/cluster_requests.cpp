@@ -1,0 +1,148 @@
+#include "client/cluster_requests.hpp"
+
+#include "rest/member_api.hpp"
+#include "rest/member_caller.hpp"
+
+#include <patroni/capability.hpp>
+
+#include <algorithm>
+
+namespace patroni {
+namespace {
+
+/// Parts of the time that is left.
+constexpr int k_overview_percent = 90;
+constexpr int k_detail_percent = 50;
+constexpr int k_early_config_percent = 25;
+/// The candidates for `GET /cluster` share the time. In a large cluster, an equal share would be
+/// too short for any of them.
+constexpr std::size_t k_max_shares = 3;
+
+}  // namespace
+
+template <class T>
+Callback<void(Result<T>)> ClusterRequests::Early<T>::receiver() {
+    return [this](Result<T> response) {
+        if (done) {
+            std::exchange(done, nullptr)(std::move(response));
+        } else {
+            result = std::move(response);
+        }
+    };
+}
+
+template <class T>
+void ClusterRequests::Early<T>::then(Callback<void(Result<T>)> callback) {
+    if (result) {
+        callback(*std::move(result));
+    } else {
+        done = std::move(callback);
+    }
+}
+
+ClusterRequests::ClusterRequests(transport::HttpClient& http, const MemberPoll& members,
+                                 transport::SteadyTime deadline, bool wants_config)
+    : http_(http), members_(members), deadline_(deadline), wants_config_(wants_config) {}
+
+void ClusterRequests::cancel() {
+    is_cancelled_ = true;
+    for (auto& operation : operations_) {
+        operation.cancel();
+    }
+}
+
+bool ClusterRequests::has_overview(std::size_t member) const {
+    const auto& status = members_.observations()[member].answer;
+    return status && status->version &&
+           find_capability("GET", "/cluster")->works_in(*status->version);
+}
+
+void ClusterRequests::on_observation(std::size_t member) {
+    const Discovery& discovery = members_.discovery();
+    const auto identity =
+        is_cancelled_ || !discovery.clusters.empty() ? std::nullopt : identity_of(member);
+    if (!identity || !has_overview(member)) {
+        return;
+    }
+    const auto [entry, is_first] = early_.try_emplace(*identity, EarlyRequests{member});
+    EarlyRequests& early = entry->second;
+    if (is_first || std::exchange(early.has_started, true)) {
+        return;
+    }
+    if (!discovery.seed_overview) {
+        send_overview(early.first_member, discovery.members.size(),
+                      early.overview.emplace().receiver());
+    }
+    if (wants_config_) {
+        send<GetConfig>(member, k_early_config_percent, early.config.emplace().receiver());
+    }
+}
+
+void ClusterRequests::get_overview(std::size_t member, std::size_t candidates,
+                                   Callback<void(Result<ClusterOverview>)> done) {
+    EarlyRequests* early = find_early(member);
+    if (early != nullptr && early->overview && early->first_member == member) {
+        return early->overview->then(std::move(done));
+    }
+    send_overview(member, candidates, std::move(done));
+}
+
+void ClusterRequests::get_config(std::size_t member, Callback<void(Result<Value>)> done) {
+    EarlyRequests* early = find_early(member);
+    if (early == nullptr || !early->config) {
+        return send<GetConfig>(member, k_detail_percent, std::move(done));
+    }
+    early->config->then([this, member, done = std::move(done)](Result<Value> config) mutable {
+        if (config || is_cancelled_) {
+            return done(std::move(config));
+        }
+        send<GetConfig>(member, k_detail_percent, std::move(done));
+    });
+}
+
+void ClusterRequests::get_history(std::size_t member, Callback<void(Result<History>)> done) {
+    send<GetHistory>(member, k_detail_percent, std::move(done));
+}
+
+/// Returns nullopt if the member's cluster is known only after all members have responded.
+std::optional<ClusterRequests::Identity> ClusterRequests::identity_of(std::size_t member) const {
+    const auto& status = members_.observations()[member].answer;
+    if (!status || !status->system_identifier) {
+        return std::nullopt;
+    }
+    return Identity(members_.discovery().members[member].scope.value_or(status->scope),
+                    *status->system_identifier);
+}
+
+ClusterRequests::EarlyRequests* ClusterRequests::find_early(std::size_t member) {
+    const auto identity = identity_of(member);
+    const auto found = identity ? early_.find(*identity) : early_.end();
+    return found == early_.end() ? nullptr : &found->second;
+}
+
+void ClusterRequests::send_overview(std::size_t member, std::size_t candidates,
+                                    Callback<void(Result<ClusterOverview>)> done) {
+    const int percent = k_overview_percent / static_cast<int>(std::min(candidates, k_max_shares));
+    operations_.push_back(
+        rest::get_cluster(http_, members_.access(member, part_of(deadline_, percent)),
+                          [owner = owner_.lock(),
+                           done = std::move(done)](Result<rest::ClusterResponse> response) mutable {
+                              done(rest::overview_of(std::move(response)));
+                          }));
+}
+
+template <class Request>
+void ClusterRequests::send(std::size_t member, int percent,
+                           Callback<void(Result<typename Request::Data>)> done) {
+    rest::MemberCaller caller(http_, members_.access(member, deadline_));
+    operations_.push_back(caller.start(Request{}, part_of(deadline_, percent),
+                                       [owner = owner_.lock(), done = std::move(done)](
+                                           Result<Reply<typename Request::Data>> reply) mutable {
+                                           if (!reply) {
+                                               return done(std::move(reply).error());
+                                           }
+                                           done(std::move(reply->data));
+                                       }));
+}
+
+}  // namespace patroni

@@ -1,0 +1,120 @@
+#include <patroni/client.hpp>
+#include <patroni/simulator.hpp>
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::testing {
+namespace {
+
+using namespace std::chrono_literals;
+
+class StatusOfAList : public ::testing::Test {
+protected:
+    static constexpr std::chrono::seconds k_ttl{45};
+
+    void start(int count) {
+        SimulatedCluster cluster;
+        cluster.ttl = k_ttl;
+        cluster.members.clear();
+        for (int number = 1; number <= count; ++number) {
+            cluster.members.emplace_back("pg" + std::to_string(number));
+        }
+        sim.add_cluster(cluster);
+        std::string list;
+        for (const auto& member : cluster.members) {
+            list += sim.api(member.name).text() + ",";
+        }
+        seeds = Seeds::members(list).value();
+        const Discovery discovery = Client(seeds).discover(10s);
+        for (const auto& found : discovery.members) {
+            for (const auto& member : cluster.members) {
+                if (sim.api(member.name) == found.api->address) {
+                    names.push_back(member.name);
+                }
+            }
+        }
+    }
+
+    std::size_t requests(std::size_t index) const { return sim.traffic(names.at(index)).requests; }
+
+    Simulator sim;
+    Seeds seeds;
+    std::vector<std::string> names;  ///< In the order of the discovery.
+};
+
+TEST_F(StatusOfAList, ReadsTheClusterBeforeTheLastMemberResponds) {
+    start(3);
+    sim.fault(names[2], Fault::silent());
+    Runtime runtime;
+    Client client(runtime, seeds);
+    std::optional<Result<StatusReport>> report;
+    client.start_status(60s, [&](Result<StatusReport> result) { report = std::move(result); });
+    for (int turn = 0; turn < 1000 && requests(0) + requests(1) < 4; ++turn) {
+        runtime.run_for(10ms);
+    }
+    EXPECT_EQ(requests(0), 2U) << "GET /cluster";
+    EXPECT_EQ(requests(1), 2U) << "GET /config";
+    EXPECT_FALSE(report);
+
+    sim.clear_fault(names[2]);
+    runtime.run();
+    const ClusterStatus& cluster = report.value().value().clusters.at(0);
+    EXPECT_EQ(cluster.lock_holder, "pg1");
+    EXPECT_EQ(cluster.ttl, k_ttl);
+    EXPECT_EQ(requests(0) + requests(1) + requests(2), 5U);
+}
+
+TEST_F(StatusOfAList, UsesOtherMembersIfEarlyRequestsFail) {
+    start(3);
+    for (const Fault& fault : {Fault::empty_reply(), Fault::silent()}) {
+        sim.fault(names[0], fault.on("/cluster"));
+        sim.fault(names[1], fault.on("/c"));
+        const ClusterStatus cluster = Client(seeds).status(4s).clusters.at(0);
+        EXPECT_EQ(cluster.lock_holder, "pg1");
+        EXPECT_EQ(cluster.ttl, k_ttl);
+        EXPECT_TRUE(cluster.problems.empty());
+    }
+}
+
+TEST_F(StatusOfAList, NeedsTwoMoreRequestsForAHundredMembers) {
+    start(100);
+    const ClusterStatus cluster = Client(seeds).status(60s).clusters.at(0);
+    EXPECT_EQ(cluster.members.size(), 100U);
+    EXPECT_TRUE(cluster.problems.empty());
+    std::size_t connections = 0;
+    for (const std::string& name : names) {
+        connections += sim.traffic(name).connections;
+    }
+    EXPECT_EQ(connections, 102U);
+}
+
+TEST_F(StatusOfAList, EndsOnceIfItIsCancelledBetweenTwoBatches) {
+    start(30);
+    Runtime runtime;
+    Operation status;
+    int steps = 0;
+    ClientOptions options;
+    options.trace = [&](std::string_view) {
+        if (++steps == 1) {
+            runtime.post([&] { status.cancel(); });
+        }
+    };
+    Client client(runtime, seeds, options);
+    int calls = 0;
+    status = client.start_status(60s, [&](Result<StatusReport> result) {
+        ++calls;
+        ASSERT_FALSE(result);
+        EXPECT_EQ(result.error().kind, ErrorKind::cancelled);
+    });
+    runtime.run();
+    EXPECT_EQ(calls, 1);
+    EXPECT_EQ(sim.traffic(names.back()).connections, 0U);
+}
+
+}  // namespace
+}  // namespace patroni::testing
