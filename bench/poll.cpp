@@ -42,9 +42,9 @@ std::vector<Origin> members(int count, std::uint16_t port) {
 }
 
 /// Spreads the members evenly over the second.
-class MemberPoll {
+class SpreadPoll {
 public:
-    MemberPoll(boost::asio::io_context& context, transport::HttpClient& http, Plan plan)
+    SpreadPoll(boost::asio::io_context& context, transport::HttpClient& http, Plan plan)
         : timer_(context), http_(http), plan_(std::move(plan)), begin_(Clock::now()) {}
 
     void next() {
@@ -151,6 +151,6 @@ int main(int argc, char** argv) {
     const Plan plan{members(std::atoi(argv[3]), static_cast<std::uint16_t>(std::atoi(argv[2]))),
                     std::atoi(argv[4])};
     const bool report = std::string_view(argv[1]) == "report";
-    const Tally tally = report ? run<ReportPoll>(plan) : run<MemberPoll>(plan);
+    const Tally tally = report ? run<ReportPoll>(plan) : run<SpreadPoll>(plan);
     bench::print_report(tally.requests, tally.failed);
 }
