@@ -5,7 +5,6 @@
 #include "transport/tls_stream.hpp"
 
 #include <array>
-#include <netinet/tcp.h>
 #include <sstream>
 #include <utility>
 
@@ -14,16 +13,6 @@ namespace {
 
 std::string in_ms(std::chrono::milliseconds limit) {
     return " in " + std::to_string(limit.count()) + " ms";
-}
-
-/// Saves a packet, and the server wakes up once instead of twice. All our protocols start with the
-/// client. If it sends nothing, Linux sends the last ACK of the handshake after 200 ms.
-void send_ack_with_first_bytes([[maybe_unused]] boost::asio::ip::tcp::socket& socket) {
-#ifdef TCP_DEFER_ACCEPT
-    constexpr int k_on = 1;
-    static_cast<void>(
-        ::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_DEFER_ACCEPT, &k_on, sizeof k_on));
-#endif
 }
 
 }  // namespace
@@ -86,7 +75,6 @@ void Connector::connect_next() {
     // Otherwise a request in two segments, and resuming a TLS 1.2 session, would wait 40 ms for a
     // delayed ACK.
     socket_->set_option(boost::asio::ip::tcp::no_delay(true), ec);
-    send_ack_with_first_bytes(*socket_);
     // The callback of an attempt that timed out still comes.
     socket_->async_connect(endpoint, [self = shared_from_this(), attempt = next_](auto result) {
         if (self->phase_ == Phase::connecting && self->next_ == attempt) {
