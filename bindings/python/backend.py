@@ -30,7 +30,7 @@ RELEASE = PROJECT / "build" / "release" / "bin" / "patctl"
 QUICK = PROJECT / "build" / "wheel" / "bin" / "patctl"
 BUILD = (
     ["cmake", "--preset", "dev", "-B", "build/wheel", "-DPATRONI_STATIC_DEPENDENCIES=ON", "-DPATRONI_BUILD_SIMULATOR=OFF",
-     "-DPATRONI_BUILD_TESTS=OFF"],
+     "-DPATRONI_BUILD_TESTS=OFF", "-DCMAKE_EXE_LINKER_FLAGS="],  # without lld
     ["cmake", "--build", "build/wheel", "--target", "patctl"])
 NEEDED = ("cmake", "ninja", "clang++-19")
 #: The architectures in platform tags, by the class (1: 32 bits), byte order (1: little-endian) and machine in the ELF header.
