@@ -78,7 +78,7 @@ background_step() { # TITLE COMMAND...
     set +m
     background+=("$! $number $title")
 }
-# Runs a step in the background, past `wait_for_background`.
+# Runs a step in the background. Only `wait_for_all` waits for it.
 long_step() { # TITLE COMMAND...
     background_step "$@"
     long+=("${background[-1]}")

@@ -114,11 +114,9 @@ def patctl():
 
 def built(name):
     """Returns a program of this project, next to $PATCTL or from the newest build*/. A release build has no test programs."""
-    found = list(REPOSITORY.glob(f"build*/**/{name}"))
-    if os.environ.get("PATCTL"):
-        neighbour = patctl().with_name(name)
-        found = [neighbour] if neighbour.is_file() else found
-    found = [path for path in found if path.is_file() and os.access(path, os.X_OK)]
+    if os.environ.get("PATCTL") and os.access(neighbour := patctl().with_name(name), os.X_OK):
+        return neighbour
+    found = [path for path in REPOSITORY.glob(f"build*/**/{name}") if path.is_file() and os.access(path, os.X_OK)]
     if not found:
         raise Missing(f"no {name} (build it: scripts/build dev)")
     return max(found, key=lambda path: path.stat().st_mtime)
