@@ -12,9 +12,9 @@ namespace {
 
 void apply_seconds(const ClusterState& cluster, std::string_view key,
                    std::chrono::seconds& setting) {
-    const std::int64_t seconds = config_integer(cluster, key, 0);
-    if (seconds > 0) {
-        setting = std::chrono::seconds(seconds);
+    const std::int64_t value = config_integer(cluster, key, 0);
+    if (value > 0) {
+        setting = std::chrono::seconds(value);
     }
 }
 
