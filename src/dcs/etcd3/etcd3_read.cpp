@@ -96,7 +96,8 @@ Step ReadPrefix::resume(const protocol::Response& response) {
     }
     Arrived arrived{head_, std::nullopt};
     const std::string_view last_key = last_field(body, "\"key\"");
-    if (first_field(body, "\"more\"") == "true" && !last_key.empty()) {
+    const std::string_view after_rows = body.substr(body.rfind(']') + 1);  // npos + 1 is 0.
+    if (last_field(after_rows, "\"more\"") == "true" && !last_key.empty()) {
         auto last = decode_base64(last_key);
         if (!last || *last < next_key_) {
             return Refusal{undecodable(response, "more keys, but no last key"), false, true};
