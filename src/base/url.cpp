@@ -124,7 +124,7 @@ Result<Url> parse_url(std::string_view text) {
     url.scheme = to_lower(text.substr(0, colon));
     std::string_view rest = text.substr(colon + 3);
 
-    const std::size_t end = std::min(rest.find_first_of("/?#"), rest.size());
+    const std::size_t end = std::min({rest.find('/'), rest.find('?'), rest.find('#'), rest.size()});
     std::string_view authority = rest.substr(0, end);
     rest.remove_prefix(end);
     if (!is_clean(rest)) {

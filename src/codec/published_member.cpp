@@ -19,7 +19,8 @@ std::optional<HostPort> postgres_address(std::string_view url) {
     if (slashes == std::string_view::npos) {
         return std::nullopt;
     }
-    auto parsed = parse_url(url.substr(0, url.find_first_of("/?", slashes + 3)));
+    auto parsed =
+        parse_url(url.substr(0, std::min(url.find('/', slashes + 3), url.find('?', slashes + 3))));
     if (!parsed || (parsed->scheme != "postgres" && parsed->scheme != "postgresql")) {
         return std::nullopt;
     }
