@@ -6,6 +6,7 @@
 #include <patroni/capability.hpp>
 
 #include <algorithm>
+#include <chrono>
 
 namespace patroni {
 namespace {
@@ -13,7 +14,8 @@ namespace {
 /// Parts of the time that is left.
 constexpr int k_overview_percent = 90;
 constexpr int k_detail_percent = 50;
-constexpr int k_early_config_percent = 25;
+/// A later member may be hung. The leader can change in that time.
+constexpr std::chrono::seconds k_max_early_age{1};
 /// The candidates for `GET /cluster` share the time. In a large cluster, an equal share would be
 /// too short for any of them.
 constexpr std::size_t k_max_shares = 3;
@@ -27,8 +29,14 @@ Callback<void(Result<T>)> ClusterRequests::Early<T>::receiver() {
             std::exchange(done, nullptr)(std::move(response));
         } else {
             result = std::move(response);
+            received_at = std::chrono::steady_clock::now();
         }
     };
+}
+
+template <class T>
+bool ClusterRequests::Early<T>::is_recent() const {
+    return !result || std::chrono::steady_clock::now() - received_at < k_max_early_age;
 }
 
 template <class T>
@@ -74,14 +82,20 @@ void ClusterRequests::on_observation(std::size_t member) {
                       early.overview.emplace().receiver());
     }
     if (wants_config_) {
-        send<GetConfig>(member, k_early_config_percent, early.config.emplace().receiver());
+        // Patroni responds from memory. If it is slow, it is waiting for its DCS, and get_config
+        // uses another member.
+        const auto limit = std::chrono::steady_clock::now() + std::chrono::milliseconds(100) +
+                           4 * members_.observations()[member].round_trip;
+        send<GetConfig>(member, std::min(limit, part_of(deadline_, k_detail_percent / 2)),
+                        early.config.emplace().receiver());
     }
 }
 
 void ClusterRequests::get_overview(std::size_t member, std::size_t candidates,
                                    Callback<void(Result<ClusterOverview>)> done) {
     EarlyRequests* early = find_early(member);
-    if (early != nullptr && early->overview && early->first_member == member) {
+    if (early != nullptr && early->overview && early->overview->is_recent() &&
+        early->first_member == member) {
         return early->overview->then(std::move(done));
     }
     send_overview(member, candidates, std::move(done));
@@ -89,19 +103,19 @@ void ClusterRequests::get_overview(std::size_t member, std::size_t candidates,
 
 void ClusterRequests::get_config(std::size_t member, Callback<void(Result<Value>)> done) {
     EarlyRequests* early = find_early(member);
-    if (early == nullptr || !early->config) {
-        return send<GetConfig>(member, k_detail_percent, std::move(done));
+    if (early == nullptr || !early->config || !early->config->is_recent()) {
+        return send<GetConfig>(member, part_of(deadline_, k_detail_percent), std::move(done));
     }
     early->config->then([this, member, done = std::move(done)](Result<Value> config) mutable {
         if (config || is_cancelled_) {
             return done(std::move(config));
         }
-        send<GetConfig>(member, k_detail_percent, std::move(done));
+        send<GetConfig>(member, part_of(deadline_, k_detail_percent), std::move(done));
     });
 }
 
 void ClusterRequests::get_history(std::size_t member, Callback<void(Result<History>)> done) {
-    send<GetHistory>(member, k_detail_percent, std::move(done));
+    send<GetHistory>(member, part_of(deadline_, k_detail_percent), std::move(done));
 }
 
 /// Returns nullopt if the member's cluster is known only after all members have responded.
@@ -132,10 +146,10 @@ void ClusterRequests::send_overview(std::size_t member, std::size_t candidates,
 }
 
 template <class Request>
-void ClusterRequests::send(std::size_t member, int percent,
+void ClusterRequests::send(std::size_t member, transport::SteadyTime deadline,
                            Callback<void(Result<typename Request::Data>)> done) {
     rest::MemberCaller caller(http_, members_.access(member, deadline_));
-    operations_.push_back(caller.start(Request{}, part_of(deadline_, percent),
+    operations_.push_back(caller.start(Request{}, deadline,
                                        [owner = owner_.lock(), done = std::move(done)](
                                            Result<Reply<typename Request::Data>> reply) mutable {
                                            if (!reply) {

@@ -49,8 +49,10 @@ private:
     template <class T>
     struct Early {
         std::optional<Result<T>> result;
+        transport::SteadyTime received_at;
         Callback<void(Result<T>)> done;
 
+        bool is_recent() const;
         Callback<void(Result<T>)> receiver();
         void then(Callback<void(Result<T>)> callback);
     };
@@ -67,7 +69,8 @@ private:
     void send_overview(std::size_t member, std::size_t candidates,
                        Callback<void(Result<ClusterOverview>)> done);
     template <class Request>
-    void send(std::size_t member, int percent, Callback<void(Result<typename Request::Data>)> done);
+    void send(std::size_t member, transport::SteadyTime deadline,
+              Callback<void(Result<typename Request::Data>)> done);
 
     transport::HttpClient& http_;
     const MemberPoll& members_;

@@ -175,20 +175,21 @@ void MemberPoll::merge_known_members() {
         *known = {};
         return;
     }
-    std::map<MemberKey, std::optional<WallTime>> silent_since;
+    // With the address, because the members of a list have no names.
+    std::map<std::pair<MemberKey, std::optional<Origin>>, std::optional<WallTime>> silent_since;
     if (wall_now() - known->found_at < k_max_gap) {
         for (const DiscoveredMember& member : known->members) {
             if (member.silent_since) {
-                silent_since.emplace(key_of(member), member.silent_since);
+                silent_since.emplace(std::pair(key_of(member), member.api), member.silent_since);
             }
         }
     }
     std::set<MemberKey> listed;
     for (DiscoveredMember& member : discovery_.members) {
-        MemberKey key = key_of(member);
-        const auto before = silent_since.find(key);
+        const auto before = silent_since.empty() ? silent_since.end()
+                                                 : silent_since.find({key_of(member), member.api});
         member.silent_since = before != silent_since.end() ? before->second : std::nullopt;
-        listed.insert(listed.end(), std::move(key));
+        listed.insert(listed.end(), key_of(member));
     }
     const bool is_in_overview = is_overview_of_known_cluster();
     for (DiscoveredMember& member : known->vanished(listed, wall_now())) {
@@ -303,9 +304,6 @@ void MemberPoll::query_members() {
     const auto count = discovery_.members.size();
     observations_.resize(count);
     has_ended_.resize(count);
-    if (count == 0) {
-        return end(std::nullopt);
-    }
     query_batch(0, part_of(request_.deadline, k_members_percent));
 }
 
@@ -313,6 +311,9 @@ void MemberPoll::query_members() {
 /// are being connected. Batches grow, so that a busy loop needs few turns for thousands of members.
 void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) {
     const std::size_t count = discovery_.members.size();
+    if (count == 0 || is_cancelled_) {
+        return end(std::nullopt);
+    }
     const std::size_t next = std::min(count, first + std::max(k_min_batch, first / 8));
     for (std::size_t index = first; index < next; ++index) {
         const DiscoveredMember& member = discovery_.members[index];
@@ -323,10 +324,9 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
                            }));
     }
     if (next < count) {
-        operations_.push_back(
-            http_.wait(std::chrono::milliseconds(0), [this, owner = owner_.lock(), next, deadline] {
-                is_cancelled_ ? end(std::nullopt) : query_batch(next, deadline);
-            }));
+        operations_.push_back(http_.wait(
+            std::chrono::milliseconds(0),
+            [this, owner = owner_.lock(), next, deadline] { query_batch(next, deadline); }));
     }
 }
 
