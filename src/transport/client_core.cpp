@@ -39,9 +39,9 @@ Operation ClientCore::start(Call call, Callback<void(Result<protocol::Response>)
                                    std::move(done), ++last_number_);
     Host& host = hosts_[address];
     host.waiting.emplace(started->number(), started);
-    started->enqueue();
     make_ready(address, host);
     start_ready_calls();
+    started->limit_time_in_queue();
     return operation_of(started);
 }
 

@@ -31,8 +31,10 @@ HttpCall::HttpCall(ClientCore& core, std::weak_ptr<void> core_alive, Call call,
     deadline_.emplace(core.context(), total, [this] { on_deadline(); });
 }
 
-void HttpCall::enqueue() {
-    deadline_->begin_phase();
+void HttpCall::limit_time_in_queue() {
+    if (phase_ == Phase::queued) {
+        deadline_->begin_phase();
+    }
 }
 
 void HttpCall::run(std::unique_ptr<Stream> stream) {

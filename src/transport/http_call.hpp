@@ -32,7 +32,8 @@ public:
     /// The lowest one is next.
     std::uint64_t number() const noexcept { return number_; }
 
-    void enqueue();
+    /// Does nothing if the call has already started.
+    void limit_time_in_queue();
     /// `stream`: a kept connection to the same origin, or nullptr.
     void run(std::unique_ptr<Stream> stream);
     void cancel();
