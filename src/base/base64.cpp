@@ -52,15 +52,19 @@ std::optional<std::string> decode_base64(std::string_view text) {
     while (padding < 2 && padding < text.size() && text[text.size() - 1 - padding] == '=') {
         ++padding;
     }
-    const std::size_t symbols = text.size() - padding;
     std::string bytes(text.size() / 4 * 3, '\0');
     char* out = bytes.data();
     for (std::size_t i = 0; i < text.size(); i += 4) {
         const auto value = [&](std::size_t k) -> int {
-            return i + k < symbols ? k_values[static_cast<unsigned char>(text[i + k])] : 0;
+            return k_values[static_cast<unsigned char>(text[i + k])];
         };
-        const int group = value(0) << 18 | value(1) << 12 | value(2) << 6 | value(3);
-        if (group < 0) {
+        int group = value(0) << 18 | value(1) << 12;
+        if (i + 4 < text.size() || padding == 0) {
+            group |= value(2) << 6 | value(3);
+        } else if (padding == 1) {
+            group |= value(2) << 6;
+        }
+        if (group < 0) {  // An invalid character is -1.
             return std::nullopt;
         }
         *out++ = static_cast<char>(group >> 16);

@@ -69,6 +69,9 @@ void StatusRound::query_clusters() {
 std::vector<std::shared_ptr<StatusRound::ClusterQuery>> StatusRound::make_cluster_queries() const {
     std::vector<std::shared_ptr<ClusterQuery>> queries;
     const auto& discovery = members_->discovery();
+    if (!discovery.clusters.empty() && !discovery.is_remembered) {
+        return queries;  // The DCS has described all clusters.
+    }
     for (const auto& group : topology::group_members(discovery, members_->observations())) {
         if (discovery.clusters.contains(group.scope)) {
             continue;

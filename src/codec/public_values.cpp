@@ -163,15 +163,16 @@ std::vector<DiscoveredMember> Discovery::vanished(
 void Discovery::remember(std::vector<DiscoveredMember> named, WallTime now) {
     std::set<std::pair<std::string, std::string>> names;
     std::map<std::pair<std::string, std::string>, const DiscoveredMember*> before;
-    for (const DiscoveredMember& member : members) {
-        before.try_emplace(before.end(), {member.scope.value_or(""), member.name.value_or("")},
-                           &member);
+    if (std::ranges::any_of(named,
+                            [](const DiscoveredMember& member) { return member.led_by.empty(); })) {
+        for (const DiscoveredMember& member : members) {
+            before.try_emplace({member.scope.value_or(""), member.name.value_or("")}, &member);
+        }
     }
     for (DiscoveredMember& member : named) {
         const std::pair key(member.scope.value_or(""), member.name.value_or(""));
         names.insert(names.end(), key);
-        if (const auto known = member.led_by.empty() ? before.find(key) : before.end();
-            known != before.end()) {
+        if (const auto known = before.find(key); known != before.end() && member.led_by.empty()) {
             member.led_by = known->second->led_by;
         }
     }

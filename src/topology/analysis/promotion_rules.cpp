@@ -5,6 +5,8 @@
 #include "codec/setting_value.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <utility>
 
 namespace patroni::topology {
 namespace {
@@ -78,6 +80,8 @@ PromotionRules::PromotionRules(const ClusterStatus& cluster, const PublishedView
             second_primary_ = &member;
         }
     }
+    std::ranges::sort(competitors_, std::greater<>(),
+                      [](const Competitor& one) { return std::pair(one.position, one.priority); });
 }
 
 // Eligibility
@@ -216,9 +220,10 @@ bool PromotionRules::wins_race(const MemberHealth& member) const {
         const bool is_better =
             other.position > position ||
             (other.position == position && position > 0 && other.priority > priority);
-        // Without a quorum, votes do not matter.
-        if ((!is_better && !is_quorum_) || name == member.name ||
-            (request_ && (request_->from == name || other.was_leader))) {
+        if (!is_better && !is_quorum_) {
+            break;  // Without a quorum, votes do not matter.
+        }
+        if (name == member.name || (request_ && (request_->from == name || other.was_leader))) {
             continue;
         }
         if (is_better && !other.was_leader) {

@@ -70,7 +70,7 @@ private:
     std::set<std::string> sync_names_;
     std::int64_t min_timeline_;
     std::optional<ScheduledSwitchover> request_;
-    std::vector<Competitor> competitors_;
+    std::vector<Competitor> competitors_;  ///< The best one first.
     const MemberHealth* second_primary_ = nullptr;
 };
 
