@@ -99,6 +99,18 @@ class AnnouncedSwitchover(LabTestCase):
             done.append(int(re.search(r"actually processed: ([0-9]+)", output)[1]))
         self.assertGreaterEqual(int(self.cluster.primary().sql("SELECT count(*) FROM work")) - rows, done[0], "no row is lost")
 
+    @contextlib.contextmanager
+    def planned_hold(self, time_before):
+        config = pathlib.Path(self.config)
+        before = config.read_text()
+        config.write_text(before.replace("    ports:", f"    planned_hold: {time_before}\n    ports:"))
+        self.run_command("reload")
+        try:
+            yield
+        finally:
+            config.write_text(before)
+            self.run_command("reload")
+
     def console(self, command):
         return psql.ask(self.pooler, command, user="pgbouncer", database="pgbouncer").stdout
 
@@ -150,13 +162,14 @@ class AnnouncedSwitchover(LabTestCase):
             session.stdin.flush()
             self.assertEqual(session.stdout.readline().strip(), "1")
         leader = self.cluster.primary()
-        at = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=3)
-        leader.request("POST", "/switchover", json.dumps({"leader": leader.name, "scheduled_at": at.isoformat()}))
-        time.sleep((at - datetime.datetime.now(datetime.UTC)).total_seconds() - 0.15)
-        output, error = busy.communicate("COMMIT; SELECT 'committed';\n", timeout=10)
-        self.assertIn("committed", output, error)
-        self.assertIn("patroni-router: a switchover is announced for", idle.communicate("SELECT 2;\n", timeout=10)[1])
-        wait_until("another primary", lambda: self.cluster.primary() is not leader, 30)
+        at = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=6)
+        with self.planned_hold("5s"):
+            leader.request("POST", "/switchover", json.dumps({"leader": leader.name, "scheduled_at": at.isoformat()}))
+            wait_until("clients wait", self.is_paused, 10, 0.05)
+            output, error = busy.communicate("COMMIT; SELECT 'committed';\n", timeout=10)
+            self.assertIn("committed", output, error)
+            wait_until("another primary", lambda: self.cluster.primary() is not leader, 30)
+            self.assertIn("patroni-router: a switchover is announced for", idle.communicate("SELECT 2;\n", timeout=10)[1])
 
     def test_a_hold_is_released_manually(self):
         self.cluster.wait_until_healthy()
@@ -164,21 +177,14 @@ class AnnouncedSwitchover(LabTestCase):
         at = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=9)
         leader.request("POST", "/switchover", json.dumps({"leader": leader.name, "scheduled_at": at.isoformat()}))
         command = [parts.built("patroni-router"), "--control", self.control]
-        config = pathlib.Path(self.config)
-        before = config.read_text()
-        config.write_text(before.replace("    ports:", "    planned_hold: 8s\n    ports:"))
-        subprocess.run([*command, "reload"], check=True, stdout=subprocess.DEVNULL)
-        try:
+        with self.planned_hold("8s"):
             wait_until("clients wait", self.is_paused, 10, 0.05)
             self.assertRegex(subprocess.run([*command, "status"], check=True, capture_output=True, text=True).stdout, "no target for [0-9]+ s: .* is about to stop")
-            subprocess.run([*command, "release", "demo/primary"], check=True, stdout=subprocess.DEVNULL)
+            self.run_command("release", "demo/primary")
             wait_until("clients continue", lambda: not self.is_paused(), 5, 0.05)
             self.assertEqual(psql.ask(self.port, "SELECT 1").stdout.strip(), "1")
             self.assertLess(datetime.datetime.now(datetime.UTC), at, "before the scheduled time")
             wait_until("another primary", lambda: self.cluster.primary() is not leader, 30)
-        finally:
-            config.write_text(before)
-            subprocess.run([*command, "reload"], check=True, stdout=subprocess.DEVNULL)
 
     def test_nothing_is_announced_while_paused(self):
         source = [f"etcd3://{self.etcd.address}", "demo", "--yes", *self.login_of_members()]

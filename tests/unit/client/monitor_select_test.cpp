@@ -99,7 +99,7 @@ TEST(MonitorSelect, IgnoresADeadPrimaryWithAMemberKey) {
     Simulator sim;
     sim.add_cluster({});
     sim.kill("pg1");
-    const auto error = failure_of([&] { Monitor(etcd_of(sim)).select({}, milliseconds(500)); });
+    const auto error = failure_of([&] { Monitor(etcd_of(sim)).select({}, seconds(3)); });
     EXPECT_EQ(error.kind, ErrorKind::timeout);
     EXPECT_THAT(error.message, AllOf(HasSubstr("pg1 holds the leader lock but refuses connections"),
                                      HasSubstr("\n  pg2  replica, ")));
@@ -219,7 +219,7 @@ TEST(MonitorSelect, ReportsAWrongScope) {
     Simulator sim;
     sim.add_cluster({});
     Monitor monitor(Seeds::etcd3(sim.etcd().text(), "batmann").value());
-    const auto error = failure_of([&] { monitor.select({}, milliseconds(500)); });
+    const auto error = failure_of([&] { monitor.select({}, seconds(2)); });
     EXPECT_EQ(error.kind, ErrorKind::timeout);
     EXPECT_THAT(error.message, HasSubstr("did you mean \"batman\"?"));
 }

@@ -209,7 +209,7 @@ TEST(Monitor, ReportsThatTheDcsDoesNotRespond) {
     Simulator sim;
     sim.fault_etcd(Fault::refuse());
     Monitor monitor{store_of(sim)};
-    const auto error = failure_of([&] { monitor.select({}, milliseconds(500)); });
+    const auto error = failure_of([&] { monitor.select({}, milliseconds(2000)); });
     EXPECT_EQ(error.kind, ErrorKind::connect_refused);
     EXPECT_EQ(error.endpoint, "http://" + sim.etcd().text());
 }

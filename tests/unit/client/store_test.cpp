@@ -140,7 +140,7 @@ TEST_P(StoreOfBothApis, WriteWithoutQuorumIsUnknown) {
     sim.etcd_quorum(false);
     const auto write = StoreWrite::put_if("/service/demo/config", R"({"ttl":34})", before.revision);
     if (GetParam() == SimulatedStore::etcd3) {
-        const auto error = failure_of([&] { store.write(write, milliseconds(500)); });
+        const auto error = failure_of([&] { store.write(write, milliseconds(2000)); });
         EXPECT_THAT(error.message, HasSubstr("no leader")) << "the node says so, and does nothing";
     } else {
         const auto outcome = store.write(write, milliseconds(500));

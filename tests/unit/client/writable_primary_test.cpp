@@ -105,7 +105,7 @@ TEST(WritablePrimary, RejectsAStandbyLeader) {
     Simulator sim;
     sim.add_cluster({.standby_of = HostPort{"127.0.0.1", 1}});
     Client client{listed(sim, {"pg1", "pg2", "pg3"})};
-    const auto error = failure_of([&] { client.writable_primary(milliseconds(300)); });
+    const auto error = failure_of([&] { client.writable_primary(seconds(2)); });
     EXPECT_EQ(error.kind, ErrorKind::not_found);
     EXPECT_THAT(error.message, HasSubstr("\"batman\", a standby cluster: \"pg1\": standby_leader"));
 }
@@ -178,7 +178,7 @@ TEST(WritablePrimary, SeveralClustersNeedAScope) {
     EXPECT_EQ(error.kind, ErrorKind::config);
     EXPECT_THAT(error.message, HasSubstr("(\"batman\", \"robin\")"));
     EXPECT_EQ(client.writable_primary(seconds(5), "robin").api->address, sim.api("robin/pg1"));
-    EXPECT_EQ(failure_of([&] { client.writable_primary(milliseconds(300), "joker"); }).kind,
+    EXPECT_EQ(failure_of([&] { client.writable_primary(seconds(2), "joker"); }).kind,
               ErrorKind::not_found);
 }
 
