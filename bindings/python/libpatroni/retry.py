@@ -74,5 +74,8 @@ def _is_lost_connection(error: BaseException, classes: set[str]) -> bool:
     if classes & {"psycopg2.InterfaceError", "asyncpg.InterfaceError"}:
         # The end of a transaction block raises this error after the original one. Any misuse of the driver has the same class.
         return any(text in str(error) for text in ("connection already closed", "connection is closed", "released back to the pool"))
+    if "asyncpg.InternalClientError" in classes:
+        # asyncpg is in this state if the server has sent a FATAL error to an idle connection, and has not closed it yet.
+        return "another operation (2) is in progress" in str(error)
     is_plain = type(error).__name__ == "DatabaseError" and "psycopg2.DatabaseError" in classes
     return is_plain or bool(classes & {"psycopg.OperationalError", "psycopg2.OperationalError"})

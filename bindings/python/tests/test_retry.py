@@ -1,5 +1,7 @@
 """`is_retryable` for errors before a connection exists. test_pools.py has the errors of real servers."""
 
+import asyncio
+
 import pytest
 
 from libpatroni import PatroniError, is_retryable
@@ -18,9 +20,42 @@ def error_of(function, *arguments, **options):
     return caught.value
 
 
+def message(kind, body):
+    """Returns a message of PostgreSQL's protocol."""
+    return kind + (len(body) + 4).to_bytes(4, "big") + body
+
+
 def test_other_errors_are_not_retryable():
     for error in (ValueError(), ConnectionResetError(), TimeoutError(), psycopg_pool.PoolClosed(), PatroniError("a defect")):
         assert not is_retryable(error, before_commit=True, idempotent=True)
+
+
+def test_asyncpg_after_a_fatal_error_on_an_idle_connection():
+    asyncpg = pytest.importorskip("asyncpg")
+
+    async def serve(reader, writer):
+        await reader.read(1000)
+        writer.write(message(b"R", bytes(4)) + message(b"S", b"server_version\x0015.0\0") + message(b"Z", b"I"))
+        await is_connected.wait()
+        writer.write(message(b"E", b"SFATAL\0C57P01\0Mterminating connection\0\0"))
+        await reader.read()
+
+    async def run():
+        nonlocal is_connected
+        is_connected = asyncio.Event()
+        async with await asyncio.start_server(serve, "127.0.0.1", 0) as server:
+            connection = await asyncpg.connect(host="127.0.0.1", port=server.sockets[0].getsockname()[1], user="app", ssl=False)
+            is_connected.set()
+            await asyncio.sleep(1)
+            try:
+                await connection.execute("SELECT 1", timeout=5)
+            finally:
+                connection.terminate()
+
+    is_connected = None
+    error = error_of(asyncio.run, run())
+    assert is_retryable(error, idempotent=True), repr(error)
+    assert not is_retryable(asyncpg.InternalClientError("a defect"), idempotent=True)
 
 
 def test_errors_of_the_monitor(fake):
