@@ -136,10 +136,9 @@ Result<void> ClusterChanger::send(OperationReport& report) {
     const bool lacks_password = result->outcome.reason == patroni::Reason::not_authenticated &&
                                 access_.source().seeds.kubernetes.through_api_server;
     // A Role can allow pods/exec, but neither pods/proxy nor writes to the DCS.
-    const bool lacks_permission =
-        result->outcome.reason == patroni::Reason::access_denied &&
-        access_.source().seeds.kind == patroni::Seeds::Kind::kubernetes &&
-        result->outcome.message.starts_with("no response from the member");
+    const bool lacks_permission = result->outcome.reason == patroni::Reason::access_denied &&
+                                  access_.source().seeds.kind == patroni::Seeds::Kind::kubernetes &&
+                                  report.plan.leader_request && result->store;
     if (lacks_password || lacks_permission ||
         result->outcome.reason == patroni::Reason::certificate_required) {
         change_in_pod(report.plan, *result);
