@@ -175,7 +175,7 @@ void MemberPoll::merge_known_members() {
         *known = {};
         return;
     }
-    // With the address, because the members of a list have no names.
+    // The key includes the address, because the members of a list have no names.
     std::map<std::pair<MemberKey, std::optional<Origin>>, std::optional<WallTime>> silent_since;
     if (wall_now() - known->found_at < k_max_gap) {
         for (const DiscoveredMember& member : known->members) {
@@ -186,8 +186,7 @@ void MemberPoll::merge_known_members() {
     }
     std::set<MemberKey> listed;
     for (DiscoveredMember& member : discovery_.members) {
-        const auto before = silent_since.empty() ? silent_since.end()
-                                                 : silent_since.find({key_of(member), member.api});
+        const auto before = silent_since.find({key_of(member), member.api});
         member.silent_since = before != silent_since.end() ? before->second : std::nullopt;
         listed.insert(listed.end(), key_of(member));
     }

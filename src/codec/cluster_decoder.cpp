@@ -138,17 +138,14 @@ private:
 
     void decode_members() {
         constexpr std::string_view prefix = "members/";
-        // '0' follows '/'.
-        const auto first = keys_.lower_bound(prefix);
-        const auto last = keys_.lower_bound("members0");
-        cluster_.members.reserve(static_cast<std::size_t>(std::distance(first, last)));
         std::set<std::string, std::less<>> standbys;
         if (cluster_.sync) {
             for (const std::string& name : cluster_.sync->standbys) {
                 standbys.insert(to_lower(name));
             }
         }
-        for (auto entry = first; entry != last; ++entry) {
+        for (auto entry = keys_.lower_bound(prefix);
+             entry != keys_.end() && entry->first.starts_with(prefix); ++entry) {
             const std::string_view name = std::string_view(entry->first).substr(prefix.size());
             // Not a member key.
             if (name.empty() || name.find('/') != std::string_view::npos) {

@@ -83,10 +83,8 @@ void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntr
 }
 
 std::string leader_of(const Cluster& cluster, std::string_view member) {
-    const auto published =
-        std::ranges::lower_bound(cluster.members, member, {}, &PublishedMember::name);
-    return published != cluster.members.end() && published->name == member &&
-                   parse_role(published->role_reported) == Role::primary
+    const PublishedMember* published = cluster.find(member);
+    return published != nullptr && parse_role(published->role_reported) == Role::primary
                ? published->name
                : cluster.leader.value_or("");
 }

@@ -148,7 +148,8 @@ std::vector<DiscoveredMember> Discovery::vanished(
         const std::string name = member.name.value_or("");
         const WallTime last = member.seen_at.value_or(found_at);
         if (member.name && (member.is_forgotten || now - last < k_missed) &&
-            (member.scope ? !named.contains({*member.scope, name}) && !named.contains({"", name})
+            !named.contains({"", name}) &&
+            (member.scope ? !named.contains({*member.scope, name})
                           : std::ranges::none_of(
                                 named, [&](const auto& one) { return one.second == name; }))) {
             found.push_back(member);
@@ -163,15 +164,12 @@ std::vector<DiscoveredMember> Discovery::vanished(
 void Discovery::remember(std::vector<DiscoveredMember> named, WallTime now) {
     std::set<std::pair<std::string, std::string>> names;
     std::map<std::pair<std::string, std::string>, const DiscoveredMember*> before;
-    if (std::ranges::any_of(named,
-                            [](const DiscoveredMember& member) { return member.led_by.empty(); })) {
-        for (const DiscoveredMember& member : members) {
-            before.try_emplace({member.scope.value_or(""), member.name.value_or("")}, &member);
-        }
+    for (const DiscoveredMember& member : members) {
+        before.try_emplace({member.scope.value_or(""), member.name.value_or("")}, &member);
     }
     for (DiscoveredMember& member : named) {
         const std::pair key(member.scope.value_or(""), member.name.value_or(""));
-        names.insert(names.end(), key);
+        names.insert(key);
         if (const auto known = before.find(key); known != before.end() && member.led_by.empty()) {
             member.led_by = known->second->led_by;
         }

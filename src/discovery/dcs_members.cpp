@@ -67,9 +67,6 @@ std::vector<Problem> certificate_problems(const dcs::Snapshot& snapshot) {
 }
 
 void add_cluster(Discovery& discovery, Cluster cluster) {
-    if (discovery.members.empty()) {
-        discovery.members.reserve(cluster.members.size());
-    }
     for (const PublishedMember& published : cluster.members) {
         DiscoveredMember& member = discovery.members.emplace_back();
         member.name = published.name;

@@ -18,7 +18,7 @@ std::optional<std::string_view> find_header(const std::vector<Header>& headers,
     return std::nullopt;
 }
 
-/// std::get_time would need as long as the rest of the exchange.
+/// Reads only the format that servers must send (RFC 9110). std::get_time is too slow.
 std::optional<WallTime> date_of(const Response& response) {
     using namespace std::chrono;
     constexpr std::string_view k_form = "Sun, 06 Nov 1994 08:49:37";

@@ -94,6 +94,14 @@ TEST(Etcd3, AMissingPrefixIsAnEmptySnapshot) {
     }
 }
 
+TEST(Etcd3, AValueThatLooksLikeTheFieldMoreDoesNotEndTheRead) {
+    ReadPrefix prefix("/s/", {});
+    prefix.start();
+    const std::string first = page({{"/s/a", decode_base64("more").value()}}, true, "77");
+    const auto second = expect_step<Request>(prefix.resume(response(200, first)));
+    EXPECT_EQ(decode_base64(field(second, "key")), std::string("/s/a") + '\0');
+}
+
 TEST(Etcd3, PagesContinueAfterTheLastKeyAtTheFirstRevision) {
     ReadPrefix prefix("/s/", {});
     EXPECT_EQ(field(prefix.start(), "revision"), "(none)");
