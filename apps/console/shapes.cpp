@@ -168,7 +168,8 @@ std::string shortened(std::string_view name, std::size_t max) {
     if (points.size() <= max) {
         return std::string(name);
     }
-    points.replace(max / 2, points.size() - max + 1, U"…");
+    points.erase(max / 2, points.size() - max);
+    points[max / 2] = U'…';
     std::string text;
     for (const char32_t point : points) {
         patroni::append_utf8(text, point);
