@@ -14,7 +14,7 @@ namespace {
 /// Parts of the time that is left.
 constexpr int k_overview_percent = 90;
 constexpr int k_detail_percent = 50;
-/// A later member may be hung. The leader can change in that time.
+/// An older early response is not used: the leader can change while a hung member delays the round.
 constexpr std::chrono::seconds k_max_early_age{1};
 /// The candidates for `GET /cluster` share the time. In a large cluster, an equal share would be
 /// too short for any of them.
@@ -74,7 +74,7 @@ void ClusterRequests::on_observation(std::size_t member) {
     }
     const auto [entry, is_first] = early_.try_emplace(*identity, EarlyRequests{member});
     EarlyRequests& early = entry->second;
-    if (is_first || std::exchange(early.has_started, true)) {
+    if (is_first || early.overview || early.config) {
         return;
     }
     if (!discovery.seed_overview) {
@@ -82,11 +82,11 @@ void ClusterRequests::on_observation(std::size_t member) {
                       early.overview.emplace().receiver());
     }
     if (wants_config_) {
-        // Patroni responds from memory. If it is slow, it is waiting for its DCS, and get_config
-        // uses another member.
+        // Patroni responds from its cached copy of the DCS. Without one it reads the DCS, which can
+        // hang. So the limit is short, and get_config then uses another member.
         const auto limit = std::chrono::steady_clock::now() + std::chrono::milliseconds(100) +
                            4 * members_.observations()[member].round_trip;
-        send<GetConfig>(member, std::min(limit, part_of(deadline_, k_detail_percent / 2)),
+        send<GetConfig>(member, std::min(limit, deadline_for(member, k_detail_percent / 2)),
                         early.config.emplace().receiver());
     }
 }
@@ -104,18 +104,18 @@ void ClusterRequests::get_overview(std::size_t member, std::size_t candidates,
 void ClusterRequests::get_config(std::size_t member, Callback<void(Result<Value>)> done) {
     EarlyRequests* early = find_early(member);
     if (early == nullptr || !early->config || !early->config->is_recent()) {
-        return send<GetConfig>(member, part_of(deadline_, k_detail_percent), std::move(done));
+        return send<GetConfig>(member, deadline_for(member, k_detail_percent), std::move(done));
     }
     early->config->then([this, member, done = std::move(done)](Result<Value> config) mutable {
         if (config || is_cancelled_) {
             return done(std::move(config));
         }
-        send<GetConfig>(member, part_of(deadline_, k_detail_percent), std::move(done));
+        send<GetConfig>(member, deadline_for(member, k_detail_percent), std::move(done));
     });
 }
 
 void ClusterRequests::get_history(std::size_t member, Callback<void(Result<History>)> done) {
-    send<GetHistory>(member, part_of(deadline_, k_detail_percent), std::move(done));
+    send<GetHistory>(member, deadline_for(member, k_detail_percent), std::move(done));
 }
 
 /// Returns nullopt if the member's cluster is known only after all members have responded.
@@ -134,11 +134,19 @@ ClusterRequests::EarlyRequests* ClusterRequests::find_early(std::size_t member) 
     return found == early_.end() ? nullptr : &found->second;
 }
 
+/// A slow member gets more than `percent` of the time: twice as long as its `GET /patroni` took.
+transport::SteadyTime ClusterRequests::deadline_for(std::size_t member, int percent) const {
+    const auto expected =
+        std::chrono::steady_clock::now() + 2 * members_.observations()[member].round_trip;
+    return std::max(part_of(deadline_, percent),
+                    std::min(expected, part_of(deadline_, k_overview_percent)));
+}
+
 void ClusterRequests::send_overview(std::size_t member, std::size_t candidates,
                                     Callback<void(Result<ClusterOverview>)> done) {
     const int percent = k_overview_percent / static_cast<int>(std::min(candidates, k_max_shares));
     operations_.push_back(
-        rest::get_cluster(http_, members_.access(member, part_of(deadline_, percent)),
+        rest::get_cluster(http_, members_.access(member, deadline_for(member, percent)),
                           [owner = owner_.lock(),
                            done = std::move(done)](Result<rest::ClusterResponse> response) mutable {
                               done(rest::overview_of(std::move(response)));

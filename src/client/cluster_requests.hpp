@@ -58,7 +58,6 @@ private:
     };
     struct EarlyRequests {
         std::size_t first_member = 0;
-        bool has_started = false;
         std::optional<Early<ClusterOverview>> overview = {};
         std::optional<Early<Value>> config = {};
     };
@@ -66,6 +65,7 @@ private:
 
     std::optional<Identity> identity_of(std::size_t member) const;
     EarlyRequests* find_early(std::size_t member);
+    transport::SteadyTime deadline_for(std::size_t member, int percent) const;
     void send_overview(std::size_t member, std::size_t candidates,
                        Callback<void(Result<ClusterOverview>)> done);
     template <class Request>

@@ -18,7 +18,7 @@ namespace patroni {
 /// The work behind `Client::status`, with one deadline:
 /// 1. A MemberPoll discovers and queries all members.
 /// 2. One member of each cluster is queried for `GET /cluster`, unless the DCS or the seed has
-///    described the cluster. ClusterRequests starts with this during step 1.
+///    described the cluster. ClusterRequests can send this request during step 1.
 /// 3. src/topology makes the report.
 ///
 /// The object keeps itself alive until `done` was called.
@@ -46,6 +46,7 @@ private:
     void query_config(std::size_t overview);
     void query_history(std::size_t overview);
     void check_former_leaders(std::size_t overview);
+    void add_config_problem(std::size_t member, const Error& error);
     void end_query();
     void finish();
 
@@ -57,6 +58,7 @@ private:
     std::shared_ptr<MemberPoll> members_;
     ClusterRequests requests_;
     std::vector<topology::OverviewAnswer> overviews_;
+    std::vector<Problem> problems_;
     std::size_t pending_ = 0;
     bool is_cancelled_ = false;
     std::vector<Operation> operations_;

@@ -48,16 +48,25 @@ protected:
     std::vector<std::string> names;  ///< In the order of the discovery.
 };
 
-TEST_F(StatusOfAList, ReadsTheClusterBeforeTheLastMemberResponds) {
-    start(3);
-    sim.fault(names[2], Fault::silent());
-    Runtime runtime;
-    Client client(runtime, seeds);
-    std::optional<Result<StatusReport>> report;
-    client.start_status(60s, [&](Result<StatusReport> result) { report = std::move(result); });
-    for (int turn = 0; turn < 1000 && requests(0) + requests(1) < 4; ++turn) {
-        runtime.run_for(10ms);
+/// A round in which the last member is hung, after the early requests have reached the others.
+class StatusWithAHungMember : public StatusOfAList {
+protected:
+    StatusWithAHungMember() {
+        start(3);
+        sim.fault(names[2], Fault::silent());
+        client.emplace(runtime, seeds);
+        client->start_status(60s, [&](Result<StatusReport> result) { report = std::move(result); });
+        for (int turn = 0; turn < 1000 && requests(0) + requests(1) < 4; ++turn) {
+            runtime.run_for(10ms);
+        }
     }
+
+    Runtime runtime;
+    std::optional<Client> client;
+    std::optional<Result<StatusReport>> report;
+};
+
+TEST_F(StatusWithAHungMember, ReadsTheClusterBeforeTheLastMemberResponds) {
     EXPECT_EQ(requests(0), 2U) << "GET /cluster";
     EXPECT_EQ(requests(1), 2U) << "GET /config";
     EXPECT_FALSE(report);
@@ -69,16 +78,7 @@ TEST_F(StatusOfAList, ReadsTheClusterBeforeTheLastMemberResponds) {
     EXPECT_EQ(cluster.ttl, k_ttl);
 }
 
-TEST_F(StatusOfAList, ReadsTheClusterAgainAfterALongWait) {
-    start(3);
-    sim.fault(names[2], Fault::silent());
-    Runtime runtime;
-    Client client(runtime, seeds);
-    std::optional<Result<StatusReport>> report;
-    client.start_status(60s, [&](Result<StatusReport> result) { report = std::move(result); });
-    for (int turn = 0; turn < 1000 && requests(0) < 2; ++turn) {
-        runtime.run_for(10ms);
-    }
+TEST_F(StatusWithAHungMember, ReadsTheClusterAgainAfterALongWait) {
     sim.promote("pg2");
     runtime.run_for(2s);
     sim.clear_fault(names[2]);
@@ -117,6 +117,30 @@ TEST_F(StatusOfAList, UsesOtherMembersIfEarlyRequestsFail) {
         EXPECT_EQ(cluster.ttl, k_ttl);
         EXPECT_TRUE(cluster.problems.empty());
     }
+}
+
+TEST_F(StatusOfAList, WaitsForMembersThatAreAllSlow) {
+    start(3);
+    for (const std::string& name : names) {
+        sim.fault(name, Fault::slow(530, 1300ms));  // /patroni and /cluster have two parts.
+    }
+    const StatusReport report = Client(seeds).status(5s);
+    EXPECT_EQ(report.clusters.at(0).lock_holder, "pg1");
+    EXPECT_EQ(report.clusters.at(0).ttl, k_ttl);
+    EXPECT_TRUE(report.problems.empty());
+    EXPECT_GE(report.elapsed, 2600ms) << "both requests were slow";
+}
+
+TEST_F(StatusOfAList, ReportsThatTheConfigurationWasNotRead) {
+    start(3);
+    for (const std::string& name : names) {
+        sim.fault(name, Fault::garbage().on("/config"));
+    }
+    const StatusReport report = Client(seeds).status(10s);
+    ASSERT_EQ(report.problems.size(), 1U);
+    EXPECT_EQ(report.problems[0].kind, "config_unread");
+    EXPECT_EQ(report.problems[0].where, sim.api(names[0]).text());
+    EXPECT_TRUE(report.problems[0].message.starts_with("GET /config: "));
 }
 
 TEST_F(StatusOfAList, NeedsFewMoreRequestsForAHundredMembers) {
