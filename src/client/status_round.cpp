@@ -117,20 +117,10 @@ void StatusRound::query_config(std::size_t overview) {
         if (config) {
             overviews_[overview].overview->config = *std::move(config);
         } else {
-            add_config_problem(overviews_[overview].member, config.error());
+            overviews_[overview].config_error = std::move(config).error();
         }
         end_query();
     });
-}
-
-void StatusRound::add_config_problem(std::size_t member, const Error& error) {
-    if (error.kind == ErrorKind::not_found) {  // The DCS has no config key.
-        return;
-    }
-    problems_.push_back(
-        {"config_unread", members_->discovery().members[member].display_name(),
-         error.message +
-             ". The verdict may miss problems that depend on settings, such as synchronous_mode"});
 }
 
 /// If only the Patroni of a primary fails, `GET /cluster` no longer lists the member after its key
@@ -184,7 +174,6 @@ void StatusRound::finish() {
     }
     StatusReport report =
         topology::assemble_report(members_->discovery(), members_->observations(), overviews_);
-    report.problems.insert(report.problems.end(), problems_.begin(), problems_.end());
     report.store = members_->discovery().store;
     report.observed_at = wall_now();
     report.elapsed = duration_cast<microseconds>(steady_clock::now() - started_at_);

@@ -46,7 +46,6 @@ private:
     void query_config(std::size_t overview);
     void query_history(std::size_t overview);
     void check_former_leaders(std::size_t overview);
-    void add_config_problem(std::size_t member, const Error& error);
     void end_query();
     void finish();
 
@@ -58,7 +57,6 @@ private:
     std::shared_ptr<MemberPoll> members_;
     ClusterRequests requests_;
     std::vector<topology::OverviewAnswer> overviews_;
-    std::vector<Problem> problems_;
     std::size_t pending_ = 0;
     bool is_cancelled_ = false;
     std::vector<Operation> operations_;

@@ -93,6 +93,7 @@ public:
         const OverviewAnswer* answer = overview_of(group, overviews);
         if (answer != nullptr && answer->overview) {
             view_ = PublishedView(*answer->overview);
+            add_config_problem(*answer);
             return;
         }
         failed_overview_ = answer;
@@ -258,6 +259,16 @@ private:
                  "keeps its role only while every member responds to it"});
         }
         add_unlisted_members();
+    }
+
+    void add_config_problem(const OverviewAnswer& answer) {
+        // not_found: the DCS has no config key.
+        if (answer.config_error && answer.config_error->kind != ErrorKind::not_found) {
+            list_problems_.push_back(
+                {"config_unread", discovery_.members[answer.member].display_name(),
+                 answer.config_error->message + ". The verdict may miss problems that depend on "
+                                                "settings, such as synchronous_mode"});
+        }
     }
 
     void add_group_problems() {

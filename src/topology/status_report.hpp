@@ -14,6 +14,7 @@ namespace patroni::topology {
 struct OverviewAnswer {
     std::size_t member = 0;  ///< Index into Discovery::members.
     Result<ClusterOverview> overview;
+    std::optional<Error> config_error = {};  ///< Of `GET /config`.
 };
 
 /// Returns the response that the discovery already has from the seed.
