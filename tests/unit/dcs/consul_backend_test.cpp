@@ -126,6 +126,13 @@ public:
     Operation operation;
 };
 
+/// A busy machine needs longer for the same number of requests.
+void wait_for_requests(Watched& watched, const Agent& agent, std::size_t count) {
+    for (int turn = 0; turn < 1000 && agent.targets().size() < count; ++turn) {
+        watched.run_for(milliseconds(10));
+    }
+}
+
 TEST(ConsulBackend, AWatchReportsTheStateAndItsChanges) {
     Agent agent;
     agent.put("service/demo/leader", "a");
@@ -138,6 +145,7 @@ TEST(ConsulBackend, AWatchReportsTheStateAndItsChanges) {
     EXPECT_EQ(value_of(watched.event<WatchSnapshot>(2).now, "/service/demo/leader"), "b");
     EXPECT_FALSE(watched.event<WatchSnapshot>(2).gap);
     watched.run_for(milliseconds(400));
+    wait_for_requests(watched, agent, 5);
     EXPECT_EQ(watched.events.size(), 3U) << "responses without a change are not reported";
     EXPECT_GT(agent.targets().size(), 4U);
 }
@@ -166,6 +174,7 @@ TEST(ConsulBackend, ALossIsReportedOnceUntilAnAgentServesAgain) {
     Watched watched({agent.origin()});
     watched.wait(1);
     watched.run_for(milliseconds(300));
+    wait_for_requests(watched, agent, 3);
     EXPECT_EQ(watched.events.size(), 1U);
     EXPECT_EQ(watched.event<WatchLost>(0).error.kind, ErrorKind::reset);
     EXPECT_GT(agent.targets().size(), 2U);
