@@ -14,6 +14,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <new>
 #include <string>
 #include <unistd.h>
@@ -141,17 +142,22 @@ protected:
         }
     }
 
-    template <class Call>
-    void fail_at_every_index(const char* name, Call call) {
+    /// `after_each` runs after every call, while no allocation fails.
+    void fail_at_every_index(
+        const char* name, const std::function<void()>& call,
+        const std::function<void()>& after_each = [] {}) {
         call();
+        after_each();
         wait_for_the_end();
         const std::size_t descriptors = open_descriptors();
         constexpr long k_many = 1'000'000;
         t_allocations_left = k_many;
         call();
         const long needed = k_many - std::exchange(t_allocations_left, -1);
+        after_each();
         long n = 0;
         while (fails_at(n, call)) {
+            after_each();
             ++n;
         }
         // The number varies a little with the sizes of the received pieces.
@@ -214,20 +220,21 @@ TEST_P(AllocationFailure, AtEveryIndexOfAWrite) {
     with.user = "admin";
     with.password = Secret("secret");
     const Reinitialize request{.force = true};  // The leader rejects it, so nothing changes.
+    const auto write = [&] {
+        Member member(origin.text(), with);
+        EXPECT_EQ(member.call(request, {.timeout = k_ample}).data.reason, Reason::is_leader);
+    };
+    std::size_t before = 0;
     std::size_t most = 0;
-    fail_at_every_index("write", [&] {
-        const std::size_t before = sim_.traffic("pg1").requests;
-        try {
-            Member member(origin.text(), with);
-            const Outcome outcome = member.call(request, {.timeout = k_ample}).data;
-            EXPECT_EQ(outcome.reason, Reason::is_leader);
-        } catch (...) {
-            t_allocations_left = -1;
-            most = std::max(most, sim_.traffic("pg1").requests - before);
-            throw;
-        }
-        most = std::max(most, sim_.traffic("pg1").requests - before);
-    });
+    const auto count_requests = [&] {
+        // The simulator may read a request after its call has thrown. It accepts connections in
+        // order, so it has accepted all earlier ones when it responds to this query.
+        Member(origin.text(), with).call(GetStatus{}, {.timeout = k_ample});
+        wait_for_the_end();
+        const std::size_t requests = sim_.traffic("pg1").requests;
+        most = std::max(most, requests - std::exchange(before, requests) - 1);
+    };
+    fail_at_every_index("write", write, count_requests);
     EXPECT_EQ(most, 2U);  // GET /patroni and the write.
 }
 
