@@ -4,6 +4,7 @@
 #include "codec/dynamic_config.hpp"
 #include "codec/setting_value.hpp"
 #include "topology/member_health.hpp"
+#include "topology/selection.hpp"
 
 #include <algorithm>
 
@@ -70,11 +71,13 @@ SyncSummary stored_sync(const Cluster& cluster) {
     return sync;
 }
 
-/// Standbys report whether they are synchronous until a ttl after they have lost the DCS.
-SyncSummary sync_from_standbys(const ClusterStatus& cluster) {
+/// Uses the roles of `GET /cluster`, or those that the standbys report. Standbys report whether
+/// they are synchronous until a ttl after they have lost the DCS.
+template <class Members>
+SyncSummary sync_from_roles(const Members& members) {
     SyncSummary sync;
-    for (const MemberHealth& member : cluster.members) {
-        if (member.role == Role::sync_standby || member.role == Role::quorum_standby) {
+    for (const auto& member : members) {
+        if (is_sync(member.role)) {
             sync.standbys.push_back(member.name);
             sync.quorum_mode = member.role == Role::quorum_standby;
         }
@@ -82,7 +85,8 @@ SyncSummary sync_from_standbys(const ClusterStatus& cluster) {
     return sync;
 }
 
-/// The primary always reports it, but also other clients such as pg_receivewal.
+/// The primary always reports it, but also for standbys that Patroni has not chosen: in strict mode
+/// synchronous_standby_names can be '*'.
 SyncSummary sync_from_primary(const ClusterStatus& cluster) {
     SyncSummary sync;
     for (const MemberHealth& primary : cluster.members) {
@@ -107,11 +111,12 @@ std::optional<SyncSummary> find_sync(const ClusterStatus& cluster, const Publish
     if (published.cluster() != nullptr && published.cluster()->sync) {
         return stored_sync(*published.cluster());
     }
-    auto sync = sync_from_standbys(cluster);
+    auto sync = sync_from_roles(cluster.members);
     const bool may_be_synchronous =
         published.config().is_null() ? is_store_silent : codec::is_synchronous(published.config());
     if (sync.standbys.empty() && published.cluster() == nullptr && may_be_synchronous) {
-        sync = sync_from_primary(cluster);
+        sync = published.lock_known() ? sync_from_roles(published.members())
+                                      : sync_from_primary(cluster);
     }
     return sync.standbys.empty() ? std::nullopt : std::optional(std::move(sync));
 }

@@ -21,10 +21,6 @@ bool has_running_state(const TopologyMember& member) {
     return member.state == "running" || member.state == "streaming";
 }
 
-bool is_sync(Role role) {
-    return role == Role::sync_standby || role == Role::quorum_standby;
-}
-
 /// Patroni compares tags as text, ignoring case.
 bool has_tag(const Value& tags, std::string_view name, std::string_view wanted) {
     const Value* tag = tags.find(name);
@@ -101,6 +97,10 @@ std::string mismatch_reason(const TopologyMember& member, const Selector& select
         }
     }
     return selector.target == Target::primary ? "" : state_mismatch(member, selector.max_lag_bytes);
+}
+
+bool is_sync(Role role) {
+    return role == Role::sync_standby || role == Role::quorum_standby;
 }
 
 bool is_standby(Role role) {

@@ -8,6 +8,8 @@
 namespace patroni::topology {
 
 bool is_standby(Role role);
+/// True for a synchronous or quorum standby.
+bool is_sync(Role role);
 
 std::vector<const TopologyMember*> matching_members(const Topology& topology,
                                                     const Selector& selector);

@@ -130,7 +130,11 @@ Verdict with_unresponsive_holder(ClusterStatus& cluster, const MemberHealth* hol
     };
     const bool has_key = holder != nullptr && holder->role != Role::gone;
     if (!has_key && cluster.lock_source != FactSource::dcs) {
-        return add("but was not queried, because the source does not list it");
+        // It can be behind an address that it does not publish, such as that of a proxy.
+        return add(
+            std::ranges::count(cluster.members, FactSource::none, &MemberHealth::role_source) > 0
+                ? "but did not respond, or the source does not list it"
+                : "but was not queried, because the source does not list it");
     }
     if (has_key && !holder->discovered.api) {
         return add("but publishes no usable REST API address");

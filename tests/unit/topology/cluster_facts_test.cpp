@@ -77,6 +77,20 @@ TEST(StatusReport, UnlistedMemberIsAProblem) {
     EXPECT_EQ(cluster.verdict, Verdict::degraded);
 }
 
+TEST(StatusReport, AnUnresponsiveAddressMayBeTheLeader) {
+    Picture picture;
+    picture.answers("r", replica_at(5, 5));
+    picture.overview(
+        0, overview_of({published("p", Role::primary), published("r", Role::replica, 0)}));
+    const auto has_message = [](const char* text) {
+        return ::testing::Contains(
+            ::testing::Field(&ClusterProblem::message, ::testing::HasSubstr(text)));
+    };
+    EXPECT_THAT(picture.only().problems, has_message("was not queried"));
+    picture.silent("");  // A proxy, for example: no member publishes this address.
+    EXPECT_THAT(picture.only().problems, has_message("did not respond"));
+}
+
 TEST(StatusReport, PostgresAddressOfDiscoveryTakesPrecedence) {
     auto record = published("p", Role::primary);
     record.postgres = HostPort{"172.17.0.2", 5432};  // Of the container.

@@ -13,6 +13,7 @@ using ::testing::Contains;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
+using ::testing::Not;
 
 /// A healthy primary "p" and replica "r" with this configuration in the DCS.
 Picture two_members(const char* config, MemberStatus primary = primary_at(1000),
@@ -63,6 +64,24 @@ TEST(SyncProblems, MissingSynchronousStandby) {
         problem_kinds(two_members(plain, primary_with_standby("streaming", "async")).only()),
         Contains("not_synchronous"));
     EXPECT_THAT(problem_kinds(two_members("{}").only()), IsEmpty());
+}
+
+/// In strict mode Patroni sets synchronous_standby_names to '*' until it has chosen a standby.
+TEST(SyncProblems, GetClusterShowsWhetherPatroniHasChosenTheStandby) {
+    const auto problems = [](Role published_role) {
+        auto overview =
+            overview_of({published("p", Role::primary), published("r", published_role, 0)});
+        overview.config =
+            codec::parse_json(R"({"synchronous_mode": true, "synchronous_mode_strict": true})")
+                .value();
+        Picture picture;
+        picture.answers("p", primary_with_standby("streaming", "sync"))
+            .answers("r", replica_at(1000, 1000))
+            .overview(0, overview);
+        return problem_kinds(picture.only());
+    };
+    EXPECT_THAT(problems(Role::replica), Contains("not_synchronous"));
+    EXPECT_THAT(problems(Role::sync_standby), Not(Contains("not_synchronous")));
 }
 
 TEST(SyncProblems, SingleNode) {
