@@ -5,6 +5,10 @@
 namespace patroni::simulation {
 namespace {
 
+/// Without this limit, each catch-up on an overloaded machine would take longer than the one
+/// before, and the servers would stop responding.
+constexpr std::chrono::milliseconds k_max_catch_up{250};
+
 WallTime system_time() {
     return std::chrono::floor<WallTime::duration>(std::chrono::system_clock::now());
 }
@@ -43,7 +47,8 @@ void Clock::run(double scale) {
 /// An event may call this as well. The time is already right while events run.
 void Clock::catch_up() {
     if (scale_ > 0 && !running_) {
-        run_until(std::max(time_, real_time_now()));
+        run_until(std::max(time_, real_time_now()),
+                  std::chrono::steady_clock::now() + k_max_catch_up);
     }
 }
 
@@ -54,12 +59,15 @@ void Clock::stop() {
 }
 
 /// Each event runs with the clock at its own time, so delays that it requests are exact.
-void Clock::run_until(SimulatedMoment moment) {
+void Clock::run_until(SimulatedMoment moment, RealTime limit) {
     running_ = true;
     while (!events_.empty() && events_.begin()->first <= moment) {
         auto event = events_.extract(events_.begin());
         pass_until(event.key());
         event.mapped()();
+        if (std::chrono::steady_clock::now() > limit) {
+            moment = time_;  // The timer continues from here.
+        }
     }
     pass_until(moment);
     running_ = false;

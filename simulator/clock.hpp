@@ -38,6 +38,7 @@ public:
     /// `scale` is simulated seconds per real second. 0: only `advance` moves the time.
     void run(double scale);
     /// Runs the events that are due in real time. Call it before reading any cluster state.
+    /// If the events are too slow, the time falls behind.
     void catch_up();
     /// The listener is called after the time has moved and before the events that are due.
     void when_time_passes(std::function<void()> listener) { listener_ = std::move(listener); }
@@ -47,7 +48,7 @@ public:
 private:
     using RealTime = std::chrono::steady_clock::time_point;
 
-    void run_until(SimulatedMoment moment);
+    void run_until(SimulatedMoment moment, RealTime limit = RealTime::max());
     void pass_until(SimulatedMoment moment);
     SimulatedMoment real_time_now() const;
     void arm();

@@ -312,7 +312,8 @@ public:
     /// Advances the simulated time, with all events in it: HA loops, expired keys, switchovers and
     /// restarts. With real time, this is in addition to the elapsed time.
     void advance(std::chrono::milliseconds time);
-    /// Lets time pass continuously, `scale` simulated seconds per real second.
+    /// Lets time pass continuously, `scale` simulated seconds per real second. It passes more
+    /// slowly while the machine is too slow for that.
     void run_real_time(double scale = 1);
     /// Returns to manual time.
     void stop_time();
