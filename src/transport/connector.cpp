@@ -5,7 +5,10 @@
 #include "transport/tls_stream.hpp"
 
 #include <array>
+#include <cerrno>
 #include <sstream>
+#include <sys/socket.h>
+#include <unistd.h>
 #include <utility>
 
 namespace patroni::transport {
@@ -13,6 +16,22 @@ namespace {
 
 std::string in_ms(std::chrono::milliseconds limit) {
     return " in " + std::to_string(limit.count()) + " ms";
+}
+
+/// Unlike Asio's `open`, it sets close-on-exec. Otherwise a program that the application starts
+/// would keep the connection open.
+boost::system::error_code open_socket(boost::asio::ip::tcp::socket& socket,
+                                      const boost::asio::ip::tcp& protocol) {
+    const int descriptor = ::socket(protocol.family(), SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (descriptor < 0) {
+        return {errno, boost::system::system_category()};
+    }
+    boost::system::error_code ec;
+    socket.assign(protocol, descriptor, ec);
+    if (ec) {
+        ::close(descriptor);
+    }
+    return ec;
 }
 
 }  // namespace
@@ -65,9 +84,8 @@ void Connector::connect_next() {
         trace("connect to ", address_text());
     }
 
-    socket_.emplace(environment_.context);
-    boost::system::error_code ec;
-    socket_->open(endpoint.protocol(), ec);
+    boost::system::error_code ec =
+        open_socket(socket_.emplace(environment_.context), endpoint.protocol());
     if (ec) {
         address_failed(connect_error(ec, address_text()));
         return;

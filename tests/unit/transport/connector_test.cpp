@@ -1,7 +1,11 @@
+#include "transport/connector.hpp"
+
 #include "unit/transport/client_test.hpp"
 #include "unit/transport/fake_resolver.hpp"
 
 #include <boost/asio/ip/address.hpp>
+
+#include <fcntl.h>
 
 namespace patroni::transport::test {
 namespace {
@@ -44,6 +48,22 @@ TEST_F(ConnectorTest, TriesTheNextAddressAfterARefusal) {
     EXPECT_EQ(text_of(fetch(call_to_name("pg1", {endpoint("127.0.0.1", closed_port()),
                                                  endpoint("127.0.0.1", server.port())}))),
               "200 ok");
+}
+
+TEST_F(ConnectorTest, SocketsAreClosedOnExec) {
+    LoopbackServer server(answer_and_close);
+    Deadline deadline(*context_, std::chrono::steady_clock::now() + std::chrono::seconds(10),
+                      [] {});
+    const auto connector = std::make_shared<Connector>(
+        Connector::Environment{*context_, resolver_, deadline, milliseconds(0), nullptr},
+        call_to(server.port()).origin, nullptr);
+    int flags = 0;
+    connector->start([&](Result<std::unique_ptr<Stream>> stream) {
+        flags = ::fcntl(stream.value()->socket().native_handle(), F_GETFD);
+        deadline.stop();
+    });
+    context_->run();
+    EXPECT_EQ(flags, FD_CLOEXEC);
 }
 
 TEST_F(ConnectorTest, TriesTheNextAddressAfterATimeout) {
