@@ -41,6 +41,9 @@ class PodsKubernetes(LabTestCase):
         with self.network:
             return self.cluster.primary()
 
+    def replica(self):
+        return next(member for member in self.cluster.members if member is not self.leader())
+
     def test_1_without_access_to_the_pods(self):
         result = self.patctl("status", *self.source("reader"), "-f", "pretty")
         self.show("status", result)
@@ -78,6 +81,16 @@ class PodsKubernetes(LabTestCase):
             self.assert_exit(result, 0)
             self.assertNotIn("not responding", result.out + result.err)
 
+    def test_3_a_user_without_write_access_gets_kubectl_exec(self):
+        """No container runs here, so a script records the call of kubectl."""
+        folder = self.workspace.folder("kubectl")
+        (folder / "kubectl").write_text('#!/bin/sh\necho "$@" > "$0.arguments"\necho "Error from server (Forbidden): pods/exec"\nexit 1\n')
+        (folder / "kubectl").chmod(0o755)
+        environment = {"PATH": f"{folder}:{os.environ['PATH']}"}
+        result = self.patctl("failover", *self.source("reader"), "demo", "--candidate", self.replica().name, "--yes", environment=environment)
+        self.assertIn("Forbidden", result.out + result.err, result)
+        self.assertIn("-- patronictl failover demo", (folder / "kubectl.arguments").read_text())
+
     def test_3_a_wrong_name_gets_a_hint(self):
         result = self.patctl("restart", *self.source(), "node1", "--dry-run", "-f", "pretty")
         self.assertIn('"node1" is a member of the cluster "demo"', result.out + result.err)
@@ -90,7 +103,7 @@ class PodsKubernetes(LabTestCase):
         self.assert_exit(refused, 2)
 
     def test_4_a_member_that_is_down(self):
-        down = next(member for member in self.cluster.members if member is not self.leader())
+        down = self.replica()
         down.kill()
         result = self.patctl("status", *self.source(), THROUGH, "-f", "json")
         self.assert_exit(result, 3)
