@@ -1,7 +1,7 @@
 // minimal_list PORT BODY
 //
 // The least that `patronictl list` must do: sends one range request to etcd on 127.0.0.1 and prints
-// the response without decoding it. bench/startup.py links it statically.
+// the response without decoding it. bench/startup.py builds it.
 #include <arpa/inet.h>
 #include <stdio.h>
 #include <stdlib.h>

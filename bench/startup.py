@@ -23,6 +23,7 @@ from lab import cluster, parts, workspace
 from lab.etcd import Etcd
 
 MEMORY_RUNS = 5
+WITH_OPENSSL = ["-fPIE", "-pie", "-Wl,-u,TLS_client_method", "-l:libssl.a", "-l:libcrypto.a"]
 
 
 class Program:
@@ -64,11 +65,11 @@ def encoded(text):
     return base64.b64encode(text.encode()).decode()
 
 
-def minimal_list(etcd, folder):
+def minimal_list(etcd, program, link_options):
     """Builds the C program and returns its command line."""
-    subprocess.run([parts.program("cc"), "-O2", "-static", pathlib.Path(__file__).with_name("minimal_list.c"), "-o", folder / "minimal_list"], check=True)
+    subprocess.run([parts.program("cc"), "-O2", pathlib.Path(__file__).with_name("minimal_list.c"), *link_options, "-o", program], check=True)
     body = json.dumps({"key": encoded("/service/demo/"), "range_end": encoded("/service/demo0"), "limit": "1000"})
-    return [folder / "minimal_list", etcd.address.split(":")[1], body]
+    return [program, etcd.address.split(":")[1], body]
 
 
 def programs(members, etcd, patctl, folder):
@@ -80,7 +81,8 @@ def programs(members, etcd, patctl, folder):
         Program("the drop-in's list", [patctl.parent / "patronictl", "-c", config, "list"], environment),
         Program("patctl discover", [patctl, "discover", "-c", config], environment),
         Program("patctl status", [patctl, "status", "-c", config], environment),
-        Program("static C program, the same request", minimal_list(etcd, folder), environment),
+        Program("C program with unused OpenSSL, linked like patctl", minimal_list(etcd, folder / "with_openssl", WITH_OPENSSL), environment),
+        Program("static C program, the same request", minimal_list(etcd, folder / "static", ["-static"]), environment),
     ]
 
 
@@ -140,7 +142,7 @@ def main():
     time.sleep(3)  # every member has published its key
     compared = programs(members, etcd, patctl, space.folder("home"))
     for program in compared:
-        expected = [encoded(f"/service/demo/members/{name}") for name in members.names] if program is compared[-1] else members.names
+        expected = [encoded(f"/service/demo/members/{name}") for name in members.names] if program in compared[-2:] else members.names
         program.check(expected)
         program.check(expected)  # the second run has its files in the page cache
     print(f"{environment(patctl)}; {options.n} runs of each, alternately")
