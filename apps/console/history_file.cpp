@@ -20,10 +20,10 @@ namespace console {
 namespace {
 
 namespace fs = std::filesystem;
+using patroni::Descriptor;
 using patroni::Error;
 using patroni::ErrorKind;
 using patroni::Result;
-using patroni::serve::Descriptor;
 
 /// The application_id of our files: "ptHi". Those of the first releases have none.
 constexpr int k_application_id = 0x70744869;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "serve/descriptor.hpp"
+#include "base/descriptor.hpp"
 
 #include <patroni/result.hpp>
 
@@ -23,7 +23,7 @@ std::string text_at(sqlite3_stmt* row, int column);
 
 struct HistoryFile {
     std::string name;
-    patroni::serve::Descriptor lock;  ///< Excludes other instances of patctl serve.
+    patroni::Descriptor lock;  ///< Excludes other instances of patctl serve.
     Database database;
 };
 

@@ -297,7 +297,7 @@ void serve(const Options& options, Terminal& terminal) {
     configure(site, options, url);
     patroni::serve::Listener listener(runtime.impl().context, log);
     listener.open(address).value();
-    listener.set_handler([&](patroni::serve::Descriptor client) {
+    listener.set_handler([&](patroni::Descriptor client) {
         site.serve(patroni::serve::socket_of(runtime.impl().context, std::move(client)));
     });
     fleet.start();

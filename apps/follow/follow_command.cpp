@@ -78,8 +78,7 @@ void serve_socket(Followed& followed, const std::string& address, Terminal& term
         followed.runtime.impl().context,
         [&](const std::string& line) { terminal.err("patctl: " + line + "\n"); });
     listener.open(patroni::serve::parse_listen_address(address).value(), k_owner_and_group).value();
-    listener.set_handler(
-        [&](patroni::serve::Descriptor client) { clients.add(std::move(client)); });
+    listener.set_handler([&](patroni::Descriptor client) { clients.add(std::move(client)); });
     patroni::serve::notify_systemd("READY=1");
     followed.runtime.run_until_stopped();
 }

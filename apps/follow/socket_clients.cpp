@@ -123,7 +123,7 @@ SocketClients::~SocketClients() {
     }
 }
 
-void SocketClients::add(patroni::serve::Descriptor connection) {
+void SocketClients::add(patroni::Descriptor connection) {
     const auto client = std::make_shared<Connection>(
         *this, patroni::serve::socket_of(followed_.runtime.impl().context, std::move(connection)));
     clients_.insert(client);

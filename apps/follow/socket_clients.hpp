@@ -1,7 +1,7 @@
 #pragma once
 
+#include "base/descriptor.hpp"
 #include "follow/follower.hpp"
-#include "serve/descriptor.hpp"
 
 #include <memory>
 #include <set>
@@ -17,7 +17,7 @@ public:
     SocketClients(const SocketClients&) = delete;
     SocketClients& operator=(const SocketClients&) = delete;
 
-    void add(patroni::serve::Descriptor connection);
+    void add(patroni::Descriptor connection);
     std::size_t size() const noexcept { return clients_.size(); }
 
 private:

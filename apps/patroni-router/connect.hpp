@@ -1,8 +1,8 @@
 #pragma once
 
+#include "base/descriptor.hpp"
 #include "patroni-router/poller.hpp"
 #include "patroni-router/router_settings.hpp"
-#include "serve/descriptor.hpp"
 #include "transport/resolver.hpp"
 
 #include <patroni/callback.hpp>
@@ -15,8 +15,6 @@
 #include <string>
 
 namespace patroni::route {
-
-using serve::Descriptor;
 
 /// `done` is never called within this call. The poller already watches the new socket. Errors:
 /// resolve connect_refused unreachable timeout limit.

@@ -73,7 +73,7 @@ Result<void> ControlServer::open(const Place& place) {
     if (auto opened = listener->open(place.address); !opened) {
         return opened;
     }
-    listener->set_handler([this, server = place.server](serve::Descriptor client) {
+    listener->set_handler([this, server = place.server](Descriptor client) {
         server->serve(serve::socket_of(context_, std::move(client)));
     });
     listeners_[place.address.text()] = std::move(listener);

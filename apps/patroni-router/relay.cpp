@@ -27,7 +27,7 @@ std::optional<std::size_t> send_some(int socket, const char* bytes, std::size_t 
 
 }  // namespace
 
-Relay::Pair::Pair(Relay& relay, serve::Descriptor client, serve::Descriptor server, Bytes& bytes,
+Relay::Pair::Pair(Relay& relay, Descriptor client, Descriptor server, Bytes& bytes,
                   Callback<void(End)> on_end)
     : relay_(relay),
       client_(std::move(client)),
@@ -142,9 +142,8 @@ void Relay::Pair::terminate() {
     ::setsockopt(down_.from, SOL_SOCKET, SO_LINGER, &reset, sizeof reset);
 }
 
-std::shared_ptr<Relay::Pair> Relay::start(serve::Descriptor client, serve::Descriptor server,
-                                          Bytes& bytes, std::string to_client,
-                                          Callback<void(End)> on_end) {
+std::shared_ptr<Relay::Pair> Relay::start(Descriptor client, Descriptor server, Bytes& bytes,
+                                          std::string to_client, Callback<void(End)> on_end) {
     std::shared_ptr<Pair> pair(
         new Pair(*this, std::move(client), std::move(server), bytes, std::move(on_end)));
     pair->is_outside_transaction_ = to_client.ends_with(k_ready_for_query);

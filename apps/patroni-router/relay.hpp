@@ -1,7 +1,7 @@
 #pragma once
 
+#include "base/descriptor.hpp"
 #include "patroni-router/poller.hpp"
-#include "serve/descriptor.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <patroni/callback.hpp>
@@ -56,7 +56,7 @@ public:
             bool is_over = false;  ///< `from` has closed.
             bool is_shut_down = false;
         };
-        Pair(Relay& relay, serve::Descriptor client, serve::Descriptor server, Bytes& bytes,
+        Pair(Relay& relay, Descriptor client, Descriptor server, Bytes& bytes,
              Callback<void(End)> on_end);
 
         void move(Flow& flow, bool may_have_ended);
@@ -66,8 +66,8 @@ public:
         void end(End end);
 
         Relay& relay_;
-        serve::Descriptor client_;
-        serve::Descriptor server_;
+        Descriptor client_;
+        Descriptor server_;
         Flow up_;
         Flow down_;
         bool is_outside_transaction_ = false;
@@ -81,7 +81,7 @@ public:
 
     /// The poller must watch both sockets already. `to_client`: data that the server has sent.
     /// `on_end` is not called within this call, nor after the pair was dropped.
-    std::shared_ptr<Pair> start(serve::Descriptor client, serve::Descriptor server, Bytes& bytes,
+    std::shared_ptr<Pair> start(Descriptor client, Descriptor server, Bytes& bytes,
                                 std::string to_client, Callback<void(End)> on_end);
 
 private:

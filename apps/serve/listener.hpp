@@ -1,6 +1,6 @@
 #pragma once
 
-#include "serve/descriptor.hpp"
+#include "base/descriptor.hpp"
 
 #include <patroni/result.hpp>
 #include <patroni/url.hpp>

@@ -1,9 +1,9 @@
 #include "serve/patctl_process.hpp"
 
+#include "base/descriptor.hpp"
 #include "base/start_program.hpp"
 #include "base/text.hpp"
 #include "codec/json.hpp"
-#include "serve/descriptor.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <boost/asio/buffer.hpp>

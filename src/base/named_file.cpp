@@ -1,5 +1,6 @@
 #include "base/named_file.hpp"
 
+#include "base/descriptor.hpp"
 #include "base/utf8.hpp"
 
 #include <algorithm>
@@ -23,11 +24,6 @@ constexpr std::size_t k_max_line = std::size_t{64} * 1024;
 /// How long to wait for a pipe's writer. Scripts start both at the same time.
 constexpr int k_poll_ms = 100;
 constexpr int k_max_polls = 30;
-
-struct FileCloser {
-    int file;
-    ~FileCloser() { ::close(file); }
-};
 
 Error failed(const std::string& name, const std::string& why, int number = 0) {
     Error error{.kind = ErrorKind::config, .message = "cannot be read: " + why, .endpoint = name};
@@ -150,12 +146,11 @@ Result<std::string> read_part(Part part, int file, const std::string& name) {
 }
 
 Result<std::string> read_named(Part part, const std::string& name) {
-    const int file = ::open(name.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
-    if (file < 0) {
+    const Descriptor file(::open(name.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
+    if (file.number() < 0) {
         return unreadable(name, errno);
     }
-    const FileCloser closer{file};
-    return read_part(part, file, name);
+    return read_part(part, file.number(), name);
 }
 
 Result<std::string> read_named_or_input(Part part, const std::string& name) {

@@ -13,7 +13,7 @@
 namespace follow {
 namespace {
 
-using patroni::serve::Descriptor;
+using patroni::Descriptor;
 using testing::HasSubstr;
 
 class SharedSocket : public patroni::testing::TestWithRuntime {

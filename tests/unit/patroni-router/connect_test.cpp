@@ -70,8 +70,8 @@ protected:
         return address;
     }
 
-    Result<route::Descriptor> connect(const HostPort& server, transport::Endpoints addresses = {}) {
-        std::optional<Result<route::Descriptor>> got;
+    Result<Descriptor> connect(const HostPort& server, transport::Endpoints addresses = {}) {
+        std::optional<Result<Descriptor>> got;
         route::TcpSettings settings;
         settings.connect = std::chrono::milliseconds(200);
         route::connect(poller_, std::make_shared<OneHost>(loop_.context, std::move(addresses)),
@@ -84,14 +84,14 @@ protected:
     static HostPort at(const tcp::endpoint& address) {
         return {address.address().to_string(), address.port()};
     }
-    static std::uint16_t peer_of(const route::Descriptor& socket) {
+    static std::uint16_t peer_of(const Descriptor& socket) {
         return serve::peer_address(socket.number()).port;
     }
 
     EventLoop loop_;
     route::Poller poller_{loop_.context};
     std::vector<tcp::acceptor> servers_;
-    std::vector<route::Descriptor> clients_;
+    std::vector<Descriptor> clients_;
 };
 
 TEST_F(Connect, ReturnsASocket) {
@@ -123,7 +123,7 @@ TEST_F(Connect, LimitsTheTimeOfNameResolution) {
 }
 
 /// Returns true if the detector reports a stall within this time.
-bool is_stalled(const route::Descriptor& socket, std::chrono::milliseconds time) {
+bool is_stalled(const Descriptor& socket, std::chrono::milliseconds time) {
     route::StallDetector detector;
     const auto end = std::chrono::steady_clock::now() + time;
     while (std::chrono::steady_clock::now() < end) {

@@ -3,8 +3,9 @@
 #include <unistd.h>
 #include <utility>
 
-namespace patroni::serve {
+namespace patroni {
 
+/// Owns a file descriptor.
 class Descriptor {
 public:
     Descriptor() = default;
@@ -30,4 +31,4 @@ private:
     int number_ = -1;
 };
 
-}  // namespace patroni::serve
+}  // namespace patroni
