@@ -1,5 +1,6 @@
 #include "transport/connector.hpp"
 
+#include "base/descriptor.hpp"
 #include "transport/network_error.hpp"
 #include "transport/tls_error.hpp"
 #include "transport/tls_stream.hpp"
@@ -8,7 +9,6 @@
 #include <cerrno>
 #include <sstream>
 #include <sys/socket.h>
-#include <unistd.h>
 #include <utility>
 
 namespace patroni::transport {
@@ -22,14 +22,14 @@ std::string in_ms(std::chrono::milliseconds limit) {
 /// would keep the connection open.
 boost::system::error_code open_socket(boost::asio::ip::tcp::socket& socket,
                                       const boost::asio::ip::tcp& protocol) {
-    const int descriptor = ::socket(protocol.family(), SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (descriptor < 0) {
+    Descriptor descriptor(::socket(protocol.family(), SOCK_STREAM | SOCK_CLOEXEC, 0));
+    if (descriptor.number() < 0) {
         return {errno, boost::system::system_category()};
     }
     boost::system::error_code ec;
-    socket.assign(protocol, descriptor, ec);
-    if (ec) {
-        ::close(descriptor);
+    socket.assign(protocol, descriptor.number(), ec);
+    if (!ec) {
+        descriptor.release();
     }
     return ec;
 }
