@@ -29,6 +29,8 @@ struct Request {
     std::string body;
     /// Credentials that are not in the headers.
     std::vector<Secret> secrets = {};
+    /// It exchanges a password for a token. etcd needs a tenth of a second of CPU time for that.
+    bool is_login = false;
 };
 
 /// A complete response with any status: Patroni's failed health checks have 503 and a document.

@@ -42,6 +42,8 @@ struct MemberAccess {
     std::shared_ptr<transport::Budget> budget = nullptr;
     /// Convert `dcs_last_seen` to the local clock. It then changes slightly with each response.
     bool by_our_clock = false;
+    /// The caller may repeat its requests. See `transport::Call::occupies_server`.
+    bool is_polling = false;
 
     MemberAccess to(Origin member, transport::SteadyTime deadline) const {
         MemberAccess access = *this;

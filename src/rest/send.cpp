@@ -30,6 +30,13 @@ bool takes_long(const protocol::Request& request) {
     return row != nullptr && row->typical >= std::chrono::seconds(1);
 }
 
+/// Patroni keeps a thread for these while PostgreSQL or the DCS is hung, even if the client has
+/// left.
+bool occupies_thread(const protocol::Request& request) {
+    return request.method == "GET" &&
+           (request.target == "/patroni" || request.target == "/cluster");
+}
+
 /// All attempts and redirects of one request.
 class Attempts : public std::enable_shared_from_this<Attempts> {
 public:
@@ -51,6 +58,7 @@ public:
         call.tls = access_.tls;
         call.budget = access_.budget;
         call.takes_long = takes_long(request_);
+        call.occupies_server = access_.is_polling && occupies_thread(request_);
         step_ = http_.start(std::move(call),
                             [self = shared_from_this()](Result<protocol::Response> result) {
                                 self->on_result(std::move(result));

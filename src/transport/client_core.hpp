@@ -32,6 +32,7 @@ public:
 
     /// One buffer for all calls: its content is used up before a function returns to the loop.
     std::span<char> read_buffer() { return shared_->read_buffer(); }
+    UnansweredCalls& unanswered() { return shared_->unanswered(); }
     bool is_tracing() const { return static_cast<bool>(options_.trace); }
     void trace(std::string_view line) { options_.trace(line); }
     /// `deadline` must outlive the Connector.

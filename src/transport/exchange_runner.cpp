@@ -28,7 +28,12 @@ ExchangeRunner::ExchangeRunner(Environment environment, HttpExchange& exchange,
 
 void ExchangeRunner::start(Callback<void(std::error_code)> done) {
     done_ = std::move(done);
-    environment_.deadline.begin_phase();
+    if (exchange_.action() == HttpExchange::Action::read) {  // An earlier call has sent it.
+        phase_ = Phase::waiting;
+        environment_.deadline.begin_phase(environment_.first_byte_limit);
+    } else {
+        environment_.deadline.begin_phase();
+    }
     advance();
 }
 

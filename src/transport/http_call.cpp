@@ -38,12 +38,40 @@ void HttpCall::limit_time_in_queue() {
 }
 
 void HttpCall::run(std::unique_ptr<Stream> stream) {
+    if (call_.occupies_server && await_earlier_request()) {
+        return;
+    }
     if (stream) {
         trace("reuse the open connection");
         on_kept_stream_ = true;
         use(std::move(stream));
     } else {
         connect();
+    }
+}
+
+bool HttpCall::await_earlier_request() {
+    key_.emplace(call_.host(), std::hash<std::string_view>()(exchange_.unsent()));
+    auto stream = core_.unanswered().take(*key_, call_, std::chrono::steady_clock::now());
+    if (!stream) {
+        return false;
+    }
+    trace("wait for the response to the same earlier request");
+    exchange_.resume(protocol::ExchangeEvent::sent(exchange_.unsent().size()));
+    on_kept_stream_ = true;
+    use(std::move(stream));
+    return true;
+}
+
+void HttpCall::remember_if_unanswered(const Result<protocol::Response>& result) {
+    if (result || result.error().kind != ErrorKind::timeout || exchange_.received_bytes() > 0) {
+        return core_.unanswered().forget(*key_);
+    }
+    if (runner_ && exchange_.action() == HttpExchange::Action::read) {
+        auto stream = runner_->take_stream();
+        boost::system::error_code ignored;
+        stream->socket().cancel(ignored);
+        core_.unanswered().put(*key_, call_, std::move(stream), std::chrono::steady_clock::now());
     }
 }
 
@@ -242,6 +270,9 @@ void HttpCall::finish(Result<protocol::Response> result) {
             error.endpoint = call_.origin.text();
         }
         trace(std::string(to_string(error.kind)).append(": ").append(error.message));
+    }
+    if (key_) {
+        remember_if_unanswered(result);
     }
     std::unique_ptr<Stream> kept;
     if (result && exchange_.reusable()) {

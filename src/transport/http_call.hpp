@@ -6,6 +6,7 @@
 #include "transport/exchange_runner.hpp"
 #include "transport/http_client.hpp"
 #include "transport/stream.hpp"
+#include "transport/unanswered_calls.hpp"
 
 #include <boost/asio/io_context.hpp>
 
@@ -43,6 +44,9 @@ public:
 private:
     enum class Phase { queued, connecting, exchanging, ended };
 
+    /// Returns false if the request must be sent.
+    bool await_earlier_request();
+    void remember_if_unanswered(const Result<protocol::Response>& result);
     void connect();
     void use(std::unique_ptr<Stream> stream);
     Result<protocol::Response> take_response();
@@ -68,6 +72,7 @@ private:
     std::shared_ptr<Connector> connector_;
     std::shared_ptr<ExchangeRunner> runner_;
     std::optional<Result<protocol::Response>> result_;  ///< Until the callback runs.
+    std::optional<UnansweredCalls::Key> key_;           ///< With `Call::occupies_server`.
     Phase phase_ = Phase::queued;
     bool on_kept_stream_ = false;
     bool head_forwarded_ = false;

@@ -65,6 +65,9 @@ struct Call {
     /// True if the server responds only after seconds, as Patroni does to a restart or switchover.
     /// Calls of other clients to this host don't wait for it.
     bool takes_long = false;
+    /// True if the server continues to work on the request after a timeout. The same request is
+    /// then not sent again: the next call waits for the first response. Only for reads and logins.
+    bool occupies_server = false;
     /// If set, `limits.body_bytes` applies to each part, and the final response has no body.
     std::shared_ptr<BodySink> sink;
 

@@ -2,6 +2,7 @@
 
 #include "transport/resolver.hpp"
 #include "transport/tls_context_cache.hpp"
+#include "transport/unanswered_calls.hpp"
 
 #include <patroni/url.hpp>
 
@@ -38,6 +39,7 @@ public:
 
     std::shared_ptr<Resolver> resolver();
     TlsContextCache& tls_contexts() noexcept { return tls_contexts_; }
+    UnansweredCalls& unanswered() noexcept { return unanswered_; }
     /// See ClientCore::read_buffer().
     std::span<char> read_buffer();
 
@@ -51,6 +53,7 @@ private:
     std::map<HostPort, Queue> queues_;  ///< Only hosts in use.
     std::shared_ptr<Resolver> resolver_;
     TlsContextCache tls_contexts_;
+    UnansweredCalls unanswered_;
     std::vector<char> read_buffer_;
 };
 
