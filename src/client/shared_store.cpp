@@ -83,6 +83,7 @@ public:
     }
 
     void find_nodes() override { backend().find_nodes(); }
+    void choose_random_endpoint() override { backend().choose_random_endpoint(); }
     KnownStore known() const override { return backend().known(); }
     void set_known(const KnownStore& store) override { backend().set_known(store); }
     dcs::RemovalHold removal_hold() const override { return shared_->backend->removal_hold(); }

@@ -48,6 +48,9 @@ public:
     /// Asks the DCS for the addresses of its servers, unless that was done recently. They are used
     /// when the configured endpoints fail. A watch does this on its own.
     virtual void find_nodes() {}
+    /// Later connections begin at a random endpoint instead of the first one. For clients that stay
+    /// connected, so that the servers share their load, and a restart of one affects few of them.
+    virtual void choose_random_endpoint() {}
     /// What a later backend can start with.
     virtual KnownStore known() const { return {}; }
     virtual void set_known(const KnownStore&) {}

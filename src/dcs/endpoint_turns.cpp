@@ -83,16 +83,33 @@ StoreAccess StoreAccess::only(std::size_t index) const {
 transport::Call StoreAccess::call(std::size_t index, protocol::Request request) const {
     transport::Call call;
     call.origin = endpoints[index];
+    call.occupies_server = request.is_login;
+    call.deadlines.first_byte = request.is_login ? std::chrono::milliseconds(0) : silence;
     call.request = std::move(request);
-    call.deadlines.first_byte = silence;
     call.deadlines.next_byte = silence;
     call.tls = tls;
     return call;
 }
 
+protocol::Request liveness_request(bool needs_quorum) {
+    protocol::Request request;
+    request.target = needs_quorum ? "/health" : "/version";
+    return request;
+}
+
+/// A proxy may close the connection, because it forwards only the paths of the API.
+bool is_dead_or_hung(const Result<protocol::Response>& liveness) {
+    return !liveness && (liveness.error().kind != ErrorKind::reset ||
+                         liveness.error().delivery == Delivery::not_sent);
+}
+
 StoreAccess access_of(transport::HttpClient& http, const Seeds& seeds) {
     StoreAccess access{.endpoints = seeds.endpoints,
                        .tls = std::make_shared<TlsSettings>(seeds.tls)};
+    const bool is_etcd =
+        seeds.kind == Seeds::Kind::etcd2 || seeds.kind == Seeds::Kind::etcd3 ||
+        (seeds.kind == Seeds::Kind::registrator && seeds.registry == Seeds::Registry::etcd2);
+    access.has_password = is_etcd && !seeds.password.empty();
     if (must_find_endpoints(seeds)) {
         // find_endpoints() returns the configured endpoints if the search fails.
         access.endpoints.clear();
@@ -104,6 +121,7 @@ StoreAccess access_of(transport::HttpClient& http, const Seeds& seeds) {
 void EndpointTurns::begin(transport::SteadyTime deadline, Operation& search,
                           Callback<void(Result<void>)> ready) {
     index_ = 0;
+    tried_ = 1;
     refusals_.clear();
     deadline_ = deadline;
     if (access_.endpoints.empty() && access_.search) {
@@ -141,18 +159,22 @@ bool EndpointTurns::next(Refusal& refusal) {
         refusals_.push_back(refusal);
     }
     const bool try_next = refusal.try_next || refusal.is_other_service;
-    if ((try_next || !is_configured) && index_ + 1 < access_.endpoints.size()) {
-        ++index_;
-        share_time();
+    if ((try_next || !is_configured) && has_next()) {
+        skip();
         return true;
     }
     if (try_next && access_.search) {
         access_.search->forget();
     }
     if (!refusals_.empty()) {
-        refusal = conclude(std::exchange(refusals_, {}));
+        refusal = conclude(refusals_);
     }
     return false;
+}
+
+void EndpointTurns::skip() {
+    index_ = tried_++;
+    share_time();
 }
 
 void EndpointTurns::put_last() {
@@ -185,7 +207,7 @@ std::optional<Refusal> EndpointTurns::check_identity(const Snapshot& now,
 
 transport::Call EndpointTurns::call(protocol::Request request) const {
     transport::Call call = access_.call(index_, std::move(request));
-    call.deadlines.total = end_of_turn_;
+    call.deadlines.total = call.request.is_login ? deadline_ : end_of_turn_;
     if (access_.endpoints.size() == 1 && !access_.nodes && !access_.search) {
         transport::extend_connect_limit(call.deadlines);
     }

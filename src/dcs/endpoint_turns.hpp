@@ -29,6 +29,9 @@ struct StoreAccess {
     std::shared_ptr<StoreIdentity> identity = nullptr;  ///< nullptr: not checked.
     std::shared_ptr<EndpointSearch> search = nullptr;   ///< nullptr: endpoints are configured.
     std::shared_ptr<StoreNodes> nodes = nullptr;        ///< nullptr: not supported.
+    /// etcd checks a password with bcrypt, and finishes that even if the client has left. So a
+    /// password is only sent to an endpoint that has responded, and the response is awaited.
+    bool has_password = false;
 
     /// True if the endpoint is configured, false if the DCS reported it.
     bool is_configured(std::size_t index) const;
@@ -36,6 +39,12 @@ struct StoreAccess {
     StoreAccess only(std::size_t index) const;
     transport::Call call(std::size_t index, protocol::Request request) const;
 };
+
+/// A request that shows whether etcd is hung. It costs little and needs no password. With
+/// `needs_quorum`, a node that is cut off from the others fails it.
+protocol::Request liveness_request(bool needs_quorum);
+/// True if the endpoint has not reacted to the request at all.
+bool is_dead_or_hung(const Result<protocol::Response>& liveness);
 
 /// Without an identity. `http` searches for endpoints and must outlive the result.
 StoreAccess access_of(transport::HttpClient& http, const Seeds& seeds);
@@ -52,10 +61,16 @@ public:
     /// Selects the next endpoint. Returns false if there is none or the refusal is final, and adds
     /// the previous failures to its message.
     bool next(Refusal& refusal);
+    bool has_next() const noexcept { return tried_ < access_.endpoints.size(); }
+    /// Selects the next endpoint while the current one may still respond. Needs `has_next`.
+    void skip();
+    std::size_t index() const noexcept { return index_; }
+    /// Returns to an endpoint that was skipped.
+    void select(std::size_t index) { index_ = index; }
     /// Moves the current endpoint to the end of the order.
     void put_last();
 
-    /// A call to the current endpoint, limited to its share of the time.
+    /// A call to the current endpoint, limited to its share of the time. A login gets all of it.
     transport::Call call(protocol::Request request) const;
     std::string name() const { return access_.endpoints[index_].text(); }
     const StoreAccess& access() const noexcept { return access_; }
@@ -70,6 +85,7 @@ private:
 
     StoreAccess access_;
     std::size_t index_ = 0;
+    std::size_t tried_ = 0;  ///< Including the current endpoint.
     transport::SteadyTime deadline_{};
     transport::SteadyTime end_of_turn_{};
     std::vector<Refusal> refusals_;  ///< Of configured endpoints.

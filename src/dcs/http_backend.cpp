@@ -1,10 +1,12 @@
 #include "dcs/http_backend.hpp"
 
 #include "base/operation_of.hpp"
+#include "base/random_engine.hpp"
 #include "dcs/store_reader.hpp"
 #include "dcs/store_writer.hpp"
 #include "dcs/watch_runner.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace patroni::dcs {
@@ -60,6 +62,10 @@ void HttpBackend::find_nodes() {
                        access_.nodes->set(snapshot->nodes);
                    }
                }));
+}
+
+void HttpBackend::choose_random_endpoint() {
+    std::ranges::shuffle(access_.endpoints, random_engine());
 }
 
 KnownStore HttpBackend::known() const {

@@ -27,6 +27,7 @@ public:
                           Callback<void(Result<StoreOutcome>)> done) override;
     Operation start_watch(WatchRequest request, Callback<void(WatchEvent)> on_event) override;
     void find_nodes() override;
+    void choose_random_endpoint() override;
     KnownStore known() const override;
     void set_known(const KnownStore& store) override;
     RemovalHold removal_hold() const override { return dialogues_->removal_hold(); }

@@ -6,6 +6,8 @@
 #include <chrono>
 #include <cstdint>
 #include <iterator>
+#include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -18,6 +20,9 @@ constexpr transport::Budget::Limits k_page_limits{.bytes = 2 * k_answer_bytes,
 constexpr transport::Budget::Limits k_limits{.bytes = 2 * k_answer_bytes};
 
 /// One read. It keeps itself alive until the callback has run.
+///
+/// An endpoint that has not responded within its turn is not left: the next one is tried beside it.
+/// The first to respond gets all the remaining time. So several slow endpoints do as well as one.
 class Reading : public std::enable_shared_from_this<Reading> {
 public:
     Reading(transport::HttpClient& http, StoreAccess access, std::unique_ptr<ReadDialogue> dialogue,
@@ -39,18 +44,91 @@ public:
         });
     }
 
-    void cancel() { call_.cancel(); }
+    void cancel() {
+        stop_turn_timer();
+        call_.cancel();
+        for (auto& [index, call] : first_calls_) {
+            call.cancel();
+        }
+    }
 
 private:
-    void start_endpoint() { send(dialogue_->start()); }
+    bool sends_password(const protocol::Request& request) const {
+        const auto authorization = protocol::find_header(request.headers, "Authorization");
+        return turns_.access().has_password &&
+               (request.is_login || authorization.value_or("").starts_with("Basic "));
+    }
 
-    void send(protocol::Request request) {
+    void start_endpoint() {
+        protocol::Request request = dialogue_->start();
+        const bool has_choice = turns_.has_next() || !first_calls_.empty();
+        const bool checks_liveness = has_choice && sends_password(request);
+        if (checks_liveness) {
+            request = liveness_request(!request.is_login);  // A login fails fast without a quorum.
+        }
+        first_calls_[turns_.index()] =
+            call_store(http_, make_call(std::move(request)),
+                       [self = shared_from_this(), index = turns_.index(),
+                        checks_liveness](Result<protocol::Response> result) {
+                           self->on_first_response(index, checks_liveness, std::move(result));
+                       });
+        prepared_for_ = checks_liveness ? std::nullopt : std::optional(turns_.index());
+        if (turns_.has_next()) {
+            start_turn_timer();
+        }
+    }
+
+    void start_turn_timer() {
+        const auto left = turns_.end_of_turn() - std::chrono::steady_clock::now();
+        turn_timer_ = http_.wait(std::chrono::ceil<std::chrono::milliseconds>(left),
+                                 [self = shared_from_this(), turn = ++turn_] {
+                                     if (turn == self->turn_) {
+                                         self->turns_.skip();
+                                         self->start_endpoint();
+                                     }
+                                 });
+    }
+
+    void stop_turn_timer() {
+        ++turn_;
+        turn_timer_.cancel();
+    }
+
+    void on_first_response(std::size_t index, bool is_liveness, Result<protocol::Response> result) {
+        first_calls_.erase(index);
+        if (!done_ || has_endpoint_) {
+            return;
+        }
+        has_endpoint_ = true;
+        stop_turn_timer();
+        turns_.select(index);
+        if (std::exchange(prepared_for_, std::nullopt) != index) {
+            dialogue_->start();  // It has been at another endpoint in the meantime.
+        }
+        if (!is_liveness || is_dead_or_hung(result)) {
+            return on_response(std::move(result));
+        }
+        // An alarm makes all nodes unhealthy, although they serve reads. So the last one is used.
+        if (result && result->status >= 500 && turns_.has_next()) {
+            return on_refused(Refusal{
+                answered_error(ErrorKind::http_status, *result, "it reports that it is unhealthy"),
+                true});
+        }
+        send(dialogue_->start());
+    }
+
+    transport::Call make_call(protocol::Request request) const {
         transport::Call call = turns_.call(std::move(request));
+        call.deadlines.total = budget_->deadline();
         call.limits.body_bytes = k_answer_bytes;
         call.budget = budget_;
         call.keep_alive = true;
         call.idempotent = true;
-        call_ = call_store(http_, std::move(call),
+        return call;
+    }
+
+    void send(protocol::Request request) {
+        call_ = call_store(http_, make_call(std::move(request)),
                            [self = shared_from_this(),
                             number = ++request_number_](Result<protocol::Response> result) {
                                if (number == self->request_number_) {
@@ -117,15 +195,24 @@ private:
     }
 
     void on_refused(Refusal refusal) {
+        has_endpoint_ = false;
+        const bool is_final = !refusal.try_next && !refusal.is_other_service &&
+                              turns_.access().is_configured(turns_.index());
+        if (refusal.error.kind == ErrorKind::cancelled) {
+            return finish(std::move(refusal));
+        }
         if (turns_.next(refusal)) {
             return start_endpoint();
         }
-        finish(std::move(refusal));
+        if (is_final || first_calls_.empty()) {
+            finish(std::move(refusal));
+        }
     }
 
     void finish(ReadResult result) {
         auto done = std::exchange(done_, nullptr);
         cancel_request();
+        cancel();
         done(std::move(result));
     }
 
@@ -135,6 +222,11 @@ private:
     std::shared_ptr<transport::Budget> budget_;
     Callback<void(Page)> page_;
     Callback<void(ReadResult)> done_;
+    Operation turn_timer_;
+    std::uint64_t turn_ = 0;                        ///< Earlier timers are ignored.
+    std::optional<std::size_t> prepared_for_;       ///< The dialogue expects its first response.
+    std::map<std::size_t, Operation> first_calls_;  ///< By endpoint, until it responds.
+    bool has_endpoint_ = false;                     ///< The dialogue continues at one.
     Operation call_;
     std::uint64_t request_number_ = 0;  ///< Responses to earlier requests are ignored.
 };

@@ -18,6 +18,11 @@ using std::chrono::steady_clock;
 constexpr milliseconds k_silence{5000};
 /// Before the first snapshot, while other endpoints have not been tried yet.
 constexpr milliseconds k_first_silence{2000};
+/// For a request with a password. Fifty clients that log in together keep etcd busy for seconds.
+constexpr milliseconds k_login_silence{30000};
+/// A failed attempt that took longer has probably made etcd check the password.
+constexpr milliseconds k_min_login_delay{1000};
+constexpr milliseconds k_max_login_delay{20000};
 constexpr milliseconds k_search_limit{10000};
 constexpr milliseconds k_read_limit{60000};
 constexpr milliseconds k_probe_limit{5000};
@@ -112,6 +117,31 @@ void WatchRunner::try_endpoint() {
     }
     const bool is_other_untried = failures_ + 1 < access_.endpoints.size();
     access_.silence = !has_snapshot_ && is_other_untried ? k_first_silence : k_silence;
+    if (access_.has_password) {
+        return check_liveness();
+    }
+    handle(dialogue_->start(access_.endpoints[index_].text()));
+}
+
+/// Tells a hung endpoint from a busy one, before the long wait for a login.
+void WatchRunner::check_liveness() {
+    transport::Call call = access_.call(index_, liveness_request(false));
+    call.deadlines.total = steady_clock::now() + k_transfer_limit;
+    call.keep_alive = true;
+    call_ =
+        http_.start(std::move(call),
+                    while_current<Result<protocol::Response>>(
+                        [](WatchRunner& self, Result<protocol::Response> response) {
+                            if (is_dead_or_hung(response)) {
+                                return self.on_failed(from_transport(std::move(response).error()));
+                            }
+                            self.start_login();
+                        }));
+}
+
+void WatchRunner::start_login() {
+    access_.silence = k_login_silence;
+    login_started_at_ = steady_clock::now();
     handle(dialogue_->start(access_.endpoints[index_].text()));
 }
 
@@ -132,9 +162,10 @@ void WatchRunner::find_endpoints() {
 void WatchRunner::handle(WatchStep step) {
     if (step.served && !served_) {
         served_ = true;
+        login_started_at_.reset();
         reported_losses_.clear();
         if (access_.nodes && access_.is_configured(index_)) {
-            access_.endpoints = access_.nodes->configured();
+            access_.endpoints.resize(access_.nodes->configured().size());
         }
         notify(WatchConnected{access_.endpoints[index_].text()});
     }
@@ -144,6 +175,7 @@ void WatchRunner::handle(WatchStep step) {
         }
         has_snapshot_ = has_snapshot_ || std::holds_alternative<WatchSnapshot>(event);
         failures_ = 0;
+        login_delay_ = milliseconds(0);
         notify(std::move(event));
     }
     if (stopped_) {
@@ -214,6 +246,9 @@ void WatchRunner::schedule_query(Ask query) {
 }
 
 void WatchRunner::send_query(Ask query) {
+    if (query.request.is_login) {
+        query.limit = k_login_silence;
+    }
     transport::Call call = access_.call(index_, std::move(query.request));
     call.deadlines.total = steady_clock::now() + query.limit + k_transfer_limit;
     call.deadlines.first_byte = query.limit;
@@ -284,15 +319,19 @@ void WatchRunner::probe() {
     if (std::exchange(probing_, true)) {
         return;
     }
-    probe_ = read_store(
-        http_, access_.only(index_), dialogue_->probe(), steady_clock::now() + k_probe_limit,
-        while_current<Result<Snapshot>>([](WatchRunner& self, Result<Snapshot> now) {
-            self.probing_ = false;
-            if (!now) {
-                return self.on_failed(from_transport(std::move(now).error()));
-            }
-            self.handle(self.dialogue_->on_probed(*now));
-        }));
+    // The token may have expired, and the silence does not limit a login.
+    StoreAccess access = access_.only(index_);
+    access.silence = k_silence;
+    const auto limit = access.has_password ? k_login_silence : k_probe_limit;
+    probe_ =
+        read_store(http_, std::move(access), dialogue_->probe(), steady_clock::now() + limit,
+                   while_current<Result<Snapshot>>([](WatchRunner& self, Result<Snapshot> now) {
+                       self.probing_ = false;
+                       if (!now) {
+                           return self.on_failed(from_transport(std::move(now).error()));
+                       }
+                       self.handle(self.dialogue_->on_probed(*now));
+                   }));
 }
 
 void WatchRunner::on_failed(Refusal refusal) {
@@ -308,7 +347,7 @@ void WatchRunner::on_failed(Refusal refusal) {
         return end(std::move(refusal.error));
     }
     served_ = false;
-    const milliseconds delay = retry_delay();
+    const milliseconds delay = std::max(retry_delay(), login_delay(refusal.error));
     select_next_endpoint();
     if (is_configured) {
         notify_lost(refusal.error);
@@ -371,6 +410,22 @@ milliseconds WatchRunner::retry_delay() {
     const auto limit = std::min(k_max, k_first * (1 << std::min<std::size_t>(rounds, 6)));
     std::uniform_int_distribution<milliseconds::rep> some(limit.count() / 2, limit.count());
     return milliseconds(some(random_engine()));
+}
+
+/// The delay after an attempt in which etcd may have checked the password; otherwise 0. It is at
+/// least about as long as the attempt, and doubles.
+milliseconds WatchRunner::login_delay(const Error& error) {
+    const auto started_at = std::exchange(login_started_at_, std::nullopt);
+    const auto elapsed = started_at
+                             ? std::chrono::ceil<milliseconds>(steady_clock::now() - *started_at)
+                             : milliseconds(0);
+    const bool was_rejected = access_.has_password && error.kind == ErrorKind::unauthorized;
+    if (!was_rejected && elapsed < k_min_login_delay) {
+        return milliseconds(0);
+    }
+    login_delay_ =
+        std::clamp(std::max(2 * login_delay_, elapsed), k_min_login_delay, k_max_login_delay);
+    return login_delay_ * std::uniform_int_distribution(50, 150)(random_engine()) / 100;
 }
 
 void WatchRunner::end(Error error) {

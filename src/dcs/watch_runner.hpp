@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace patroni::dcs {
@@ -33,6 +34,8 @@ private:
     void try_endpoint();
     void try_endpoint_after(std::chrono::milliseconds delay);
     void find_endpoints();
+    void check_liveness();
+    void start_login();
     void handle(WatchStep step);
     void notify(WatchEvent event);
     void schedule_read();
@@ -49,6 +52,7 @@ private:
     void select_next_endpoint();
     void notify_lost(const Error& error);
     std::chrono::milliseconds retry_delay();
+    std::chrono::milliseconds login_delay(const Error& error);
     /// Cancels all requests and ignores their late responses.
     void cancel_requests();
     void end(Error error);
@@ -81,6 +85,9 @@ private:
     std::chrono::steady_clock::time_point last_data_at_{};
     std::chrono::steady_clock::time_point next_read_{};  ///< The earliest time.
     std::chrono::milliseconds read_delay_{0};
+    /// Set until the endpoint serves the watch, if a password may have been sent.
+    std::optional<std::chrono::steady_clock::time_point> login_started_at_;
+    std::chrono::milliseconds login_delay_{0};
     std::map<std::string, std::string> reported_losses_;  ///< The last message by endpoint.
 };
 

@@ -87,6 +87,11 @@ bool token_is_stale(const protocol::Response& response) {
            (error.code == k_unauthenticated && response.status == 401);
 }
 
+/// A node without a leader then refuses immediately. Otherwise it waits for seven seconds.
+void require_leader(protocol::Request& request) {
+    request.headers.emplace_back("Grpc-Metadata-hasleader", "true");
+}
+
 }  // namespace
 
 bool is_compacted(const protocol::Response& response) {
@@ -208,18 +213,19 @@ protocol::Request Session::begin() {
 
 protocol::Request Session::login() {
     is_login_ = true;
-    return post(
+    auto request = post(
         k_gateways[gateway_], "/auth/authenticate",
         Value::object({{"name", credentials_.user}, {"password", credentials_.password.reveal()}}),
         credentials_.password);
+    request.is_login = true;
+    require_leader(request);
+    return request;
 }
 
 protocol::Request Session::request() {
     is_login_ = false;
     auto request = post(k_gateways[gateway_], path_, body_, credentials_.password);
-    // With this header a node without a leader refuses immediately. Otherwise it waits for seven
-    // seconds.
-    request.headers.emplace_back("Grpc-Metadata-hasleader", "true");
+    require_leader(request);
     // etcd 3.4 refuses a token with "Bearer".
     if (!token_.empty()) {
         request.headers.emplace_back("Authorization", token_.reveal());

@@ -70,6 +70,12 @@ void SessionMachine::keep(bool wanted, Time now) {
     advance(now);
 }
 
+void SessionMachine::choose_random_endpoint() {
+    if (link_ == Link::none && setup_.random) {
+        endpoint_ = setup_.random() % setup_.endpoints.size();
+    }
+}
+
 // The output must be complete, because Session may drop the connection after this call.
 void SessionMachine::close(Time now) {
     if (is_ready()) {
@@ -163,6 +169,10 @@ void SessionMachine::check_connection(Time now) {
         was_ready_ = true;
         ready_at_ = now;
         idle_since_ = now;
+        // A server that opens a session has a quorum, so a slow one is better than the next one.
+        for (Task& task : tasks_) {
+            task.turn_end = std::max(task.turn_end, now + (task.budget.deadline() - now) * 3 / 4);
+        }
         notices_.push_back(Ready{endpoint_, previous_session_ == session_.id});
     }
     for (NodeEvent& event : connection_->take_events()) {

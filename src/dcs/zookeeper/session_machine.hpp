@@ -70,6 +70,8 @@ public:
     void cancel(std::uint64_t task, Time now);
     /// Stays connected without a dialogue, for watches.
     void keep(bool wanted, Time now);
+    /// Does nothing while a connection exists.
+    void choose_random_endpoint();
     /// Asks the server to end the session.
     void close(Time now);
 

@@ -271,6 +271,8 @@ public:
         return operation_of(watching);
     }
 
+    void choose_random_endpoint() override { session_->choose_random_endpoint(); }
+
     /// When Patroni releases the leader lock, it opens a new session, and its member key disappears
     /// for a moment.
     RemovalHold removal_hold() const override {

@@ -46,6 +46,8 @@ public:
     void add(SessionListener& listener);
     void remove(SessionListener& listener);
 
+    void choose_random_endpoint() { machine_.choose_random_endpoint(); }
+
     /// The connected server, or empty.
     const std::string& endpoint() const noexcept { return endpoint_; }
 
