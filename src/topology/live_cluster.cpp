@@ -73,13 +73,30 @@ std::string leader_handing_over(const Cluster& cluster) {
     return is_done ? "" : *cluster.leader;
 }
 
+/// Two members can publish one PostgreSQL address. The leader's is wrong if it is on the host of
+/// the other member's REST API, and not on that of its own.
+std::string owner_of_leader_address(const Cluster& cluster) {
+    const PublishedMember* leader = cluster.leader ? cluster.find(*cluster.leader) : nullptr;
+    const auto is_at_home = [](const PublishedMember& member) {
+        return member.api && member.postgres && member.api->address.host == member.postgres->host;
+    };
+    if (leader == nullptr || is_at_home(*leader)) {
+        return {};
+    }
+    const auto owner = std::ranges::find_if(cluster.members, [&](const PublishedMember& member) {
+        return member.postgres == leader->postgres && is_at_home(member);
+    });
+    return owner != cluster.members.end() ? owner->name : "";
+}
+
 RouteRules::Config route_config(const Cluster& cluster) {
     const auto unseen = std::ranges::find(cluster.gone, true, &GoneMember::may_have_led);
     return {.standby_cluster = cluster.standby_cluster,
             .paused = cluster.paused == true,
             .failsafe_mode = codec::is_truthy(cluster.config.find("failsafe_mode")),
             .handing_over = leader_handing_over(cluster),
-            .unseen_leader = unseen != cluster.gone.end() ? unseen->name : ""};
+            .unseen_leader = unseen != cluster.gone.end() ? unseen->name : "",
+            .address_owner = owner_of_leader_address(cluster)};
 }
 
 std::optional<RouteRules::Lock> lock_of(const Cluster& cluster) {
@@ -161,6 +178,9 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
     for (const PublishedMember& member : cluster->members) {
         rules_.on_member_key(member.name, parse_role(member.role_reported), member.state_reported,
                              revision_of(*cluster, "members/" + member.name), now);
+    }
+    if (const std::string leader = rules_.last_leader(); !leader.empty() && !is_listed(leader)) {
+        rules_.on_member_key_expired(leader, now);
     }
     set_announced_stops(cluster->members, cluster->config, now);
     update(now);

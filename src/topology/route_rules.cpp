@@ -152,6 +152,7 @@ void RouteRules::on_split(bool is_split, Time now) {
 void RouteRules::on_member_key(std::string_view name, Role role, std::string_view state,
                                std::uint64_t revision, Time now) {
     Member& member = members_[std::string(name)];
+    member.key.has_expired = false;
     if (revision == member.key.revision) {
         return;
     }
@@ -160,6 +161,11 @@ void RouteRules::on_member_key(std::string_view name, Role role, std::string_vie
     if (was_primary && !member.key.is_primary()) {
         member.evidence_valid_from = now;  // R4
     }
+    decide(now);
+}
+
+void RouteRules::on_member_key_expired(std::string_view name, Time now) {
+    members_[std::string(name)].key.has_expired = true;
     decide(now);
 }
 
@@ -179,6 +185,7 @@ void RouteRules::on_member_status(std::string_view name, const MemberStatus& sta
 void RouteRules::on_probe_failed(std::string_view name, const Error& error, Time now) {
     Member& member = members_[std::string(name)];
     member.probe_error = error;
+    member.probe_failed_at = now;
     if (!lock_ && !config_.paused && name == last_leader_ && !grace_started_at_) {
         grace_started_at_ = now;
         member.evidence_valid_from = now;
@@ -244,6 +251,11 @@ void RouteRules::decide_leader(const std::string& name, Member& leader, Time now
     if (has_wrong_address(leader.probe_error)) {
         return hold_because("its address belongs to " + leader.probe_error->message);
     }
+    if (!config_.address_owner.empty()) {
+        return hold_because("its PostgreSQL address belongs to " +
+                            shown_word(config_.address_owner) +
+                            ". Correct postgresql.connect_address");
+    }
     const SelfReport* report = valid_report(leader);
     const bool is_key_valid = is_key_newest(leader);
     if ((is_key_valid && leader.key.is_primary()) || (report != nullptr && report->is_primary())) {
@@ -283,7 +295,8 @@ void RouteRules::decide_former_leader(const std::string& name, Member& leader, T
     if (!grace_started_at_) {
         grace_started_at_ = now;
     }
-    if (may_close_sessions() && now - *grace_started_at_ >= options_.lock_grace) {
+    if (may_close_sessions() &&
+        (has_lock_expired(leader) || now - *grace_started_at_ >= options_.lock_grace)) {
         close_sessions(leader);
     }
     const bool is_fenced = report != nullptr && !is_primary;
@@ -358,6 +371,16 @@ bool RouteRules::has_rival(std::string_view name) const {
         return entry.first != name && report && report->is_primary() &&
                own.probed_at - report->probed_at <= k_report_lifetime;
     });
+}
+
+/// True if Patroni will not write the leader key again, as it does after the key was deleted. The
+/// member key expires together with the lock, which is harmless only in failsafe mode. A Patroni
+/// that was killed refuses connections; a firewall that always does so proves nothing.
+bool RouteRules::has_lock_expired(const Member& leader) const {
+    const bool has_stopped = leader.report && leader.probe_error &&
+                             leader.probe_error->kind != ErrorKind::timeout &&
+                             leader.probe_failed_at >= *grace_started_at_;
+    return has_stopped || (leader.key.has_expired && !config_.failsafe_mode);
 }
 
 /// R11: if no REST API is reachable, a primary in failsafe mode cannot report that it continues.

@@ -69,6 +69,8 @@ public:
         bool failsafe_mode = false;
         std::string handing_over = {};   ///< The leader, if a switchover was requested.
         std::string unseen_leader = {};  ///< A former leader whose member key has expired.
+        /// Another member whose PostgreSQL address the leader publishes as its own.
+        std::string address_owner = {};
     };
 
     struct Lock {
@@ -94,6 +96,7 @@ public:
     void on_split(bool is_split, Time now);
     void on_member_key(std::string_view member, Role role, std::string_view state,
                        std::uint64_t revision, Time now);
+    void on_member_key_expired(std::string_view member, Time now);
     void on_member_status(std::string_view member, const MemberStatus& status, Time probed_at,
                           Time now);
     /// `conflict`: another member responded at this address.
@@ -138,12 +141,14 @@ private:
         std::uint64_t revision = 0;
         Time seen_at{};
         std::string reason = "has no member key";  ///< As in SelfReport.
+        bool has_expired = false;
 
         bool is_primary() const noexcept { return reason.empty(); }
     };
     struct Member {
         std::optional<SelfReport> report;
         std::optional<Error> probe_error;  ///< Of the last probe, if it failed.
+        Time probe_failed_at{};
         MemberKey key;
         std::optional<Time> connected_at;        ///< The last successful connection to PostgreSQL.
         std::optional<ErrorKind> connect_error;  ///< Of the last connection, if it failed.
@@ -169,6 +174,7 @@ private:
     bool is_key_newest(const Member& member) const;
     bool is_judged_by_port(const Member& leader) const;
     bool has_rival(std::string_view name) const;
+    bool has_lock_expired(const Member& leader) const;
     bool may_close_sessions() const;
     static void close_sessions(Member& member);
 

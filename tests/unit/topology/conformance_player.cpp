@@ -182,7 +182,7 @@ void ConformancePlayer::change_world(const Phase& phase) {
     write_keys(phase);
     for (const auto& [name, value] : fields(phase.find("answers"))) {
         responses_[name] = value;
-        if (!keys_.contains("members/" + name)) {
+        if (!keys_.contains("members/" + name) && !removed_.contains(name)) {
             write("members/" + name, Value::object({{"state", "running"}}), 0);
         }
     }
@@ -233,6 +233,7 @@ void ConformancePlayer::write_keys(const Phase& phase) {
     for (const auto& [name, value] : fields(phase.find("keys"))) {
         if (value.if_object() == nullptr) {
             keys_.erase("members/" + name);
+            removed_.insert(name);
             continue;
         }
         Value member = value;
@@ -303,6 +304,8 @@ void ConformancePlayer::respond(const std::string& member) {
         status = codec::decode_member_status(status_document(found->second, member));
     } else if (found != responses_.end() && is_word(found->second, "stranger")) {
         status = Error{.kind = ErrorKind::conflict, .message = "another member"};
+    } else if (found != responses_.end() && is_word(found->second, "refused")) {
+        status = Error{.kind = ErrorKind::connect_refused};
     }
     cluster_.on_probe(member, status, now_, now_);
 }

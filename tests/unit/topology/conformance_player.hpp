@@ -9,6 +9,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,7 @@ private:
     bool store_responds_ = true;
     std::uint64_t revision_ = 0;
     std::map<std::string, StoredValue> keys_;
+    std::set<std::string> removed_;           ///< Members that get no key by a response.
     std::map<std::string, Value> responses_;  ///< Of each member to a probe.
     Value overview_;                          ///< The leader in `GET /cluster`.
     std::optional<topology::Probe> probe_;
