@@ -349,8 +349,9 @@ public:
     void cut_etcd_watches();
 
     /// Writes registrator's entries for the members, each in its own container:
-    /// `/IMAGE-8008/HOST:CONTAINER:8008` and `/IMAGE-5432/HOST:CONTAINER:5432`. The container has
-    /// the member's name. The entries stay when a member dies.
+    /// `/IMAGE-8008/HOST:CONTAINER:8008` and `/IMAGE-5432/HOST:CONTAINER:5432`. As in Docker, the
+    /// container has a name of its own: "container-pg1" for pg1. The entries stay when a member
+    /// dies.
     void register_in_etcd(std::string_view image, std::string_view scope = {});
     /// Writes or deletes any key, like a client without credentials. A member writes its keys again
     /// when their content changes, or if they are missing in its next HA loop. Throws

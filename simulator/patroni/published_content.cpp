@@ -108,8 +108,8 @@ std::vector<PublishedKeys::Key> PublishedKeys::keys() const {
 void register_members(const ClusterState& cluster, const std::string& image, EtcdStore& store) {
     int cell = 0;
     for (const MemberState& member : cluster.members) {
-        const std::string id =
-            std::to_string(cell++) + ".cell_z1.patroni1.dingo-postgresql.bosh:" + member.name;
+        const std::string id = std::to_string(cell++) +
+                               ".cell_z1.patroni1.dingo-postgresql.bosh:container-" + member.name;
         store.put("/" + image + "-8008/" + id + ":8008", member.api.text());
         store.put("/" + image + "-5432/" + id + ":5432", member.postgres.text());
     }

@@ -54,8 +54,10 @@ TEST_P(SimulatedVersion, StatusFromEachSource) {
         const bool named = way != Way::members || GetParam() != "0.90";
         for (const char* name : {"pg1", "pg2", "pg3"}) {
             SCOPED_TRACE(name);
+            const std::string shown =
+                (way == Way::registrator ? "container-" : "") + std::string(name);
             const auto member = std::ranges::find(
-                cluster.members, named ? name : simulator.api(name).text(), &MemberHealth::name);
+                cluster.members, named ? shown : simulator.api(name).text(), &MemberHealth::name);
             ASSERT_NE(member, cluster.members.end());
             EXPECT_TRUE(member->healthy);
             EXPECT_EQ(member->error, std::nullopt);

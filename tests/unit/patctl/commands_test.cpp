@@ -49,7 +49,8 @@ TEST_F(Commands, EverySourceFindsItsMembers) {
         Words source;
         std::vector<std::string> names;
     } table[] = {
-        {{"--registrator", "etcd://" + etcd + "/dingo-postgresql95-8008"}, {"pg1", "pg2", "pg3"}},
+        {{"--registrator", "etcd://" + etcd + "/dingo-postgresql95-8008"},
+         {"container-pg1", "container-pg2", "container-pg3"}},
         {{"--etcd", etcd}, {"pg1", "pg2", "pg3"}},
         {{"--etcd", etcd, "batman"}, {"pg1", "pg2", "pg3"}},
         {{"--etcd3", etcd}, {"db1", "db2", "db3"}},
@@ -70,15 +71,17 @@ TEST_F(Commands, EverySourceFindsItsMembers) {
             << ::testing::PrintToString(row.source);
         const auto status = patctl(with({"status", "-fpretty"}, row.source));
         EXPECT_EQ(status.code, 0) << status.err << status.out;
-        EXPECT_THAT(status.out, ::testing::ContainsRegex("primary (pg1|db1) accepts writes"));
+        EXPECT_THAT(status.out,
+                    ::testing::ContainsRegex("primary (container-pg1|pg1|db1) accepts writes"));
     }
 }
 
 TEST_F(Commands, Patroni090FailsOver) {
     auto printed = patctl(with(registrator("status"), {"-fpretty"}));
     EXPECT_EQ(printed.code, 0);
-    EXPECT_THAT(printed.out,
-                StartsWith("OK  batman  primary pg1 accepts writes; 2 of 2 replicas healthy"));
+    EXPECT_THAT(
+        printed.out,
+        StartsWith("OK  batman  primary container-pg1 accepts writes; 2 of 2 replicas healthy"));
     sim_.kill("pg1");
     printed = patctl(with(registrator("status"), {"-fpretty"}));
     EXPECT_EQ(printed.code, 3);
@@ -87,7 +90,8 @@ TEST_F(Commands, Patroni090FailsOver) {
     sim_.promote("pg2");
     printed = patctl(with(registrator("status"), {"-fpretty"}));
     EXPECT_EQ(printed.code, 3);
-    EXPECT_THAT(printed.out, StartsWith("DEGRADED  batman  primary pg2 accepts writes; 1 of 2"));
+    EXPECT_THAT(printed.out,
+                StartsWith("DEGRADED  batman  primary container-pg2 accepts writes; 1 of 2"));
 }
 
 TEST_F(Commands, CheckReturnsTheVerdict) {
@@ -232,7 +236,7 @@ TEST_F(Commands, ReadableEntriesArePrinted) {
     EXPECT_THAT(printed.err, HasSubstr("/dingo-postgresql95-8008/h:cf-x:8008"));
     printed = patctl(registrator("status"));
     EXPECT_EQ(printed.code, 3);
-    EXPECT_THAT(printed.out, HasSubstr("\tok\tpg1\tprimary\t"));
+    EXPECT_THAT(printed.out, HasSubstr("\tok\tcontainer-pg1\tprimary\t"));
 }
 
 TEST_F(Commands, PrettyIsForTerminalsAndTsvForPrograms) {

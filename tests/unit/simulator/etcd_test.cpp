@@ -64,7 +64,8 @@ TEST(SimulatedEtcd2, registrator_directory_as_recorded) {
     EXPECT_EQ(*reply.find("action"), Value("get"));
     const Value& node = (*reply.find("node")->find("nodes")->if_array())[1];
     EXPECT_EQ(*node.find("key"),
-              Value("/dingo-postgresql95-8008/1.cell_z1.patroni1.dingo-postgresql.bosh:pg2:8008"));
+              Value("/dingo-postgresql95-8008/1.cell_z1.patroni1.dingo-postgresql.bosh:"
+                    "container-pg2:8008"));
     EXPECT_EQ(*node.find("value"), Value(sim.api("pg2").text()));
     const Value sibling = json(ask(sim.etcd(), "GET", "/v2/keys/dingo-postgresql95-5432"));
     EXPECT_EQ(*(*sibling.find("node")->find("nodes")->if_array())[1].find("value"),
