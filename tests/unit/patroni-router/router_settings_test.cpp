@@ -23,6 +23,16 @@ Result<RouterSettings> read_text(const std::string& text) {
 
 constexpr const char* k_cluster = "clusters:\n  demo:\n    etcd3: {hosts: [\"10.0.0.1:2379\"]}\n";
 
+/// The file is empty, so its name is its format. This one is that of cbba8995.
+TEST(RouterFile, FindsThePauseFileOfAnEarlierRelease) {
+    const auto read = read_text(std::string(k_cluster) + R"(
+drivers:
+  - {pgbouncer: host=127.0.0.1 port=6432, database: app, port: demo/primary}
+)");
+    ASSERT_TRUE(read) << to_line(read.error());
+    EXPECT_THAT(read->drivers.at(0).mark, ::testing::EndsWith("paused-5657386607005866042"));
+}
+
 TEST(RouterFile, ConfiguresPorts) {
     const auto read = read_text(std::string(k_cluster) + R"(
     backend_port: 6432
