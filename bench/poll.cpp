@@ -104,7 +104,7 @@ private:
         request.seeds.kind = Seeds::Kind::members;
         request.seeds.endpoints = plan_.members;
         request.deadline = Clock::now() + seconds(5);
-        std::make_shared<StatusRound>(http_, std::move(request), [this](auto report) {
+        std::make_shared<StatusRound>(http_, std::move(request), nullptr, [this](auto report) {
             count(report);
             next();
         })->start();

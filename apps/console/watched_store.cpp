@@ -22,6 +22,8 @@ namespace {
 constexpr milliseconds k_poll_tick{100};
 constexpr std::chrono::seconds k_poll_interval{30};
 constexpr std::chrono::seconds k_problem_poll_interval{5};
+/// For each member, while the DCS does not respond: the request budget of docs/load.md.
+constexpr milliseconds k_outage_poll_interval{2100};
 /// The precision of measured outages.
 constexpr milliseconds k_leader_change_poll_interval{200};
 /// A user who opens a page gets data that is hardly older.
@@ -406,8 +408,12 @@ void WatchedStore::finish_poll(Poll& poll) {
 
 milliseconds WatchedStore::next_interval(const WatchedCluster& cluster, bool is_running) const {
     const bool is_calm = cluster.problems().empty() && is_running && !error_;
-    const milliseconds interval =
+    milliseconds interval =
         patroni::with_jitter(is_calm ? k_poll_interval : k_problem_poll_interval);
+    if (error_) {
+        const auto members = static_cast<int>(cluster.published().members.size());
+        interval = std::max(interval, patroni::with_jitter(k_outage_poll_interval * members));
+    }
     const auto now = patroni::wall_now();
     const auto change = cluster.leadership().next_leader_change(cluster.published(), now);
     return change ? std::clamp(std::chrono::duration_cast<milliseconds>(*change - now),

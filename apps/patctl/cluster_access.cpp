@@ -1,8 +1,8 @@
 #include "patctl/cluster_access.hpp"
 
 #include "base/text.hpp"
-#include "patctl/failure.hpp"
 #include "patctl/known_members.hpp"
+#include "patctl/failure.hpp"
 #include "patctl/member_choice.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
@@ -28,33 +28,6 @@ constexpr milliseconds k_max_status_timeout{20'000};
 constexpr milliseconds k_reconnect_time{15'000};
 /// With less time, slow members would seem to be down.
 constexpr milliseconds k_min_status_time{500};
-
-/// A registrator has the names of containers, but Patroni needs those of its members. If they are
-/// different, the addresses of the members become the source.
-Result<void> name_members(ResolvedSource& source, milliseconds timeout) {
-    patroni::Seeds members;
-    members.kind = patroni::Seeds::Kind::members;
-    try {
-        for (const auto& member :
-             patroni::Client(source.seeds, source.client).discover(timeout).members) {
-            if (member.api) {
-                members.endpoints.push_back(*member.api);
-            }
-        }
-        const auto report = patroni::Client(members, source.client).status(timeout);
-        for (const auto& cluster : report.clusters) {
-            if (std::ranges::any_of(cluster.members, [](const auto& member) {
-                    return member.name != member.discovered.display_name();
-                })) {
-                source.seeds = std::move(members);
-                return {};
-            }
-        }
-    } catch (const patroni::Failure& failure) {
-        return failure.error();
-    }
-    return {};
-}
 
 /// If the member of a URL is down, members found earlier become the source.
 void replace_dead_seed(ResolvedSource& source, milliseconds timeout) {
@@ -217,12 +190,11 @@ Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
 }
 
 Result<void> ClusterAccess::use_member_names() {
-    if (source_.seeds.kind == patroni::Seeds::Kind::registrator) {
-        return name_members(source_, options_.timeout);
-    }
+    source_.client.uses_member_names = true;
     if (source_.seeds.kind == patroni::Seeds::Kind::api) {
         replace_dead_seed(source_, options_.timeout);
     }
+    client_.reset();
     return {};
 }
 
@@ -260,7 +232,11 @@ Result<ClusterStatus> ClusterAccess::status(const std::string& cluster, millisec
     if (!report) {
         return std::move(report).error();
     }
-    save_known_members(client_seeds_, *report, terminal_.environment);
+    // The cache of a registrator has the names of containers.
+    if (!source_.client.uses_member_names ||
+        source_.seeds.kind != patroni::Seeds::Kind::registrator) {
+        save_known_members(client_seeds_, *report, terminal_.environment);
+    }
     if (report->is_remembered) {
         const patroni::Problem& problem = report->problems.front();
         warn_of_unresponsive_source(problem.where + ": " + problem.message);
@@ -309,7 +285,8 @@ Result<ClusterStatus> ClusterAccess::await(const std::string& cluster, const Mis
                 begun, "waiting: " + (now ? what->empty() ? last : *what : to_line(now.error())));
         }
         // The loop runs, because a watch of the DCS may print events.
-        const auto next = steady_clock::now() + std::min(left - k_min_status_time, k_interval);
+        const auto delay = std::max(k_interval, client_->status_delay());
+        const auto next = steady_clock::now() + std::min(left - k_min_status_time, delay);
         loop_.runtime().run_for(std::chrono::ceil<milliseconds>(next - steady_clock::now()));
         std::this_thread::sleep_until(next);
     }

@@ -43,8 +43,8 @@ public:
     /// Finds the source for a command about all clusters of a DCS. Returns the cluster that the
     /// configuration names; empty: none.
     patroni::Result<std::string> open_all();
-    /// Must be called before a change. If the source is a registrator, or a member that is down, it
-    /// is replaced by the REST APIs of the members, with the names that Patroni uses.
+    /// Must be called before a change. Members then have the same names as in a plan. If the source
+    /// is a member that is down, the REST APIs of the other members replace it.
     patroni::Result<void> use_member_names();
 
     const ResolvedSource& source() const { return source_; }
@@ -58,7 +58,7 @@ public:
     patroni::Result<patroni::ClusterStatus> status(
         const std::string& cluster, std::chrono::milliseconds limit = k_status_timeout,
         const patroni::Cluster* published = nullptr);
-    /// Reads the status once a second until nothing is missing; `refused` at the time limit.
+    /// Reads the status repeatedly until nothing is missing; `refused` at the time limit.
     patroni::Result<patroni::ClusterStatus> await(const std::string& cluster,
                                                   const Missing& missing);
     /// The same for the time that replicas need to connect to a new leader. Returns the last status

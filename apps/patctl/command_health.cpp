@@ -1,4 +1,6 @@
 #include "base/text.hpp"
+#include "base/wall_now.hpp"
+#include "codec/dcs_contact.hpp"
 #include "codec/member_decoder.hpp"
 #include "patctl/commands.hpp"
 #include "patctl/exit_code.hpp"
@@ -85,7 +87,13 @@ private:
             throw Failure(misuse(render::safe(answer_.target) +
                                  " is not a health check; use patctl api GET"));
         }
-        read_cluster(facts);
+        facts.dcs_lost = patroni::codec::has_lost_dcs(facts.status, {}, patroni::wall_now());
+        if (facts.dcs_lost) {
+            answer_.not_known.push_back(to_line(patroni::codec::cluster_not_requested(
+                answer_.api, facts.status, patroni::wall_now())));
+        } else {
+            read_cluster(facts);
+        }
         read_config(facts);
         read_leader_position(facts);
         const auto reply = member_.call(patroni::RawRequest{.target = answer_.target}, call());
@@ -118,13 +126,15 @@ private:
         }
     }
 
+    /// Without its DCS, Patroni would block a thread for this too.
     void read_config(HealthFacts& facts) {
+        if (facts.dcs_lost) {
+            return;
+        }
         try {
             facts.config = member_.call(patroni::GetConfig{}, call(3)).data;
         } catch (const Failure& failure) {
-            if (!facts.dcs_lost) {
-                answer_.not_known.push_back(to_line(failure.error()));
-            }
+            answer_.not_known.push_back(to_line(failure.error()));
         }
     }
 

@@ -213,7 +213,8 @@ public:
             const Screen screen(terminal_, options_.repeat);
             while (options_.repeat) {
                 show_or_fail(client, screen);
-                std::this_thread::sleep_for(k_repeat);
+                std::this_thread::sleep_for(
+                    std::max<std::chrono::milliseconds>(k_repeat, client.status_delay()));
             }
             return show(client, screen);
         } catch (const patroni::Failure& failure) {

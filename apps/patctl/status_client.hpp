@@ -19,6 +19,7 @@ public:
         : seeds_(seeds), how_(how), client_(seeds, how) {}
 
     patroni::StatusReport status(std::chrono::milliseconds timeout);
+    std::chrono::milliseconds status_delay() const { return client_.status_delay(); }
 
 private:
     patroni::Seeds seeds_;

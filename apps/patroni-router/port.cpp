@@ -32,6 +32,7 @@ Port::Port(Relay& relay, std::shared_ptr<transport::Resolver> resolver, PortSetu
 
 Port::~Port() {
     events_.cancel();
+    driver_selection_.cancel();
 }
 
 void Port::change(PortSetup setup) {
@@ -74,6 +75,7 @@ void Port::accept(Descriptor client) {
 void Port::schedule_health_check() {
     health_timer_.start(k_health_check_interval, [this] {
         update();  // A member's address and lag change without an event.
+        wait_for_drivers();
         terminate_stalled_sessions();
         servers_.check_health();
         schedule_health_check();
@@ -117,6 +119,17 @@ void Port::update() {
     log_change(before);
     for (const auto& driver : drivers_) {
         driver->apply(route_.state());
+    }
+    wait_for_drivers();
+}
+
+/// Clients wait at a driver, where the router does not see them. A pending selection makes the
+/// monitor look for the primary more often.
+void Port::wait_for_drivers() {
+    std::exchange(driver_selection_, {}).cancel();
+    if (!drivers_.empty() && route_.state().kind == PortState::Kind::hold) {
+        driver_selection_ = setup_.monitor->start_select(
+            settings().selector, 2 * k_health_check_interval, [](const Result<Selection>&) {});
     }
 }
 

@@ -68,6 +68,7 @@ private:
     void on_event(const TopologyEvent& event);
     void schedule_health_check();
     void terminate_stalled_sessions();
+    void wait_for_drivers();
     void revalidate_sessions();
     void log_change(const PortState& before);
     std::string released_clients() const;
@@ -83,6 +84,7 @@ private:
     std::vector<std::shared_ptr<Driver>> drivers_;
     transport::LoopTimer health_timer_;
     Operation events_;
+    Operation driver_selection_;
     std::shared_ptr<const bool> is_listening_;  ///< Late events of an earlier monitor are ignored.
     bool needs_revalidation_ = false;           ///< Some sessions may be older than the monitor.
     std::chrono::steady_clock::time_point no_route_since_ = std::chrono::steady_clock::now();

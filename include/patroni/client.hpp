@@ -33,6 +33,9 @@ struct ClientOptions {
     /// Members found earlier, for example by the last run of the program. `status` queries them if
     /// the source does not respond. The client itself remembers the members that it finds.
     Discovery known = {};
+    /// If true, `status` names members from registrator as Patroni and `Operations` do. Otherwise
+    /// they have the names of their containers.
+    bool uses_member_names = false;
 };
 
 /// Finds the members of Patroni clusters and reports their status. To find out where to connect,
@@ -41,8 +44,8 @@ struct ClientOptions {
 ///     patroni::Client client{"http://10.0.0.1:8008"};
 ///     patroni::StatusReport report = client.status(std::chrono::seconds(2));
 ///
-/// Keep one client and reuse it. Each call finds the members again, so new members are included.
-/// The address of one running member, or of the DCS, is enough.
+/// Keep one client and reuse it: it remembers which requests a cluster in trouble must not get. New
+/// members are included. The address of one running member, or of the DCS, is enough.
 ///
 /// Blocking functions run the client's own event loop on the calling thread. Several threads may
 /// use such a client; their calls wait for each other. The `start_` functions need a client on a
@@ -70,11 +73,18 @@ public:
     Discovery discover(std::chrono::milliseconds timeout = std::chrono::milliseconds(2500));
 
     /// Finds the members, queries all of them in parallel, and rates each cluster. Each member gets
-    /// `GET /patroni`. Without a DCS, one of them also gets `GET /cluster`. A member that does not
-    /// respond has a row with its error. If the source does not respond, the members known from
-    /// before are queried, and the first problem of the report describes it. Throws like
-    /// `discover`. Takes at most `timeout`.
+    /// `GET /patroni`. A member that does not respond has a row with its error. If the source does
+    /// not respond, the members known from before are queried, and the first problem of the report
+    /// describes it. Throws like `discover`. Takes at most `timeout`.
+    ///
+    /// Without a DCS, one member also gets `GET /cluster`, unless the members have lost their DCS.
+    /// Later calls reuse that response until a member reports a change, for less than a minute. So
+    /// a new setting or a scheduled switchover can appear that much later.
     StatusReport status(std::chrono::milliseconds timeout = std::chrono::milliseconds(2500));
+
+    /// Returns how long a program that repeats `status` should wait before the next call, so that
+    /// it stays within the request budget of docs/load.md. It can be called on any thread.
+    std::chrono::milliseconds status_delay() const;
 
     /// Waits for a primary in the cluster `scope`. Empty: `Seeds::scope`, or the only cluster. Each
     /// attempt waits for unresponsive members, as `status` does. Throws like `discover`;

@@ -1,6 +1,7 @@
 #include "base/operation_of.hpp"
 #include "client/call_loop.hpp"
 #include "client/primary_search.hpp"
+#include "client/request_budget.hpp"
 #include "client/runtime_impl.hpp"
 #include "client/shared_store.hpp"
 #include "client/status_round.hpp"
@@ -13,6 +14,9 @@
 
 #include <boost/asio/steady_timer.hpp>
 
+#include <algorithm>
+#include <atomic>
+
 namespace patroni {
 
 class [[gnu::visibility("hidden")]] Client::Impl {
@@ -24,6 +28,7 @@ public:
           member_tls_(std::make_shared<TlsSettings>(std::move(options.member_tls))),
           on_waiting_(std::move(options.on_waiting)),
           waiting_after_(options.waiting_after),
+          uses_member_names_(options.uses_member_names),
           known_(std::make_shared<Discovery>(std::move(options.known))) {
         if (seeds_.endpoints.empty() && !dcs::must_find_endpoints(seeds_)) {
             throw Failure(
@@ -49,14 +54,16 @@ public:
             [this, published = std::move(published)](discovery::Request request,
                                                      Callback<void(Result<StatusReport>)> next) {
                 request.published = published;
+                request.uses_member_names = uses_member_names_;
                 const auto timer =
                     std::make_shared<boost::asio::steady_timer>(loop_.runtime().impl().context);
                 auto round = std::make_shared<StatusRound>(
-                    loop_.http(), std::move(request),
+                    loop_.http(), std::move(request), memory_,
                     [this, timer, next = std::move(next)](Result<StatusReport> report) mutable {
                         timer->cancel();
                         if (report) {
                             ages_.update(*report);
+                            count_requests(*report);
                         }
                         next(std::move(report));
                     });
@@ -82,7 +89,8 @@ public:
                      },
                      [this](std::chrono::milliseconds delay, Callback<void()> on_timer) {
                          return loop_.http().wait(delay, std::move(on_timer));
-                     }},
+                     },
+                     [this] { return status_delay(); }},
                     scope, timeout, std::move(next));
             });
     }
@@ -92,7 +100,33 @@ public:
         return loop_.block<T>(std::move(start_operation), [this] { store_.reset(); });
     }
 
+    std::chrono::milliseconds status_delay() const {
+        const auto now = std::chrono::steady_clock::now();
+        return std::chrono::ceil<std::chrono::milliseconds>(std::max(next_status_at_.load(), now) -
+                                                            now);
+    }
+
 private:
+    /// A caller that repeats `status` is waiting for something. It gets the lower rate only while
+    /// the primary works without the DCS, when Patroni's threads matter most.
+    void count_requests(const StatusReport& report) {
+        std::size_t requests = 0;
+        std::size_t members = 0;
+        bool is_urgent = true;
+        for (const ClusterStatus& cluster : report.clusters) {
+            requests = std::max(requests, memory_->requests_for(cluster));
+            members = std::max(members, cluster.members.size());
+            const bool is_without_dcs =
+                report.is_remembered || cluster.failsafe == true ||
+                std::ranges::count(cluster.problems, "cluster_unread", &ClusterProblem::kind) > 0;
+            is_urgent = is_urgent && !(is_without_dcs && cluster.primary);
+        }
+        const auto now = std::chrono::steady_clock::now();
+        budget_.set(is_urgent, members, now);
+        budget_.spend(requests, now);
+        next_status_at_ = budget_.ready_at();
+    }
+
     /// See `ClientOptions::on_waiting`.
     void start_waiting_timer(const std::weak_ptr<StatusRound>& round,
                              boost::asio::steady_timer& timer) {
@@ -152,7 +186,11 @@ private:
     std::shared_ptr<const TlsSettings> member_tls_;
     std::function<void(const std::vector<std::string>&)> on_waiting_;
     std::chrono::milliseconds waiting_after_;
+    bool uses_member_names_;
     std::shared_ptr<Discovery> known_;
+    std::shared_ptr<RoundMemory> memory_ = std::make_shared<RoundMemory>();
+    RequestBudget budget_;
+    std::atomic<std::chrono::steady_clock::time_point> next_status_at_;
     topology::ProblemAges ages_;
     std::unique_ptr<dcs::Backend> store_;  ///< Opened by the first call that needs it.
 };
@@ -179,6 +217,10 @@ StatusReport Client::status(std::chrono::milliseconds timeout) {
     return impl_->block<StatusReport>([&](Callback<void(Result<StatusReport>)> done) {
         impl_->status(timeout, std::move(done));
     });
+}
+
+std::chrono::milliseconds Client::status_delay() const {
+    return impl_->status_delay();
 }
 
 WritablePrimary Client::writable_primary(std::chrono::milliseconds timeout,

@@ -27,11 +27,12 @@ constexpr milliseconds k_probe_interval{1};
 
 ClusterWatcher::ClusterEntry::ClusterEntry(ClusterWatcher& watcher, const Name& name)
     : live(name.first, name.second, watcher.options_),
-      prober(watcher.http_, watcher.member_tls_, live, [weak = watcher.weak_from_this(), name] {
-          if (const auto self = weak.lock()) {
-              self->publish_changes(self->entry(name));
-          }
-      }) {}
+      prober(watcher.http_, watcher.member_tls_, live, budget,
+             [weak = watcher.weak_from_this(), name] {
+                 if (const auto self = weak.lock()) {
+                     self->publish_changes(self->entry(name));
+                 }
+             }) {}
 
 ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Backend* store,
                                std::shared_ptr<const TlsSettings> member_tls, Discovery known,
@@ -50,6 +51,7 @@ void ClusterWatcher::start() {
         return poll_members();
     }
     store_->set_known(known_->store);
+    store_->choose_random_endpoint();
     watch_ = std::make_shared<StoreWatcher>(
         http_.context(), shared_from_this(),
         discovery::ClusterMirror(seeds_.name_space, seeds_.scope, false, store_->removal_hold()),
@@ -119,7 +121,7 @@ void ClusterWatcher::on_store_connected(const std::string& endpoint) {
 void ClusterWatcher::on_store_lost(std::optional<Error> error) {
     source_error_ = std::move(error);
     set_source(RouteRules::Source::store_lost);
-    poll_members();
+    schedule_poll();
 }
 
 /// Replaces what the members reported by the data of the DCS, even where that has not changed.
@@ -207,7 +209,7 @@ void ClusterWatcher::remove_cluster(const Name& name) {
 void ClusterWatcher::publish_initial_state() {
     if (clusters_.empty() && !seeds_.scope.empty()) {
         entry({seeds_.scope, std::nullopt});
-        if (store_) {
+        if (store_ && !source_error_) {
             find_missing_reason();
         }
     }
@@ -229,12 +231,7 @@ void ClusterWatcher::publish_changes(ClusterEntry& cluster) {
         const std::lock_guard lock(mutex_);
         newest_[{topology->scope, topology->group}] = topology;
     }
-    const bool needed_probe = std::exchange(cluster.needs_probe, cluster.live.probe().has_value());
-    probed_clusters_ += cluster.needs_probe ? 1 : 0;
-    probed_clusters_ -= needed_probe ? 1 : 0;
-    cluster.prober.update(source_ == RouteRules::Source::store_lost
-                              ? k_probe_interval_without_store * clusters_.size()
-                              : k_probe_interval * probed_clusters_);
+    update_requests(cluster);
     for (TopologyEvent event : events) {
         if (event.kind == TopologyEvent::Kind::store_lost ||
             event.kind == TopologyEvent::Kind::current) {
@@ -243,6 +240,35 @@ void ClusterWatcher::publish_changes(ClusterEntry& cluster) {
         notify_listeners(event);
     }
     retry_selections();
+}
+
+/// Adapts probes and polls to the state of the cluster, and to the selections that wait for it.
+void ClusterWatcher::update_requests(ClusterEntry& cluster) {
+    const Topology& topology = *cluster.live.topology();
+    bool is_awaited = false;
+    bool is_urgent = false;
+    for (const auto& [number, pending] : selections_) {
+        if (pending.cluster == &cluster) {
+            is_awaited = true;
+            is_urgent = is_urgent || !topology.writable ||
+                        pending.selector.target == Selector::Target::primary;
+        }
+    }
+    cluster.budget.set(is_urgent, topology.members.size(), steady_clock::now());
+    const bool needed_probe = std::exchange(cluster.needs_probe, cluster.live.probe().has_value());
+    probed_clusters_ += cluster.needs_probe ? 1 : 0;
+    probed_clusters_ -= needed_probe ? 1 : 0;
+    cluster.prober.update({.min_interval = source_ == RouteRules::Source::store_lost
+                                               ? k_probe_interval_without_store * clusters_.size()
+                                               : k_probe_interval * probed_clusters_,
+                           .is_polled = needs_polls()});
+    const bool is_unsettled = is_awaited || !topology.writable || cluster.prober.needs_poll();
+    const bool has_changed = cluster.is_urgent != is_urgent || cluster.is_unsettled != is_unsettled;
+    cluster.is_urgent = is_urgent;
+    cluster.is_unsettled = is_unsettled;
+    if (has_changed) {
+        schedule_poll();
+    }
 }
 
 std::string ClusterWatcher::why_remembered(const Topology& now) const {

@@ -57,16 +57,20 @@ private:
     struct ClusterEntry {
         ClusterEntry(ClusterWatcher& watcher, const Name& name);
         topology::LiveCluster live;
+        RequestBudget budget;
         MemberProber prober;
         std::shared_ptr<const Cluster> stored;  ///< In the DCS; nullptr: it has no keys there.
         Time measured_at;
         bool needs_probe = false;
+        bool is_urgent = false;     ///< A selection waits for its primary.
+        bool is_unsettled = false;  ///< It is polled as often as the budget allows.
     };
     struct PendingSelection {
         Selector selector;
         SelectionCallback done;
         std::unique_ptr<transport::LoopTimer> timer;
         Time deadline;
+        const ClusterEntry* cluster = nullptr;  ///< That it waits for. Only for comparisons.
     };
 
     // The DCS
@@ -80,8 +84,10 @@ private:
     void find_missing_reason();
 
     // The members, while no DCS responds: cluster_watcher_polls.cpp
+    bool needs_polls() const;
     void poll_members();
     void schedule_poll();
+    Time next_poll_at();
     std::optional<Discovery> known_members() const;
     void on_poll_ended(Result<StatusReport> report, Time started_at);
     void on_report(const StatusReport& report, Time started_at);
@@ -107,6 +113,7 @@ private:
     }
     void publish_initial_state();
     void publish_changes(ClusterEntry& cluster);
+    void update_requests(ClusterEntry& cluster);
     void notify_listeners(const TopologyEvent& event);
     /// Empty if the source has just listed the members.
     std::string why_remembered(const Topology& now) const;
@@ -162,7 +169,10 @@ private:
     bool has_polled_ = false;  ///< Since the DCS was last read.
     /// Short for the first poll, because a selection may be pending.
     std::chrono::milliseconds poll_timeout_{300};
-    std::optional<Time> no_primary_since_;
+    std::shared_ptr<RoundMemory> poll_memory_ =
+        std::make_shared<RoundMemory>(RoundMemory{OverviewSchedule::Reader::monitor});
+    std::optional<Time> polled_at_;  ///< The end of the last poll.
+    RequestBudget source_budget_;    ///< For polls that find no cluster.
     std::string source_problem_;  ///< Why the members could not be listed by a source without DCS.
 
     std::map<Name, std::unique_ptr<ClusterEntry>> clusters_;

@@ -12,11 +12,9 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
-/// Poll interval while no DCS responds.
-constexpr milliseconds k_poll_interval{2000};
-/// Poll interval during the first minute without a primary.
-constexpr milliseconds k_urgent_poll_interval{500};
-constexpr std::chrono::minutes k_urgent_time{1};
+/// While a cluster has a primary that responds to its probes, a poll costs this for each member.
+constexpr milliseconds k_poll_interval_per_member{7000};
+constexpr milliseconds k_min_poll_interval{500};
 constexpr milliseconds k_poll_timeout{2000};
 /// With more clusters than this, only their primaries are probed while the DCS does not respond.
 constexpr std::size_t k_max_polled_clusters = 20;
@@ -28,27 +26,33 @@ bool is_unreachable(const ClusterStatus& cluster) {
 
 }  // namespace
 
-/// Queries all members, as `Client::status` does.
-void ClusterWatcher::poll_members() {
+bool ClusterWatcher::needs_polls() const {
     const bool store_responds = store_ && !source_error_;
     const bool has_too_many = store_ && clusters_.size() > k_max_polled_clusters;
-    if (is_polling_ || is_stopped_ || watch_error_ || store_responds || has_too_many) {
+    return !is_stopped_ && !watch_error_ && !store_responds && !has_too_many;
+}
+
+/// Queries all members, as `Client::status` does.
+void ClusterWatcher::poll_members() {
+    if (is_polling_ || !needs_polls()) {
         return;
+    }
+    for (auto& [name, cluster] : clusters_) {
+        cluster->prober.on_polled();
     }
     is_polling_ = true;
     const auto started_at = steady_clock::now();
     discovery::Request request{seeds_, member_tls_,
                                started_at + std::exchange(poll_timeout_, k_poll_timeout)};
-    request.wants_config = false;
     if (store_) {
         if (auto known = known_members()) {
             *known_ = *std::move(known);
         }
-        request.silence = source_error_;
+        request.listed = *source_error_;
     }
     request.known = known_;
     const auto round = std::make_shared<StatusRound>(
-        http_, std::move(request),
+        http_, std::move(request), poll_memory_,
         [weak = weak_from_this(), started_at](Result<StatusReport> report) {
             if (const auto self = weak.lock()) {
                 self->on_poll_ended(std::move(report), started_at);
@@ -72,11 +76,12 @@ std::optional<Discovery> ClusterWatcher::known_members() const {
 }
 
 void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at) {
-    is_polling_ = false;
-    const bool store_responds = store_ && !source_error_;
-    if (is_stopped_ || watch_error_ || store_responds) {
+    polled_at_ = steady_clock::now();
+    if (!needs_polls()) {
+        is_polling_ = false;
         return;
     }
+    source_budget_.spend(std::max<std::size_t>(poll_memory_->further_requests, 1), *polled_at_);
     if (report) {
         on_report(*report, started_at);
     } else if (!store_) {
@@ -86,9 +91,8 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
         is_complete_ = true;
         publish_initial_state();
     }
-    if (!is_stopped_) {
-        schedule_poll();
-    }
+    is_polling_ = false;
+    schedule_poll();
 }
 
 void ClusterWatcher::on_report(const StatusReport& report, Time started_at) {
@@ -112,6 +116,7 @@ void ClusterWatcher::on_report(const StatusReport& report, Time started_at) {
             continue;
         }
         ClusterEntry& cluster = entry(name);
+        cluster.budget.spend(poll_memory_->requests_for(status), steady_clock::now());
         cluster.live.on_status(status, started_at, steady_clock::now());
         publish_changes(cluster);
         if (is_stopped_) {
@@ -140,16 +145,34 @@ void ClusterWatcher::remove_unlisted(const std::set<Name>& reported) {
 }
 
 void ClusterWatcher::schedule_poll() {
-    const bool has_no_primary = std::ranges::any_of(clusters_, [](const auto& entry) {
-        const Topology& topology = *entry.second->live.topology();
-        return !topology.writable && !topology.standby_cluster;
-    });
+    if (!is_polling_ && needs_polls()) {
+        poll_timer_.start(next_poll_at(), [this] { poll_members(); });
+    }
+}
+
+/// A poll queries all clusters, so their budgets must allow it, unless one of them is urgent.
+ClusterWatcher::Time ClusterWatcher::next_poll_at() {
     const auto now = steady_clock::now();
-    no_primary_since_ =
-        has_no_primary ? std::optional(no_primary_since_.value_or(now)) : std::nullopt;
-    const bool is_urgent = no_primary_since_ && now - *no_primary_since_ < k_urgent_time;
-    poll_timer_.start(with_jitter(is_urgent ? k_urgent_poll_interval : k_poll_interval),
-                      [this] { poll_members(); });
+    if (!polled_at_) {
+        return now;
+    }
+    source_budget_.set(!selections_.empty(), 0, now);
+    const bool is_urgent =
+        std::ranges::any_of(clusters_, [](const auto& entry) { return entry.second->is_urgent; });
+    Time ready_at = std::max(now, source_budget_.ready_at());
+    bool is_unsettled = clusters_.empty();
+    std::size_t members = 1;
+    for (const auto& [name, cluster] : clusters_) {
+        if (cluster->is_urgent || !is_urgent) {
+            ready_at = std::max(ready_at, cluster->budget.ready_at());
+        }
+        is_unsettled = is_unsettled || cluster->is_unsettled;
+        members = std::max(members, cluster->live.topology()->members.size());
+    }
+    const milliseconds interval =
+        is_unsettled ? k_min_poll_interval : k_poll_interval_per_member * static_cast<int>(members);
+    return std::max(*polled_at_ + with_jitter(interval),
+                    now + with_jitter(std::chrono::ceil<milliseconds>(ready_at - now)));
 }
 
 /// A member reports its own cluster, even if the seeds name another scope.

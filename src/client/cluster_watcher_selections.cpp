@@ -34,6 +34,9 @@ int ClusterWatcher::add(Selector selector, milliseconds timeout, SelectionCallba
                          steady_clock::now() +
                              std::clamp<milliseconds>(timeout, milliseconds(0), k_max_timeout)});
     try_selection(number);
+    if (selections_.size() == 1 && selections_.contains(number)) {
+        schedule_poll();  // No cluster may be known yet.
+    }
     return number;
 }
 
@@ -52,6 +55,11 @@ void ClusterWatcher::try_selection(int number) {
     }
     pending.timer->start(std::min<Time>(pending.deadline, now + k_retry_interval),
                          [this, number] { try_selection(number); });
+    const auto found_cluster = find_cluster(pending.selector);
+    ClusterEntry* cluster = found_cluster ? *found_cluster : nullptr;
+    if (std::exchange(pending.cluster, cluster) != cluster && cluster != nullptr) {
+        update_requests(*cluster);
+    }
 }
 
 void ClusterWatcher::end_selection(int number, Result<Selection> result) {

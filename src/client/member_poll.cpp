@@ -38,7 +38,7 @@ bool is_temporary(ErrorKind kind) {
 bool may_report_itself(const Seeds& seeds, const Error& error) {
     return seeds.kind == Seeds::Kind::api &&
            (error.kind == ErrorKind::http_status ||
-            (error.delivery == Delivery::may_have_been_sent &&
+            (error.delivery != Delivery::not_sent &&
              (error.kind == ErrorKind::timeout || error.kind == ErrorKind::reset)));
 }
 
@@ -59,16 +59,14 @@ MemberPoll::MemberPoll(transport::HttpClient& http, discovery::Request request)
       budget_(std::make_shared<transport::Budget>(
           request_.deadline, transport::Budget::Limits{.bytes = k_budget_bytes})) {}
 
-void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::size_t)> on_member,
-                       Callback<void(std::optional<Error>)> done) {
+void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Error>)> done) {
     owner_ = std::move(owner);
-    on_member_ = std::move(on_member);
     done_ = std::move(done);
     started_at_ = steady_clock::now();
-    if (request_.silence) {
+    if (request_.listed) {
         operations_.push_back(
             http_.wait(std::chrono::milliseconds(0),
-                       [this, owner = owner_.lock()] { on_discovery(*request_.silence); }));
+                       [this, owner = owner_.lock()] { on_discovery(*request_.listed); }));
         return;
     }
     auto source = request_;
@@ -77,6 +75,17 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::size_t)> on
         discovery::discover(http_, source, [this, owner = owner_.lock()](Result<Discovery> result) {
             on_discovery(std::move(result));
         }));
+}
+
+void MemberPoll::restart(Result<Discovery> listed, Callback<void(std::optional<Error>)> done) {
+    done_ = std::move(done);
+    for (std::size_t index = 0; index < observations_.size(); ++index) {
+        if (const auto& api = discovery_.members[index].api) {
+            earlier_.emplace(*api, std::move(observations_[index]));
+        }
+    }
+    source_error_ = seed_error_ = std::nullopt;
+    poll(std::move(listed));
 }
 
 void MemberPoll::cancel() {
@@ -105,13 +114,18 @@ void MemberPoll::on_discovery(Result<Discovery> result) {
     if (request_.deadline - now < (request_.deadline - started_at_) / 20) {
         return end(result ? source_too_slow(now - started_at_) : std::move(result).error());
     }
-    if (!result) {
-        result = fall_back_to_known(std::move(result).error());
+    poll(std::move(result));
+}
+
+void MemberPoll::poll(Result<Discovery> listed) {
+    if (!listed) {
+        source_error_ = listed.error();
+        listed = fall_back_to_known(std::move(listed).error());
     }
-    if (!result) {
-        return end(std::move(result).error());
+    if (!listed) {
+        return end(std::move(listed).error());
     }
-    discovery_ = std::move(*result);
+    discovery_ = std::move(*listed);
     if (request_.store != nullptr && !discovery_.is_remembered) {
         request_.store->find_nodes();
     }
@@ -301,8 +315,9 @@ void MemberPoll::add_unlisted_seeds() {
 
 void MemberPoll::query_members() {
     const auto count = discovery_.members.size();
-    observations_.resize(count);
-    has_ended_.resize(count);
+    observations_.assign(count, {});
+    has_ended_.assign(count, false);
+    pending_ = count;
     query_batch(0, part_of(request_.deadline, k_members_percent));
 }
 
@@ -316,6 +331,14 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
     const std::size_t next = std::min(count, first + std::max(k_min_batch, first / 8));
     for (std::size_t index = first; index < next; ++index) {
         const DiscoveredMember& member = discovery_.members[index];
+        if (const auto seen = member.api ? earlier_.find(*member.api) : earlier_.end();
+            seen != earlier_.end()) {
+            operations_.push_back(http_.wait(
+                std::chrono::milliseconds(0), [this, owner = owner_.lock(), index, seen] {
+                    on_observation(index, topology::Observation(seen->second));
+                }));
+            continue;
+        }
         operations_.push_back(
             observe_member(http_, member.api, member.postgres, access(index, deadline),
                            [this, owner = owner_.lock(), index](topology::Observation&& seen) {
@@ -333,7 +356,8 @@ rest::MemberAccess MemberPoll::access(std::size_t index, transport::SteadyTime d
     return {.origin = discovery_.members[index].api.value_or(Origin()),
             .tls = request_.member_tls,
             .deadlines = {.total = deadline},
-            .budget = budget_};
+            .budget = budget_,
+            .is_polling = true};
 }
 
 void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen) {
@@ -341,10 +365,7 @@ void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen)
     silent_since = seen.answer ? std::nullopt : std::optional(silent_since.value_or(seen.at));
     observations_[index] = std::move(seen);
     has_ended_[index] = true;
-    while (reported_ < has_ended_.size() && has_ended_[reported_]) {
-        on_member_(reported_++);
-    }
-    if (reported_ == has_ended_.size()) {
+    if (--pending_ == 0) {
         const bool is_silent = std::ranges::none_of(
             observations_, [](const auto& one) { return one.answer.has_value(); });
         end(is_silent ? seed_error_ : std::nullopt);

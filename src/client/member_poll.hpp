@@ -9,6 +9,7 @@
 #include <patroni/discovery.hpp>
 
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -28,13 +29,16 @@ public:
 
     /// `owner` is the object that holds this one; pending requests keep it alive. `done` is called
     /// once: with the error of the source, or without one after all members responded or failed.
-    /// Before that, `on_member` gets the index of each member that has ended, in ascending order.
-    void start(std::weak_ptr<void> owner, Callback<void(std::size_t)> on_member,
-               Callback<void(std::optional<Error>)> done);
+    void start(std::weak_ptr<void> owner, Callback<void(std::optional<Error>)> done);
+    /// Repeats the poll with a newer list, or with the reason why there is none. Members that were
+    /// already queried get no second request.
+    void restart(Result<Discovery> listed, Callback<void(std::optional<Error>)> done);
     /// `done` is still called.
     void cancel();
 
     const Discovery& discovery() const noexcept { return discovery_; }
+    /// Why the source did not list the members.
+    const std::optional<Error>& source_error() const noexcept { return source_error_; }
     /// One for each member of the discovery: an error until the member responds.
     const std::vector<topology::Observation>& observations() const noexcept {
         return observations_;
@@ -48,6 +52,7 @@ public:
 
 private:
     void on_discovery(Result<Discovery> result);
+    void poll(Result<Discovery> listed);
     Error source_too_slow(std::chrono::steady_clock::duration elapsed) const;
     Result<Discovery> fall_back_to_known(Error error);
 
@@ -68,15 +73,16 @@ private:
     std::shared_ptr<transport::Budget> budget_;
     transport::SteadyTime started_at_{};
     std::weak_ptr<void> owner_;
-    Callback<void(std::size_t)> on_member_;
     Callback<void(std::optional<Error>)> done_;
     /// The error of a seed that did not list the members. It is the result if the seed does not
     /// report its own state either.
     std::optional<Error> seed_error_;
+    std::optional<Error> source_error_;
     Discovery discovery_;
     std::vector<topology::Observation> observations_;
     std::vector<bool> has_ended_;
-    std::size_t reported_ = 0;  ///< The next index for `on_member_`.
+    std::size_t pending_ = 0;
+    std::map<Origin, topology::Observation> earlier_;  ///< From before `restart`.
     bool is_cancelled_ = false;
     std::vector<Operation> operations_;
 };

@@ -27,6 +27,19 @@ constexpr int k_early_probes = 8;
 /// clients would notice.
 constexpr int k_response_times = 4;
 constexpr milliseconds k_max_slowdown{250};
+/// After so many probes without a primary, the polls of all members get the whole budget.
+constexpr int k_probes_beside_polls = 3;
+constexpr milliseconds k_min_measure_interval{2000};
+
+double random_part() {
+    return std::uniform_real_distribution<double>(0, 1)(random_engine());
+}
+
+/// True if the member is writable, and is only probed because nothing else would report its end.
+bool is_routine(ProbeReason reason) {
+    return reason == ProbeReason::store_lost || reason == ProbeReason::members_only ||
+           reason == ProbeReason::without_lock;
+}
 
 std::optional<steady_clock::time_point> earlier(std::optional<steady_clock::time_point> a,
                                                 std::optional<steady_clock::time_point> b) {
@@ -36,20 +49,27 @@ std::optional<steady_clock::time_point> earlier(std::optional<steady_clock::time
 }  // namespace
 
 MemberProber::MemberProber(transport::HttpClient& http, std::shared_ptr<const TlsSettings> tls,
-                           topology::LiveCluster& cluster, std::function<void()> on_result)
+                           topology::LiveCluster& cluster, RequestBudget& budget,
+                           std::function<void()> on_result)
     : http_(http),
       tls_(std::move(tls)),
       cluster_(cluster),
+      budget_(budget),
       on_result_(std::move(on_result)),
       timer_(http.context()) {}
 
 MemberProber::~MemberProber() = default;
 
-void MemberProber::update(milliseconds min_interval) {
+void MemberProber::update(Pace pace) {
+    const TopologyMember* holder = cluster_.topology()->lock_holder();
+    if (const std::string name = holder != nullptr ? holder->name : "";
+        std::exchange(lock_holder_, name) != name) {
+        budget_.refill();
+    }
     const auto now = steady_clock::now();
     const auto due = cluster_.due();
-    const auto next_probe = update_probe(min_interval, now);
-    const auto next_connection = retry_connections(min_interval, now);
+    const auto next_probe = update_probe(pace, now);
+    const auto next_connection = retry_connections(pace.min_interval, now);
     const auto next = earlier(due, earlier(next_probe, next_connection));
     if (!next) {
         return timer_.stop();
@@ -61,30 +81,35 @@ void MemberProber::update(milliseconds min_interval) {
 }
 
 /// Returns when the next probe is due, unless one was started.
-std::optional<MemberProber::Time> MemberProber::update_probe(milliseconds min_interval, Time now) {
+std::optional<MemberProber::Time> MemberProber::update_probe(Pace pace, Time now) {
     const auto next = cluster_.probe();
     if (!next || !probe_ || next->member != probe_->member || next->reason != probe_->reason) {
         attempts_ = 0;
         probed_at_ = now;
+        jitter_ = random_part();
+        has_failed_ = false;
     }
     probe_ = next;
     const auto* member = next ? cluster_.topology()->find(next->member) : nullptr;
     if (member == nullptr || probed_member_ == member->name) {
         return std::nullopt;
     }
-    auto delay = probe_delay(next->reason, attempts_,
-                             std::uniform_real_distribution<double>(0, 1)(random_engine()));
+    if (pace.is_polled && !is_routine(next->reason) && attempts_ >= k_probes_beside_polls &&
+        probed_at_ >= next->since) {
+        return std::nullopt;
+    }
+    auto delay = probe_delay(next->reason, attempts_, jitter_);
     if (attempts_ > 0) {
         delay = std::max(delay, std::min(k_response_times * response_time_, k_max_slowdown));
     }
     if (attempts_ > 0 || next->reason == ProbeReason::store_lost) {
-        delay = std::max(delay, min_interval);
+        delay = std::max(delay, pace.min_interval);
     }
     if (probed_at_ < next->since) {
         delay = std::min(delay, k_min_interval);
     }
-    if (probed_at_ + delay > now) {
-        return probed_at_ + delay;
+    if (const Time due = std::max(probed_at_ + delay, budget_.ready_at()); due > now) {
+        return due;
     }
     probe(*member, next->reason);
     return std::nullopt;
@@ -113,22 +138,40 @@ void MemberProber::probe(const TopologyMember& member, ProbeReason reason) {
     ++attempts_;
     probed_at_ = steady_clock::now();
     probed_member_ = member.name;
+    jitter_ = random_part();
+    // The polls need the budget to find the successor of a member that does not respond.
+    if (!has_failed_ || !is_routine(reason)) {
+        budget_.spend(1, probed_at_);
+    }
     const bool is_early = (reason == ProbeReason::promotion || reason == ProbeReason::lock_lost) &&
                           attempts_ <= k_early_probes;
     const auto round_trip =
         std::chrono::ceil<milliseconds>(member.round_trip.value_or(std::chrono::microseconds(0)));
     const auto connect_timeout =
         is_early ? std::max(k_early_connect_timeout, 3 * round_trip) : k_response_timeout;
-    get_status(member, connect_timeout, [this, member, reason](bool responded) {
-        response_time_ = std::chrono::duration_cast<milliseconds>(steady_clock::now() - probed_at_);
-        if (probed_member_ == member.name) {
-            probed_member_.clear();
-        }
-        // Without the leader lock, an open port does not prove that the member is writable.
-        if (!responded && reason != ProbeReason::lock_lost) {
-            connect(member);
-        }
-    });
+    get_status(member, connect_timeout,
+               [this, member, reason](const Result<MemberStatus>& response) {
+                   note_result(response);
+                   response_time_ =
+                       std::chrono::duration_cast<milliseconds>(steady_clock::now() - probed_at_);
+                   if (probed_member_ == member.name) {
+                       probed_member_.clear();
+                   }
+                   // Without the leader lock, an open port does not prove that the member is
+                   // writable.
+                   if (!response && reason != ProbeReason::lock_lost) {
+                       connect(member);
+                   }
+               });
+}
+
+void MemberProber::note_result(const Result<MemberStatus>& response) {
+    has_failed_ = !response;
+    if (response) {
+        const auto before =
+            std::exchange(reported_, std::pair(response->cluster_unlocked, response->timeline));
+        has_news_ = has_news_ || (before && before != reported_);
+    }
 }
 
 void MemberProber::measure(const TopologyMember& member) {
@@ -136,19 +179,23 @@ void MemberProber::measure(const TopologyMember& member) {
     if (member.unreachable) {
         return connect(member);
     }
-    if (connections_.contains(member.name) || !measuring_.insert(member.name).second) {
+    const auto now = steady_clock::now();
+    const auto [last, is_first] = measured_at_.try_emplace(member.name, now);
+    if (connections_.contains(member.name) ||
+        (!is_first && now - last->second < k_min_measure_interval)) {
         return;
     }
-    get_status(member, k_response_timeout, [this, member](bool responded) {
-        measuring_.erase(member.name);
-        if (!responded) {
+    last->second = now;
+    budget_.spend(1, now);
+    get_status(member, k_response_timeout, [this, member](const Result<MemberStatus>& response) {
+        if (!response) {
             connect(member);
         }
     });
 }
 
 void MemberProber::get_status(const TopologyMember& member, milliseconds connect_timeout,
-                              std::function<void(bool responded)> done) {
+                              std::function<void(const Result<MemberStatus>&)> done) {
     const auto started_at = steady_clock::now();
     observe_member(
         http_, member.api, std::nullopt,
@@ -159,9 +206,9 @@ void MemberProber::get_status(const TopologyMember& member, milliseconds connect
             if (alive.expired()) {
                 return;
             }
-            reject_other_member(seen.answer, cluster_.topology()->scope, name);
+            cluster_.reject_other_member(name, seen.answer);
             cluster_.on_probe(name, seen.answer, started_at, steady_clock::now());
-            done(seen.answer.has_value());
+            done(seen.answer);
             on_result_();
         });
 }

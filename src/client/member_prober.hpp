@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/request_budget.hpp"
 #include "topology/live_cluster.hpp"
 #include "transport/http_client.hpp"
 #include "transport/loop_timer.hpp"
@@ -10,8 +11,8 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
+#include <utility>
 
 namespace patroni {
 
@@ -21,14 +22,27 @@ class MemberProber {
 public:
     /// `on_result` is called after each result. All arguments must outlive this object.
     MemberProber(transport::HttpClient& http, std::shared_ptr<const TlsSettings> tls,
-                 topology::LiveCluster& cluster, std::function<void()> on_result);
+                 topology::LiveCluster& cluster, RequestBudget& budget,
+                 std::function<void()> on_result);
     ~MemberProber();
     MemberProber(const MemberProber&) = delete;
     MemberProber& operator=(const MemberProber&) = delete;
 
+    struct Pace {
+        /// Limits the load that many clusters cause together.
+        std::chrono::milliseconds min_interval{0};
+        /// All members are polled as well, so the search for a primary needs only a few probes.
+        bool is_polled = false;
+    };
+
     /// Starts or schedules the next probe and the timer of the cluster. Must be called after each
-    /// change of the cluster. `min_interval` limits the load that many clusters cause together.
-    void update(std::chrono::milliseconds min_interval);
+    /// change of the cluster or of the budget.
+    void update(Pace pace);
+
+    /// True if the other members may know more: the probed one has not responded, or has reported a
+    /// change since `on_polled`.
+    bool needs_poll() const noexcept { return has_failed_ || has_news_; }
+    void on_polled() noexcept { has_news_ = false; }
 
     /// Measures the round trip to the member.
     void measure(const TopologyMember& member);
@@ -36,24 +50,32 @@ public:
 private:
     using Time = topology::LiveCluster::Time;
 
-    std::optional<Time> update_probe(std::chrono::milliseconds min_interval, Time now);
+    std::optional<Time> update_probe(Pace pace, Time now);
     std::optional<Time> retry_connections(std::chrono::milliseconds min_interval, Time now);
     void probe(const TopologyMember& member, topology::ProbeReason reason);
+    void note_result(const Result<MemberStatus>& response);
     void get_status(const TopologyMember& member, std::chrono::milliseconds connect_timeout,
-                    std::function<void(bool responded)> done);
+                    std::function<void(const Result<MemberStatus>&)> done);
     void connect(const TopologyMember& member);
 
     transport::HttpClient& http_;
     std::shared_ptr<const TlsSettings> tls_;
     topology::LiveCluster& cluster_;
+    RequestBudget& budget_;
     std::function<void()> on_result_;
     transport::LoopTimer timer_;
     std::optional<topology::Probe> probe_;
-    int attempts_ = 0;  ///< Of `probe_`.
+    int attempts_ = 0;   ///< Of `probe_`.
+    double jitter_ = 0;  ///< Of the next probe.
     Time probed_at_{};
     std::chrono::milliseconds response_time_{0};
-    std::string probed_member_;        ///< Its response is pending; empty: none.
-    std::set<std::string> measuring_;  ///< Members whose round trip is being measured.
+    std::string probed_member_;  ///< Its response is pending; empty: none.
+    std::string lock_holder_;
+    bool has_failed_ = false;  ///< The last probe.
+    bool has_news_ = false;
+    /// Of the last response: whether the leader lock is free, and the timeline.
+    std::optional<std::pair<bool, std::optional<std::int64_t>>> reported_;
+    std::map<std::string, Time> measured_at_;  ///< Start of the last measurement.
     std::map<std::string, std::unique_ptr<transport::RawConnection>> connections_;
     std::map<std::string, Time> connected_at_;  ///< Start of the last connection.
     std::shared_ptr<char> alive_ = std::make_shared<char>();

@@ -8,6 +8,7 @@
 #include "client/status_round.hpp"
 #include "rest/send.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <memory>
 #include <utility>
@@ -27,11 +28,13 @@ public:
           done_(std::move(done)) {}
 
     void start(const Seeds& seeds) {
-        const auto round = std::make_shared<StatusRound>(
-            http_, discovery::Request{seeds, access_.tls, access_.deadlines.total},
-            [self = shared_from_this()](Result<StatusReport> report) {
-                self->on_report(std::move(report));
-            });
+        discovery::Request request{seeds, access_.tls, access_.deadlines.total};
+        request.uses_member_names = true;
+        const auto round =
+            std::make_shared<StatusRound>(http_, std::move(request), nullptr,
+                                          [self = shared_from_this()](Result<StatusReport> report) {
+                                              self->on_report(std::move(report));
+                                          });
         step_ = operation_of(round);
         round->start();
     }
@@ -55,6 +58,13 @@ private:
             return done_(std::move(clusters));
         }
         clusters_ = *std::move(clusters);
+        const bool is_dcs_lost = std::ranges::any_of(report->clusters, [&](const auto& status) {
+            return status.scope == clusters_.front().scope &&
+                   std::ranges::count(status.problems, "cluster_unread", &ClusterProblem::kind) > 0;
+        });
+        if (is_dcs_lost) {  // `GET /config` would block a thread.
+            return end_without_config();
+        }
         for (const PublishedMember* member : change::leader_first(clusters_.front())) {
             if (!member->state_reported.empty()) {
                 responsive_.push_back(*member->api);
@@ -63,14 +73,16 @@ private:
         read_config();
     }
 
+    void end_without_config() {
+        clusters_.front().problems.push_back(
+            {"config_unread", "", "no member returned the dynamic configuration"});
+        done_(std::move(clusters_));
+    }
+
     /// Every member has the dynamic configuration.
     void read_config() {
         if (next_ == responsive_.size()) {
-            if (next_ > 0) {
-                clusters_.front().problems.push_back(
-                    {"config_unread", "", "no member returned the dynamic configuration"});
-            }
-            return done_(std::move(clusters_));
+            return next_ > 0 ? end_without_config() : done_(std::move(clusters_));
         }
         protocol::Request request;
         request.method = "GET";
@@ -87,6 +99,10 @@ private:
         constexpr int k_no_config = 502;  // Patroni's status if there is no configuration.
         if (!response && response.error().kind == ErrorKind::cancelled) {
             return done_(std::move(response).error());
+        }
+        if (!response && response.error().kind == ErrorKind::timeout &&
+            response.error().delivery != Delivery::not_sent) {
+            return end_without_config();  // The next member would block too.
         }
         if (!response || (response->status != 200 && response->status != k_no_config)) {
             return read_config();

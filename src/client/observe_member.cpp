@@ -3,7 +3,6 @@
 #include "base/host.hpp"
 #include "base/wall_now.hpp"
 #include "client/postgres_port.hpp"
-#include "codec/member_decoder.hpp"
 #include "rest/member_api.hpp"
 #include "topology/member_health.hpp"
 
@@ -62,7 +61,7 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
     };
     if (api) {
         access.origin = *api;
-        access.by_our_clock = true;
+        access.by_our_clock = access.is_polling = true;
         *step = rest::get_status(http, access, std::move(on_response));
     } else {
         *step = http.wait(milliseconds(0), [on_response = std::move(on_response)]() mutable {
@@ -71,15 +70,6 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
         });
     }
     return Operation([step] { step->cancel(); });
-}
-
-void reject_other_member(Result<MemberStatus>& response, std::string_view scope,
-                         std::string_view name) {
-    const std::string other =
-        response ? codec::identity_mismatch(*response, scope, name, "") : std::string();
-    if (!other.empty()) {
-        response = Error{.kind = ErrorKind::conflict, .message = other};
-    }
 }
 
 }  // namespace patroni

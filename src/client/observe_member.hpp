@@ -9,7 +9,6 @@
 #include <patroni/url.hpp>
 
 #include <optional>
-#include <string_view>
 
 namespace patroni {
 
@@ -18,9 +17,5 @@ namespace patroni {
 Operation observe_member(transport::HttpClient& http, const std::optional<Origin>& api,
                          const std::optional<HostPort>& postgres, rest::MemberAccess access,
                          Callback<void(topology::Observation)> done);
-
-/// Replaces a response of any member but `name` of cluster `scope` by an error (conflict).
-void reject_other_member(Result<MemberStatus>& response, std::string_view scope,
-                         std::string_view name);
 
 }  // namespace patroni

@@ -161,13 +161,15 @@ private:
             time_left() <= k_retry_delay) {
             return done_(std::move(found));
         }
-        step_ = steps_.wait(k_retry_delay,
-                            [self = shared_from_this(), found = std::move(found)]() mutable {
-                                if (self->is_cancelled_) {
-                                    return self->on_result(std::move(found));
-                                }
-                                self->start(found.error());
-                            });
+        // The last attempt may be early, so that the caller's whole time is used.
+        const auto allowed = steps_.status_delay ? steps_.status_delay() : milliseconds(0);
+        const auto delay = std::max(k_retry_delay, std::min(allowed, time_left() - k_retry_delay));
+        step_ = steps_.wait(delay, [self = shared_from_this(), found = std::move(found)]() mutable {
+            if (self->is_cancelled_) {
+                return self->on_result(std::move(found));
+            }
+            self->start(found.error());
+        });
     }
 
     PrimarySearchSteps steps_;

@@ -12,6 +12,8 @@ struct PrimarySearchSteps {
                             Callback<void(Result<StatusReport>)>)>
         get_status;
     std::function<Operation(std::chrono::milliseconds delay, Callback<void()>)> wait;
+    /// See `Client::status_delay`; optional.
+    std::function<std::chrono::milliseconds()> status_delay = nullptr;
 };
 
 /// Repeats `get_status` until there is a writable primary. After `timeout` the error (`not_found`

@@ -1,7 +1,8 @@
 #pragma once
 
-#include "client/cluster_requests.hpp"
 #include "client/member_poll.hpp"
+#include "client/overview_query.hpp"
+#include "client/overview_schedule.hpp"
 #include "topology/status_report.hpp"
 #include "transport/http_client.hpp"
 
@@ -10,52 +11,88 @@
 #include <patroni/status.hpp>
 
 #include <chrono>
+#include <map>
 #include <memory>
+#include <optional>
+#include <string>
 #include <vector>
 
 namespace patroni {
 
+/// What the rounds of one client share, so that a round that repeats sends only `GET /patroni`.
+struct RoundMemory {
+    OverviewSchedule::Reader reader = OverviewSchedule::Reader::status;
+    /// By scope and system identifier. For the seeds of one cluster (`api`), the key is empty.
+    std::map<std::string, OverviewSchedule> schedules = {};
+    /// For `api`: the members that a seed has listed, or why a seed that responds cannot list them.
+    /// nullopt: the seeds must be asked.
+    std::optional<Result<Discovery>> listed = {};
+    /// What Patroni has published about the members of a list or of registrator.
+    std::map<Origin, DiscoveredMember> published = {};
+    /// Of the last round, for one cluster: the requests beside one `GET /patroni` for each member.
+    std::size_t further_requests = 0;
+
+    /// The cost of the last round for a cluster of its report. A member without a response costs
+    /// nothing: it is unreachable, or an earlier request is still awaited.
+    std::size_t requests_for(const ClusterStatus& cluster) const;
+};
+
 /// The work behind `Client::status`, with one deadline:
 /// 1. A MemberPoll discovers and queries all members.
-/// 2. One member of each cluster is queried for `GET /cluster`, unless the DCS or the seed has
-///    described the cluster. ClusterRequests can send this request during step 1.
+/// 2. Without a DCS, one member of each cluster gets `GET /cluster` if its OverviewSchedule says
+/// so.
 /// 3. src/topology makes the report.
 ///
 /// The object keeps itself alive until `done` was called.
 class StatusRound : public std::enable_shared_from_this<StatusRound> {
 public:
+    /// `memory` is nullptr for a single round.
     StatusRound(transport::HttpClient& http, discovery::Request request,
-                Callback<void(Result<StatusReport>)> done);
+                std::shared_ptr<RoundMemory> memory, Callback<void(Result<StatusReport>)> done);
 
     void start();
     void cancel();
-    std::vector<std::string> waiting_for() const { return members_->waiting_for(); }
+    std::vector<std::string> waiting_for() const { return members_.waiting_for(); }
 
 private:
-    /// A `GET /cluster` request, which one member after the other gets until one responds.
-    struct ClusterQuery {
-        std::vector<std::size_t> candidates;
-        std::size_t next = 0;
-    };
+    using Indices = std::vector<std::size_t>;  ///< Of members.
 
-    std::vector<std::shared_ptr<ClusterQuery>> make_cluster_queries() const;
-    void query_clusters();
-    void query_cluster(const std::shared_ptr<ClusterQuery>& query);
-    /// These functions complete `overviews_[overview]`.
-    void query_details(std::size_t overview);
-    void query_config(std::size_t overview);
-    void query_history(std::size_t overview);
+    discovery::Request with_memory(discovery::Request request) const;
+    bool asks_seeds() const { return seeds_.kind == Seeds::Kind::api && !skips_seeds_; }
+    OverviewSchedule& schedule(const std::string& key);
+    OverviewSchedule::Responses responses_of(const Indices& members) const;
+    Indices all_members() const;
+    std::size_t index_of(const std::string& api, const Indices& members) const;
+
+    void read_clusters();
+    void read_groups();
+    void find_names(const topology::Group& group);
+    void read_seed_details();
+    void read_cluster(const std::string& key, const Indices& members);
+    Error no_member_responds() const;
+    std::shared_ptr<OverviewQuery> make_query(const std::string& key, const Indices& candidates,
+                                              const Indices& members,
+                                              std::optional<OverviewRead> earlier);
+    void on_read(const std::string& key, const Indices& members, Result<OverviewRead> read);
+    void list_again(Result<OverviewRead> read);
+    void remember_list();
+    void add_overview(const OverviewRead& read, const Indices& members);
     void check_former_leaders(std::size_t overview);
-    void end_query();
-    void finish();
+    void end_step();
+    Result<StatusReport> make_report();
+    std::optional<Discovery> complete_identities();
 
     transport::HttpClient& http_;
     transport::SteadyTime deadline_;
+    Seeds seeds_;
+    bool uses_member_names_;
+    std::shared_ptr<RoundMemory> memory_;
+    bool skips_seeds_;  ///< The list of members is that of an earlier round.
     Callback<void(Result<StatusReport>)> done_;
     std::chrono::steady_clock::time_point started_at_;
-    bool wants_config_;
-    std::shared_ptr<MemberPoll> members_;
-    ClusterRequests requests_;
+    MemberPoll members_;
+    std::optional<Error> error_;  ///< Of the repeated poll.
+    std::vector<std::weak_ptr<OverviewQuery>> queries_;
     std::vector<topology::OverviewAnswer> overviews_;
     std::size_t pending_ = 0;
     bool is_cancelled_ = false;

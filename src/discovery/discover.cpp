@@ -19,13 +19,6 @@
 namespace patroni::discovery {
 namespace {
 
-// The order of most sources is random.
-void sort_members(Discovery& discovery) {
-    sort_by(discovery.members, [](const DiscoveredMember& member) {
-        return std::make_tuple(member.scope.value_or(""), member.display_name(), member.api);
-    });
-}
-
 Discovery listed_members(const Seeds& seeds) {
     Discovery discovery;
     for (const auto& origin : seeds.endpoints) {
@@ -106,6 +99,12 @@ Operation read_dcs(transport::HttpClient& http, const Request& request,
 }
 
 }  // namespace
+
+void sort_members(Discovery& discovery) {
+    sort_by(discovery.members, [](const DiscoveredMember& member) {
+        return std::make_tuple(member.scope.value_or(""), member.display_name(), member.api);
+    });
+}
 
 Operation discover(transport::HttpClient& http, const Request& request,
                    Callback<void(Result<Discovery>)> done) {

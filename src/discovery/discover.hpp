@@ -24,13 +24,15 @@ struct Request {
     dcs::Backend* store = nullptr;
     /// The last result, which the client reads and replaces.
     std::shared_ptr<Discovery> known = nullptr;
-    /// Why the source does not respond, if that is known: the client then uses the known members
-    /// immediately.
-    std::optional<Error> silence = std::nullopt;
+    /// Used by a MemberPoll instead of the source: its earlier list, or why it does not respond.
+    std::optional<Result<Discovery>> listed = std::nullopt;
     /// A cluster that was just read from the DCS. It is not read again.
     std::shared_ptr<const Cluster> published = nullptr;
-    /// Also read the dynamic configuration if there is no DCS.
-    bool wants_config = true;
+    /// The caller will try again, so a seed gets no `GET /cluster` unless it has just reached its
+    /// DCS.
+    bool is_repeated = false;
+    /// Members from registrator get the names that Patroni uses, not those of their containers.
+    bool uses_member_names = false;
 };
 
 /// Finds the members of one or more clusters in a DCS, in registrator, through a member, or in a
@@ -39,9 +41,15 @@ struct Request {
 Operation discover(transport::HttpClient& http, const Request& request,
                    Callback<void(Result<Discovery>)> done);
 
+/// Sorts by scope and name. The order of most sources is random.
+void sort_members(Discovery& discovery);
+
+/// The result of `discover` for a seed that has responded with this overview.
+Discovery members_of_overview(const Origin& seed, ClusterOverview overview);
+
 /// Reads the members of a cluster from `GET /cluster` of one member. The seeds are tried in order,
-/// each with an equal share of the time. Patroni before 1.6.1 responds with its own status: then
-/// only this member is known, and a problem says so.
+/// each with an equal share of the time. Each gets `GET /patroni` first, which shows whether it has
+/// lost its DCS. With Patroni before 1.6.1 only the seed is known, and a problem says so.
 Operation read_seed_members(transport::HttpClient& http, const Request& request,
                             Callback<void(Result<Discovery>)> done);
 

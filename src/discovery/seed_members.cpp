@@ -1,27 +1,16 @@
 #include "base/operation_of.hpp"
+#include "base/text.hpp"
+#include "base/wall_now.hpp"
+#include "codec/dcs_contact.hpp"
 #include "discovery/discover.hpp"
 #include "rest/member_api.hpp"
-
-#include <patroni/capability.hpp>
 
 namespace patroni::discovery {
 namespace {
 
-Discovery from_overview(const Origin& seed, ClusterOverview overview) {
-    Discovery discovery;
-    for (const auto& published : overview.members) {
-        DiscoveredMember member;
-        if (!published.api || published.name != published.api->address.text()) {
-            member.name = published.name;
-        }
-        member.scope = overview.scope;
-        member.api = published.api;
-        member.postgres = published.postgres;
-        discovery.members.push_back(std::move(member));
-    }
-    discovery.seed = seed;
-    discovery.seed_overview = std::move(overview);
-    return discovery;
+/// True if the server may still be working on the request.
+bool is_unanswered(const Error& error) {
+    return error.kind == ErrorKind::timeout && error.delivery == Delivery::may_have_been_sent;
 }
 
 /// Used if the member is too old for `GET /cluster`, or the request failed.
@@ -37,7 +26,7 @@ Discovery from_status(const Origin& seed, const MemberStatus& status) {
     discovery.seed = seed;
     const std::string rest =
         ", so only this member is known. For the others, use --members, --etcd or --registrator";
-    if (!status.version || !find_capability("GET", "/cluster")->works_in(*status.version)) {
+    if (!codec::has_cluster_route(status)) {
         discovery.problems.push_back(
             {"seed_without_cluster", seed.text(),
              "Patroni " + status.patroni_version +
@@ -56,25 +45,68 @@ public:
         : http_(http), request_(std::move(request)), done_(std::move(done)) {}
 
     void query_next() {
+        // A dead seed must not use up the time of the others.
         const auto now = std::chrono::steady_clock::now();
         const auto left = request_.seeds.endpoints.size() - index_;
-        rest::MemberAccess access;
-        access.origin = request_.seeds.endpoints[index_];
-        access.tls = request_.member_tls;
-        // A dead seed must not use up the time of the others.
-        access.deadlines.total =
-            now + (request_.deadline - now) / static_cast<std::chrono::steady_clock::rep>(left);
-        call_ = rest::get_cluster(
-            http_, access, [self = shared_from_this()](Result<rest::ClusterResponse> response) {
-                self->on_response(std::move(response));
+        const auto share =
+            (request_.deadline - now) / static_cast<std::chrono::steady_clock::rep>(left);
+        call_ = rest::get_status(
+            http_, access(index_, now + share * 2 / 3),
+            [self = shared_from_this(), end = now + share](const Result<MemberStatus>& status) {
+                self->on_status(status, end);
             });
     }
 
     void cancel() { call_.cancel(); }
 
 private:
-    void on_response(Result<rest::ClusterResponse> response) {
+    rest::MemberAccess access(std::size_t seed, transport::SteadyTime deadline) const {
+        return {.origin = request_.seeds.endpoints[seed],
+                .tls = request_.member_tls,
+                .deadlines = {.total = deadline},
+                .by_our_clock = true,
+                .is_polling = true};
+    }
+
+    bool is_without_dcs(const MemberStatus& status) const {
+        const Value config = request_.known && request_.known->configs.contains(status.scope)
+                                 ? request_.known->configs.at(status.scope)
+                                 : Value();
+        return request_.is_repeated ? codec::may_have_lost_dcs(status, config, wall_now())
+                                    : codec::has_lost_dcs(status, config, wall_now());
+    }
+
+    void on_status(const Result<MemberStatus>& status, transport::SteadyTime end_of_share) {
         const Origin& seed = request_.seeds.endpoints[index_];
+        if (status && !codec::has_cluster_route(*status) && status->version) {
+            return finish(from_status(seed, *status));
+        }
+        if (status && is_without_dcs(*status)) {
+            is_dcs_lost_ = true;
+            return on_failed(codec::cluster_not_requested(seed, *status, wall_now()));
+        }
+        if (status) {
+            return get_cluster(index_, request_.deadline);
+        }
+        const Error& error = status.error();
+        if (is_unanswered(error) && !hung_seed_) {
+            hung_seed_ = index_;
+        }
+        if (error.http_status != 0 && error.delivery == Delivery::answered) {
+            return get_cluster(index_, end_of_share);  // A proxy may forward only this path.
+        }
+        on_failed(error);
+    }
+
+    void get_cluster(std::size_t seed, transport::SteadyTime deadline) {
+        call_ = rest::get_cluster(
+            http_, access(seed, deadline),
+            [self = shared_from_this(), seed](Result<rest::ClusterResponse> response) {
+                self->on_cluster(self->request_.seeds.endpoints[seed], std::move(response));
+            });
+    }
+
+    void on_cluster(const Origin& seed, Result<rest::ClusterResponse> response) {
         // The responding member itself must be in the list.
         if (response && response->overview && response->overview->members.empty()) {
             response =
@@ -83,42 +115,83 @@ private:
                       .endpoint = seed.text(),
                       .delivery = Delivery::answered};
         }
-        if (!response) {
-            Error error = std::move(response).error();
-            problems_.push_back({"seed_failed", seed.text(), error.message});
-            if (error.kind != ErrorKind::cancelled && ++index_ < request_.seeds.endpoints.size()) {
-                return query_next();
-            }
-            if (problems_.size() > 1) {
-                error.message += " (also failed: " + earlier_problems() + ")";
-            }
-            return done_(std::move(error));
+        if (index_ == request_.seeds.endpoints.size()) {  // It is the hung seed.
+            std::erase_if(problems_, [&](const Problem& one) { return one.where == seed.text(); });
         }
-        Discovery discovery = response->overview
-                                  ? from_overview(seed, std::move(*response->overview))
-                                  : from_status(seed, *response->status);
+        if (response) {
+            return finish(response->overview
+                              ? members_of_overview(seed, std::move(*response->overview))
+                              : from_status(seed, *response->status));
+        }
+        // The same request would block a thread of each other seed too.
+        if (is_unanswered(response.error()) || index_ == request_.seeds.endpoints.size()) {
+            return fail(std::move(response).error());
+        }
+        on_failed(std::move(response).error());
+    }
+
+    void on_failed(Error error) {
+        const bool is_last = index_ + 1 == request_.seeds.endpoints.size();
+        // `GET /patroni` waits for a hung PostgreSQL, but `GET /cluster` does not need it.
+        const bool tries_hung_seed = is_last && hung_seed_ && !is_dcs_lost_;
+        if (error.kind == ErrorKind::cancelled || (is_last && !tries_hung_seed)) {
+            return fail(std::move(error));
+        }
+        problems_.push_back(
+            {"seed_failed", request_.seeds.endpoints[index_++].text(), error.message});
+        tries_hung_seed ? get_cluster(*hung_seed_, request_.deadline) : query_next();
+    }
+
+    void fail(Error error) {
+        if (!problems_.empty()) {
+            error.message += " (also failed: " + earlier_problems() + ")";
+        }
+        done_(std::move(error));
+    }
+
+    void finish(Discovery discovery) {
         discovery.problems.insert(discovery.problems.begin(), problems_.begin(), problems_.end());
         done_(std::move(discovery));
     }
 
     /// For the message of the last error.
     std::string earlier_problems() const {
-        std::string text;
-        for (std::size_t i = 0; i + 1 < problems_.size(); ++i) {
-            text += (text.empty() ? "" : "; ") + problems_[i].where + ": " + problems_[i].message;
-        }
-        return text;
+        return joined(problems_, "; ", [](const Problem& problem) {
+            return problem.where + ": " + problem.message;
+        });
     }
 
     transport::HttpClient& http_;
     Request request_;
     Callback<void(Result<Discovery>)> done_;
     std::size_t index_ = 0;
+    std::optional<std::size_t>
+        hung_seed_;  ///< The first one that did not respond to `GET /patroni`.
+    bool is_dcs_lost_ = false;
     std::vector<Problem> problems_;
     Operation call_;
 };
 
 }  // namespace
+
+Discovery members_of_overview(const Origin& seed, ClusterOverview overview) {
+    Discovery discovery;
+    for (const auto& published : overview.members) {
+        DiscoveredMember member;
+        if (!published.api || published.name != published.api->address.text()) {
+            member.name = published.name;
+        }
+        member.scope = overview.scope;
+        member.api = published.api;
+        member.postgres = published.postgres;
+        discovery.members.push_back(std::move(member));
+    }
+    sort_members(discovery);
+    discovery.source = to_string(Seeds::Kind::api);
+    discovery.seed = seed;
+    discovery.seed_overview = std::move(overview);
+    return discovery;
+}
 
 Operation read_seed_members(transport::HttpClient& http, const Request& request,
                             Callback<void(Result<Discovery>)> done) {

@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "codec/member_decoder.hpp"
+#include "topology/member_identity.hpp"
 
 #include <map>
 #include <set>
@@ -18,15 +19,14 @@ InScope in_scope_of(const DiscoveredMember& member, const std::optional<std::str
     return {member.scope.value_or(""), value.value_or("")};
 }
 
-/// Returns an error if another member responded. registrator has names of containers, which are not
-/// compared.
+/// Returns an error if another member responded.
 std::optional<Error> mismatch_of(const DiscoveredMember& member, const Observation& observation) {
     const auto belongs_to = [](const std::string& other, const std::string& scope) {
         return Error{.kind = ErrorKind::conflict,
                      .message = "its address belongs to " + other,
                      .server_text = scope};
     };
-    if (!observation.answer || member.registrator) {
+    if (!observation.answer) {
         return std::nullopt;
     }
     const MemberStatus& status = *observation.answer;
@@ -34,7 +34,7 @@ std::optional<Error> mismatch_of(const DiscoveredMember& member, const Observati
         !codec::matches_scope(*member.scope, status.scope)) {
         return belongs_to("a member of cluster " + in_quotes(status.scope), status.scope);
     }
-    if (member.name && status.name && *member.name != *status.name) {
+    if (const auto name = patroni_name(member); name && status.name && name != status.name) {
         return belongs_to(in_quotes(*status.name) +
                               ": correct restapi.connect_address, or give each member its own name",
                           "");

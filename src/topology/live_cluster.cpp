@@ -2,7 +2,9 @@
 
 #include "codec/dynamic_config.hpp"
 #include "codec/fields.hpp"
+#include "codec/member_decoder.hpp"
 #include "codec/setting_value.hpp"
+#include "topology/member_identity.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -205,7 +207,11 @@ void LiveCluster::on_status(const ClusterStatus& status, Time probed_at, Time no
     is_paused_ = status.paused.value_or(is_paused_);
     scheduled_switchover_ = status.scheduled_switchover;
     std::vector<TopologyMember> members = make_members(status.members);
+    other_names_.clear();
     for (std::size_t i = 0; i < members.size(); ++i) {
+        if (!patroni_name(status.members[i].discovered)) {
+            other_names_.insert(members[i].name);
+        }
         if (const TopologyMember* before = find(members[i].name)) {
             members[i].pooler = before->pooler;
             if (status.members[i].role_source == FactSource::none) {
@@ -232,6 +238,15 @@ void LiveCluster::on_status(const ClusterStatus& status, Time probed_at, Time no
     }
     set_announced_stops(status.members, {}, now);
     update(now);
+}
+
+void LiveCluster::reject_other_member(std::string_view name, Result<MemberStatus>& response) const {
+    const std::string_view expected = other_names_.contains(name) ? "" : name;
+    const std::string other =
+        response ? codec::identity_mismatch(*response, scope_, expected, "") : std::string();
+    if (!other.empty()) {
+        response = Error{.kind = ErrorKind::conflict, .message = other};
+    }
 }
 
 void LiveCluster::on_probe(std::string_view name, const Result<MemberStatus>& response,

@@ -12,6 +12,7 @@
 #include <chrono>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -42,6 +43,8 @@ public:
     void on_watch_gap() { rules_.on_watch_gap(); }
     /// A report made from the members' own responses. Ignored while the DCS responds.
     void on_status(const ClusterStatus& status, Time probed_at, Time now);
+    /// Replaces a response of another member or cluster by an error (conflict).
+    void reject_other_member(std::string_view member, Result<MemberStatus>& response) const;
     void on_probe(std::string_view member, const Result<MemberStatus>& response, Time probed_at,
                   Time now);
     void on_connect(std::string_view member, std::optional<ErrorKind> failure, Time started_at,
@@ -82,6 +85,8 @@ private:
     bool is_paused_ = false;
     std::optional<ScheduledSwitchover> scheduled_switchover_;
     std::vector<TopologyMember> members_;  ///< Sorted by name.
+    /// Members whose source does not have the name that Patroni uses.
+    std::set<std::string, std::less<>> other_names_;
     /// The last leader. Its member key can expire while it remains primary: in failsafe mode, or
     /// when its Patroni was stopped in maintenance mode.
     std::optional<TopologyMember> leader_;

@@ -1,5 +1,7 @@
 #include "topology/published_view.hpp"
 
+#include "topology/member_identity.hpp"
+
 namespace patroni::topology {
 
 PublishedView::PublishedView(FactSource source, const std::vector<PublishedMember>& members)
@@ -59,12 +61,12 @@ const PublishedMember* PublishedView::leader() const {
     return lock_holder_ ? find_by_name(*lock_holder_) : nullptr;
 }
 
-/// Another member can respond at the address, so the name of the discovery comes first; registrator
-/// has names of containers. One address can be written in several ways, so it comes last.
+/// Another member can respond at the address, so the name of the discovery comes first. One
+/// address can be written in several ways, so it comes last.
 const PublishedMember* PublishedView::find(const DiscoveredMember& member,
                                            const Observation& observation) const {
-    if (member.name && !member.registrator) {
-        if (const auto* found = find_by_name(*member.name)) {
+    if (const auto name = patroni_name(member)) {
+        if (const auto* found = find_by_name(*name)) {
             return found;
         }
     }

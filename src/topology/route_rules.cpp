@@ -10,8 +10,8 @@ namespace patroni::topology {
 namespace {
 
 /// How long a member's report counts against another member's. Members are probed at least every
-/// two seconds while their reports decide.
-constexpr std::chrono::seconds k_report_lifetime{3};
+/// eight seconds while their reports decide.
+constexpr std::chrono::seconds k_report_lifetime{10};
 
 std::string not_writable_reason(Role role, std::string_view state) {
     if (state != "running") {
@@ -36,22 +36,26 @@ std::chrono::milliseconds probe_delay(ProbeReason reason, int attempts, double j
     switch (reason) {
         case ProbeReason::promotion:
             // PostgreSQL usually accepts writes 70 to 200 ms after Patroni acquires the lock.
-            return attempts == 0
-                       ? milliseconds(50 + std::llround(200 * jitter))
-                       : spread(std::min(100 * std::pow(1.5, std::max(0, attempts - 10)), 2000.0),
-                                0.5);
+            if (attempts == 0) {
+                return milliseconds(50 + std::llround(200 * jitter));
+            }
+            return spread(std::min(100 * std::pow(1.5, std::clamp(attempts - 3, 0, 10)), 600.0),
+                          0.5);
         case ProbeReason::lock_lost:
-            return attempts == 0 ? milliseconds(std::llround(200 * jitter))
-                                 : spread(attempts < 40 ? 250 : 2000, 0.2);
+            // If Patroni was killed, its replicas stop following it 300 ms after the lock expires.
+            if (attempts == 0) {
+                return milliseconds(std::llround(100 * jitter));
+            }
+            return spread(attempts < 3 ? 250 : 600, 0.2);
         case ProbeReason::refusing:
             return attempts == 0 ? milliseconds(0) : spread(500, 0.2);
         case ProbeReason::without_lock:
+            return spread(3000, 0.2);
         case ProbeReason::members_only:
-            return spread(1000, 0.2);
         case ProbeReason::store_lost:
             break;
     }
-    return spread(2000, 0.2);
+    return spread(5000, 0.2);
 }
 
 // Failover detection

@@ -350,18 +350,6 @@ private:
 
 }  // namespace
 
-std::optional<OverviewAnswer> seed_overview(const Discovery& discovery) {
-    if (!discovery.seed_overview) {
-        return std::nullopt;
-    }
-    // The address can be written in another way. Any member of the cluster will do then.
-    const auto& members = discovery.members;
-    const auto seed = std::ranges::find(members, discovery.seed, &DiscoveredMember::api);
-    const auto index =
-        seed == members.end() ? std::size_t{0} : static_cast<std::size_t>(seed - members.begin());
-    return OverviewAnswer{index, *discovery.seed_overview};
-}
-
 StatusReport assemble_report(const Discovery& discovery,
                              const std::vector<Observation>& observations,
                              const std::vector<OverviewAnswer>& overviews) {

@@ -17,9 +17,6 @@ struct OverviewAnswer {
     std::optional<Error> config_error = {};  ///< Of `GET /config`.
 };
 
-/// Returns the response that the discovery already has from the seed.
-std::optional<OverviewAnswer> seed_overview(const Discovery& discovery);
-
 /// Makes the report of `Client::status`, without I/O or a clock. `observations` has one element for
 /// each member of `discovery`.
 StatusReport assemble_report(const Discovery& discovery,

@@ -50,7 +50,8 @@ TEST(BlockingClient, QueriesASeedForClusterOnce) {
     FakeMember primary("p");
     Client client("http://" + primary.server.text());
     EXPECT_EQ(client.status().clusters.at(0).primary, "p");
-    EXPECT_THAT(primary.server.targets(), ElementsAre("/cluster", "/patroni", "/config"));
+    EXPECT_THAT(primary.server.targets(),
+                ElementsAre("/patroni", "/cluster", "/patroni", "/config"));
 }
 
 TEST(BlockingClient, DoesNotQueryOldMembersForCluster) {
@@ -60,12 +61,14 @@ TEST(BlockingClient, DoesNotQueryOldMembersForCluster) {
     EXPECT_THAT(primary.server.targets(), ElementsAre("/patroni"));
 }
 
-TEST(BlockingClient, QueriesAnotherMemberForCluster) {
+TEST(BlockingClient, DoesNotRepeatABlockedRequestOnAnotherMember) {
     FakeMember primary("p", "primary", {.status = true, .cluster = false});
     FakeMember replica("r", "replica");
     Client client(listed({&primary.server, &replica.server}));
     const auto report = client.status(milliseconds(1000));
-    EXPECT_EQ(report.clusters.at(0).lock_source, FactSource::cluster);
+    EXPECT_EQ(report.clusters.at(0).lock_source, FactSource::none);
+    EXPECT_EQ(report.clusters.at(0).primary, "p");
+    EXPECT_THAT(replica.server.targets(), ElementsAre("/patroni"));
 }
 
 TEST(BlockingClient, IsMovable) {

@@ -29,9 +29,10 @@ std::size_t count_probes(milliseconds min_interval, std::size_t expected, millis
     boost::asio::io_context context;
     transport::HttpClient http(context);
     topology::LiveCluster live("demo", std::nullopt);
+    RequestBudget budget;
     std::unique_ptr<MemberProber> prober;
-    const auto update = [&] { prober->update(min_interval); };
-    prober = std::make_unique<MemberProber>(http, nullptr, live, update);
+    const auto update = [&] { prober->update({.min_interval = min_interval}); };
+    prober = std::make_unique<MemberProber>(http, nullptr, live, budget, update);
     live.on_cluster_changed(&cluster, steady_clock::now());
     live.start_events();
     update();

@@ -162,6 +162,7 @@ TEST(Monitor, StartsWithoutTheDcs) {
         Discovery known;
         for (const char* name : {"pg2", "pg1"}) {
             known.members.emplace_back().api = Origin{false, sim.api(name)};
+            known.members.back().postgres = sim.postgres(name);
         }
         Monitor monitor{store_of(sim), {.known = std::move(known)}};
         EXPECT_EQ(monitor.select({}, milliseconds(2500)).member.name, "pg1");

@@ -48,7 +48,7 @@ protected:
     std::vector<std::string> names;  ///< In the order of the discovery.
 };
 
-/// A round in which the last member is hung, after the early requests have reached the others.
+/// A round in which the last member is hung, after the others have responded.
 class StatusWithAHungMember : public StatusOfAList {
 protected:
     StatusWithAHungMember() {
@@ -56,7 +56,7 @@ protected:
         sim.fault(names[2], Fault::silent());
         client.emplace(runtime, seeds);
         client->start_status(60s, [&](Result<StatusReport> result) { report = std::move(result); });
-        for (int turn = 0; turn < 1000 && requests(0) + requests(1) < 4; ++turn) {
+        for (int turn = 0; turn < 1000 && requests(0) + requests(1) < 2; ++turn) {
             runtime.run_for(10ms);
         }
     }
@@ -66,21 +66,8 @@ protected:
     std::optional<Result<StatusReport>> report;
 };
 
-TEST_F(StatusWithAHungMember, ReadsTheClusterBeforeTheLastMemberResponds) {
-    EXPECT_EQ(requests(0), 2U) << "GET /cluster";
-    EXPECT_EQ(requests(1), 2U) << "GET /config";
-    EXPECT_FALSE(report);
-
-    sim.clear_fault(names[2]);
-    runtime.run();
-    const ClusterStatus& cluster = report.value().value().clusters.at(0);
-    EXPECT_EQ(cluster.lock_holder, "pg1");
-    EXPECT_EQ(cluster.ttl, k_ttl);
-}
-
-TEST_F(StatusWithAHungMember, ReadsTheClusterAgainAfterALongWait) {
+TEST_F(StatusWithAHungMember, ReadsTheClusterAfterTheWait) {
     sim.promote("pg2");
-    runtime.run_for(2s);
     sim.clear_fault(names[2]);
     runtime.run();
     EXPECT_EQ(report.value().value().clusters.at(0).lock_holder, "pg2");
@@ -107,16 +94,37 @@ TEST_F(StatusOfAList, CountsTheSilenceOfEachMemberSeparately) {
     EXPECT_EQ(before, std::set{*after.begin()});
 }
 
-TEST_F(StatusOfAList, UsesOtherMembersIfEarlyRequestsFail) {
+TEST_F(StatusOfAList, UsesAnotherMemberAfterAnError) {
     start(3);
-    for (const Fault& fault : {Fault::empty_reply(), Fault::silent()}) {
-        sim.fault(names[0], fault.on("/cluster"));
-        sim.fault(names[1], fault.on("/c"));
-        const ClusterStatus cluster = Client(seeds).status(4s).clusters.at(0);
-        EXPECT_EQ(cluster.lock_holder, "pg1");
-        EXPECT_EQ(cluster.ttl, k_ttl);
-        EXPECT_TRUE(cluster.problems.empty());
+    sim.fault("pg1", Fault::empty_reply().on("/cluster"));
+    const ClusterStatus cluster = Client(seeds).status(30s).clusters.at(0);
+    EXPECT_EQ(cluster.lock_holder, "pg1");
+    EXPECT_EQ(cluster.ttl, k_ttl);
+    EXPECT_TRUE(cluster.problems.empty());
+}
+
+TEST_F(StatusOfAList, NoticesChangesInLaterRounds) {
+    start(3);
+    for (const Seeds& source :
+         {seeds, Seeds::from_url("http://" + sim.api("pg3").text()).value()}) {
+        Client client(source);
+        for (const char* leader : {"pg2", "pg1"}) {
+            client.status(30s);
+            sim.promote(leader);
+            EXPECT_EQ(client.status(30s).clusters.at(0).lock_holder, leader);
+        }
     }
+}
+
+TEST_F(StatusOfAList, FindsANewMemberThroughASeed) {
+    start(2);
+    Client client("http://" + sim.api("pg2").text());
+    EXPECT_EQ(client.status(30s).clusters.at(0).members.size(), 2U);
+    sim.add_member("pg3");
+    sim.start("pg3");
+    const ClusterStatus cluster = client.status(30s).clusters.at(0);
+    ASSERT_EQ(cluster.members.size(), 3U);
+    EXPECT_TRUE(cluster.members[2].observed_at);
 }
 
 TEST_F(StatusOfAList, WaitsForMembersThatAreAllSlow) {
@@ -139,7 +147,7 @@ TEST_F(StatusOfAList, ReportsThatTheConfigurationWasNotRead) {
     const StatusReport report = Client(seeds).status(10s);
     ASSERT_EQ(report.problems.size(), 1U);
     EXPECT_EQ(report.problems[0].kind, "config_unread");
-    EXPECT_EQ(report.problems[0].where, sim.api(names[0]).text());
+    EXPECT_EQ(report.problems[0].where, sim.api("pg1").text());
     EXPECT_TRUE(report.problems[0].message.starts_with("GET /config: "));
 }
 
@@ -152,7 +160,7 @@ TEST_F(StatusOfAList, NeedsFewMoreRequestsForAHundredMembers) {
     for (const std::string& name : names) {
         connections += sim.traffic(name).connections;
     }
-    EXPECT_LE(connections, 104U) << "/cluster and /config, on a slow machine twice";
+    EXPECT_LE(connections, 102U) << "/cluster and /config";
 }
 
 TEST_F(StatusOfAList, EndsOnceIfItIsCancelledBetweenTwoBatches) {

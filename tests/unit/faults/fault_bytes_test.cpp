@@ -204,7 +204,12 @@ TEST_P(FaultBytes, EverySource) {
         seeds.tls = trusting(lab.sim.ca_certificate());
         ClientOptions options;
         options.member_tls = seeds.tls;
-        Client(seeds, options).discover();
+        // A seed gets two requests. The fault hits the first, which has a full handshake.
+        if (kind == Kind::api) {
+            Member(seeds.endpoints.at(0), {.tls = seeds.tls}).call(GetStatus{});
+        } else {
+            Client(seeds, options).discover();
+        }
         const Relayed good = relay.relayed();
         const std::size_t descriptors = open_descriptors();
         relay.cut(cut_of(row, good, true));

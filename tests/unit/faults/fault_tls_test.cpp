@@ -195,7 +195,7 @@ TEST(FaultDns, ANameServerThatNeverAnswersIsATimeout) {
         const milliseconds total(200);
         const auto round = std::make_shared<StatusRound>(
             http, discovery::Request{seeds, nullptr, std::chrono::steady_clock::now() + total},
-            [&](Result<StatusReport> report) {
+            nullptr, [&](Result<StatusReport> report) {
                 error = report ? report->clusters.at(0).members.at(0).error
                                : std::optional(report.error());
             });

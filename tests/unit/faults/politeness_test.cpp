@@ -40,10 +40,12 @@ TEST(Politeness, OneConnectionAtATimeAndEachWithOneRequest) {
             EXPECT_EQ(traffic.unused, 0U) << name;
             requests += traffic.requests;
         }
-        // GET /patroni on each member. GET /cluster and GET /config on one, if no DCS has the data.
+        // GET /patroni on each member. Without a DCS, one of them gets GET /cluster and GET /config
+        // once, and a seed gets GET /patroni before that.
         const bool asks_cluster =
             kind == Kind::members || kind == Kind::api || kind == Kind::registrator;
-        EXPECT_EQ(requests, k_rounds * (3U + (asks_cluster ? 2U : 0U)));
+        EXPECT_EQ(requests,
+                  k_rounds * 3U + (asks_cluster ? 2U : 0U) + (kind == Kind::api ? 1U : 0U));
     }
 }
 
@@ -66,21 +68,27 @@ TEST(Politeness, AStoreHasOneConnectionThatIsUsedAgain) {
     }
 }
 
-TEST(Politeness, NothingIsLeftAfterADeadline) {
+TEST(Politeness, ASilentMemberIsAwaitedOnOneConnection) {
     for (const Kind kind : k_polite_kinds) {
         SCOPED_TRACE(to_string(kind));
         FaultLab lab;
         const std::string silent = FaultLab::member(kind, "pg2");
         lab.sim.fault(silent, Fault::silent());
-        Client client(lab.seeds(kind));
-        for (int round = 0; round < 2; ++round) {
-            client.status(milliseconds(150));
-            EXPECT_TRUE(lab.only_etcd_is_connected());  // The client still exists.
+        {
+            Client client(lab.seeds(kind));
+            for (int round = 0; round < 2; ++round) {
+                client.status(milliseconds(500));
+            }
+            const SimulatedTraffic traffic = lab.sim.traffic(silent);
+            EXPECT_EQ(traffic.connections, 1U);
+            EXPECT_EQ(traffic.requests, 1U);
+            EXPECT_EQ(traffic.open, 1U);
+
+            lab.sim.clear_fault(silent);
+            const StatusReport report = client.status(milliseconds(30'000));
+            EXPECT_EQ(report.clusters.at(0).verdict, Verdict::ok);
         }
-        const SimulatedTraffic traffic = lab.sim.traffic(silent);
-        EXPECT_EQ(traffic.open_at_most, 1U);
-        EXPECT_EQ(traffic.connections, 2U);
-        EXPECT_EQ(traffic.requests, 2U);
+        EXPECT_TRUE(lab.all_connections_ended());
     }
 }
 
@@ -148,13 +156,14 @@ TEST(Politeness, AMonitorThatSelectsThePrimaryAsksAsStatusDoes) {
         FaultLab lab;
         constexpr std::size_t k_rounds = 5;
         for (std::size_t round = 0; round < k_rounds; ++round) {
-            EXPECT_EQ(Monitor(lab.seeds(kind)).select().member.name, "pg1");
+            EXPECT_EQ(Monitor(lab.seeds(kind)).select().postgres,
+                      lab.sim.postgres(FaultLab::member(kind, "pg1")));
             EXPECT_TRUE(lab.all_connections_ended());
         }
         for (const auto* name : k_members) {
             EXPECT_LE(lab.sim.traffic(FaultLab::member(kind, name)).open_at_most, 1U) << name;
-            // GET /patroni on each member, GET /cluster and GET /history on one.
-            EXPECT_LE(lab.sim.traffic(FaultLab::member(kind, name)).requests, 3 * k_rounds) << name;
+            // GET /patroni on each member and on a seed; /cluster, /config and /history on one.
+            EXPECT_LE(lab.sim.traffic(FaultLab::member(kind, name)).requests, 5 * k_rounds) << name;
         }
     }
 }

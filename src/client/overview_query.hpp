@@ -1,0 +1,66 @@
+#pragma once
+
+#include "rest/member_access.hpp"
+#include "transport/http_client.hpp"
+
+#include <patroni/callback.hpp>
+#include <patroni/cluster.hpp>
+#include <patroni/history.hpp>
+#include <patroni/operation.hpp>
+#include <patroni/result.hpp>
+
+#include <chrono>
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace patroni {
+
+/// What one member has reported about its whole cluster.
+struct OverviewRead {
+    Origin member;
+    ClusterOverview overview;  ///< Includes the dynamic configuration.
+    std::optional<Error> config_error = {};
+    std::vector<HistoryEntry> history = {};
+};
+
+/// Sends `GET /cluster` to one member, and then `GET /config` and `GET /history`, which Patroni
+/// answers from its cache after that. The object keeps itself alive until `done` was called.
+class OverviewQuery : public std::enable_shared_from_this<OverviewQuery> {
+public:
+    struct Candidate {
+        rest::MemberAccess access;             ///< With the deadline of the whole query.
+        std::chrono::microseconds round_trip;  ///< Of its `GET /patroni`.
+    };
+    using Done = Callback<void(Result<OverviewRead>, std::size_t requests)>;
+
+    /// `earlier`: a read whose configuration and history are used instead of new ones.
+    OverviewQuery(transport::HttpClient& http, std::vector<Candidate> candidates,
+                  std::optional<OverviewRead> earlier, Done done);
+
+    /// The next candidate is tried only if a request has ended, not after a timeout.
+    void start();
+    /// For an overview that the first candidate has already returned.
+    void start_details(ClusterOverview overview);
+    void cancel();
+
+private:
+    void on_overview(Result<ClusterOverview> overview);
+    void read_history();
+    transport::SteadyTime deadline_for(int percent) const;
+    template <class Request>
+    void send(Callback<void(Result<typename Request::Data>)> done);
+
+    transport::HttpClient& http_;
+    std::vector<Candidate> candidates_;
+    std::optional<OverviewRead> earlier_;
+    Done done_;
+    std::size_t index_ = 0;
+    std::size_t requests_ = 0;
+    bool is_cancelled_ = false;
+    OverviewRead read_;
+    Operation step_;
+};
+
+}  // namespace patroni

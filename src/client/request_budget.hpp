@@ -1,0 +1,34 @@
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+
+namespace patroni {
+
+/// Limits the requests of one client to the members of one cluster, as a token bucket. The rates
+/// are below the documented 0.5 and 2 requests a second, which leaves room for the burst.
+class RequestBudget {
+public:
+    using Time = std::chrono::steady_clock::time_point;
+
+    /// `is_urgent`: a caller waits for a primary. The burst is enough to query `members` twice.
+    void set(bool is_urgent, std::size_t members, Time now);
+    void spend(std::size_t requests, Time now);
+    /// Allows a new burst, after an event that is rare and decides where writes go.
+    void refill() { tokens_ = burst_; }
+    /// When the next request, or the next round of them, may be sent.
+    Time ready_at() const;
+
+private:
+    static constexpr double k_min_burst = 6;
+
+    double rate() const;
+    void add_tokens(Time now);
+
+    bool is_urgent_ = false;
+    double burst_ = k_min_burst;
+    double tokens_ = k_min_burst;  ///< At `counted_at_`. A round can make it negative.
+    Time counted_at_{};
+};
+
+}  // namespace patroni

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <patroni/error.hpp>
+#include <patroni/member_status.hpp>
+#include <patroni/timestamp.hpp>
+#include <patroni/url.hpp>
+#include <patroni/value.hpp>
+
+#include <chrono>
+#include <optional>
+
+namespace patroni::codec {
+
+// Without the DCS, `GET /cluster`, `/config` and `/history` each block one of Patroni's five REST
+// threads for `retry_timeout`, even after the client has left. The leader's `POST /failsafe` then
+// gets no thread, and the leader demotes itself. `GET /patroni` shows when that can happen.
+
+/// Patroni has `GET /cluster` since 1.6.1.
+bool has_cluster_route(const MemberStatus& status);
+
+/// The time since the member last reached the DCS. nullopt before Patroni 2.1.2, which has no limit
+/// on its threads.
+std::optional<std::chrono::seconds> dcs_silence(const MemberStatus& status, WallTime now);
+
+/// True if the member has missed an HA loop. `config` is the dynamic configuration, or null.
+bool may_have_lost_dcs(const MemberStatus& status, const Value& config, WallTime now);
+
+/// True if the member has noticed the loss too. That takes up to `loop_wait + retry_timeout`, but
+/// it is certain even if `loop_wait` is unknown.
+bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now);
+
+/// The reason why `GET /cluster` was not sent to this member.
+Error cluster_not_requested(const Origin& member, const MemberStatus& status, WallTime now);
+
+}  // namespace patroni::codec

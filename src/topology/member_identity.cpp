@@ -1,0 +1,58 @@
+#include "topology/member_identity.hpp"
+
+#include <utility>
+
+namespace patroni::topology {
+
+std::optional<std::string> patroni_name(const DiscoveredMember& member) {
+    return member.registrator ? std::nullopt : member.name;
+}
+
+void add_published(std::map<Origin, DiscoveredMember>& published, const Discovery& discovery,
+                   const std::vector<DiscoveredMember>& records) {
+    std::multimap<HostPort, const DiscoveredMember*> by_address;
+    for (const DiscoveredMember& record : records) {
+        if (record.api) {
+            by_address.emplace(record.api->address, &record);
+        }
+        if (record.postgres && (!record.api || record.api->address != record.postgres)) {
+            by_address.emplace(*record.postgres, &record);
+        }
+    }
+    std::map<Origin, DiscoveredMember> updated;
+    for (const DiscoveredMember& member : discovery.members) {
+        if (!member.api) {
+            continue;
+        }
+        const bool has_api = by_address.contains(member.api->address) || !member.postgres;
+        const HostPort& address = has_api ? member.api->address : *member.postgres;
+        if (by_address.count(address) == 1) {
+            updated.emplace(*member.api, *by_address.find(address)->second);
+        } else if (auto earlier = published.extract(*member.api)) {
+            updated.insert(std::move(earlier));
+        }
+    }
+    published = std::move(updated);
+}
+
+Discovery with_identities(Discovery discovery, const std::vector<Observation>& observations,
+                          const std::map<Origin, DiscoveredMember>& published,
+                          bool replaces_containers) {
+    for (std::size_t index = 0; index < discovery.members.size(); ++index) {
+        DiscoveredMember& member = discovery.members[index];
+        const auto& response = observations[index].answer;
+        const auto record = member.api ? published.find(*member.api) : published.end();
+        std::optional<std::string> name = response ? response->name : std::nullopt;
+        if (record != published.end() && (!name || name == record->second.name)) {
+            name = record->second.name;
+            member.postgres = member.postgres ? member.postgres : record->second.postgres;
+        }
+        if (name && (!member.name || (replaces_containers && member.registrator))) {
+            member.name = name;
+            member.registrator.reset();
+        }
+    }
+    return discovery;
+}
+
+}  // namespace patroni::topology

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "topology/grouping.hpp"
+
+#include <patroni/discovery.hpp>
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::topology {
+
+/// The name that Patroni uses for the member, if the source has it. A list has no names, and
+/// registrator has those of containers. Only this name may be compared with a response.
+std::optional<std::string> patroni_name(const DiscoveredMember& member);
+
+/// Stores the record of each member of `discovery` that has an address in common with exactly one.
+/// `published` keeps only members of `discovery`, by the address of their REST API.
+void add_published(std::map<Origin, DiscoveredMember>& published, const Discovery& discovery,
+                   const std::vector<DiscoveredMember>& records);
+
+/// Completes names and PostgreSQL addresses from the responses and from `published`. With
+/// `replaces_containers`, a member from registrator gets Patroni's name if that is known.
+Discovery with_identities(Discovery discovery, const std::vector<Observation>& observations,
+                          const std::map<Origin, DiscoveredMember>& published,
+                          bool replaces_containers);
+
+}  // namespace patroni::topology
