@@ -2,8 +2,8 @@
 
 #include "base/text.hpp"
 #include "codec/json.hpp"
+#include "config/known_members.hpp"
 #include "console/shapes.hpp"
-#include "patctl/known_members.hpp"
 #include "topology/analysis/problem_kinds.hpp"
 
 #include <algorithm>
@@ -230,7 +230,7 @@ void EventLog::on_vanished(const std::string& store, const WatchedCluster& clust
                   .cluster = name,
                   .kind = std::string(k_vanished),
                   .member = member,
-                  .text = patroni::codec::to_json(patctl::row_of(vanished))};
+                  .text = patroni::codec::to_json(patroni::config::row_of(vanished))};
         Event& known = vanished_[key_of(row)];
         if (known.text != row.text) {
             row.id = known.id != 0 ? known.id : ++last_id_;
@@ -245,7 +245,7 @@ std::vector<patroni::DiscoveredMember> EventLog::vanished(const std::string& sto
     for (auto row = vanished_.lower_bound({store, cluster});
          row != vanished_.end() && row->first[0] == store && row->first[1] == cluster; ++row) {
         if (const auto json = patroni::codec::parse_json(row->second.text)) {
-            members.push_back(patctl::member_of(*json));
+            members.push_back(patroni::config::member_of(*json));
         }
     }
     return members;

@@ -1,13 +1,14 @@
 #include "follow/follow_command.hpp"
 
+#include "client/known_members_writer.hpp"
 #include "client/runtime_impl.hpp"
+#include "config/known_members.hpp"
 #include "follow/follower.hpp"
 #include "follow/input_reader.hpp"
 #include "follow/socket_clients.hpp"
 #include "patctl/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
-#include "patctl/known_members.hpp"
 #include "patctl/source.hpp"
 #include "patctl/stop_signals.hpp"
 #include "serve/listener.hpp"
@@ -87,11 +88,12 @@ void serve_socket(Followed& followed, const std::string& address, Terminal& term
 int follow(const Options& options, const patctl::ResolvedSource& source, Terminal& terminal) {
     patroni::Runtime runtime;
     const patctl::StopSignals signals(runtime, [&] { runtime.stop(); });
-    patroni::MonitorOptions how{.known =
-                                    patctl::load_known_members(source.seeds, terminal.environment)};
+    patroni::MonitorOptions how{
+        .known = patroni::config::load_known_members(source.seeds, terminal.environment)};
     how.lock_grace = options.lock_grace.value_or(how.lock_grace);
     std::optional<std::string> end;
     Followed followed(runtime, source, std::move(how));
+    patroni::keep_known_members(runtime, followed.monitor, source.seeds, terminal.environment);
     followed.monitor.start_events([&](const patroni::TopologyEvent& event) {
         if (event.kind == patroni::TopologyEvent::Kind::ended) {
             end = event.why;

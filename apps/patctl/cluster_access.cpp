@@ -1,7 +1,7 @@
 #include "patctl/cluster_access.hpp"
 
 #include "base/text.hpp"
-#include "patctl/known_members.hpp"
+#include "config/known_members.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/member_choice.hpp"
 #include "patctl/render/status_output.hpp"

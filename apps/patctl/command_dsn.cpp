@@ -1,10 +1,10 @@
 #include "base/host.hpp"
 #include "base/text.hpp"
+#include "config/known_members.hpp"
 #include "patctl/cluster_access.hpp"
 #include "patctl/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
-#include "patctl/known_members.hpp"
 #include "patctl/render/words.hpp"
 
 #include <patroni/member.hpp>
@@ -185,7 +185,7 @@ int run_dsn(const Options& options, Terminal& terminal) {
     if (!selection) {
         return report_no_member(selection.error(), access, terminal);
     }
-    save_known_members(seeds, *selection->topology, terminal.environment);
+    save_known_members(seeds, {&selection->topology, 1}, terminal.environment);
     if (const std::lock_guard lock(source_error->mutex); !source_error->reason.empty()) {
         access.warn_of_unresponsive_source(
             source_error->reason + "; the members that it listed earlier were queried instead");

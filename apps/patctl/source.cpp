@@ -3,10 +3,10 @@
 #include "base/named_file.hpp"
 #include "base/pem.hpp"
 #include "codec/seeds_url.hpp"
+#include "config/known_members.hpp"
 #include "config/kubernetes_login.hpp"
 #include "config/load.hpp"
 #include "patctl/failure.hpp"
-#include "patctl/known_members.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/reporter.hpp"
 

@@ -250,7 +250,8 @@ int serve(const Options& options) {
     patroni::Runtime runtime;
     patroni::route::Router router(
         runtime, [&options] { return read_settings(options); },
-        [](const std::string& line) { patroni::serve::log_line(timestamp() + line); });
+        [](const std::string& line) { patroni::serve::log_line(timestamp() + line); },
+        patroni::config::Environment::of_process());
     if (const auto started = router.start(); !started) {
         return fail(started.error(), started.error().kind == ErrorKind::config ? 2 : 1);
     }

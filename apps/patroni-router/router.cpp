@@ -63,7 +63,7 @@ bool belongs_to_terminal() {
 
 class Router::Impl {
 public:
-    Impl(Runtime& runtime, Read read, Log log)
+    Impl(Runtime& runtime, Read read, Log log, config::Environment environment)
         : runtime_(runtime),
           context_(runtime.impl().context),
           read_(std::move(read)),
@@ -71,7 +71,8 @@ public:
           resolver_(std::make_shared<transport::CaresResolver>(context_)),
           poller_(context_),
           relay_(poller_),
-          clusters_(runtime, log_, [this] { return try_to_apply(settings_); }),
+          clusters_(
+              runtime, log_, [this] { return try_to_apply(settings_); }, std::move(environment)),
           control_(context_, log_,
                    {.views = [this] { return views(); },
                     .reload = [this] { return reload(); },
@@ -360,8 +361,9 @@ private:
     transport::LoopTimer sweep_timer_;
 };
 
-Router::Router(Runtime& runtime, Read read, Log log)
-    : impl_(std::make_unique<Impl>(runtime, std::move(read), std::move(log))) {}
+Router::Router(Runtime& runtime, Read read, Log log, config::Environment environment)
+    : impl_(std::make_unique<Impl>(runtime, std::move(read), std::move(log),
+                                   std::move(environment))) {}
 Router::~Router() = default;
 
 Result<void> Router::start() {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "config/environment.hpp"
 #include "patroni-router/router_settings.hpp"
 
 #include <patroni/runtime.hpp>
@@ -17,7 +18,8 @@ public:
     /// Called from any thread.
     using Log = std::function<void(const std::string&)>;
 
-    Router(Runtime& runtime, Read read, Log log);
+    /// `environment` names the directory for the cache of known members.
+    Router(Runtime& runtime, Read read, Log log, config::Environment environment = {});
     ~Router();
 
     /// Opens all ports, or none of them. Errors: config unsupported limit.

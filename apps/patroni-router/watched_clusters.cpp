@@ -1,7 +1,9 @@
 #include "patroni-router/watched_clusters.hpp"
 
 #include "base/text.hpp"
+#include "client/known_members_writer.hpp"
 #include "client/runtime_impl.hpp"
+#include "config/known_members.hpp"
 
 #include <chrono>
 #include <utility>
@@ -16,10 +18,12 @@ constexpr std::chrono::seconds k_first_response_limit{1};
 }  // namespace
 
 WatchedClusters::WatchedClusters(Runtime& runtime, std::function<void(const std::string&)> log,
-                                 std::function<Result<void>()> reapply)
+                                 std::function<Result<void>()> reapply,
+                                 config::Environment environment)
     : runtime_(runtime),
       log_(std::move(log)),
       reapply_(std::move(reapply)),
+      environment_(std::move(environment)),
       restart_timer_(runtime.impl().context) {}
 
 WatchedClusters::ByName WatchedClusters::prepare(
@@ -30,13 +34,20 @@ WatchedClusters::ByName WatchedClusters::prepare(
         const bool continues = known != clusters_.end() && known->second.source == wanted.source &&
                                !known->second.has_ended;
         clusters[wanted.name] = continues ? known->second
-                                          : Cluster{.monitor = std::make_shared<Monitor>(
-                                                        runtime_, wanted.seeds, wanted.monitor),
+                                          : Cluster{.monitor = make_monitor(wanted),
                                                     .source = wanted.source,
                                                     .events = {},
                                                     .has_store = is_store(wanted.seeds.kind)};
     }
     return clusters;
+}
+
+std::shared_ptr<Monitor> WatchedClusters::make_monitor(const ClusterSettings& settings) const {
+    MonitorOptions options = settings.monitor;
+    options.known = config::load_known_members(settings.seeds, environment_);
+    auto monitor = std::make_shared<Monitor>(runtime_, settings.seeds, std::move(options));
+    keep_known_members(runtime_, *monitor, settings.seeds, environment_);
+    return monitor;
 }
 
 void WatchedClusters::use(ByName clusters) {

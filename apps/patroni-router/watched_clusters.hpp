@@ -1,5 +1,6 @@
 #pragma once
 
+#include "config/environment.hpp"
 #include "patroni-router/router_settings.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -28,7 +29,7 @@ public:
 
     /// `reapply` applies the settings again, to replace a monitor that has ended.
     WatchedClusters(Runtime& runtime, std::function<void(const std::string&)> log,
-                    std::function<Result<void>()> reapply);
+                    std::function<Result<void>()> reapply, config::Environment environment = {});
 
     /// Returns the clusters for `use`. Monitors with the same source continue. Throws Failure.
     ByName prepare(const std::vector<ClusterSettings>& settings) const;
@@ -37,6 +38,7 @@ public:
     const ByName& all() const noexcept { return clusters_; }
 
 private:
+    std::shared_ptr<Monitor> make_monitor(const ClusterSettings& settings) const;
     void on_event(const std::string& cluster, const TopologyEvent& event);
     void log_silent_members(const std::string& cluster, Monitor& monitor);
     void schedule_restart();
@@ -44,6 +46,7 @@ private:
     Runtime& runtime_;
     std::function<void(const std::string&)> log_;
     std::function<Result<void>()> reapply_;
+    config::Environment environment_;  ///< For the cache of known members.
     ByName clusters_;
     transport::LoopTimer restart_timer_;
 };

@@ -1,9 +1,9 @@
 // What users have stored with a release opens today, whole. Its own programs wrote these files;
 // the oldest ones of `patctl serve --history` are in tests/data/history.
 #include "check_patroni/state_file.hpp"
+#include "config/known_members.hpp"
 #include "console/access.hpp"
 #include "console/event_history.hpp"
-#include "patctl/known_members.hpp"
 #include "support/own_file.hpp"
 
 #include <gmock/gmock.h>
@@ -62,7 +62,7 @@ TEST_P(StoredFiles, TellWhichMembersWereFoundLast) {
     environment.variable = [this](const std::string& name) {
         return name == "XDG_CACHE_HOME" ? std::optional(file("cache")) : std::nullopt;
     };
-    const auto known = patctl::load_known_members(
+    const auto known = patroni::config::load_known_members(
         patroni::Seeds::etcd3("127.0.0.1:2379", "demo").value(), environment);
     std::vector<std::string> names;
     for (const auto& member : known.members) {

@@ -1,4 +1,4 @@
-#include "patctl/known_members.hpp"
+#include "config/known_members.hpp"
 
 #include "support/test_with_folder.hpp"
 
@@ -43,14 +43,14 @@ protected:
 
     std::vector<std::string> known(const Seeds& source) const {
         std::vector<std::string> names;
-        for (const auto& member : ::patctl::load_known_members(source, around_).members) {
+        for (const auto& member : patroni::config::load_known_members(source, around_).members) {
             names.push_back(*member.name + (member.is_forgotten ? " forgotten" : ""));
         }
         return names;
     }
 
     void save(const Seeds& source, const std::string& name) const {
-        ::patctl::save_known_members(source, report_of({member_of(name)}), around_);
+        patroni::config::save_known_members(source, report_of({member_of(name)}), around_);
     }
 
     config::Environment around_;
@@ -105,9 +105,9 @@ TEST_F(KnownMembers, AForgottenMemberStaysForgotten) {
     const Seeds source = *Seeds::etcd3("127.0.0.1:2379", "demo");
     const auto report = report_of({member_of("pg1"), member_of("pg2", Role::gone)});
     const auto forget = [&](const std::string& name) {
-        return ::patctl::forget_member(name, "demo", source, report, around_);
+        return patroni::config::forget_member(name, "demo", source, report, around_);
     };
-    ::patctl::save_known_members(source, report, around_);
+    patroni::config::save_known_members(source, report, around_);
     EXPECT_TRUE(forget("pg2")) << "only its slot names it";
     EXPECT_FALSE(forget("pg9"));
     EXPECT_THAT(known(source), ElementsAre("pg1", "pg2 forgotten"));
@@ -123,9 +123,10 @@ TEST_F(KnownMembers, AMemberOfTheSameNameElsewhereIsNotForgotten) {
     save(same_cluster, "pg2");
     auto report = report_of({member_of("pg2")});
     report.clusters[0].members[0].discovered.api = Origin{false, {"127.0.0.9", 8008}};
-    ::patctl::save_known_members(other_cluster, report, around_);
-    EXPECT_FALSE(::patctl::forget_member("pg2", {}, source, report, around_)) << "it is there";
-    EXPECT_TRUE(::patctl::forget_member("pg2", {}, source, report_of({}), around_));
+    patroni::config::save_known_members(other_cluster, report, around_);
+    EXPECT_FALSE(patroni::config::forget_member("pg2", {}, source, report, around_))
+        << "it is there";
+    EXPECT_TRUE(patroni::config::forget_member("pg2", {}, source, report_of({}), around_));
     EXPECT_THAT(known(source), ElementsAre("pg2 forgotten"));
     EXPECT_THAT(known(same_cluster), ElementsAre("pg2 forgotten"));
     EXPECT_THAT(known(other_cluster), ElementsAre("pg2"));
@@ -136,7 +137,7 @@ TEST_F(KnownMembers, AnotherStoreAtTheSameAddressHasOtherMembers) {
     for (const char* store : {"1", "2"}) {
         auto report = report_of({member_of(std::string("pg") + store)});
         report.store.id = store;
-        ::patctl::save_known_members(source, report, around_);
+        patroni::config::save_known_members(source, report, around_);
     }
     EXPECT_THAT(known(source), ElementsAre("pg2"));
 }
@@ -146,8 +147,8 @@ TEST_F(KnownMembers, OfAConfigurationOnlyTheSynchronousModeIsKept) {
     auto report = report_of({member_of("pg1")});
     report.clusters[0].lock_source = FactSource::dcs;
     report.clusters[0].sync.emplace().quorum_mode = true;
-    ::patctl::save_known_members(source, report, around_);
-    const auto configs = ::patctl::load_known_members(source, around_).configs;
+    patroni::config::save_known_members(source, report, around_);
+    const auto configs = patroni::config::load_known_members(source, around_).configs;
     EXPECT_EQ(*configs.at("demo").find("synchronous_mode"), Value("quorum"));
 }
 

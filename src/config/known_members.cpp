@@ -1,4 +1,4 @@
-#include "patctl/known_members.hpp"
+#include "config/known_members.hpp"
 
 #include "base/named_file.hpp"
 #include "base/text.hpp"
@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -20,24 +21,20 @@
 #include <utility>
 #include <vector>
 
-namespace patctl {
+namespace patroni::config {
 namespace {
 
-using patroni::DiscoveredMember;
-using patroni::Value;
-using patroni::codec::list_field;
-using patroni::codec::or_null;
-using patroni::codec::text_field;
-using patroni::config::Environment;
+using codec::list_field;
+using codec::or_null;
+using codec::text_field;
 
 constexpr const char* k_synchronous_mode = "synchronous_mode";
 
 /// The name of a source in the first releases. Several sources behind one host could have the same.
-std::string short_name_of(const patroni::Seeds& source) {
+std::string short_name_of(const Seeds& source) {
     return std::string(to_string(source.kind)) + " " +
-           patroni::joined(source.endpoints, ",", &patroni::Origin::text) + " " +
-           source.srv_domain + " " + source.chroot + " " + source.directory + " " +
-           source.name_space + " " + source.scope;
+           joined(source.endpoints, ",", &Origin::text) + " " + source.srv_domain + " " +
+           source.chroot + " " + source.directory + " " + source.name_space + " " + source.scope;
 }
 
 /// FNV-1a.
@@ -56,23 +53,22 @@ std::string file_name_of(std::string_view name) {
 
 /// Identifies a source by everything that selects members. Empty parts add nothing, so the files of
 /// earlier releases remain valid.
-std::string name_of(const patroni::Seeds& source) {
-    const patroni::Seeds::KubernetesAccess& kubernetes = source.kubernetes;
+std::string name_of(const Seeds& source) {
+    const Seeds::KubernetesAccess& kubernetes = source.kubernetes;
     const std::pair<std::string_view, std::string> parts[] = {
         {"path", kubernetes.path},
         // Tunnels can use the same local port, and K3s names every context "default", but each
         // cluster has its own CA.
         {"login", kubernetes.login},
-        {"ca", source.kind != patroni::Seeds::Kind::kubernetes || source.tls.ca_file.empty()
+        {"ca", source.kind != Seeds::Kind::kubernetes || source.tls.ca_file.empty()
                    ? ""
                    : number_of(source.tls.ca_file)},
         {"node", kubernetes.node},
-        {"labels",
-         patroni::joined(kubernetes.labels, ",",
-                         [](const auto& label) { return label.first + "=" + label.second; })},
+        {"labels", joined(kubernetes.labels, ",",
+                          [](const auto& label) { return label.first + "=" + label.second; })},
         {"datacenter", source.datacenter},
         {"srv-suffix", source.srv_suffix},
-        {"exhibitors", patroni::joined(source.exhibitors, ",", &patroni::Origin::text)},
+        {"exhibitors", joined(source.exhibitors, ",", &Origin::text)},
         {"server-name", source.tls.server_name},
         {"proxy", source.endpoints.empty() || !source.endpoints.front().way
                       ? ""
@@ -85,8 +81,8 @@ std::string name_of(const patroni::Seeds& source) {
 }
 
 /// False for a fixed list of members, and for members that are only reachable through the source.
-bool is_kept(const patroni::Seeds& source) {
-    return source.kind != patroni::Seeds::Kind::members && !source.kubernetes.through_api_server;
+bool is_kept(const Seeds& source) {
+    return source.kind != Seeds::Kind::members && !source.kubernetes.through_api_server;
 }
 
 /// nullopt without a cache directory.
@@ -116,13 +112,27 @@ void write_file(const std::filesystem::path& file, const std::string& text) {
 
 /// Returns the leader that the member itself reports; may be empty. `GET /cluster` reports every
 /// member without the lock as a replica.
-std::string leader_of(const patroni::ClusterStatus& cluster, const patroni::MemberHealth& member) {
-    if (member.role == patroni::Role::gone || member.role_source == patroni::FactSource::cluster) {
+std::string leader_of(const ClusterStatus& cluster, const MemberHealth& member) {
+    if (member.role == Role::gone || member.role_source == FactSource::cluster) {
         return {};
     }
-    return patroni::parse_role(member.role_reported) == patroni::Role::primary
-               ? member.name
-               : cluster.lock_holder.value_or("");
+    return parse_role(member.role_reported) == Role::primary ? member.name
+                                                             : cluster.lock_holder.value_or("");
+}
+
+void add_members(std::vector<DiscoveredMember>& members, const Topology& cluster) {
+    const TopologyMember* holder = cluster.lock_holder();
+    const std::string leader = holder != nullptr ? holder->name : "";
+    for (const TopologyMember& member : cluster.members) {
+        if (member.role != Role::gone) {
+            members.push_back({.name = member.name,
+                               .scope = cluster.scope,
+                               .api = member.api,
+                               .postgres = member.postgres,
+                               .registrator = {},
+                               .led_by = member.role == Role::primary ? member.name : leader});
+        }
+    }
 }
 
 /// Returns nullopt if the file is unusable.
@@ -131,8 +141,8 @@ std::optional<Value> read(const std::filesystem::path& file, const std::string& 
     if (!std::filesystem::is_regular_file(file, ignored)) {
         return std::nullopt;
     }
-    const auto text = patroni::read_named_file(file);
-    auto document = text ? patroni::codec::parse_json(*text) : patroni::Result<Value>(Value());
+    const auto text = read_named_file(file);
+    auto document = text ? codec::parse_json(*text) : Result<Value>(Value());
     return document && text_field(*document, "source") == source
                ? std::optional(*std::move(document))
                : std::nullopt;
@@ -141,7 +151,7 @@ std::optional<Value> read(const std::filesystem::path& file, const std::string& 
 /// Files of the first releases have no "clusters". They are read if their name can only mean this
 /// source.
 std::optional<Value> read_first_release(const std::filesystem::path& cache_directory,
-                                        const patroni::Seeds& source) {
+                                        const Seeds& source) {
     const std::string name = short_name_of(source);
     auto document = source.kubernetes.path.empty()
                         ? read(cache_directory / file_name_of(name), name)
@@ -149,14 +159,14 @@ std::optional<Value> read_first_release(const std::filesystem::path& cache_direc
     return document && document->find("clusters") == nullptr ? std::move(document) : std::nullopt;
 }
 
-patroni::Discovery known_of(const Value& document) {
-    patroni::Discovery known;
-    const auto found_at = patroni::Timestamp::parse(text_field(document, "found_at"));
+Discovery known_of(const Value& document) {
+    Discovery known;
+    const auto found_at = Timestamp::parse(text_field(document, "found_at"));
     if (!found_at || !found_at->time) {
         return known;
     }
     // A wrong clock must not keep members for years.
-    const auto now = patroni::wall_now();
+    const auto now = wall_now();
     known.found_at = std::min(*found_at->time, now);
     for (const Value& row : list_field(document, "members")) {
         DiscoveredMember member = member_of(row);
@@ -173,14 +183,14 @@ patroni::Discovery known_of(const Value& document) {
     known.store.id = text_field(document, "store_id");
     for (const Value& node : list_field(document, "store_nodes")) {
         const std::string* url = node.if_string();
-        if (auto origin = patroni::parse_origin(url != nullptr ? *url : "", 2379)) {
+        if (auto origin = parse_origin(url != nullptr ? *url : "", 2379)) {
             known.store.nodes.push_back(*std::move(origin));
         }
     }
     return known;
 }
 
-Value document_of(const std::string& source, const patroni::Discovery& known) {
+Value document_of(const std::string& source, const Discovery& known) {
     Value rows = Value::array();
     std::set<std::string> scopes;
     for (const DiscoveredMember& member : known.members) {
@@ -196,19 +206,18 @@ Value document_of(const std::string& source, const patroni::Discovery& known) {
         }
     }
     Value nodes = Value::array();
-    for (const patroni::Origin& node : known.store.nodes) {
+    for (const Origin& node : known.store.nodes) {
         nodes.push_back(node.text());
     }
     return Value::object({{"source", source},
-                          {"found_at", patroni::to_iso(known.found_at)},
+                          {"found_at", to_iso(known.found_at)},
                           {"members", std::move(rows)},
                           {"clusters", std::move(clusters)},
                           {"store_id", known.store.id},
                           {"store_nodes", std::move(nodes)}});
 }
 
-void save(const patroni::Seeds& source, const patroni::Discovery& known,
-          const Environment& environment) {
+void save(const Seeds& source, const Discovery& known, const Environment& environment) {
     const auto where = cache_directory(environment);
     if (!where || !is_kept(source)) {
         return;
@@ -221,17 +230,16 @@ void save(const patroni::Seeds& source, const patroni::Discovery& known,
         std::filesystem::remove(*where / file_name_of(short_name_of(source)), failed);
     }
     const std::string name = name_of(source);
-    write_file(*where / file_name_of(name), patroni::codec::to_json(document_of(name, known)));
+    write_file(*where / file_name_of(name), codec::to_json(document_of(name, known)));
 }
 
 /// True if the last report does not list the member.
-bool is_missing(const DiscoveredMember& member, const patroni::StatusReport& report) {
-    const auto cluster = std::ranges::find(report.clusters, member.scope.value_or(""),
-                                           &patroni::ClusterStatus::scope);
-    const patroni::MemberHealth* row =
+bool is_missing(const DiscoveredMember& member, const StatusReport& report) {
+    const auto cluster =
+        std::ranges::find(report.clusters, member.scope.value_or(""), &ClusterStatus::scope);
+    const MemberHealth* row =
         cluster == report.clusters.end() ? nullptr : cluster->find(*member.name);
-    return row == nullptr || row->role == patroni::Role::gone ||
-           (report.is_remembered && !row->observed_at);
+    return row == nullptr || row->role == Role::gone || (report.is_remembered && !row->observed_at);
 }
 
 /// Several sources can have the same cluster.
@@ -240,8 +248,8 @@ void forget_everywhere(const std::vector<DiscoveredMember>& forgotten,
     std::error_code failed;
     const auto where = cache_directory(environment).value_or(std::filesystem::path());
     for (const auto& file : std::filesystem::directory_iterator(where, failed)) {
-        const auto text = patroni::read_named_file(file.path());
-        auto document = text ? patroni::codec::parse_json(*text) : patroni::Result<Value>(Value());
+        const auto text = read_named_file(file.path());
+        auto document = text ? codec::parse_json(*text) : Result<Value>(Value());
         Value* members = document ? document->find("members") : nullptr;
         if (members == nullptr || members->if_array() == nullptr) {
             continue;
@@ -258,7 +266,7 @@ void forget_everywhere(const std::vector<DiscoveredMember>& forgotten,
             }
         }
         if (is_changed) {
-            write_file(file.path(), patroni::codec::to_json(*document));
+            write_file(file.path(), codec::to_json(*document));
         }
     }
 }
@@ -273,21 +281,21 @@ DiscoveredMember member_of(const Value& row) {
     DiscoveredMember member;
     member.name = if_any(text_field(row, "name"));
     member.scope = if_any(text_field(row, "scope"));
-    if (auto api = patroni::parse_origin(text_field(row, "api_url"), 8008)) {
+    if (auto api = parse_origin(text_field(row, "api_url"), 8008)) {
         member.api = *std::move(api);
     }
-    if (auto postgres = patroni::parse_host_port(text_field(row, "postgres"), 5432)) {
+    if (auto postgres = parse_host_port(text_field(row, "postgres"), 5432)) {
         member.postgres = *std::move(postgres);
     }
-    if (const auto seen_at = patroni::Timestamp::parse(text_field(row, "seen_at"))) {
+    if (const auto seen_at = Timestamp::parse(text_field(row, "seen_at"))) {
         member.seen_at = seen_at->time;
     }
     member.led_by = text_field(row, "led_by");
-    if (const auto silent = patroni::Timestamp::parse(text_field(row, "silent_since"))) {
+    if (const auto silent = Timestamp::parse(text_field(row, "silent_since"))) {
         member.silent_since = silent->time;
     }
     member.system_identifier = text_field(row, "system_identifier");
-    member.is_forgotten = patroni::codec::flag_field(row, "forgotten");
+    member.is_forgotten = codec::flag_field(row, "forgotten");
     return member;
 }
 
@@ -307,8 +315,7 @@ Value row_of(const DiscoveredMember& member) {
     return row;
 }
 
-patroni::Discovery load_known_members(const patroni::Seeds& source,
-                                      const Environment& environment) {
+Discovery load_known_members(const Seeds& source, const Environment& environment) {
     const auto where = cache_directory(environment);
     if (!where || !is_kept(source)) {
         return {};
@@ -317,33 +324,39 @@ patroni::Discovery load_known_members(const patroni::Seeds& source,
     auto document = read(*where / file_name_of(name), name);
     document = document ? std::move(document) : read_first_release(*where, source);
     if (document) {
-        return known_of(*document);
+        Discovery known = known_of(*document);
+        if (source.kind == Seeds::Kind::registrator) {
+            for (DiscoveredMember& member : known.members) {
+                member.registrator.emplace().container = member.display_name();
+            }
+        }
+        return known;
     }
     if (source.scope.empty()) {
         return {};
     }
     // The members may be known from a run for all clusters of the source.
-    patroni::Seeds all = source;
+    Seeds all = source;
     all.scope.clear();
-    patroni::Discovery known = load_known_members(all, environment);
+    Discovery known = load_known_members(all, environment);
     std::erase_if(known.members, [&](const DiscoveredMember& member) {
         return member.scope && member.scope != source.scope;
     });
     return known;
 }
 
-void save_known_members(const patroni::Seeds& source, const patroni::StatusReport& report,
+void save_known_members(const Seeds& source, const StatusReport& report,
                         const Environment& environment) {
     if (report.is_remembered) {
         return;
     }
-    patroni::Discovery known = load_known_members(source, environment);
-    if (patroni::codec::is_other_store(known.store, report.store)) {
+    Discovery known = load_known_members(source, environment);
+    if (codec::is_other_store(known.store, report.store)) {
         known = {};
     }
     std::vector<DiscoveredMember> members;
     for (const auto& cluster : report.clusters) {
-        if (cluster.lock_source == patroni::FactSource::dcs) {
+        if (cluster.lock_source == FactSource::dcs) {
             known.configs[cluster.scope] =
                 Value::object({{k_synchronous_mode, !cluster.sync               ? Value(false)
                                                     : cluster.sync->quorum_mode ? Value("quorum")
@@ -351,7 +364,7 @@ void save_known_members(const patroni::Seeds& source, const patroni::StatusRepor
         }
         for (const auto& member : cluster.members) {
             // A member that is only known from this cache is not new.
-            if (member.role != patroni::Role::gone ||
+            if (member.role != Role::gone ||
                 (member.discovered.api && member.named_by.starts_with('/'))) {
                 members.push_back({.name = member.name,
                                    .scope = cluster.scope,
@@ -371,31 +384,45 @@ void save_known_members(const patroni::Seeds& source, const patroni::StatusRepor
     save(source, known, environment);
 }
 
-void save_known_members(const patroni::Seeds& source, const patroni::Topology& topology,
+void save_known_members(const Seeds& source,
+                        std::span<const std::shared_ptr<const Topology>> clusters,
                         const Environment& environment) {
-    // Without the DCS the members may come from this cache.
-    if (topology.store_lost || !is_store(source.kind)) {
-        return;
-    }
-    patroni::Discovery known = load_known_members(source, environment);
     std::vector<DiscoveredMember> members;
-    for (const auto& member : topology.members) {
-        if (member.role != patroni::Role::gone) {
-            members.push_back({.name = member.name,
-                               .scope = topology.scope,
-                               .api = member.api,
-                               .postgres = member.postgres,
-                               .registrator = {}});
+    std::set<std::string> scopes;
+    for (const auto& cluster : clusters) {
+        // Without the DCS the members may come from this cache.
+        if (!cluster->store_lost && cluster->kind != Topology::Kind::unknown) {
+            scopes.insert(cluster->scope);
+            add_members(members, *cluster);
         }
     }
-    known.remember(std::move(members), patroni::wall_now());
+    if (members.empty()) {
+        return;
+    }
+    Discovery known = load_known_members(source, environment);
+    std::map<std::string, std::string> identifiers;
+    for (const DiscoveredMember& member : known.members) {
+        const std::string scope = member.scope.value_or("");
+        if (!member.seen_at && !scopes.contains(scope)) {
+            members.push_back(member);
+        } else if (!member.seen_at) {
+            identifiers[scope] = member.system_identifier;
+        }
+    }
+    for (DiscoveredMember& member : members) {
+        if (const auto found = identifiers.find(member.scope.value_or(""));
+            found != identifiers.end()) {
+            member.system_identifier = found->second;
+        }
+    }
+    known.remember(std::move(members), wall_now());
     save(source, known, environment);
 }
 
 bool forget_member(std::string_view name, const std::optional<std::string>& scope,
-                   const patroni::Seeds& source, const patroni::StatusReport& report,
+                   const Seeds& source, const StatusReport& report,
                    const Environment& environment) {
-    patroni::Discovery known = load_known_members(source, environment);
+    Discovery known = load_known_members(source, environment);
     std::vector<DiscoveredMember> forgotten;
     for (DiscoveredMember& member : known.members) {
         if (member.name == name && (!scope || member.scope == scope) &&
@@ -405,10 +432,9 @@ bool forget_member(std::string_view name, const std::optional<std::string>& scop
         }
     }
     // A key such as that of a slot can name a member that was never in the cache.
-    for (const patroni::ClusterStatus& cluster : report.clusters) {
-        const patroni::MemberHealth* row = cluster.find(name);
-        if (row != nullptr && row->role == patroni::Role::gone &&
-            (!scope || cluster.scope == *scope) &&
+    for (const ClusterStatus& cluster : report.clusters) {
+        const MemberHealth* row = cluster.find(name);
+        if (row != nullptr && row->role == Role::gone && (!scope || cluster.scope == *scope) &&
             std::ranges::count(forgotten, cluster.scope, &DiscoveredMember::scope) == 0) {
             forgotten.push_back(row->discovered);
             forgotten.back().is_forgotten = true;
@@ -424,4 +450,4 @@ bool forget_member(std::string_view name, const std::optional<std::string>& scop
     return true;
 }
 
-}  // namespace patctl
+}  // namespace patroni::config

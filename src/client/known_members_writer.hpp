@@ -1,0 +1,18 @@
+#pragma once
+
+#include "config/environment.hpp"
+
+#include <patroni/monitor.hpp>
+#include <patroni/operation.hpp>
+#include <patroni/runtime.hpp>
+#include <patroni/seeds.hpp>
+
+namespace patroni {
+
+/// Writes the members of a monitor to the cache of config/known_members.hpp whenever they change.
+/// So the next process finds the primary while the DCS is down, even if this one was killed.
+/// `monitor` runs on `runtime`. It ends with the monitor, or when the result is cancelled.
+Operation keep_known_members(Runtime& runtime, Monitor& monitor, Seeds source,
+                             config::Environment environment);
+
+}  // namespace patroni
