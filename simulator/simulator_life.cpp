@@ -53,6 +53,13 @@ void Simulator::pending_restart(std::string_view member, std::string_view parame
     });
 }
 
+void Simulator::stall_replication(std::string_view member, bool on) {
+    impl_->change(member, [on](const Impl::Found& found) {
+        found.member.is_stalled = on;
+        settle(found.entry.state);
+    });
+}
+
 void Simulator::lag_rate(std::string_view member, std::int64_t bytes_per_second) {
     impl_->change(member, [&](const Impl::Found& found) {
         found.member.lag_rate = bytes_per_second;

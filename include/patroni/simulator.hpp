@@ -277,6 +277,9 @@ public:
     void lag(std::string_view member, std::uint64_t receive_bytes, std::uint64_t replay_bytes = 0);
     /// Like `pg_wal_replay_pause()`: the replica receives WAL but does not replay it.
     void pause_replay(std::string_view member, bool on = true);
+    /// While on, the replica receives no WAL, as behind a firewall that drops its packets. It and
+    /// the primary still report `streaming`. A switchover to it loses what it has not received.
+    void stall_replication(std::string_view member, bool on = true);
     /// The primary writes and commits this many bytes. Replicas follow as far as their lag allows.
     void write(std::uint64_t bytes, std::string_view scope = {});
     /// Sets `synchronous_mode`. The primary selects the standbys. Not for 0.90.

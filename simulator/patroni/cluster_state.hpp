@@ -85,6 +85,8 @@ struct MemberState {
     std::uint64_t location = 0;  ///< Primary: written; standby: received.
     std::uint64_t replayed = 0;
     bool connected = true;  ///< For a standby: it receives WAL if there is a source.
+    /// Its replication connection carries no WAL, but both ends still report it as streaming.
+    bool is_stalled = false;
     bool received_since_start = false;
     bool replay_paused = false;
     std::uint64_t receive_lag = 0;

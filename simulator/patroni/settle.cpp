@@ -73,7 +73,7 @@ void stream(ClusterState& cluster) {
         follow_remote(*leader);
     }
     for (MemberState& member : cluster.members) {
-        if (&member != leader && cluster.follows(member)) {
+        if (&member != leader && cluster.follows(member) && !member.is_stalled) {
             follow(*leader, member, cluster.streaming(member));
         }
     }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <stdexcept>
+#include <utility>
 
 namespace patroni::simulation {
 namespace {
@@ -63,10 +64,13 @@ void begin_timeline(ClusterState& cluster, MemberState& member, WallTime now) {
 }
 
 void finish_wal(ClusterState& cluster, MemberState& leader) {
-    // A clean shutdown waits until the replicas have received all WAL.
-    leader.location += leader.primary ? shutdown_bytes : 0;
-    stream(cluster);
+    // Patroni publishes the start of the shutdown checkpoint.
     cluster.optime = leader.location;
+    leader.location += leader.primary ? shutdown_bytes : 0;
+    // The WAL senders are the last processes to stop.
+    const Postgres state = std::exchange(leader.state, Postgres::running);
+    stream(cluster);
+    leader.state = state;
 }
 
 void kill(ClusterState& cluster, MemberState& member) {
@@ -109,7 +113,7 @@ void promote(ClusterState& cluster, MemberState& member, WallTime now) {
     if (MemberState* old = cluster.source()) {
         // A clean shutdown waits until the replicas have received all WAL.
         old->location += old->primary ? shutdown_bytes : 0;
-        member.location = old->location;
+        member.location = member.is_stalled ? member.location : old->location;
         old->primary = false;
         old->replayed = old->location;
         restart_postgres(cluster, *old, now);
