@@ -17,7 +17,8 @@ namespace [[gnu::visibility("default")]] patroni {
 
 // Actions for `Operations::prepare`.
 
-/// Switches over to another member while the leader is running. No committed transaction is lost.
+/// Switches over to another member while the leader is running. No committed transaction is lost if
+/// the candidate receives WAL until the leader has shut down.
 struct SwitchLeader {
     std::optional<std::string> leader = std::nullopt;     ///< The expected leader; nullopt: any.
     std::optional<std::string> candidate = std::nullopt;  ///< nullopt: Patroni chooses.
@@ -114,8 +115,8 @@ struct PlannedRequest {
 };
 
 /// What an action would do to the cluster. Nothing has been changed yet. Show `summary` and
-/// `warnings` to the user, check `refusal`, and pass the plan to `Operations::execute`. Do not keep
-/// a plan, because the cluster may change: prepare a new one.
+/// `warnings` to the user, check `refusal`, and pass the plan to `Operations::execute`. That
+/// refuses a plan if the cluster no longer matches it.
 struct OperationPlan {
     Action action = SwitchLeader{};
     std::string scope;
@@ -141,6 +142,9 @@ struct OperationResult {
     struct Step {
         std::string member;
         Result<Outcome> outcome;  ///< An Error means that nothing was sent.
+        /// The member's status just before the request, if it responded. `Operations::verify`
+        /// recognizes a restart by it. It is not set for a leader change.
+        std::optional<MemberStatus> status_before = {};
     };
     /// For several members, the worst of their outcomes, in this order: unknown, rejected,
     /// unsupported, scheduled, done.

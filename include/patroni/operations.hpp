@@ -17,6 +17,10 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+namespace change {
+struct ClusterIo;
+}
+
 struct OperationsOptions {
     /// Credentials and TLS of the REST API. `trace` also gets the steps of the DCS.
     MemberOptions member = {};
@@ -73,7 +77,10 @@ public:
     /// Like `prepare`, for a cluster that was already read. Sends no requests.
     static OperationPlan plan(const Cluster& seen, Action action);
 
-    /// Executes the plan. Throws Failure only if nothing was sent.
+    /// Reads the cluster again, and executes the plan if the cluster still matches it. Otherwise
+    /// the outcome is `rejected`: with another leader, after a pause or resume, or if the action
+    /// would affect other members or settings. Throws Failure only if nothing was sent, for example
+    /// if the cluster cannot be read.
     OperationResult execute(const OperationPlan& plan);
 
     /// Reads the cluster, at most once per second, until the plan has succeeded or become
@@ -112,6 +119,9 @@ public:
     Operation start_change_leader(LeaderRequest request, Callback<void(Result<LeaderResult>)> done);
     Operation start_ask(const Origin& member, const RawRequest& request,
                         Callback<void(Result<Reply<RawRequest::Data>>)> done);
+
+    /// Only for the programs of this project.
+    const change::ClusterIo& io() const noexcept;
 
 private:
     class Impl;

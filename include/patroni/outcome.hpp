@@ -73,6 +73,10 @@ enum class Reason {
     connection_lost,  ///< Reset, or closed within the response.
     no_answer,        ///< The deadline has passed.
     cancelled,        ///< The caller cancelled it after it was sent.
+
+    // replication during a switchover or failover
+    candidate_behind,  ///< The candidate has not received the primary's WAL in time.
+    data_lost,         ///< Done, but the new leader had not received all WAL of the old one.
 };
 
 /// The name of the enumerator, such as "other_member_won".
@@ -102,7 +106,7 @@ struct Outcome {
     /// True if the request was carried out or scheduled exactly as requested.
     bool as_asked() const noexcept {
         return (kind == OutcomeKind::done || kind == OutcomeKind::scheduled) &&
-               reason != Reason::other_member_won;
+               reason != Reason::other_member_won && reason != Reason::data_lost;
     }
 };
 

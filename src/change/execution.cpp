@@ -3,6 +3,7 @@
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "change/change_leader.hpp"
+#include "change/plan_match.hpp"
 #include "change/plan_parts.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/member_decoder.hpp"
@@ -107,6 +108,33 @@ public:
             result_.outcome = *plan_.refusal;
             return done_(std::move(result_));
         }
+        step_ = io_.read(plan_.scope,
+                         [self = shared_from_this()](Result<std::vector<Cluster>> clusters) {
+                             self->on_clusters(std::move(clusters));
+                         });
+    }
+
+    void cancel() {
+        cancelled_ = true;
+        step_.cancel();
+    }
+
+private:
+    void on_clusters(Result<std::vector<Cluster>> clusters) {
+        if (cancelled_) {
+            return finish();
+        }
+        if (!clusters) {
+            Error error = std::move(clusters).error();
+            error.message += "; nothing was changed";
+            error.delivery = Delivery::not_sent;
+            return done_(std::move(error));
+        }
+        if (auto refusal = find_mismatch(
+                plan_, pick_cluster(*std::move(clusters), plan_.scope, plan_.group))) {
+            result_.outcome = *std::move(refusal);
+            return done_(std::move(result_));
+        }
         if (plan_.leader_request) {
             return plan_.requests.empty() ? change_leader()
                                           : check_identity([this] { change_leader(); });
@@ -118,12 +146,6 @@ public:
         next();
     }
 
-    void cancel() {
-        cancelled_ = true;
-        step_.cancel();
-    }
-
-private:
     transport::SteadyTime deadline(milliseconds fallback) const {
         return steady_clock::now() + (member_timeout_.count() > 0 ? member_timeout_ : fallback);
     }
@@ -213,32 +235,36 @@ private:
     /// data. Without a response, the request is sent anyway, unless another member can accept it.
     void check_identity(std::function<void()> then) {
         const PlannedRequest& request = plan_.requests[result_.steps.size()];
-        step_ = io_.get_status(request.api, [self = shared_from_this(), then = std::move(then),
-                                             member = request.member](Result<MemberStatus> status) {
-            if (self->cancelled_) {
-                return self->next();
-            }
-            const auto& plan = self->plan_;
-            if (!status && plan.one_is_enough &&
-                self->result_.steps.size() + 1 < plan.requests.size()) {
-                return self->on_outcome(Error{.kind = status.error().kind,
-                                              .message = "is not responding",
-                                              .endpoint = status.error().endpoint});
-            }
-            const std::string other =
-                status ? codec::identity_mismatch(*status, plan.scope, member,
-                                                  plan.seen.initialize.value_or(""))
-                       : std::string();
-            if (other.empty()) {
-                return then();
-            }
-            Outcome refused;
-            refused.kind = OutcomeKind::rejected;
-            refused.reason = Reason::conflict;
-            refused.message =
-                "nothing was sent: the address of " + in_quotes(member) + " belongs to " + other;
-            self->on_outcome(std::move(refused));
-        });
+        step_ = io_.get_status(
+            request.api, k_probe_timeout,
+            [self = shared_from_this(), then = std::move(then),
+             member = request.member](Result<MemberStatus> status) {
+                if (self->cancelled_) {
+                    return self->next();
+                }
+                const auto& plan = self->plan_;
+                if (!status && plan.one_is_enough &&
+                    self->result_.steps.size() + 1 < plan.requests.size()) {
+                    return self->on_outcome(Error{.kind = status.error().kind,
+                                                  .message = "is not responding",
+                                                  .endpoint = status.error().endpoint});
+                }
+                const std::string other =
+                    status ? codec::identity_mismatch(*status, plan.scope, member,
+                                                      plan.seen.initialize.value_or(""))
+                           : std::string();
+                if (other.empty()) {
+                    self->status_before_ =
+                        status ? std::optional(*std::move(status)) : std::nullopt;
+                    return then();
+                }
+                Outcome refused;
+                refused.kind = OutcomeKind::rejected;
+                refused.reason = Reason::conflict;
+                refused.message = "nothing was sent: the address of " + in_quotes(member) +
+                                  " belongs to " + other;
+                self->on_outcome(std::move(refused));
+            });
     }
 
     /// Adds a failed step for each remaining member, so that the result is not a success.
@@ -279,7 +305,8 @@ private:
         // Without an HTTP status, the next member gets the request: PATCH /config and DELETE
         // /switchover may run twice.
         const bool has_response = outcome && outcome->http_status != 0;
-        result_.steps.push_back({plan_.requests[result_.steps.size()].member, std::move(outcome)});
+        result_.steps.push_back({plan_.requests[result_.steps.size()].member, std::move(outcome),
+                                 std::exchange(status_before_, std::nullopt)});
         if ((plan_.one_is_enough && has_response) || plan_.leader_request) {
             return finish();
         }
@@ -343,6 +370,7 @@ private:
     milliseconds member_timeout_;
     Callback<void(Result<OperationResult>)> done_;
     OperationResult result_;
+    std::optional<MemberStatus> status_before_;  ///< Of the member of the present step.
     bool cancelled_ = false;
     Operation step_;
 };

@@ -9,7 +9,9 @@
 
 namespace patroni::change {
 
-/// Carries out a plan of make_plan. Members get their requests one after the other, in the order of
+/// Carries out a plan of make_plan, unless the cluster no longer matches it (find_mismatch).
+///
+/// Members get their requests one after the other, in the order of
 /// the plan. With `one_is_enough`, the next member gets the request only if it was not sent to the
 /// one before, or if the response was lost and the request may run twice.
 ///

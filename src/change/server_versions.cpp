@@ -51,8 +51,8 @@ Operation add_server_versions(const ClusterIo& io, Cluster cluster,
     }
     for (PublishedMember& member : members) {
         if (member.api) {
-            round->calls.push_back(
-                io.get_status(*member.api, [round, &member](const Result<MemberStatus>& status) {
+            round->calls.push_back(io.get_status(
+                *member.api, k_probe_timeout, [round, &member](const Result<MemberStatus>& status) {
                     round->on_status(member, status);
                 }));
         }

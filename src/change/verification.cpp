@@ -4,7 +4,9 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "change/effect.hpp"
-#include "change/plan.hpp"
+#include "change/member_polls.hpp"
+#include "change/plan_parts.hpp"
+#include "change/read_schedule.hpp"
 #include "codec/dynamic_config.hpp"
 
 #include <algorithm>
@@ -36,14 +38,19 @@ bool is_valid_application_name(const std::string& name) {
 
 class Verification : public std::enable_shared_from_this<Verification> {
 public:
-    Verification(const ClusterIo& io, OperationPlan plan, Outcome outcome,
+    Verification(const ClusterIo& io, OperationPlan plan, const OperationResult& result,
                  transport::SteadyTime deadline, Callback<void(Result<Outcome>)> done)
         : io_(io),
           plan_(std::move(plan)),
-          outcome_(std::move(outcome)),
+          outcome_(result.outcome),
           deadline_(deadline),
           done_(std::move(done)) {
         find_awaited_standbys();
+        for (const auto& step : result.steps) {
+            if (step.status_before) {
+                record_first_start(step.member, *step.status_before);
+            }
+        }
     }
 
     void start() {
@@ -82,45 +89,85 @@ private:
         }
         if (watched_ && steady_clock::now() - watched_at_ < k_max_silence) {
             read_error_.reset();
+            seen_at_ = steady_clock::now();
             const auto now = watched_;
             return evaluate(*now);
         }
-        polls_members() ? poll_member(0) : read();
+        polls_members() || !has_dcs() ? poll() : read();
     }
 
-    bool polls_members() const {
-        return std::holds_alternative<ReinitializeMembers>(plan_.action) || changes_config();
-    }
+    bool has_dcs() const { return io_.watch != nullptr; }
     bool changes_config() const { return std::holds_alternative<ChangeConfig>(plan_.action); }
 
-    /// A member key is updated once per HA loop (10 s by default). A reinitialization can be
-    /// shorter than that, so the members themselves are asked.
-    void poll_member(std::size_t index) {
-        if (cancelled_ || index == plan_.requests.size()) {
+    /// A member key is updated once per HA loop (10 s by default). A restart or reinitialization
+    /// can be shorter than that, so the members themselves are asked. Patroni's response proves a
+    /// restart.
+    bool polls_members() const {
+        const auto* restart = std::get_if<RestartMembers>(&plan_.action);
+        if (restart != nullptr) {
+            return !restart->how.schedule && outcome_.kind == OutcomeKind::unknown;
+        }
+        return std::holds_alternative<ReinitializeMembers>(plan_.action) || changes_config();
+    }
+
+    std::vector<const PublishedMember*> polled_members() const {
+        auto members = leader_first(plan_.seen);
+        std::erase_if(members, [this](const PublishedMember* member) {
+            return has_dcs() && !(polls_members() && has_request(plan_, member->name));
+        });
+        return members;
+    }
+
+    milliseconds interval() const {
+        return std::max(k_interval, poll_interval(polled_members().size()));
+    }
+
+    void poll() {
+        step_ = polls_->poll(
+            polled_members(), k_probe_timeout,
+            [self = shared_from_this()](const Statuses& statuses) { self->on_statuses(statuses); });
+    }
+
+    void on_statuses(const Statuses& statuses) {
+        for (const PlannedRequest& request : plan_.requests) {
+            const auto status = statuses.find(request.member);
+            if (status == statuses.end()) {
+                unresponsive_.insert(request.member);
+                continue;
+            }
+            unresponsive_.erase(request.member);
+            changes_config() ? record_config_read(request.member, status->second)
+                             : record_start(request.member, status->second);
+        }
+        read_schedule_.on_statuses(statuses);
+        if (has_dcs() || cancelled_ || read_schedule_.is_due(steady_clock::now())) {
             return read();
         }
-        step_ = io_.get_status(plan_.requests[index].api, [self = shared_from_this(),
-                                                           index](Result<MemberStatus> status) {
-            const std::string& member = self->plan_.requests[index].member;
-            if (!status) {
-                self->unresponsive_.insert(member);
-            } else {
-                self->unresponsive_.erase(member);
-                self->changes_config() ? self->record_config_read(member, *status)
-                                       : self->record_start(member, *status);
-            }
-            self->poll_member(index + 1);
-        });
+        last_read_ ? evaluate(*last_read_) : schedule_check(interval());
+    }
+
+    /// The change can be over before the first poll, so the status before its request is needed.
+    /// If PostgreSQL was down then, a start proves a reinitialization only if Patroni accepted it.
+    void record_first_start(const std::string& member, const MemberStatus& status) {
+        if (status.postmaster_start_time) {
+            started_[member] = status.postmaster_start_time->text;
+        } else if (outcome_.kind == OutcomeKind::done ||
+                   std::holds_alternative<RestartMembers>(plan_.action)) {
+            record_start(member, status);
+        }
     }
 
     /// An interruption is recorded only when PostgreSQL is running again, because the member key
-    /// can still be the one from before.
+    /// can still be the one from before. The state "unknown" means only that a query has failed.
     void record_start(const std::string& member, const MemberStatus& status) {
-        const std::string started =
-            status.postmaster_start_time ? status.postmaster_start_time->text : std::string();
-        if (status.state != "running") {
-            started_[member].clear();
-        } else if (started_.try_emplace(member, started).first->second != started) {
+        if (status.state == "unknown") {
+            return;
+        }
+        const bool is_running = status.state == "running";
+        const std::string started = is_running && status.postmaster_start_time
+                                        ? status.postmaster_start_time->text
+                                        : std::string();
+        if (started_.try_emplace(member, started).first->second != started && is_running) {
             interrupted_.insert(member);
         }
     }
@@ -151,11 +198,19 @@ private:
 
     void on_clusters(Result<std::vector<Cluster>> clusters) {
         read_error_.reset();
+        last_read_.reset();
+        seen_at_ = steady_clock::now();
         if (!clusters) {
+            read_schedule_.on_read(false, seen_at_);
             read_error_ = std::move(clusters).error();
-            return schedule_check(k_interval);
+            return schedule_check(interval());
         }
-        evaluate(pick_cluster(*std::move(clusters), plan_.scope, plan_.group));
+        last_read_ = pick_cluster(*std::move(clusters), plan_.scope, plan_.group);
+        read_schedule_.on_read(
+            std::ranges::count(last_read_->problems, std::string("config_unread"),
+                               &Problem::kind) == 0,
+            seen_at_);
+        evaluate(*last_read_);
     }
 
     void evaluate(const Cluster& now) {
@@ -177,7 +232,7 @@ private:
                 interrupted_.insert(request.member);
             }
         }
-        schedule_check(is_watching_ ? k_max_silence : k_interval);
+        schedule_check(is_watching_ ? k_max_silence : interval());
     }
 
     /// Patroni's response is the same if another change came first and if the DCS refuses the
@@ -192,7 +247,7 @@ private:
                                    ? outcome_.reason == Reason::empty_reply
                                    : outcome_.http_status != k_gateway_timeout;
         return writes_config && outcome_.kind == OutcomeKind::unknown && has_ended &&
-               now.config == plan_.seen.config && steady_clock::now() - started_at_ > k_write_delay;
+               now.config == plan_.seen.config && seen_at_ - started_at_ > k_write_delay;
     }
 
     /// After a restart, replicas must stream again. Otherwise a switchover that follows immediately
@@ -218,7 +273,7 @@ private:
 
     void confirm(Outcome observed, const Cluster& now) {
         if (!outdated_.empty() && !cancelled_ && steady_clock::now() < config_deadline_) {
-            return schedule_check(k_interval);
+            return schedule_check(interval());
         }
         if (!outdated_.empty()) {
             observed.message += "; not confirmed by " + joined(outdated_, ", ", &in_quotes);
@@ -231,24 +286,25 @@ private:
         }
         const PublishedMember* leader = find_leader(now);  // Perhaps another one than before.
         if (leader == nullptr) {
-            return schedule_check(k_interval);
+            return schedule_check(interval());
         }
         if (!leader->api) {
             return end(std::move(observed));
         }
         awaited_standbys_.erase(leader->name);
-        step_ = io_.get_status(
-            *leader->api, [self = shared_from_this(), observed = std::move(observed)](
-                              const Result<MemberStatus>& status) mutable {
-                self->are_standbys_back(status) ? self->end(std::move(observed))
-                                                : self->schedule_check(k_interval);
-            });
+        step_ = polls_->poll({leader}, k_probe_timeout,
+                             [self = shared_from_this(), name = leader->name,
+                              observed = std::move(observed)](const Statuses& statuses) mutable {
+                                 self->are_standbys_back(statuses, name)
+                                     ? self->end(std::move(observed))
+                                     : self->schedule_check(self->interval());
+                             });
     }
 
-    bool are_standbys_back(const Result<MemberStatus>& leader) const {
+    bool are_standbys_back(const Statuses& statuses, const std::string& leader) const {
         auto missing = awaited_standbys_;
-        if (leader) {
-            for (const auto& standby : leader->replication) {
+        if (const auto status = statuses.find(leader); status != statuses.end()) {
+            for (const auto& standby : status->second.replication) {
                 if (standby.state == "streaming") {
                     missing.erase(standby.application_name);
                 }
@@ -303,6 +359,7 @@ private:
                 ") Patroni no longer checks, so it may happen anyway";
         }
         watch_.cancel();
+        polls_->stop();
         done_(std::move(outcome));
     }
 
@@ -331,6 +388,11 @@ private:
     bool is_waiting_ = false;          ///< `step_` is the delay before the next check.
     std::optional<Error> read_error_;  ///< Of the last read.
 
+    transport::SteadyTime seen_at_{};  ///< When the evaluated cluster was current.
+    std::optional<Cluster> last_read_;
+    ReadSchedule read_schedule_;  ///< Only without a DCS.
+    std::shared_ptr<MemberPolls> polls_ = std::make_shared<MemberPolls>(io_, plan_);
+
     std::set<std::string> interrupted_;
     std::map<std::string, std::string>
         started_;  ///< Start of PostgreSQL; empty: it was not running.
@@ -340,18 +402,18 @@ private:
     std::set<std::string> outdated_;  ///< They have not read the new configuration.
     std::set<std::string> unresponsive_;
     /// Ends before `deadline_`, so that slow members do not hide the result.
-    transport::SteadyTime config_deadline_ =
-        std::min(steady_clock::now() + codec::loop_wait(plan_.seen.config) + k_config_delay,
-                 deadline_ - 2 * k_interval);
+    transport::SteadyTime config_deadline_ = std::min(
+        steady_clock::now() + codec::loop_wait(plan_.seen.config) + k_config_delay + interval(),
+        deadline_ - k_interval - interval());
     Operation step_;
 };
 
 }  // namespace
 
-Operation verify_plan(const ClusterIo& io, OperationPlan plan, Outcome outcome,
+Operation verify_plan(const ClusterIo& io, OperationPlan plan, const OperationResult& result,
                       transport::SteadyTime deadline, Callback<void(Result<Outcome>)> done) {
-    auto verification = std::make_shared<Verification>(io, std::move(plan), std::move(outcome),
-                                                       deadline, std::move(done));
+    auto verification =
+        std::make_shared<Verification>(io, std::move(plan), result, deadline, std::move(done));
     verification->start();
     return operation_of(verification);
 }

@@ -9,6 +9,7 @@
 #include "client/call_loop.hpp"
 #include "client/member_reader.hpp"
 #include "client/runtime_impl.hpp"
+#include "codec/dcs_values.hpp"
 #include "rest/member_api.hpp"
 #include "rest/send.hpp"
 
@@ -26,7 +27,6 @@ using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
 constexpr milliseconds k_default_timeout{30'000};
-constexpr milliseconds k_probe_timeout{1000};
 
 std::string groups_of(const std::vector<Cluster>& clusters) {
     std::vector<std::string> groups;
@@ -97,6 +97,7 @@ public:
     }
 
     CallLoop& loop() noexcept { return loop_; }
+    const change::ClusterIo& io() const noexcept { return io_; }
 
     Operation prepare(std::string scope, Action action, std::optional<int> group,
                       Callback<void(Result<OperationPlan>)> done) {
@@ -141,14 +142,13 @@ public:
             });
     }
 
-    Operation verify(OperationPlan plan, Outcome outcome, milliseconds timeout,
+    Operation verify(OperationPlan plan, OperationResult result, milliseconds timeout,
                      Callback<void(Result<Outcome>)> done) {
         const auto deadline = steady_clock::now() + timeout;
         return loop_.begin<Outcome>(
-            std::move(done), [this, plan = std::move(plan), outcome = std::move(outcome),
+            std::move(done), [this, plan = std::move(plan), result = std::move(result),
                               deadline](Callback<void(Result<Outcome>)> next) mutable {
-                return change::verify_plan(io_, std::move(plan), std::move(outcome), deadline,
-                                           std::move(next));
+                return change::verify_plan(io_, std::move(plan), result, deadline, std::move(next));
             });
     }
 
@@ -294,10 +294,22 @@ private:
                                                          std::move(done))
                           : fail(without_store(), std::move(done));
         };
-        io_.get_status = [this](const Origin& member, Callback<void(Result<MemberStatus>)> done) {
-            return rest::get_status(loop_.http(),
-                                    access_.to(member, steady_clock::now() + k_probe_timeout),
+        io_.get_status = [this](const Origin& member, milliseconds timeout,
+                                Callback<void(Result<MemberStatus>)> done) {
+            return rest::get_status(loop_.http(), access_.to(member, steady_clock::now() + timeout),
                                     std::move(done));
+        };
+        io_.get_history = [this](const Origin& member, Callback<void(Result<History>)> done) {
+            protocol::Request request;
+            request.method = "GET";
+            request.target = "/history";
+            return rest::send(
+                loop_.http(), access_.to(member, steady_clock::now() + k_members_timeout),
+                std::move(request),
+                [done = std::move(done)](Result<protocol::Response> response) mutable {
+                    done(response ? codec::decode_history(response->body)
+                                  : std::move(response).error());
+                });
         };
         io_.wait = [this](milliseconds pause, Callback<void()> done) {
             return loop_.http().wait(pause, std::move(done));
@@ -359,6 +371,10 @@ Operations::~Operations() = default;
 Operations::Operations(Operations&&) noexcept = default;
 Operations& Operations::operator=(Operations&&) noexcept = default;
 
+const change::ClusterIo& Operations::io() const noexcept {
+    return impl_->io();
+}
+
 OperationPlan Operations::plan(const Cluster& seen, Action action) {
     return change::make_plan(seen, std::move(action));
 }
@@ -378,7 +394,7 @@ OperationResult Operations::execute(const OperationPlan& plan) {
 Outcome Operations::verify(const OperationPlan& plan, const OperationResult& result,
                            milliseconds timeout) {
     return impl_->block<Outcome>([&](Callback<void(Result<Outcome>)> done) {
-        impl_->verify(plan, result.outcome, timeout, std::move(done));
+        impl_->verify(plan, result, timeout, std::move(done));
     });
 }
 
@@ -411,7 +427,7 @@ Operation Operations::start_execute(const OperationPlan& plan,
 Operation Operations::start_verify(const OperationPlan& plan, const OperationResult& result,
                                    milliseconds timeout, Callback<void(Result<Outcome>)> done) {
     impl_->loop().require_runtime();
-    return impl_->verify(plan, result.outcome, timeout, std::move(done));
+    return impl_->verify(plan, result, timeout, std::move(done));
 }
 
 Operation Operations::start_watch(const OperationPlan& plan,

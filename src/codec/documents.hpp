@@ -64,6 +64,8 @@ struct OperationReport {
     /// Warnings that are not in the plan: about the source, or about the result.
     std::vector<std::string> notices;
     std::string advice;  ///< What to do next; empty: nothing.
+    /// Identifies the plan for `--if-plan`. Empty if it was refused.
+    std::string fingerprint;
 };
 
 /// A source of a setting's value: `patctl edit-config --explain`.

@@ -96,7 +96,7 @@ std::string_view to_string(OutcomeKind kind) noexcept {
 }
 
 std::string_view to_string(Reason reason) noexcept {
-    return name_of<Reason::cancelled>(
+    return name_of<Reason::data_lost>(
         reason,
         {"none", "unrecognized",
          // Access.
@@ -113,7 +113,9 @@ std::string_view to_string(Reason reason) noexcept {
          // The DCS.
          "conflict", "no_cluster", "no_config", "write_failed", "status_unknown",
          // No response.
-         "empty_reply", "connection_lost", "no_answer", "cancelled"});
+         "empty_reply", "connection_lost", "no_answer", "cancelled",
+         // Replication.
+         "candidate_behind", "data_lost"});
 }
 
 // Patroni 4.0 replaced `master` by `primary`. `GET /cluster` calls it `leader`.

@@ -53,7 +53,8 @@ Value operation_document(const OperationReport& report) {
          {"error", or_null(report.error)},
          {"elapsed_ms", std::int64_t{report.elapsed.count()}},
          {"notices", array_of(report.notices)},
-         {"advice", or_null(report.advice)}});
+         {"advice", or_null(report.advice)},
+         {"fingerprint", or_null(report.fingerprint)}});
 }
 
 }  // namespace patroni::codec

@@ -374,6 +374,57 @@ TEST_F(FrozenCluster, ReinitializeIsNotCompleteBeforeItStarts) {
     EXPECT_EQ(verified.reason, Reason::no_answer);
 }
 
+TEST_F(FrozenCluster, VerifiesAChangeThatEndedBeforeTheFirstPoll) {
+    // Only the response of a reinitialization comes at its beginning. That of the restart is lost.
+    Operations operations = this->operations({.member_timeout = milliseconds(1000)});
+    for (const Action& action : std::vector<Action>{ReinitializeMembers{{{"pg2"}, {}}, {}},
+                                                    RestartMembers{{{"pg2"}, {}}, {}}}) {
+        const auto plan = operations.prepare("demo", action);
+        const auto result = operations.execute(plan);
+        sim.advance(seconds(60));
+        const auto verified = operations.verify(plan, result, k_enough);
+        EXPECT_EQ(verified.kind, OutcomeKind::done) << to_line(verified);
+    }
+}
+
+TEST_F(FrozenCluster, DoesNotConfirmARestartThatWasNotCarriedOut) {
+    sim.fault("pg2", Fault::silent().on("POST /restart"));
+    Operations operations = this->operations({.member_timeout = milliseconds(300)});
+    const auto plan = operations.prepare("demo", RestartMembers{{{"pg2"}, {}}, {}});
+    const auto verified = operations.verify(plan, operations.execute(plan), milliseconds(1200));
+    EXPECT_EQ(verified.kind, OutcomeKind::unknown) << to_line(verified);
+}
+
+TEST_F(FrozenCluster, RefusesAPlanForAnotherLeader) {
+    for (const Seeds& seeds : {seeds_of(sim), listed(sim, {"pg1", "pg2", "pg3"})}) {
+        Operations operations{seeds};
+        std::vector<OperationPlan> plans;
+        for (const Action& action : std::vector<Action>{
+                 SwitchLeader{.candidate = "pg3"}, FailOver{"pg3"}, RestartMembers{},
+                 ReinitializeMembers{{{"pg3"}, {}}, {}}, ReloadMembers{}, SetPause{}}) {
+            plans.push_back(operations.prepare("demo", action));
+        }
+        sim.promote(sim.leader() == "pg1" ? "pg2" : "pg1");
+        for (const OperationPlan& plan : plans) {
+            const auto result = operations.execute(plan);
+            EXPECT_EQ(result.outcome.kind, OutcomeKind::rejected) << plan.summary;
+            EXPECT_EQ(result.outcome.reason, Reason::leader_mismatch) << plan.summary;
+            EXPECT_TRUE(result.steps.empty());
+        }
+    }
+}
+
+TEST_F(FrozenCluster, RefusesAPlanForOtherMembers) {
+    Operations operations = this->operations();
+    const auto plan = operations.prepare("demo", ReloadMembers{});
+    sim.write(1000);
+    EXPECT_EQ(operations.execute(plan).outcome.kind, OutcomeKind::done);
+    sim.add_member("pg4");
+    EXPECT_EQ(operations.execute(plan).outcome.reason, Reason::conflict);
+    sim.fault_etcd(Fault::refuse());
+    EXPECT_EQ(failure_of([&] { this->operations().execute(plan); }).delivery, Delivery::not_sent);
+}
+
 TEST_F(FrozenCluster, NextCallHasItsOwnTimeout) {
     sim.partition("pg1");
     sim.fault("pg1", Fault::refuse());
