@@ -143,10 +143,11 @@ Html execute_form(const Row& row, const Change& change) {
             << "<input name=confirm required autocomplete=off aria-label=\"Cluster name\" placeholder=\"Type "_html
             << shortened(row.cluster->name(), 16) << " to continue\">"_html;
     }
-    html << "<button class=\"btn main\">"_html << button_text(change)
-         << "</button><a class=btn href=\"/c/"_html << row.path()
-         << "\">Cancel</a><span class=dim>Valid until "_html << time_text(change.valid_until())
-         << " UTC, while the leader is the same</span><output class=warn></output></form>"_html;
+    html
+        << "<button class=\"btn main\">"_html << button_text(change)
+        << "</button><a class=btn href=\"/c/"_html << row.path()
+        << "\">Cancel</a><span class=dim>Valid until "_html << time_text(change.valid_until())
+        << " UTC, while the cluster matches the plan</span><output class=warn></output></form>"_html;
     return html;
 }
 

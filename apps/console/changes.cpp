@@ -39,8 +39,8 @@ constexpr std::chrono::seconds k_stop_timeout{4};
 constexpr std::size_t k_max_changes = 1000;
 constexpr int k_max_plans_per_user = 4;
 constexpr std::size_t k_max_planning_users = 10;
-/// Unresponsive members delay a plan by seconds.
-constexpr std::chrono::seconds k_plan_timeout{20};
+/// Unresponsive members delay a plan, and so does a candidate that must catch up.
+constexpr std::chrono::seconds k_plan_timeout{40};
 constexpr std::chrono::hours k_change_timeout{24};
 
 std::string result_text(const std::vector<Value>& documents) {
@@ -65,6 +65,13 @@ std::vector<std::string> notices_of(const std::vector<Value>& documents) {
     for (const Value& document : documents) {
         for (const Value& notice : patroni::codec::list_field(document, "notices")) {
             notices.push_back(*notice.if_string());
+        }
+        // The message of a leader change says whether commits may be missing.
+        const Value outcome = patroni::codec::object_field(document, "outcome");
+        const std::string message = text_field(outcome, "message");
+        if (!text_field(outcome, "new_leader").empty() && !message.empty() &&
+            std::ranges::count(notices, message) == 0) {
+            notices.push_back(message);
         }
     }
     return notices;
@@ -156,7 +163,7 @@ std::vector<std::string> Changes::Settings::command(std::string_view name,
     return words;
 }
 
-/// With --leader, Patroni refuses the switchover if the leader has changed.
+/// With --leader and --if-plan, patctl refuses a change if the cluster no longer matches its plan.
 std::vector<std::string> Changes::arguments_for(const Change& change, const char* mode) const {
     std::vector<std::string> arguments = settings_.command(change.kind->command, change.store);
     const auto slash = change.cluster.find('/');
@@ -178,6 +185,11 @@ std::vector<std::string> Changes::arguments_for(const Change& change, const char
     }
     if (change.is_announced) {
         arguments.emplace_back("--announce");
+    }
+    for (const Value& step : change.plan) {
+        if (const std::string fingerprint = text_field(step, "fingerprint"); !fingerprint.empty()) {
+            arguments.push_back("--if-plan=" + fingerprint);
+        }
     }
     arguments.insert(arguments.end(),
                      {"-v", "--format=json", mode, "--", change.cluster.substr(0, slash)});

@@ -208,7 +208,7 @@ Texts possible_switchover(const PlannedChange& change) {
     });
     next = next ? next : choose_candidate(now, is_eligible);
     return next ? Texts{in_quotes(now.leader()->name) + " is running. A switchover to " +
-                        in_quotes(next->name) + " loses no data"}
+                        in_quotes(next->name) + " is the safer way to replace it"}
                 : Texts();
 }
 

@@ -1,6 +1,7 @@
 #include "patctl/change_run.hpp"
 
 #include "base/text.hpp"
+#include "change/plan_match.hpp"
 #include "patctl/change_checks.hpp"
 #include "patctl/cluster_changer.hpp"
 #include "patctl/config_edit.hpp"
@@ -13,7 +14,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <iterator>
 #include <random>
 #include <utility>
 
@@ -65,9 +65,14 @@ private:
             return std::move(planned).error();
         }
         report_.plan = *std::move(planned);
+        changer_.check_approval(report_.plan);
         if (auto checked = run_checks(); !checked) {
             return checked;
         }
+        if (auto checked = changer_.check_replication(report_.plan); !checked) {
+            return checked;
+        }
+        report_.fingerprint = changer_.fingerprint_for(report_.plan);
         print_plan();
         if (report_.plan.refusal || options_.dry_run) {
             return {};
@@ -89,14 +94,24 @@ private:
             planned = changer_.plan(cluster_, *std::move(made));
         }
         if (planned && options_.any && planned->requests.size() > 1) {
-            std::vector<patroni::PlannedRequest> one;
-            std::ranges::sample(planned->requests, std::back_inserter(one), 1,
-                                std::random_device());
-            auto restart = std::get<patroni::RestartMembers>(planned->action);
-            restart.which.names = {one.front().member};
-            planned = changer_.plan(cluster_, restart);
+            return plan_any_restart(*std::move(planned));
         }
         return planned;
+    }
+
+    /// Chooses a random member, or with --if-plan the one that was chosen for that plan.
+    Result<patroni::OperationPlan> plan_any_restart(patroni::OperationPlan all) {
+        std::ranges::shuffle(all.requests, std::random_device());
+        auto restart = std::get<patroni::RestartMembers>(all.action);
+        for (const auto& request : all.requests) {
+            restart.which.names = {request.member};
+            auto one = changer_.plan(cluster_, restart);
+            if (!one || options_.approved_plans.empty() || &request == &all.requests.back() ||
+                !patroni::change::find_mismatch(*one, options_.approved_plans)) {
+                return one;
+            }
+        }
+        return all;
     }
 
     /// If the state of the cluster cannot be read, the user decides without it.
@@ -165,6 +180,10 @@ private:
     /// Sets the advice, and returns the exit code.
     int check_result() {
         const int code = exit_code(*report_.outcome);
+        if (report_.outcome->reason == patroni::Reason::data_lost) {
+            report_.advice = remaining_problem();
+            return code;
+        }
         if (report_.plan.refusal || code != exit_done) {
             report_.advice = changer_.advice_for(*report_.outcome) + override_advice();
             return code;

@@ -1,6 +1,7 @@
 #include "patctl/cluster_changer.hpp"
 
 #include "base/text.hpp"
+#include "change/plan_match.hpp"
 #include "patctl/change_checks.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
@@ -46,6 +47,7 @@ Result<OperationPlan> ClusterChanger::plan(const std::string& cluster, patroni::
     if (auto prepared = prepare(); !prepared) {
         return std::move(prepared).error();
     }
+    catch_up_.reset();
     const std::size_t slash = cluster.find('/');
     const auto group =
         slash == std::string::npos
@@ -80,13 +82,36 @@ Result<OperationPlan> ClusterChanger::plan(const std::string& cluster, patroni::
     return planned;
 }
 
+void ClusterChanger::check_approval(OperationPlan& plan) {
+    if (plan.refusal || fingerprints_.contains(plan.seen.scope)) {
+        return;
+    }
+    if (!options_.approved_plans.empty()) {
+        plan.refusal = patroni::change::find_mismatch(plan, options_.approved_plans);
+    }
+    if (!plan.refusal) {
+        fingerprints_[plan.seen.scope] = patroni::change::fingerprint(plan);
+    }
+}
+
+std::string ClusterChanger::fingerprint_for(const OperationPlan& plan) const {
+    const auto found = fingerprints_.find(plan.seen.scope);
+    return found == fingerprints_.end() || plan.refusal ? "" : found->second;
+}
+
 Result<std::vector<std::string>> ClusterChanger::warnings(const std::string& cluster,
                                                           const patroni::ClusterStatus& now,
                                                           patroni::Action action) {
     auto planned = plan(cluster, std::move(action));
-    if (!planned || planned->refusal) {
-        return planned ? refused(render::safe(cluster) + ": " + planned->refusal->message)
-                       : planned.error();
+    if (!planned) {
+        return planned.error();
+    }
+    check_approval(*planned);
+    if (auto checked = check_replication(*planned); !checked) {
+        return checked.error();
+    }
+    if (planned->refusal) {
+        return refused(render::safe(cluster) + ": " + planned->refusal->message);
     }
     std::ranges::copy(risks_of(*planned, now, options_.announced.has_value()),
                       std::back_inserter(planned->warnings));
@@ -107,17 +132,37 @@ Result<void> ClusterChanger::confirm(const std::string& name, bool is_destructiv
         return Error{.kind = ErrorKind::cancelled, .message = "nothing was changed"};
     }
     access_.loop().restart_limit();
+    catch_up_.reset();
     return {};
 }
 
 Result<void> ClusterChanger::execute(OperationReport& report) {
     OperationLoop& loop = access_.loop();
     loop.begin_change();
+    if (auto checked = catch_up_ ? Result<void>() : check_replication(report.plan); !checked) {
+        return checked;
+    }
+    if (report.plan.refusal) {
+        report.outcome = report.plan.refusal;
+        return {};
+    }
+    // The source of a standby cluster keeps all commits.
+    if (catch_up_ && !report.plan.leader_request->scheduled_at && !options_.no_wait &&
+        !report.plan.seen.standby_cluster) {
+        loss_check_ = std::make_shared<patroni::change::LossCheck>(operations_->io(), report.plan,
+                                                                   catch_up_->primary);
+        loss_check_->start();
+    }
+    catch_up_.reset();
     if (options_.announced) {
         announce(report.plan);
     }
     patroni::Operation watch = start_watch(report.plan);
     auto done = send(report);
+    if (loss_check_) {
+        report_loss(report);
+        std::exchange(loss_check_, nullptr)->cancel();
+    }
     watch.cancel();
     return done;
 }
@@ -139,11 +184,11 @@ Result<void> ClusterChanger::send(OperationReport& report) {
     const bool lacks_permission = result->outcome.reason == patroni::Reason::access_denied &&
                                   access_.source().seeds.kind == patroni::Seeds::Kind::kubernetes &&
                                   report.plan.leader_request && result->store;
-    if (lacks_password || lacks_permission ||
-        result->outcome.reason == patroni::Reason::certificate_required) {
-        change_in_pod(report.plan, *result);
+    const bool needs_pod = lacks_password || lacks_permission ||
+                           result->outcome.reason == patroni::Reason::certificate_required;
+    if (!needs_pod || !change_in_pod(report.plan, *result)) {
+        report.steps = result->steps;
     }
-    report.steps = result->steps;
     report.outcome = result->outcome;
     const bool may_have_begun = result->outcome.kind != OutcomeKind::rejected &&
                                 result->outcome.kind != OutcomeKind::unsupported;
@@ -154,10 +199,10 @@ Result<void> ClusterChanger::send(OperationReport& report) {
     return {};
 }
 
-void ClusterChanger::change_in_pod(const OperationPlan& plan, patroni::OperationResult& result) {
+bool ClusterChanger::change_in_pod(const OperationPlan& plan, patroni::OperationResult& result) {
     const auto command = pod_command(plan, access_.source().seeds, options_.kubeconfig);
     if (!command) {
-        return;
+        return false;
     }
     access_.reporter().progress(access_.loop().change_begun(),
                                 "members require credentials that their pods have: running "
@@ -167,13 +212,13 @@ void ClusterChanger::change_in_pod(const OperationPlan& plan, patroni::Operation
     auto outcome = run_in_pod(*command, std::max(milliseconds(1), left));
     if (!outcome) {
         result.outcome.message += ". " + outcome.error().message;
-        return;
+        return false;
     }
     result.outcome = *std::move(outcome);
     if (result.outcome.kind == OutcomeKind::done && is_scheduled(plan.action)) {
         result.outcome.kind = OutcomeKind::scheduled;
     }
-    result.steps.clear();
+    return true;
 }
 
 void ClusterChanger::verify(OperationReport& report, const patroni::OperationResult& result) {
@@ -211,6 +256,9 @@ patroni::Operation ClusterChanger::start_watch(const OperationPlan& plan) {
     return operations_->start_watch(plan, [this](std::shared_ptr<const patroni::Cluster> now) {
         const std::string changes = last_seen_ ? render::state_changes(*last_seen_, *now) : "";
         last_seen_ = std::move(now);
+        if (loss_check_) {
+            loss_check_->on_cluster(*last_seen_);
+        }
         if (!changes.empty()) {
             access_.reporter().progress(access_.loop().change_begun(), changes);
         }
@@ -227,6 +275,7 @@ int ClusterChanger::run_step(const std::string& about, std::string_view command,
         done = Error{.kind = ErrorKind::cancelled, .message = "cancelled before anything was sent"};
     } else if (planned) {
         report.plan = *std::move(planned);
+        check_approval(report.plan);
         report.outcome = report.plan.refusal;
         done = report.outcome || options_.dry_run ? std::move(done) : execute(report);
     }
@@ -236,6 +285,7 @@ int ClusterChanger::run_step(const std::string& about, std::string_view command,
                                   report.outcome->reason == patroni::Reason::conditions_not_met)) {
         report.outcome->kind = OutcomeKind::done;
     }
+    has_lost_commits_ = report.outcome && report.outcome->reason == patroni::Reason::data_lost;
     const int code = report.outcome ? exit_code(*report.outcome)
                      : report.error ? exit_code(*report.error)
                                     : int{exit_done};
@@ -245,6 +295,7 @@ int ClusterChanger::run_step(const std::string& about, std::string_view command,
 
 void ClusterChanger::print_step(const std::string& about, OperationReport report) const {
     report.notices = std::exchange(terminal_.warnings, {});
+    report.fingerprint = fingerprint_for(report.plan);
     report.advice = report.outcome ? advice_for(*report.outcome) : "";
     terminal_.out(render::step_line(about, report, access_.reporter().format()));
     print_advice(terminal_, report.advice);
@@ -265,6 +316,10 @@ std::string ClusterChanger::advice_for(const Outcome& outcome) const {
     if (outcome.reason == patroni::Reason::already_scheduled) {
         return "patctl status shows the scheduled restart: wait for it, or cancel it with patctl "
                "flush";
+    }
+    if (outcome.reason == patroni::Reason::candidate_behind) {
+        return "to find the cause, run patctl doctor with the same source. To accept the loss, use "
+               "patctl failover --anyway";
     }
     if (outcome.reason != patroni::Reason::not_authenticated) {
         return "";

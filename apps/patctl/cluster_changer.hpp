@@ -1,5 +1,6 @@
 #pragma once
 
+#include "change/loss_check.hpp"
 #include "codec/documents.hpp"
 #include "patctl/cluster_access.hpp"
 
@@ -7,6 +8,7 @@
 #include <patroni/result.hpp>
 
 #include <chrono>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,6 +25,7 @@ constexpr std::string_view k_not_announced_when_paused =
 /// Makes changes to the clusters of a ClusterAccess.
 ///
 ///     auto plan = changer.plan(*cluster, action);
+///     auto checked = changer.check_replication(*plan);
 ///     auto confirmed = changer.confirm(*cluster, false);
 ///     auto done = changer.execute(report);
 class ClusterChanger {
@@ -35,6 +38,14 @@ public:
     /// Error `config` if a password would go to a member with an address that is not trusted.
     patroni::Result<patroni::OperationPlan> plan(const std::string& cluster,
                                                  patroni::Action action);
+    /// Refuses the first plan for a cluster if --if-plan has other fingerprints. The later steps of
+    /// a command belong to that plan.
+    void check_approval(patroni::OperationPlan& plan);
+    /// The fingerprint of the first plan for this plan's cluster; empty if this plan is refused.
+    std::string fingerprint_for(const patroni::OperationPlan& plan) const;
+    /// Waits until the candidate of a leader change has caught up, or refuses the plan. `execute`
+    /// does this too, unless it has just been done.
+    patroni::Result<void> check_replication(patroni::OperationPlan& plan);
     /// Returns the costs and risks of a change; `refused` if it is not possible.
     patroni::Result<std::vector<std::string>> warnings(const std::string& cluster,
                                                        const patroni::ClusterStatus& now,
@@ -47,6 +58,9 @@ public:
     patroni::Result<void> execute(patroni::codec::OperationReport& report);
     /// The cluster in the DCS at the end of a leader change. nullptr if it was not watched.
     const patroni::Cluster* last_seen() const { return last_seen_.get(); }
+
+    /// True if the last step has changed the leader, but failed because it lost commits.
+    bool has_lost_commits() const { return has_lost_commits_; }
 
     /// One of several changes: plans it, carries it out (not with --dry-run), and prints a line
     /// that begins with `about`. Returns its exit code.
@@ -61,9 +75,11 @@ public:
 
 private:
     patroni::Result<void> send(patroni::codec::OperationReport& report);
-    /// If members require a client certificate, a pod of the cluster may have it.
-    void change_in_pod(const patroni::OperationPlan& plan, patroni::OperationResult& result);
+    /// If members require a client certificate, a pod of the cluster may have it. Returns true if
+    /// patronictl ran there.
+    bool change_in_pod(const patroni::OperationPlan& plan, patroni::OperationResult& result);
     void verify(patroni::codec::OperationReport& report, const patroni::OperationResult& result);
+    void report_loss(patroni::codec::OperationReport& report);
     patroni::Operation start_watch(const patroni::OperationPlan& plan);
 
     std::chrono::seconds notice_for(const patroni::OperationPlan& plan) const;
@@ -76,6 +92,10 @@ private:
     ClusterAccess& access_;
     std::optional<patroni::Operations> operations_;
     std::shared_ptr<const patroni::Cluster> last_seen_;
+    bool has_lost_commits_ = false;
+    std::map<std::string, std::string> fingerprints_;   ///< By cluster.
+    std::optional<patroni::change::CatchUp> catch_up_;  ///< nullopt if there is no recent one.
+    std::shared_ptr<patroni::change::LossCheck> loss_check_;  ///< During a leader change.
 };
 
 }  // namespace patctl

@@ -195,6 +195,7 @@ private:
             return std::move(planned).error();
         }
         restart_ = *std::move(planned);
+        changer_.check_approval(restart_);
         if (restart_.refusal) {
             if (restart_.refusal->reason != patroni::Reason::nothing_to_do) {
                 return refused(restart_.refusal->message);

@@ -80,15 +80,17 @@ constexpr std::array k_commands = {
                "patctl dcs dump -c /etc/patroni.yml batman -f json",
                run_dcs_dump},
     CommandRow{"switchover", "[SOURCE] [SCOPE]", "switch the leader role to another member",
-               "Promotes another member while the old leader is running, so no committed data is\n"
-               "lost. Without --candidate, Patroni chooses the healthiest member.",
+               "Promotes another member while the old leader is running. It is refused unless\n"
+               "the candidate receives the leader's WAL within a few seconds. Without\n"
+               "--candidate, Patroni chooses the healthiest member.",
                "patctl switchover batman --candidate pg2\n"
                "patctl switchover http://10.0.0.1:8008 --dry-run",
                run_switchover},
     CommandRow{"failover", "--candidate NAME [SOURCE] [SCOPE]",
                "promote a member, even without a leader (may lose data)",
                "Promotes the candidate, even if there is no leader. Data that it has not\n"
-               "received is lost.",
+               "received is lost. While the primary is running, the candidate must catch up with\n"
+               "it, unless you use --anyway.",
                "patctl failover batman --candidate pg2\n"
                "patctl failover etcd3://10.0.0.1 batman --candidate pg2 --dry-run",
                run_failover},

@@ -95,6 +95,7 @@ struct ChangeOptions {
     std::vector<std::string> settings;  ///< KEY=VALUE of the dynamic configuration.
     std::optional<std::string> apply_file;
     std::optional<std::string> replace_file;
+    std::vector<std::string> approved_plans;  ///< Fingerprints; empty: any plan.
     bool anyway = false;
     bool yes = false;
     bool dry_run = false;

@@ -71,15 +71,18 @@ std::string leader_change_text(const ClusterStatus& cluster, const MemberHealth&
     const std::string command = source + " " + shell_word(cluster.scope) +
                                 (is_named ? " --candidate " + shell_word(next.name) : "") +
                                 " --dry-run\n";
-    return leader != nullptr
-               ? "A switchover loses no data, but closes all connections to " + safe(leader->name) +
-                     ":\n  patctl switchover" + command
-               : std::string(awaits_failover(cluster)
-                                 ? "Wait for the automatic failover. If it does not happen: "
-                                 : "") +
-                     "A failover loses everything that the candidate has not received:\n  "
-                     "patctl failover" +
-                     command;
+    if (leader != nullptr) {
+        // One status cannot tell a usual lag from a connection that carries nothing.
+        return safe(next.name) + " " + missing_wal_text(next) +
+               ". A switchover first checks that it receives the WAL of " + safe(leader->name) +
+               ", then closes all connections there:\n  patctl switchover" + command;
+    }
+    return std::string(awaits_failover(cluster)
+                           ? "Wait for the automatic failover. If it does not happen: "
+                           : "") +
+           "A failover loses everything that the candidate has not received:\n  "
+           "patctl failover" +
+           command;
 }
 
 std::string next_step_text(const ClusterStatus& cluster, const std::string& source) {

@@ -129,7 +129,7 @@ TEST_F(ChangeCommands, TheReportHasTheWarningsOfTheResult) {
     EXPECT_EQ(printed.err, "patctl: warning: " + notice + "\n");
 }
 
-TEST_F(ChangeCommands, ASwitchoverReadsTheDcsOnceAndWatchesIt) {
+TEST_F(ChangeCommands, ASwitchoverWatchesTheDcsInsteadOfPollingIt) {
     const auto printed = patctl(with({"switchover", "--yes", "-fjson", "-vv"}, sources()[0]));
     EXPECT_EQ(outcome(printed), "done") << printed.out << printed.err;
     const auto sent = [&](const std::string& call) {
@@ -139,7 +139,7 @@ TEST_F(ChangeCommands, ASwitchoverReadsTheDcsOnceAndWatchesIt) {
         }
         return count;
     };
-    EXPECT_EQ(sent("POST /v3/kv/range"), 2U) << "the second one begins the watch";
+    EXPECT_EQ(sent("POST /v3/kv/range"), 3U) << "the plan, its check, and the start of the watch";
     EXPECT_EQ(sent("POST /v3/watch"), 1U);
     EXPECT_THAT(printed.err, HasSubstr("holds the leader lock")) << "progress";
 }
@@ -366,14 +366,14 @@ TEST_F(ChangeCommands, ADrainOfAReplicaIsRefusedWithAHungLeader) {
 
 TEST_F(ChangeCommands, AFailoverSuggestsAPossibleSwitchover) {
     const auto failover = [&] {
-        return patctl(with({"failover", "--candidate", "pg2", "--dry-run", "-fpretty"},
+        return patctl(with({"failover", "--candidate", "pg2", "--anyway", "--dry-run", "-fpretty"},
                            sources().front()))
             .out;
     };
-    EXPECT_THAT(failover(), HasSubstr("A switchover to \"pg2\" loses no data"));
+    EXPECT_THAT(failover(), HasSubstr("A switchover to \"pg2\" is the safer way"));
     sim_.tags("pg3", Value::object({{"nofailover", true}}));
     sim_.lag("pg2", 64U << 20U);
-    EXPECT_THAT(failover(), Not(HasSubstr("loses no data")));
+    EXPECT_THAT(failover(), AllOf(HasSubstr("fail over to"), Not(HasSubstr("safer way"))));
 }
 
 TEST_F(ChangeCommands, MembersOfARegistratorHaveTheirPatroniNames) {
