@@ -16,6 +16,8 @@ type Step struct {
 	Result   *Result  `json:"outcome"`  // nil in a plan that was not refused.
 	Verified bool     `json:"verified"` // The cluster shows the result.
 	Error    *Error   `json:"error"`
+
+	Fingerprint string `json:"fingerprint"` // Identifies the plan; empty if it was refused.
 }
 
 // Result is the result of a Step.
@@ -58,6 +60,7 @@ func (w *Watcher) PrepareFor(ctx context.Context, scope Scope, command ...string
 	if err != nil {
 		return nil, err
 	}
+	change.Command = slices.Insert(slices.Clone(command), 1, conditionsOf(outcome)...)
 	plan := &Plan{Steps: outcome.Steps, watcher: w, change: change}
 	if outcome.ExitCode != 0 {
 		plan.Refusal = "patctl: " + outcome.Message
@@ -72,7 +75,21 @@ func (w *Watcher) PrepareFor(ctx context.Context, scope Scope, command ...string
 	return plan, nil
 }
 
-// Execute checks the cluster again and carries out the change. If the Delivery of an error is MayHaveBeenSent, for example because the context
+// conditionsOf returns the options with which patctl refuses every other plan.
+func conditionsOf(plan *Outcome) []string {
+	var options []string
+	for _, step := range plan.Steps {
+		if step.Fingerprint != "" {
+			options = append(options, "--if-plan="+step.Fingerprint)
+		}
+	}
+	if len(options) == 0 {
+		return []string{"--if-plan=none"}
+	}
+	return options
+}
+
+// Execute carries out the change, unless the cluster no longer matches the plan. If the Delivery of an error is MayHaveBeenSent, for example because the context
 // ended, the change may be complete or still running.
 func (p *Plan) Execute(ctx context.Context) (*Outcome, error) {
 	change := p.change

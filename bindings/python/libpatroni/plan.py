@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Callable, TypeVar
 
 from .errors import EXIT_USAGE, ConfigurationError, PatroniError, error_from
@@ -19,6 +19,8 @@ class Change:
 
     arguments: tuple[str, ...]
     scope: str | None = None
+    #: Those of the plan. patctl refuses the change if the cluster no longer matches them.
+    fingerprints: tuple[str, ...] = ()
 
     @classmethod
     def of(cls, command: str, scope: str | None, options: Mapping[str, Any]) -> Change:
@@ -40,15 +42,18 @@ class Change:
             steps = _steps(response)
             results = [(step["outcome"]["kind"] == "done", step["outcome"]["message"]) for step in steps if step["outcome"]]
             refusals = [message for is_done, message in results if not is_done]
+            # A refused step has no fingerprint, and must match no later plan. An older patctl lacks the field.
+            planned = replace(self, fingerprints=tuple(step["fingerprint"] or "none" for step in steps if "fingerprint" in step))
             # A change without an effect has no summary, but a message.
-            return make_plan(self, "; ".join([step["summary"] for step in steps if step["summary"]] or [message for is_done, message in results if is_done]),
+            return make_plan(planned, "; ".join([step["summary"] for step in steps if step["summary"]] or [message for is_done, message in results if is_done]),
                         tuple(warning for step in steps for warning in step["warnings"]), "; ".join(refusals) or None)
 
         return Request("prepare", read, scope=self.scope, command=self.arguments)
 
     def execute(self) -> Request[Outcome]:
         """Requests the change. Never repeated automatically, because it may have been carried out."""
-        return Request("execute", _outcome, is_repeatable=False, scope=self.scope, command=self.arguments)
+        command = (*self.arguments[:1], *(f"--if-plan={one}" for one in self.fingerprints), *self.arguments[1:])
+        return Request("execute", _outcome, is_repeatable=False, scope=self.scope, command=command)
 
 
 @dataclass(frozen=True)

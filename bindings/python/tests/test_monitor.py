@@ -61,8 +61,12 @@ def test_changes_the_cluster(monitor):
     assert plan.refusal is None
     assert "pg2" in plan.summary
     assert plan.warnings
+    outdated = [monitor.prepare("switchover", candidate="pg3", scope="demo"), monitor.prepare("restart", member="pg2", scope="demo"),
+                monitor.prepare("switchover", candidate="pg1", scope="demo")]
     outcome = plan.execute()
     assert (outcome.kind, outcome.new_leader, outcome.verified) == ("done", "pg2", True)
+    for old in outdated:
+        assert (old.execute().kind, old.execute().reason) == ("rejected", "conflict")
     with pytest.raises(ConfigurationError):
         monitor.prepare("status", scope="demo")
 
