@@ -49,8 +49,8 @@ std::string fingerprint(const OperationPlan& plan) {
 
 std::optional<Outcome> find_mismatch(const OperationPlan& plan, Cluster now) {
     // The caller may have edited the plan, so both sides are planned again.
-    const OperationPlan before = make_plan(plan.seen, plan.action);
-    if (now.leader != plan.seen.leader) {
+    OperationPlan before = make_plan(plan.seen, plan.action);
+    if (now.leader && now.leader != plan.seen.leader) {
         return mismatch(Reason::leader_mismatch, leader_text(now) + " now");
     }
     for (PublishedMember& member : now.members) {
@@ -73,6 +73,11 @@ std::optional<Outcome> find_mismatch(const OperationPlan& plan, Cluster now) {
     const OperationPlan fresh = make_plan(now, plan.action);
     if (fresh.refusal && !before.refusal) {
         return mismatch(fresh.refusal->reason, fresh.refusal->message);
+    }
+    // The lock of a failed leader can end at any moment. A failover or a restart is still wanted.
+    if (now.leader != plan.seen.leader) {
+        before.seen.leader.reset();
+        before = make_plan(before.seen, plan.action);
     }
     return find_mismatch(fresh, std::vector{fingerprint(before)});
 }

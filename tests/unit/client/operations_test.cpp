@@ -414,6 +414,17 @@ TEST_F(FrozenCluster, RefusesAPlanForAnotherLeader) {
     }
 }
 
+TEST_F(FrozenCluster, KeepsAFailoverWhenTheLockExpires) {
+    sim.kill("pg1");
+    Operations operations = this->operations();
+    const auto switchover = operations.prepare("demo", SwitchLeader{});
+    const auto failover = operations.prepare("demo", FailOver{"pg2"});
+    sim.expire();
+    EXPECT_EQ(operations.execute(switchover).outcome.reason, Reason::no_leader);
+    sim.run_real_time(20);
+    EXPECT_EQ(operations.execute(failover).outcome.new_leader, "pg2");
+}
+
 TEST_F(FrozenCluster, RefusesAPlanForOtherMembers) {
     Operations operations = this->operations();
     const auto plan = operations.prepare("demo", ReloadMembers{});
