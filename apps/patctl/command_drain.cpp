@@ -410,6 +410,9 @@ private:
         const int code = changer_.run_step(
             old.cluster, "drain", old.cluster,
             patroni::SwitchLeader{.leader = old.member, .candidate = candidate->name});
+        if (changer_.has_lost_commits()) {
+            moved_.push_back(old);
+        }
         if (code != exit_done) {
             is_uncertain_ = is_uncertain_ || code == exit_unknown;
             return code;
