@@ -6,6 +6,8 @@
 #include "change/slot_rules.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/json.hpp"
+#include "codec/parameter_conflicts.hpp"
+#include "codec/parameter_values.hpp"
 #include "codec/postgres_settings.hpp"
 #include "codec/quantity.hpp"
 #include "codec/setting_value.hpp"
@@ -28,6 +30,7 @@ using codec::SettingRule;
 using codec::SettingType;
 
 constexpr std::string_view k_parameters = "postgresql.parameters.";
+constexpr std::int64_t k_newest_postgres = 180000;
 
 /// Settings that Patroni ignores in the dynamic configuration, with the place that it uses instead.
 /// They are common in working configurations, so they are not refused.
@@ -203,30 +206,18 @@ std::string fault_of(const DynamicSetting& setting, const Value& value) {
     }
 }
 
-/// nullptr: this version does not have the setting.
-const SettingRule* find_rule(const std::vector<SettingRule>& rules, std::int64_t version) {
-    const auto rule =
-        std::ranges::find_if(rules, [&](const SettingRule& one) { return one.holds_for(version); });
-    return rule == rules.end() ? nullptr : &*rule;
-}
-
 /// Empty: no problem that can be found without the server.
-std::string value_fault(std::string_view name, const SettingRule& rule, const Value& value) {
+std::string value_fault(std::string_view name, const SettingRule& rule, const Value& value,
+                        std::int64_t version) {
     const bool is_switch = codec::parse_bool(value).has_value();
     switch (rule.type) {
         case SettingType::any:
-            return {};
+            return codec::parameter_text_fault(name, codec::scalar_text(value), version);
         case SettingType::boolean:
             return is_switch ? std::string() : expected("on or off", value);
         case SettingType::integer:
-        case SettingType::real: {
-            const std::string text = codec::scalar_text(value);
-            const auto unit = codec::postgres_setting_unit(name);
-            const bool has_unit = !text.empty() && !is_digit(text.back());
-            return codec::postgres_number(value) && (!has_unit || codec::number_in(text, unit))
-                       ? std::string()
-                       : expected("a number" + codec::valid_units(unit), value);
-        }
+        case SettingType::real:
+            return codec::parameter_number_fault(name, rule, codec::scalar_text(value), version);
         case SettingType::word:
         case SettingType::word_or_boolean:
             break;
@@ -240,8 +231,21 @@ std::string value_fault(std::string_view name, const SettingRule& rule, const Va
                      value);
 }
 
+/// Without known versions, a value is correct if any version accepts it.
+std::string fault_in_all_versions(std::string_view name, const std::vector<SettingRule>& rules,
+                                  const Value& value) {
+    std::string fault;
+    for (const SettingRule& rule : rules) {
+        fault = value_fault(name, rule, value, rule.till == 0 ? k_newest_postgres : rule.till - 1);
+        if (fault.empty()) {
+            break;
+        }
+    }
+    return fault;
+}
+
 /// Patroni omits a parameter that a server does not have, which is harmless. A wrong value is not:
-/// it is replaced by the default.
+/// Patroni replaces it, or PostgreSQL does not start.
 ConfigFault parameter_fault(std::string_view name, const Value& value,
                             const ServerVersions& versions) {
     if (const auto similar = codec::similar_postgres_setting(name); !similar.empty()) {
@@ -250,31 +254,64 @@ ConfigFault parameter_fault(std::string_view name, const Value& value,
     if (value.is_container()) {
         return {{}, expected("one value", value)};
     }
+    if (auto fault = codec::parameter_line_fault(name, codec::scalar_text(value)); !fault.empty()) {
+        return {{}, std::move(fault)};
+    }
     const auto rules = codec::postgres_setting_rules(name);
     if (rules.empty()) {
         return {};
     }
     if (versions.empty()) {
-        const bool is_taken = std::ranges::any_of(
-            rules, [&](const SettingRule& rule) { return value_fault(name, rule, value).empty(); });
-        return {{}, is_taken ? std::string() : value_fault(name, rules.back(), value)};
+        return {{}, fault_in_all_versions(name, rules, value)};
     }
     std::vector<std::string> problems;
     bool is_taken = false;
     bool is_refused = false;
+    bool stops_server = false;  // Patroni passes texts on without a check.
     for (const std::int64_t version : versions) {
         const std::string server = "PostgreSQL " + postgres_version(version);
-        const auto rule = find_rule(rules, version);
-        if (rule == nullptr) {
+        const auto rule = codec::postgres_setting_rule(name, version);
+        if (!rule) {
             problems.push_back("has no effect on " + server + ", which does not have it");
-        } else if (auto problem = value_fault(name, *rule, value); !problem.empty()) {
+        } else if (auto problem = value_fault(name, *rule, value, version); !problem.empty()) {
             problems.push_back(problem + " (" + server + ")");
             is_refused = true;
+            stops_server = stops_server || rule->type == SettingType::any;
         } else {
             is_taken = true;
         }
     }
-    return {{}, joined(problems, "; "), is_taken || !is_refused};
+    return {{}, joined(problems, "; "), !is_refused || (is_taken && !stops_server)};
+}
+
+/// Patroni checks only a lower limit of the parameters that it passes on the command line.
+std::string upper_limit_fault(const DynamicSetting& setting, const Value& value,
+                              const ServerVersions& versions) {
+    const auto number = codec::read_number(setting, value);
+    if (!setting.name.starts_with(k_parameters) || setting.reading != Reading::parse_int ||
+        !number) {
+        return {};
+    }
+    const ConfigFault fault =
+        parameter_fault(setting.name.substr(k_parameters.size()),
+                        Value(*codec::parse_int(value, setting.unit)), versions);
+    return fault.is_harmless ? std::string() : fault.problem;
+}
+
+/// What the parameters need from each other, and from the hosts.
+std::vector<ConfigFault> start_faults(const Value& config, const ServerVersions& versions) {
+    const codec::Parameters parameters = codec::parameters_of(config);
+    std::vector<ConfigFault> faults;
+    for (const std::int64_t version :
+         versions.empty() ? ServerVersions{k_newest_postgres} : versions) {
+        for (auto& [name, problem] : codec::parameter_conflicts(parameters, version)) {
+            faults.push_back({std::string(k_parameters) + name, std::move(problem)});
+        }
+    }
+    for (auto& [name, problem] : codec::host_requirements(parameters)) {
+        faults.push_back({std::string(k_parameters) + name, std::move(problem), true});
+    }
+    return faults;
 }
 
 /// Finds typing errors, and PostgreSQL parameters outside of their map.
@@ -326,7 +363,8 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
         return {{}, "has no effect here: it is set by " + std::string(place), true};
     }
     if (const auto* known = codec::find_dynamic_setting(name); known != nullptr) {
-        return {{}, fault_of(*known, setting.now)};
+        std::string fault = fault_of(*known, setting.now);
+        return {{}, fault.empty() ? upper_limit_fault(*known, setting.now, versions) : fault};
     }
     if (name.starts_with(k_parameters)) {
         return parameter_fault(name.substr(k_parameters.size()), setting.now, versions);
@@ -354,6 +392,11 @@ std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& v
         }
         if (ConfigFault fault = fault_of(setting, versions); !fault.problem.empty()) {
             fault.setting = setting.setting;
+            faults.push_back(std::move(fault));
+        }
+    }
+    for (ConfigFault& fault : start_faults(config, versions)) {
+        if (std::ranges::count(faults, fault.setting, &ConfigFault::setting) == 0) {
             faults.push_back(std::move(fault));
         }
     }
@@ -398,7 +441,7 @@ bool is_same_value(const ConfigChange& change) {
             break;
         case SettingType::integer:
         case SettingType::real: {
-            const auto unit = codec::postgres_setting_unit(name);
+            const auto unit = rules.back().unit;
             const auto a = codec::number_in(old_text, unit);
             const auto b = codec::number_in(new_text, unit);
             return a && b && std::nearbyint(*a) == std::nearbyint(*b);
@@ -490,11 +533,10 @@ std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& c
             continue;
         }
         const auto name = std::string_view(change.setting).substr(k_parameters.size());
-        const auto rules = codec::postgres_setting_rules(name);
         const bool waits = versions.empty()
                                ? codec::needs_restart(name, 0)
                                : std::ranges::any_of(versions, [&](std::int64_t version) {
-                                     return find_rule(rules, version) != nullptr &&
+                                     return codec::postgres_setting_rule(name, version) &&
                                             codec::needs_restart(name, version);
                                  });
         if (waits && !is_same_value(change)) {

@@ -13,6 +13,7 @@ namespace patroni::change {
 
 // Checks of a new dynamic configuration. Patroni accepts any configuration: with a `ttl` of "abc"
 // it ignores all of it, and it replaces a wrong parameter by its default. Only its log says so.
+// Other values reach PostgreSQL, which keeps running with them, but does not start again.
 
 struct ConfigChange {
     std::string setting;  ///< Full name: "postgresql.parameters.work_mem".
@@ -29,7 +30,7 @@ std::vector<ConfigChange> config_changes(const Value& before, const Value& now);
 struct ConfigFault {
     std::string setting;
     std::string problem;       ///< Escaped.
-    bool is_harmless = false;  ///< The setting has no effect: no reason to refuse the change.
+    bool is_harmless = false;  ///< It has no effect, or depends on the host: no refusal.
 
     auto operator<=>(const ConfigFault&) const = default;
 };

@@ -131,7 +131,7 @@ void warn_of_operator(OperationPlan& plan, const std::vector<std::string>& setti
 
 struct ConfigReview {
     std::vector<std::string> faults;
-    std::vector<std::string> remarks;  ///< Settings without effect.
+    std::vector<std::string> remarks;  ///< No reason to refuse the change.
 };
 
 ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, const Value& before,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -15,13 +16,16 @@ enum class SettingType {
     word_or_boolean,  ///< One of `words`, or a boolean.
 };
 
-/// The values that Patroni accepts in some versions of PostgreSQL. It leaves out any other value,
-/// and the default applies.
+/// The values that Patroni accepts in some versions of PostgreSQL. It replaces a number outside
+/// the range by the nearest limit. It leaves out any other value, and the default applies.
 struct SettingRule {
     SettingType type = SettingType::any;
     std::int64_t since = 0;  ///< As `server_version`: 90600, 150000.
     std::int64_t till = 0;   ///< The first version without the rule; 0: none.
     std::vector<std::string_view> words;
+    double min_value = 0;  ///< Of a number, in `unit`.
+    double max_value = 0;
+    std::string_view unit = {};  ///< Of a bare number: "8kB", "ms", or none.
 
     bool holds_for(std::int64_t version) const {
         return version >= since && (till == 0 || version < till);
@@ -36,8 +40,11 @@ std::vector<SettingRule> postgres_setting_rules(std::string_view name);
 /// extensions.
 std::string_view similar_postgres_setting(std::string_view name);
 
-/// The unit of a bare number: "8kB", "ms", or none.
-std::string_view postgres_setting_unit(std::string_view name);
+/// nullopt if this version does not have the setting.
+std::optional<SettingRule> postgres_setting_rule(std::string_view name, std::int64_t version);
+
+/// The names of the IANA time zone database.
+std::vector<std::string_view> time_zone_names();
 
 /// True if PostgreSQL applies a new value only at its start.
 bool needs_restart(std::string_view setting, std::int64_t version);

@@ -209,6 +209,86 @@ TEST(ConfigFaults, DependOnThePostgresVersions) {
     EXPECT_EQ(fault_for({150018}, R"("pg_stat_statements.max":5000,"of_tomorrow":1)"), "");
 }
 
+TEST(ConfigFaults, RefuseValuesThatStopPostgres) {
+    const std::pair<const char*, const char*> table[] = {
+        {R"("max_connections":300000)", "at most 262143"},
+        {R"("max_connections":262140)", "must be less than 262142"},
+        {R"("shared_buffers":"64kB")", "at least 128kB"},
+        {R"("checkpoint_completion_target":1.5)", "at most 1,"},
+        {R"("notify_buffers":20)", "a multiple of 128kB"},
+        {R"("vacuum_buffer_usage_limit":64)", "0, or at least 128kB"},
+        {R"("log_timezone":"CEST")", "a time zone"},
+        {R"("log_timezone":"")", "a time zone"},
+        {R"("TimeZone":"Europe/Berln")", "such as Europe/Berlin,"},
+        {R"("timezone":"UTC+200")", "a time zone"},
+        {R"("log_destination":"csv")", "stderr, csvlog"},
+        {R"("log_destination":"stderr,")", "stderr, csvlog"},
+        {R"("log_connections":"authenticaton")", "receipt"},
+        {R"("log_connections":"on,receipt")", "receipt"},
+        {R"("synchronous_standby_names":"pg-2")", "double quotes"},
+        {R"j("synchronous_standby_names":"ANY (a, b)")j", "standby names"},
+        {R"j("synchronous_standby_names":"0 (a)")j", "standby names"},
+        {R"("datestyle":"iso, sql")", "ISO, SQL"},
+        {R"("client_encoding":"utf16")", "an encoding"},
+        {R"("search_path":"a b")", "commas"},
+        {R"("shared_preload_libraries":"a b")", "commas"},
+        {R"("archive_command":"true\n")", "line break"},
+        {R"("pg-cron.host":"a")", "not a valid name"},
+        {R"("min_wal_size":"16MB")", "at least 32MB, twice the default wal_segment_size"},
+        {R"("superuser_reserved_connections":100)", "less than max_connections (100)"},
+        {R"("max_connections":30,"reserved_connections":27)", "reserved_connections (27) plus"},
+        {R"("log_statement_stats":"on","log_parser_stats":true)", "cannot be on"},
+        {R"("ssl":"on","ssl_max_protocol_version":"TLSv1.1")", "ssl_min_protocol_version"}};
+    for (const auto& [field, problem] : table) {
+        EXPECT_THAT(fault_for({180001}, field),
+                    AllOf(HasSubstr(problem), ::testing::Not(StartsWith("harmless"))))
+            << field;
+    }
+    EXPECT_THAT(fault_for({}, R"("log_timezone":"CEST")"), HasSubstr("a time zone"));
+    EXPECT_EQ(fault_for({}, R"("max_connections":300000)"), "") << "9.5 accepts it";
+}
+
+TEST(ConfigFaults, AcceptUnusualValidValues) {
+    for (const char* field : {R"("max_connections":"5000")",
+                              R"("shared_buffers":"128kB")",
+                              R"("work_mem":"1.5MB")",
+                              R"("maintenance_work_mem":"64kB")",
+                              R"("log_timezone":"cet")",
+                              R"("timezone":-3.5)",
+                              R"("log_timezone":"CET-1CEST,M3.5.0,M10.5.0/3")",
+                              R"("timezone":"<+0330>-3:30")",
+                              R"("log_destination":" Stderr , \"jsonlog\"")",
+                              R"("log_destination":"")",
+                              R"("log_connections":true)",
+                              R"("log_connections":"receipt,authorization")",
+                              R"j("synchronous_standby_names":"any 2 (\"pg-2\", *, 3)")j",
+                              R"("datestyle":"German")",
+                              R"("search_path":"\"$user\", public")",
+                              R"("client_encoding":"UTF-8")",
+                              R"("min_wal_size":"32MB")",
+                              R"("superuser_reserved_connections":99)",
+                              R"("max_connections":300,"superuser_reserved_connections":100)",
+                              R"("lc_time":"C")"}) {
+        EXPECT_EQ(fault_for({180001}, field), "") << field;
+    }
+}
+
+TEST(ConfigFaults, FollowTheSyntaxOfEachVersion) {
+    const char* const json_log = R"("log_destination":"jsonlog")";
+    EXPECT_EQ(fault_for({150018}, json_log), "");
+    EXPECT_THAT(fault_for({140023, 150018}, json_log), StartsWith("expected")) << "14 would stop";
+    EXPECT_THAT(fault_for({90624}, R"("work_mem":"1.5MB")"), HasSubstr("without a fraction"));
+    EXPECT_THAT(fault_for({90624}, R"("max_wal_senders":100)"), HasSubstr("max_connections"));
+    EXPECT_EQ(fault_for({130023}, R"("max_wal_senders":100)"), "");
+}
+
+TEST(ConfigFaults, WarnOfValuesThatDependOnTheHost) {
+    for (const char* field :
+         {R"("lc_time":"de_DE.UTF-8")", R"("huge_pages":"on")", R"("max_stack_depth":"8MB")"}) {
+        EXPECT_THAT(fault_for({180001}, field), StartsWith("harmless: PostgreSQL does not start"));
+    }
+}
+
 TEST(ConfigFaults, DependOnThePatroniVersions) {
     const auto fault = [](const std::string& config, const PatroniVersions& versions) {
         const auto faults = version_faults(config_changes(json("{}"), json(config)), versions);

@@ -1,0 +1,31 @@
+// Why PostgreSQL does not start although each parameter has a valid value.
+#pragma once
+
+#include <patroni/value.hpp>
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace patroni::codec {
+
+/// Values as in postgresql.conf, by name in lower case.
+using Parameters = std::map<std::string, std::string, std::less<>>;
+
+/// The scalars below `postgresql.parameters` of a dynamic configuration.
+Parameters parameters_of(const Value& config);
+
+struct ParameterFault {
+    std::string name;
+    std::string problem;  ///< Escaped.
+};
+
+/// Parameters that contradict each other. A missing one has its default in a cluster of Patroni.
+/// `version` is a `server_version`.
+std::vector<ParameterFault> parameter_conflicts(const Parameters& parameters, std::int64_t version);
+
+/// Values that need something on each host, such as a locale.
+std::vector<ParameterFault> host_requirements(const Parameters& parameters);
+
+}  // namespace patroni::codec
