@@ -6,6 +6,7 @@
 #include "console/write_outage.hpp"
 #include "patctl/render/change.hpp"
 #include "patctl/render/next_steps.hpp"
+#include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
 #include "topology/member_health.hpp"
 
@@ -143,8 +144,10 @@ std::string leader_text(const WatchedCluster& cluster) {
         return down + "Primary " + *status.primary +
                (outage                ? " is running, but commits are blocked."
                 : has("without_lock") ? " is running without the leader lock."
-                : has("not_synchronous") || has("service_address") ? " is running."
-                                                                   : " accepts writes.");
+                : has("not_synchronous") || has("service_address") ||
+                        patctl::render::is_primary_misaddressed(status)
+                    ? " is running."
+                    : " accepts writes.");
     }
     if (status.standby_leader) {
         return "Standby leader " + *status.standby_leader + " replicates from another cluster.";
@@ -165,7 +168,7 @@ std::string candidate_text(const WatchedCluster& cluster) {
     }
     if (candidate != nullptr) {
         return " " + candidate->name + " can take over" +
-               (is_without_loss(*candidate) && !candidate->replays_late()
+               (candidate->takes_over_without_loss && !candidate->replays_late()
                     ? " with no data loss."
                     : "; it " + patctl::render::missing_wal_text(*candidate) + ".");
     }

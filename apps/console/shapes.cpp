@@ -59,6 +59,7 @@ constexpr std::array k_names{
     ProblemName{"nobody_answered", "No member responds"},
     ProblemName{"writes_wait", "Commits blocked"},
     ProblemName{"service_address", "Service misses primary"},
+    ProblemName{"shared_address", "Members share an address"},
     ProblemName{"not_synchronous", "No synchronous standby"},
     ProblemName{"no_candidate", "No failover candidate"},
     ProblemName{"slot_keeps_wal", "Slot retains WAL"},

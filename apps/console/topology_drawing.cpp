@@ -169,7 +169,7 @@ private:
             return member.obstacle;
         }
         if (member.can_take_over == true && member.role != Role::primary) {
-            return is_without_loss(member) ? "can take over, no data loss" : "can take over";
+            return member.takes_over_without_loss ? "can take over, no data loss" : "can take over";
         }
         return member.timeline ? "timeline " + std::to_string(*member.timeline) : member.state;
     }

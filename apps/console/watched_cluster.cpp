@@ -68,10 +68,6 @@ bool is_split_brain(const patroni::ClusterProblem& problem) {
            problem.kind == "without_lock";
 }
 
-bool is_without_loss(const patroni::MemberHealth& standby) {
-    return standby.lag_bytes == 0U && standby.lag_source == patroni::FactSource::live;
-}
-
 std::optional<std::uint64_t> worst_lag(const ClusterStatus& status) {
     std::optional<std::uint64_t> worst;
     if (status.leader() == nullptr || !status.leader()->observed_at) {

@@ -161,8 +161,6 @@ inline constexpr std::array k_lasting_problems{k_restless, k_paused_long, k_keys
 
 /// True if another server than the leader may accept writes.
 bool is_split_brain(const patroni::ClusterProblem& problem);
-/// By current reports of the leader and the standby.
-bool is_without_loss(const patroni::MemberHealth& standby);
 /// The highest lag of a running standby; nullopt: unknown.
 std::optional<std::uint64_t> worst_lag(const patroni::ClusterStatus& status);
 

@@ -240,6 +240,7 @@ void check_clusters(const patroni::StatusReport& report, Checkup& checkup) {
         for (const auto& problem : cluster.problems) {
             const bool is_without_store = render::is_dcs_loss(problem);
             if (is_without_store || problem.kind == "bad_value" ||
+                problem.kind == "shared_address" ||
                 problem.severity == patroni::Severity::critical) {
                 faults.push_back((report.clusters.size() > 1 ? cluster.scope + ": " : "") +
                                  (problem.member.empty() ? "" : problem.member + " ") +

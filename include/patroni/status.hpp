@@ -105,6 +105,9 @@ struct MemberHealth {
     std::vector<std::string> postgres_addresses = {};
     std::optional<ValidityPeriod> certificate = {};  ///< Of the certificate of its REST API.
     std::optional<Pod> pod = {};                     ///< Only in Kubernetes.
+    /// True if a failover to this member loses no confirmed commit: it is a healthy synchronous
+    /// standby with all WAL, and commits wait for it (`SyncSummary::commits_wait`).
+    bool takes_over_without_loss = false;
 
     bool has_reason(std::string_view reason) const noexcept;
     /// The received WAL that is not replayed yet. A promotion waits for it.
@@ -146,6 +149,10 @@ struct SyncSummary {
     std::optional<std::int64_t> quorum;
     /// Commits are blocked without a synchronous standby. Known only with a DCS.
     bool strict = false;
+    /// False if the dynamic configuration sets `synchronous_commit` to `local` or `off`, and
+    /// nullopt if it is unknown. A local configuration, a role or a session can override that
+    /// setting unseen.
+    std::optional<bool> commits_wait = {};
 };
 
 /// The status of one cluster, identified by scope and system identifier. Two clusters with the same

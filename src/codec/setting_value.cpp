@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "codec/float_text.hpp"
 #include "codec/json.hpp"
+#include "codec/parameter_conflicts.hpp"
 #include "codec/quantity.hpp"
 
 #include <patroni/version.hpp>
@@ -162,6 +163,11 @@ bool is_standby_cluster(const Value& config) {
     const Value* standby = config.find("standby_cluster");
     return standby && (is_set(standby->find("host")) || is_set(standby->find("port")) ||
                        is_set(standby->find("restore_command")));
+}
+
+bool commits_wait_for_standby(const Value& config) {
+    const std::string level = parameters_of(config)["synchronous_commit"];
+    return !equals_ignoring_case(level, "local") && parse_bool(level) != false;
 }
 
 bool is_quorum_mode(const Value& config) {

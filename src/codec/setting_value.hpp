@@ -74,6 +74,8 @@ std::int64_t failover_priority(const Value& tags);
 bool is_standby_cluster(const Value& config);
 /// True if `synchronous_mode` is on or `quorum`. Patroni ignores it in a standby cluster.
 bool is_synchronous(const Value& config);
+/// False if `synchronous_commit` is `local` or `off`: commits then wait for no standby.
+bool commits_wait_for_standby(const Value& config);
 /// True if `synchronous_mode` is `quorum` (Patroni >= 4.0.0).
 bool is_quorum_mode(const Value& config);
 /// The quorum that the leader's Patroni requires for a switchover: none before 4.0.5, and since

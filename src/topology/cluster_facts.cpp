@@ -138,6 +138,9 @@ void set_cluster_facts(ClusterStatus& cluster, const PublishedView& published,
     }
     cluster.primary_start_timeout = codec::primary_start_timeout(published.config());
     cluster.sync = find_sync(cluster, published, is_store_silent);
+    if (cluster.sync && !published.config().is_null()) {
+        cluster.sync->commits_wait = codec::commits_wait_for_standby(published.config());
+    }
 }
 
 }  // namespace patroni::topology

@@ -56,6 +56,22 @@ void add_strict_mode(const ClusterFacts& cluster, std::vector<Finding>& findings
          .command = cluster.command("edit-config", "synchronous_mode_strict=false --dry-run")});
 }
 
+void add_shared_addresses(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    for (const patroni::ClusterProblem& problem : cluster.status.problems) {
+        if (problem.kind == "shared_address") {
+            findings.push_back(
+                {.kind = "shared_address",
+                 .cause = "publishes the PostgreSQL address of another member",
+                 .severity = problem.severity,
+                 .member = problem.member,
+                 .effect = "Clients and replicas can connect to the wrong server",
+                 .remedy = "On the host of " + render::safe(problem.member) +
+                           ", correct postgresql.connect_address in its patroni.yml, "
+                           "and reload Patroni (systemctl reload patroni)"});
+        }
+    }
+}
+
 void add_schedule(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     const auto& planned = cluster.status.scheduled_switchover;
     if (planned) {
@@ -129,6 +145,7 @@ void add_obstacles(const ClusterFacts& cluster, std::vector<Finding>& findings) 
 
 std::vector<Finding> patroni_findings(const ClusterFacts& cluster) {
     std::vector<Finding> findings;
+    add_shared_addresses(cluster, findings);
     add_strict_mode(cluster, findings);
     add_pause(cluster, findings);
     add_obstacles(cluster, findings);

@@ -20,6 +20,9 @@ std::string leader_part(const ClusterStatus& cluster) {
                            ? "; " + safe(*cluster.lock_holder) + " has the leader lock"
                            : "");
     }
+    if (is_primary_misaddressed(cluster)) {
+        return "primary " + safe(*cluster.primary) + ", but writes may go to another member";
+    }
     if (cluster.primary) {
         const bool waits =
             std::ranges::count(cluster.problems, "writes_wait", &patroni::ClusterProblem::kind) > 0;
@@ -81,11 +84,12 @@ std::string second_primary_part(const ClusterStatus& cluster) {
                : safe(found->member) + " may still accept writes; ";
 }
 
-/// Names a synchronous standby with all WAL.
 std::string successor_part(const ClusterStatus& cluster) {
+    if (cluster.sync && !cluster.sync->standbys.empty() && cluster.sync->commits_wait == false) {
+        return "; commits do not wait for a standby (synchronous_commit)";
+    }
     for (const auto& member : cluster.members) {
-        if (member.role == Role::sync_standby && member.healthy && member.can_take_over == true &&
-            member.lag_source == patroni::FactSource::live && member.receive_lag_bytes == 0U) {
+        if (member.takes_over_without_loss) {
             return "; " + safe(member.name) + " can take over with no data loss";
         }
     }
@@ -93,6 +97,12 @@ std::string successor_part(const ClusterStatus& cluster) {
 }
 
 }  // namespace
+
+bool is_primary_misaddressed(const ClusterStatus& cluster) {
+    return std::ranges::any_of(cluster.problems, [&](const patroni::ClusterProblem& problem) {
+        return problem.kind == "shared_address" && problem.member == cluster.primary;
+    });
+}
 
 std::string headline(const ClusterStatus& cluster) {
     std::string line = verdict_text(cluster.verdict) + "  " +

@@ -32,4 +32,7 @@ std::string pending_restart_text(const patroni::MemberHealth& member);
 /// Returns the first line: verdict, cluster, primary and number of healthy replicas.
 std::string headline(const patroni::ClusterStatus& cluster);
 
+/// True if the address that the primary publishes can be that of another member.
+bool is_primary_misaddressed(const patroni::ClusterStatus& cluster);
+
 }  // namespace patctl::render

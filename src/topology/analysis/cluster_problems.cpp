@@ -8,6 +8,7 @@
 #include "codec/setting_value.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <string>
 
 namespace patroni::topology {
@@ -89,11 +90,12 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
             has_standby = true;
         }
     }
-    if (has_standby) {
+    const bool commits_wait = codec::commits_wait_for_standby(published.config());
+    if (has_standby && commits_wait) {
         return {{"not_synchronous", "",
                  "no synchronous standby responds: if they are hung, commits are blocked"}};
     }
-    if (codec::is_truthy(published.config().find("synchronous_mode_strict")) &&
+    if (commits_wait && codec::is_truthy(published.config().find("synchronous_mode_strict")) &&
         std::ranges::none_of(leader->replication, confirms_commits)) {
         return {{"writes_wait", "",
                  "commits are blocked: synchronous_mode_strict is on, but there is no synchronous "
@@ -139,6 +141,7 @@ Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedVie
 
 Problems find_config_problems(const ClusterStatus& cluster, const PublishedView& published) {
     Problems problems = find_local_addresses(published);
+    std::ranges::move(find_shared_addresses(cluster), std::back_inserter(problems));
     // Patroni >= 3.2 corrects the other two settings.
     const bool is_affected = std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
         const auto version = Version::parse(member.patroni_version);

@@ -19,7 +19,9 @@ Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedVi
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// `switchover_overdue`, `switchover_waits`
 Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published);
-/// `misconfigured`
+/// `shared_address`: members publish the same address of PostgreSQL.
+Problems find_shared_addresses(const ClusterStatus& cluster);
+/// `misconfigured`, `shared_address`
 Problems find_config_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// `slot_keeps_wal`
 Problems find_slot_problems(const ClusterStatus& cluster, const PublishedView& published);

@@ -54,6 +54,26 @@ std::string why_no_failover(const ClusterStatus& cluster) {
            " is eligible, but waits for a member with more WAL or a higher failover_priority";
 }
 
+/// The key `/sync` can differ from the `synchronous_standby_names` that the primary uses.
+bool is_synchronous_on_primary(const ClusterStatus& cluster, const MemberHealth& member) {
+    const MemberHealth* primary = cluster.leader();
+    return primary != nullptr &&
+           std::ranges::any_of(primary->replication, [&](const ReplicationConnection& standby) {
+               return standby.sync_state == "sync" &&
+                      equals_ignoring_case(standby.application_name, member.name);
+           });
+}
+
+/// An asynchronous replica without lag can still miss the next commit. In quorum mode, the standby
+/// with the last commit is not known in advance.
+bool has_every_commit(const ClusterStatus& cluster, const PublishedView& published,
+                      const MemberHealth& member) {
+    return codec::is_synchronous(published.config()) && cluster.sync &&
+           cluster.sync->commits_wait == true && member.role == Role::sync_standby &&
+           member.healthy && member.lag_source == FactSource::live &&
+           member.receive_lag_bytes == 0U && is_synchronous_on_primary(cluster, member);
+}
+
 }  // namespace
 
 void check_candidates(ClusterStatus& cluster, const PublishedView& published,
@@ -65,6 +85,8 @@ void check_candidates(ClusterStatus& cluster, const PublishedView& published,
             member.can_take_over = member.obstacle.empty();
             member.takes_over = rules.is_next_leader(member);
             member.takes_switchover = rules.accepts_switchover(member);
+            member.takes_over_without_loss =
+                *member.can_take_over && has_every_commit(cluster, published, member);
         }
     }
     cluster.takes_switchover = rules.accepts_switchover();

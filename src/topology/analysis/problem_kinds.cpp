@@ -29,6 +29,7 @@ constexpr std::array k_kinds = {
     ProblemKind{"nobody_answered", Severity::critical, 30s},
     ProblemKind{"writes_wait", Severity::critical, 15s},
     ProblemKind{"service_address", Severity::critical, 30s},
+    ProblemKind{"shared_address", Severity::critical, 15s},
     ProblemKind{"not_synchronous", Severity::warning, 60s},
     ProblemKind{"no_candidate", Severity::warning, 60s},
     ProblemKind{"slot_keeps_wal", Severity::warning, 10min},
@@ -97,7 +98,9 @@ void set_severity(ClusterProblem& problem, const ClusterStatus& cluster, bool ha
             ? !cluster.lock_holder  // It acquires the lock in its next HA loop, or is demoted.
             : has_hidden_primary &&
                   (problem.kind == "leader_unseen" || problem.kind == "unfenced_leader");
-    if (is_harmless) {
+    const bool affects_only_replicas =
+        problem.kind == "shared_address" && !cluster.is_led_by(problem.member);
+    if (is_harmless || affects_only_replicas) {
         problem.severity = Severity::warning;
     }
     if (cluster.paused == true && problem.severity == Severity::critical) {

@@ -20,7 +20,8 @@ public:
     void key(const std::string& name, const std::string& value) { keys_[name] = value; }
     void remove(const std::string& name) { keys_.erase(name); }
     void member(const std::string& name, const std::string& role) {
-        key("members/" + name, R"({"conn_url":"postgres://h:5432/p","api_url":"http://)" + name +
+        key("members/" + name, R"({"conn_url":"postgres://)" + name +
+                                   R"(:5432/p","api_url":"http://)" + name +
                                    R"(:8008/patroni","state":"running","role":")" + role + R"("})");
         respond(name, role);
     }

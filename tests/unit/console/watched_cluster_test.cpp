@@ -462,7 +462,7 @@ TEST(WatchedCluster, KeepsTheAddressOfAGoneMember) {
     const auto* gone = script.cluster.status().find("pg3");
     ASSERT_NE(gone, nullptr);
     ASSERT_TRUE(gone->postgres);
-    EXPECT_EQ(gone->postgres->text(), "h:5432");
+    EXPECT_EQ(gone->postgres->text(), gone->name + ":5432");
 }
 
 TEST(WatchedCluster, DatesTheLossOfAMember) {

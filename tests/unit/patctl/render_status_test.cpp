@@ -35,6 +35,7 @@ OK  batman  primary pg1 accepts writes; 2 of 2 replicas healthy; pg2 can take ov
 TEST(StatusScreen, OnlyAnEligibleStandbyIsNamed) {
     auto standby = healthy("pg2", 2, Role::sync_standby);
     standby.can_take_over = false;
+    standby.takes_over_without_loss = false;
     standby.obstacle = "has the nofailover tag";
     EXPECT_THAT(
         pretty(report_of({cluster(Verdict::ok, {healthy("pg1", 1, Role::primary), standby})})),

@@ -35,6 +35,7 @@ inline MemberHealth healthy(const std::string& name, int number, Role role) {
         member.lag_source = FactSource::live;
         member.replay_paused = false;
         member.can_take_over = true;
+        member.takes_over_without_loss = role == Role::sync_standby;
     }
     return member;
 }

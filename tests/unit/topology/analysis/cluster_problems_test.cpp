@@ -315,6 +315,76 @@ TEST(ConfigProblems, LocalAddress) {
     EXPECT_THAT(problem_kinds(picture.only()), IsEmpty());
 }
 
+/// Members on the hosts 10.0.0.1 to 10.0.0.3 that publish these addresses. "p" is the primary.
+ClusterStatus publishing(const std::vector<HostPort>& addresses) {
+    auto picture = two_members("{}");
+    picture.answers("s", replica_at(1000, 1000));
+    cluster_in(picture).members.push_back(published("s", Role::replica, 0));
+    for (std::size_t i = 0; i < addresses.size(); ++i) {
+        auto& member = picture.discovery.members[i];
+        member.api = Origin{false, {"10.0.0." + std::to_string(i + 1), 8008}};
+        member.postgres = addresses[i];
+    }
+    return picture.only();
+}
+
+TEST(ConfigProblems, TheLeaderPublishesTheAddressOfAReplica) {
+    const auto cluster = publishing({{"10.0.0.2", 5432}, {"10.0.0.2", 5432}, {"10.0.0.3", 5432}});
+    ASSERT_THAT(problem_kinds(cluster), ElementsAre("shared_address p"));
+    EXPECT_THAT(cluster.problems[0].message, HasSubstr("same address as r, 10.0.0.2:5432"));
+    EXPECT_EQ(cluster.problems[0].severity, Severity::critical);
+    EXPECT_EQ(cluster.verdict, Verdict::degraded);
+}
+
+TEST(ConfigProblems, AnyTwoMembersShareAnAddress) {
+    const auto copied = publishing({{"10.0.0.1", 5432}, {"10.0.0.2", 5432}, {"10.0.0.1", 5432}});
+    ASSERT_THAT(problem_kinds(copied), ElementsAre("shared_address s"));
+    EXPECT_EQ(copied.problems[0].severity, Severity::warning);
+    EXPECT_THAT(
+        problem_kinds(publishing({{"a", 5432}, {"db.example", 5432}, {"DB.example.", 5432}})),
+        ElementsAre("shared_address r", "shared_address s"));
+    EXPECT_THAT(problem_kinds(publishing({{"a", 5432}, {"fd00::1", 5432}, {"fd00:0::1", 5432}})),
+                ElementsAre("shared_address r", "shared_address s"));
+    EXPECT_THAT(problem_kinds(publishing({{"a", 5432}, {"a", 5433}, {"a", 5434}})), IsEmpty());
+}
+
+/// "r" is the synchronous standby in the DCS. The primary reports it with `sync_state`.
+ClusterStatus committing(const std::string& parameters, const char* sync_state = "sync") {
+    const std::string config =
+        R"({"synchronous_mode":true,"synchronous_mode_strict":true,"postgresql":{"parameters":{)" +
+        parameters + "}}}";
+    auto standby = replica_at(1000, 1000);
+    standby.sync_standby = true;
+    auto picture =
+        two_members(config.c_str(), primary_with_standby("streaming", sync_state), standby);
+    auto& sync = cluster_in(picture).sync.emplace();
+    sync.leader = "p";
+    sync.standbys = {"r"};
+    return picture.only();
+}
+
+TEST(DataLoss, IsRuledOutOnlyIfCommitsWait) {
+    for (const char* waits :
+         {"", R"("synchronous_commit":true)", R"("synchronous_commit":"remote_write")",
+          R"("synchronous_commit":"remote_apply")"}) {
+        EXPECT_TRUE(row(committing(waits), "r").takes_over_without_loss) << waits;
+    }
+    for (const char* other : {R"("synchronous_commit":"local")", R"("Synchronous_Commit":"LOCAL")",
+                              R"("synchronous_commit":"off")", R"("synchronous_commit":false)",
+                              R"("synchronous_commit":0)", R"("synchronous_commit":"no")"}) {
+        EXPECT_FALSE(row(committing(other), "r").takes_over_without_loss) << other;
+        EXPECT_EQ(committing(other).sync->commits_wait, false) << other;
+    }
+    EXPECT_FALSE(row(committing("", "async"), "r").takes_over_without_loss);
+    EXPECT_FALSE(row(two_members("{}").only(), "r").takes_over_without_loss) << "it has no lag";
+}
+
+TEST(DataLoss, CommitsThatDoNotWaitAreNotBlocked) {
+    EXPECT_THAT(problem_kinds(committing("", "async")), ElementsAre("writes_wait"));
+    EXPECT_THAT(problem_kinds(committing(R"("synchronous_commit":"local")", "async")),
+                ElementsAre("not_synchronous"));
+}
+
 TEST(ConfigProblems, TtlIsTooShort) {
     const char* config = R"({"ttl": 20, "loop_wait": 10, "retry_timeout": 10})";
     EXPECT_THAT(problem_kinds(two_members(config).only()), IsEmpty());
