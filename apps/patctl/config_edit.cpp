@@ -122,7 +122,7 @@ ChangeConfig change_of(const patroni::Cluster& seen, const Draft& draft, const O
             .replaces = !is_known};
 }
 
-/// Only the server has the ranges of its parameters.
+/// The server also has the parameters of its extensions, and the limits of its build.
 Result<void> check_with_server(const patroni::Cluster& seen, const ChangeConfig& change,
                                Terminal& terminal) {
     const auto* leader = seen.leader ? seen.find(*seen.leader) : nullptr;

@@ -86,7 +86,7 @@ Result<postgres::Connection> connect_to(const patroni::HostPort& postgres,
     return connection;
 }
 
-/// The columns are those of the query in `server_settings`.
+/// The columns are those of the query in `read_settings`.
 ServerSetting setting_of(const std::vector<std::optional<std::string>>& row) {
     const auto text = [&row](std::size_t column) { return row[column].value_or(""); };
     return {.value = text(1),
@@ -101,7 +101,32 @@ ServerSetting setting_of(const std::vector<std::optional<std::string>>& row) {
             .line = text(10),
             .source = text(11),
             .needs_start = text(12) == "t",
-            .is_pending = text(13) == "true"};
+            .is_pending = text(13) == "true",
+            .context = text(14)};
+}
+
+Result<ServerSettings> read_settings(postgres::Connection& connection,
+                                     const patroni::HostPort& postgres,
+                                     const patroni::config::Environment& environment) {
+    // A value that is set for this user (ALTER ROLE) hides the server's.
+    const auto answer = connection.query(
+        "SELECT lower(name), setting, unit, vartype, min_val, max_val, "
+        "pg_catalog.array_to_string(enumvals, ','), source IN ('database', 'user', 'database "
+        "user', 'client', 'session'), pg_catalog.current_setting(name), sourcefile, sourceline, "
+        "source, context = 'postmaster', "
+        // The column exists since 9.5.
+        "pg_catalog.row_to_json(s) ->> 'pending_restart', context FROM pg_catalog.pg_settings s");
+    if (answer.failure) {
+        return query_error(postgres, answer.failure->text, environment);
+    }
+    if (answer.result.columns.size() != 15 || answer.result.rows.empty()) {
+        return query_error(postgres, "its response has no settings", environment);
+    }
+    ServerSettings settings;
+    for (const auto& row : answer.result.rows) {
+        settings.try_emplace(row[0].value_or(""), setting_of(row));
+    }
+    return settings;
 }
 
 }  // namespace
@@ -163,28 +188,45 @@ Result<ServerSettings> server_settings(const std::optional<patroni::HostPort>& p
     if (!connection) {
         return connection.error();
     }
-    // A value that is set for this user (ALTER ROLE) hides the server's.
-    const auto answer = connection->query(
-        "SELECT lower(name), setting, unit, vartype, min_val, max_val, "
-        "pg_catalog.array_to_string(enumvals, ','), source IN ('database', 'user', 'database "
-        "user', 'client', 'session'), pg_catalog.current_setting(name), sourcefile, sourceline, "
-        "source, context = 'postmaster', "
-        // The column exists since 9.5.
-        "pg_catalog.row_to_json(s) ->> 'pending_restart' FROM pg_catalog.pg_settings s");
-    if (answer.failure) {
-        return query_error(*postgres, answer.failure->text, environment);
+    auto settings = read_settings(*connection, *postgres, environment);
+    if (!settings) {
+        return settings;
     }
-    if (answer.result.columns.size() != 14 || answer.result.rows.empty()) {
-        return query_error(*postgres, "its response has no settings", environment);
-    }
-    ServerSettings settings;
-    for (const auto& row : answer.result.rows) {
-        settings.try_emplace(row[0].value_or(""), setting_of(row));
-    }
-    if (const auto named = settings.find(lines_of); named != settings.end()) {
+    if (const auto named = settings->find(lines_of); named != settings->end()) {
         named->second.lines = read_lines(*connection, named->first);
     }
     return settings;
+}
+
+Result<ServerFiles> server_files(const std::optional<patroni::HostPort>& postgres,
+                                 const patroni::config::Environment& environment) {
+    if (!has_login(postgres, environment)) {
+        return ServerFiles();
+    }
+    auto connection = connect_to(*postgres, environment);
+    if (!connection) {
+        return connection.error();
+    }
+    // This query comes first: it updates `pending_restart` in its own session.
+    const auto answer = connection->query(R"(
+        SELECT lower(name), sourcefile || ':' || sourceline, setting, error
+        FROM pg_catalog.pg_file_settings
+        ORDER BY seqno)");
+    if (answer.failure || answer.result.columns.size() != 4) {
+        return query_error(*postgres,
+                           answer.failure ? answer.failure->text : "its response has no files",
+                           environment);
+    }
+    auto settings = read_settings(*connection, *postgres, environment);
+    if (!settings) {
+        return std::move(settings).error();
+    }
+    ServerFiles files{.lines = {}, .settings = *std::move(settings)};
+    for (const auto& row : answer.result.rows) {
+        files.lines.push_back(
+            {row[0].value_or(""), {row[1].value_or(""), row[2].value_or("")}, row[3].value_or("")});
+    }
+    return files;
 }
 
 }  // namespace patctl

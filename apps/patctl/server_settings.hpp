@@ -38,6 +38,7 @@ struct ServerSetting {
     bool is_pending = false;   ///< A new value in a file waits for the restart.
     /// All lines that set it; the last one is in effect. nullopt: not requested or not permitted.
     std::optional<std::vector<SettingLine>> lines = std::nullopt;
+    std::string context = {};  ///< When a new value is applied: "sighup", "backend".
 
     /// Returns what is wrong with a value, escaped; empty if nothing is.
     std::string fault_of(const patroni::Value& wanted) const;
@@ -57,5 +58,23 @@ using ServerSettings = std::map<std::string, ServerSetting, std::less<>>;
 patroni::Result<ServerSettings> server_settings(const std::optional<patroni::HostPort>& postgres,
                                                 const patroni::config::Environment& environment,
                                                 std::string_view lines_of = {});
+
+/// A row of `pg_file_settings`. All texts come from the server.
+struct FileSetting {
+    std::string name;  ///< In lower case. Empty for a line that PostgreSQL cannot parse.
+    SettingLine line;
+    std::string error = {};
+};
+
+/// The configuration files as the server reads them now, and the settings with which it is running.
+struct ServerFiles {
+    std::vector<FileSetting> lines;
+    ServerSettings settings;
+};
+
+/// Queries a server like `server_settings`. Both parts are empty without PGUSER. It is an Error if
+/// the user may not read `pg_file_settings`.
+patroni::Result<ServerFiles> server_files(const std::optional<patroni::HostPort>& postgres,
+                                          const patroni::config::Environment& environment);
 
 }  // namespace patctl

@@ -1,0 +1,213 @@
+#include "patctl/file_settings.hpp"
+
+#include "base/text.hpp"
+#include "codec/parameter_conflicts.hpp"
+#include "codec/parameter_values.hpp"
+#include "patctl/failure.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
+
+namespace patctl {
+namespace {
+
+using patroni::ClusterStatus;
+using patroni::escape_untrusted;
+using patroni::MemberHealth;
+
+const ServerSetting* running_setting(const ServerFiles& files, std::string_view name) {
+    const auto found = files.settings.find(name);
+    return found == files.settings.end() ? nullptr : &found->second;
+}
+
+std::int64_t running_version(const ServerFiles& files) {
+    const ServerSetting* version = running_setting(files, "server_version_num");
+    return version != nullptr ? patroni::parse_integer<std::int64_t>(version->value).value_or(0)
+                              : 0;
+}
+
+/// A session checks these against its database or transaction, which a starting server does not.
+/// It starts with the invalid value of an extension, too.
+bool has_harmless_errors(std::string_view name) {
+    constexpr std::array<std::string_view, 9> k_checked_by_session = {"client_encoding",
+                                                                      "default_table_access_method",
+                                                                      "default_tablespace",
+                                                                      "default_text_search_config",
+                                                                      "synchronized_standby_slots",
+                                                                      "temp_tablespaces",
+                                                                      "transaction_deferrable",
+                                                                      "transaction_isolation",
+                                                                      "transaction_read_only"};
+    return patroni::contains(name, ".") || std::ranges::count(k_checked_by_session, name) > 0;
+}
+
+/// The value is not shown unless a rule names it: it can be a command with a password.
+std::string line_fault(const ServerFiles& files, const FileSetting& row) {
+    const ServerSetting* setting = running_setting(files, row.name);
+    // A valid value that waits for a restart has the same error as an invalid one.
+    const bool is_inconclusive =
+        has_harmless_errors(row.name) || (setting != nullptr && setting->is_pending);
+    // A session does not check the values that only new sessions get.
+    const bool is_unchecked = setting != nullptr && setting->context.ends_with("backend");
+    if (row.error.empty() && !is_unchecked) {
+        return {};
+    }
+    const std::int64_t version = running_version(files);
+    const auto rule = patroni::codec::postgres_setting_rule(row.name, version);
+    std::string fault;
+    if (rule && rule->type == patroni::codec::SettingType::any) {
+        fault = patroni::codec::parameter_text_fault(row.name, row.line.value, version);
+    } else if (rule && rule->max_value > rule->min_value) {
+        fault = patroni::codec::parameter_number_fault(row.name, *rule, row.line.value, version);
+    }
+    return fault.empty() && !is_inconclusive ? escape_untrusted(row.error, 200) : fault;
+}
+
+/// The last line of each parameter. Patroni repeats its command line in postgresql.conf, and that
+/// takes precedence over ALTER SYSTEM.
+patroni::codec::Parameters next_parameters(const ServerFiles& files) {
+    patroni::codec::Parameters parameters;
+    for (const FileSetting& row : files.lines) {
+        const ServerSetting* setting = running_setting(files, row.name);
+        if (setting == nullptr || setting->source != "command line" ||
+            !patroni::contains(row.line.place, "postgresql.auto.conf")) {
+            parameters[row.name] = row.line.value;
+        }
+    }
+    for (const auto& [name, setting] : files.settings) {
+        if (name == "wal_segment_size" || setting.source == "command line") {
+            parameters.try_emplace(name, setting.text);
+        }
+    }
+    return parameters;
+}
+
+struct FileCheck {
+    std::string fault;  ///< Names the members that would not start, and why; empty: none.
+    std::vector<std::string> warnings;  ///< About members that could not be queried.
+};
+
+FileCheck check_members(const ClusterStatus& now, const std::vector<std::string>& names,
+                        const patroni::config::Environment& environment) {
+    FileCheck check;
+    std::map<std::string, std::vector<std::string>> members_by_faults;
+    std::vector<std::string> unchecked;
+    std::string error;
+    for (const MemberHealth& member : now.members) {
+        // pg_file_settings exists since 9.5.
+        if (std::ranges::count(names, member.name) == 0 || member.state != "running" ||
+            member.error || member.server_version.value_or(90500) < 90500) {
+            continue;
+        }
+        const auto files = server_files(member.postgres, environment);
+        if (!files) {
+            unchecked.push_back(patroni::shown_word(member.name));
+            error = files.error().message;
+        } else if (const auto faults = start_faults(*files); !faults.empty()) {
+            members_by_faults[patroni::joined(faults, "; ")].push_back(
+                patroni::shown_word(member.name));
+        }
+    }
+    check.fault = patroni::joined(members_by_faults, ". ", [](const auto& entry) {
+        return "PostgreSQL on " + patroni::joined(entry.second) +
+               " would not start again: " + entry.first;
+    });
+    if (!unchecked.empty()) {
+        check.warnings.push_back("the configuration files of " + patroni::joined(unchecked) +
+                                 " were not checked: " + error);
+    }
+    return check;
+}
+
+std::vector<std::string> restarted_members(const patroni::OperationPlan& plan,
+                                           const ClusterStatus& now) {
+    std::vector<std::string> names;
+    if (plan.leader_request && now.leader() != nullptr) {
+        names.push_back(now.leader()->name);
+    }
+    if (std::holds_alternative<patroni::RestartMembers>(plan.action)) {
+        for (const auto& request : plan.requests) {
+            names.push_back(request.member);
+        }
+    }
+    return names;
+}
+
+}  // namespace
+
+std::vector<std::string> start_faults(const ServerFiles& files) {
+    constexpr std::size_t k_max_faults = 5;
+    if (files.lines.empty()) {
+        return {};
+    }
+    std::vector<std::string> faults;
+    std::map<std::string_view, const FileSetting*> last_lines;
+    for (const FileSetting& row : files.lines) {
+        last_lines[row.name] = &row;
+    }
+    for (const FileSetting& row : files.lines) {
+        // A row without a place is a setting that was removed, and waits for a restart.
+        const bool is_removed = row.line.place.empty();
+        const bool is_overridden = row.error.empty() && last_lines[row.name] != &row;
+        const std::string fault = is_removed || is_overridden ? "" : line_fault(files, row);
+        if (!fault.empty()) {
+            faults.push_back((row.name.empty() ? "" : patroni::shown_word(row.name) + " in ") +
+                             escape_untrusted(row.line.place, 200) + ": " + fault);
+        }
+    }
+    for (const auto& [name, problem] :
+         patroni::codec::parameter_conflicts(next_parameters(files), running_version(files))) {
+        faults.push_back(name + ": " + problem);
+    }
+    faults.resize(std::min(faults.size(), k_max_faults));
+    return faults;
+}
+
+std::string check_files_after(ClusterAccess& access, const std::string& cluster,
+                              Terminal& terminal) {
+    if (!terminal.environment.set("PGUSER")) {
+        return {};
+    }
+    const auto now = access.status(cluster);
+    if (!now) {
+        print_warning(terminal,
+                      "the configuration files were not checked: " + to_line(now.error()));
+        return {};
+    }
+    std::vector<std::string> names;
+    for (const MemberHealth& member : now->members) {
+        names.push_back(member.name);
+    }
+    const FileCheck check = check_members(*now, names, terminal.environment);
+    access.reporter().warn("", check.warnings);
+    if (check.fault.empty()) {
+        return {};
+    }
+    return check.fault +
+           ". The change was made. Correct the configuration before any restart or switchover";
+}
+
+patroni::Result<std::vector<std::string>> check_files_of(
+    const std::vector<std::string>& members, const ClusterStatus& now,
+    const patroni::config::Environment& environment, bool anyway) {
+    FileCheck check = check_members(now, members, environment);
+    if (check.fault.empty()) {
+        return std::move(check.warnings);
+    }
+    if (!anyway) {
+        return refused(check.fault + ". Correct the configuration first, or use --anyway");
+    }
+    check.warnings.push_back(std::move(check.fault));
+    return std::move(check.warnings);
+}
+
+patroni::Result<std::vector<std::string>> check_files_before(
+    const patroni::OperationPlan& plan, const ClusterStatus& now,
+    const patroni::config::Environment& environment, bool anyway) {
+    return check_files_of(restarted_members(plan, now), now, environment,
+                          anyway || std::holds_alternative<patroni::FailOver>(plan.action));
+}
+
+}  // namespace patctl
