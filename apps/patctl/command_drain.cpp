@@ -7,7 +7,10 @@
 #include "patctl/console_client.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
+#include "patctl/file_settings.hpp"
 #include "patctl/render/words.hpp"
+
+#include <patroni/diagnosis.hpp>
 
 #include <algorithm>
 #include <set>
@@ -20,6 +23,8 @@ namespace {
 using patroni::ClusterStatus;
 using patroni::MemberHealth;
 using patroni::Result;
+
+constexpr std::chrono::milliseconds k_quorum_timeout{6000};
 
 /// A member on the host.
 struct LocalMember {
@@ -51,6 +56,9 @@ public:
             return changer_.fail(target_, "drain", found.error());
         }
         print_members();
+        if (const auto checked = check_quorum(); !checked) {
+            return changer_.fail(target_, "drain", checked.error());
+        }
         const auto ready = check_clusters();
         if (ready.empty()) {
             return code_;
@@ -101,6 +109,33 @@ private:
             reporter_.warn("", "leaders of other clusters stay on this host: " +
                                    patroni::joined(skipped_, ", ", &render::safe));
         }
+    }
+
+    /// Without a quorum, Patroni demotes the primaries of all clusters in this DCS. In Kubernetes,
+    /// the DCS belongs to the control plane.
+    Result<void> check_quorum() {
+        using State = patroni::QuorumForecast::State;
+        const ResolvedSource& source = access_.source();
+        if (source.seeds.kind == patroni::Seeds::Kind::kubernetes || local_hosts_.empty()) {
+            return {};
+        }
+        const auto forecast =
+            patroni::forecast_quorum(source.seeds, {local_hosts_.begin(), local_hosts_.end()},
+                                     {.timeout = std::min(options_.timeout, k_quorum_timeout),
+                                      .trace = source.client.trace});
+        const std::string text = "while " + render::safe(target_) + " is down, " + forecast.message;
+        const bool stops_other_hosts = !std::ranges::includes(local_hosts_, managed_hosts_);
+        if (forecast.state == State::lost && stops_other_hosts && !options_.anyway) {
+            return refused(text +
+                           ". Patroni then demotes the primaries. Repair or add a node of etcd "
+                           "first, or pause the clusters. --anyway skips this check");
+        }
+        if (forecast.state == State::kept) {
+            reporter_.say("  " + text + "\n");
+        } else if (forecast.state != State::unaffected) {
+            reporter_.warn("", text);
+        }
+        return {};
     }
 
     /// Returns the leaders that can be replaced. A refusal does not stop the other clusters.
@@ -218,6 +253,11 @@ private:
                 const bool is_on_host = is_local(name, member, member.api);
                 const bool is_leader = cluster.leader == member.name;
                 add(name, member.name, is_on_host, is_leader);
+                if (is_on_host) {
+                    add_local_host(member, member.api);
+                } else if (cluster.paused != true && member.api) {
+                    managed_hosts_.insert(member.api->address.host);
+                }
                 if (is_on_host && is_leader && !is_selected(name)) {
                     skipped_.insert(name);
                 }
@@ -226,6 +266,7 @@ private:
                 if (is_local(name, member, member.api) && is_selected(name)) {
                     is_known_ = true;
                     members_.push_back({name, member.name});
+                    add_local_host(member, member.api);
                 }
             }
         }
@@ -238,10 +279,23 @@ private:
                                " are not listed, because the source is not a DCS");
         for (const auto& cluster : client.status(options_.timeout).clusters) {
             for (const auto& member : cluster.members) {
+                if (is_local(cluster.scope, member)) {
+                    add_local_host(member, member.discovered.api);
+                }
                 // A hung member can still hold the leader lock.
                 add(cluster.scope, member.name, is_local(cluster.scope, member),
                     cluster.is_led_by(member.name) || cluster.lock_holder == member.name);
             }
+        }
+    }
+
+    template <class Member>
+    void add_local_host(const Member& member, const std::optional<patroni::Origin>& api) {
+        if (api) {
+            local_hosts_.insert(api->address.host);
+        }
+        if (member.postgres) {
+            local_hosts_.insert(member.postgres->host);
         }
     }
 
@@ -285,7 +339,18 @@ private:
         if (!refusal.empty()) {
             return refused(render::safe(local.cluster) + ": " + refusal);
         }
-        return local.is_leader ? check_switchover(local, *now) : Result<void>();
+        return local.is_leader ? check_switchover(local, *now) : check_reboot(local, *now);
+    }
+
+    /// For a leader, this is a part of the checks of its switchover.
+    Result<void> check_reboot(const LocalMember& local, const ClusterStatus& now) {
+        const auto warnings =
+            check_files_of({local.member}, now, terminal_.environment, options_.anyway);
+        if (!warnings) {
+            return warnings.error();
+        }
+        reporter_.warn(local.cluster, *warnings);
+        return {};
     }
 
     /// Returns why there is no candidate; empty: there is one.
@@ -511,6 +576,8 @@ private:
     std::string named_;                    ///< The cluster that the user named; empty: none.
     std::set<std::string> hosts_;          ///< Of the member `target_` in that cluster.
     std::set<patroni::HostPort> on_node_;  ///< REST APIs of the members on the node `target_`.
+    std::set<std::string> local_hosts_;    ///< Names and addresses of the drained host.
+    std::set<std::string> managed_hosts_;  ///< Of the other members, unless they are paused.
     std::set<std::string> names_;          ///< All members.
     bool is_known_ = false;                ///< `target_` exists.
     std::vector<LocalMember> members_;

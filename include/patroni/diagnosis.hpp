@@ -70,4 +70,27 @@ bool is_consul(const Seeds& seeds) noexcept;
 Result<std::vector<EndpointDiagnosis>> diagnose_endpoints(const Seeds& seeds,
                                                           DiagnosisOptions options = {});
 
+/// What happens to the quorum of the DCS while one host is down.
+struct QuorumForecast {
+    enum class State {
+        unaffected,  ///< No node of the DCS is on the host.
+        kept,        ///< A majority of the nodes is healthy and on other hosts.
+        lost,        ///< The healthy nodes on other hosts are no majority.
+        unknown,     ///< The nodes, their hosts or their health could not be determined.
+    };
+    State state = State::unknown;
+    /// The observations for people, escaped. It is empty if the DCS is unaffected.
+    std::string message = {};
+};
+
+/// Finds out whether the DCS keeps its quorum while a host is down, like `patctl drain`.
+/// `host_names` are the names and IP addresses of that one host.
+///
+/// For etcd, the function reads the list of nodes, resolves their names and requests `/health` from
+/// each voting node. A node that does not respond to this host is not counted as healthy. The
+/// function logs in only if etcd refuses the list without a login, and then only once. For any
+/// other source the result is `unknown`, and nothing is sent. Blocks for at most the timeout.
+QuorumForecast forecast_quorum(const Seeds& seeds, const std::vector<std::string>& host_names,
+                               DiagnosisOptions options = {});
+
 }  // namespace patroni
