@@ -7,6 +7,7 @@
 #include "patctl/config_edit.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
+#include "patctl/file_settings.hpp"
 #include "patctl/render/change.hpp"
 #include "patctl/render/next_steps.hpp"
 #include "patctl/render/words.hpp"
@@ -148,6 +149,12 @@ private:
             report_.plan.warnings.push_back(finding.text);
             is_doubtful_ = is_doubtful_ || finding.kind == Finding::doubt;
         }
+        const auto files =
+            check_files_before(report_.plan, *now, terminal_.environment, options_.anyway);
+        if (!files) {
+            return files.error();
+        }
+        std::ranges::copy(*files, std::back_inserter(report_.plan.warnings));
         return {};
     }
 
@@ -198,6 +205,9 @@ private:
             return report_.is_verified && report_.outcome->kind != OutcomeKind::scheduled
                        ? check_former_leader()
                        : "";
+        }
+        if (std::holds_alternative<patroni::ChangeConfig>(report_.plan.action)) {
+            return report_.is_verified ? check_files_after(access_, cluster_, terminal_) : "";
         }
         const auto* restart = std::get_if<patroni::RestartMembers>(&report_.plan.action);
         if (restart == nullptr || !restart->how.only_if_pending || restart->how.schedule ||
@@ -282,7 +292,8 @@ private:
         }
         terminal_.out(render::config_lines(*now));
         print_overridden_settings(*now, parameters_in(config));
-        if (std::ranges::count(now->members, std::optional(true),
+        if (report_.advice.empty() &&
+            std::ranges::count(now->members, std::optional(true),
                                &patroni::MemberHealth::pending_restart) > 0) {
             terminal_.out("Next:  " + (render::are_all_running(*now)
                                            ? access_.command_line("restart", cluster_) +

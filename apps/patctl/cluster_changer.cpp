@@ -5,6 +5,7 @@
 #include "patctl/change_checks.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
+#include "patctl/file_settings.hpp"
 #include "patctl/member_choice.hpp"
 #include "patctl/pod_change.hpp"
 #include "patctl/render/change.hpp"
@@ -115,6 +116,11 @@ Result<std::vector<std::string>> ClusterChanger::warnings(const std::string& clu
     }
     std::ranges::copy(risks_of(*planned, now, options_.announced.has_value()),
                       std::back_inserter(planned->warnings));
+    const auto files = check_files_before(*planned, now, terminal_.environment, options_.anyway);
+    if (!files) {
+        return files.error();
+    }
+    std::ranges::copy(*files, std::back_inserter(planned->warnings));
     return std::move(planned->warnings);
 }
 

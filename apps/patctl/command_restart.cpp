@@ -8,6 +8,7 @@
 #include "patctl/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
+#include "patctl/file_settings.hpp"
 #include "patctl/render/change.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
@@ -264,6 +265,12 @@ private:
     }
 
     Result<void> print_plan() {
+        const auto files =
+            check_files_before(restart_, before_, terminal_.environment, options_.anyway);
+        if (!files) {
+            return files.error();
+        }
+        reporter_.warn(cluster_, *files);
         reporter_.say(render::safe(cluster_) + ": restart " +
                       patroni::joined(names_, ", then ",
                                       [](const std::string& name) { return render::safe(name); }) +

@@ -148,6 +148,26 @@ class ChangesOf41(Changes):
                          [(f"  {replica.name}  uses work_mem = 7MB ({replica.data}/postgresql.auto.conf): "
                            "its local configuration overrides the value, or it has not read or accepted it")])
 
+    def test_7_a_server_that_would_not_start_is_not_restarted(self):
+        login = {"PGUSER": "postgres", "PGPASSWORD": "super-pass"}
+        leader = self.cluster.primary()
+        source = [self.store, "demo", *self.login, "-f", "pretty"]
+        change = ["edit-config", *source, "--yes", "-p"]
+        self.assert_exit(self.patctl(*change, "log_timezone=CEST"), 1)
+        try:
+            changed = self.patctl(*change, "lc_time=xx_XX", environment=login)  # Only the host shows that it is invalid.
+            self.assert_exit(changed, 1)
+            self.assertRegex(changed.err, rf"{leader.name}.* would not start again: lc_time in ")
+            for command in (["restart"], ["restart", "--rolling"], ["switchover"], *(["drain", name] for name in self.cluster.names)):
+                with self.subTest(command):
+                    refused = self.patctl(*command, *source, "--dry-run", environment=login)
+                    self.assert_exit(refused, 1)
+                    self.assertIn("would not start again: lc_time in ", refused.err)
+            self.assert_exit(self.patctl("restart", *source, "--dry-run", "--anyway", environment=login), 0)
+        finally:
+            self.assert_exit(self.patctl(*change, "lc_time=null", environment=login), 0)
+        self.assert_exit(self.patctl("restart", *source, "--dry-run", environment=login), 0)
+
     def test_7_alter_system_is_explained(self):
         """Patroni applies it at a reload. Parameters that Patroni passes on PostgreSQL's command line are not affected."""
         login = {"PGUSER": "postgres", "PGPASSWORD": "super-pass"}
