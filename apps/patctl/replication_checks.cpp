@@ -28,7 +28,10 @@ patroni::Result<void> ClusterChanger::check_replication(patroni::OperationPlan& 
     OperationLoop& loop = access_.loop();
     // With --timeout, the change itself needs the other half.
     milliseconds timeout = options_.has_timeout ? time_left(loop) / 2 : milliseconds::max();
-    if (options_.anyway) {
+    // In other commands, --anyway is for other checks.
+    const bool accepts_loss =
+        options_.anyway && std::holds_alternative<patroni::FailOver>(plan.action);
+    if (accepts_loss) {
         timeout = std::min(timeout, k_forced_timeout);
     }
     auto result = loop.run<CatchUp>([&](auto done) {
@@ -37,7 +40,7 @@ patroni::Result<void> ClusterChanger::check_replication(patroni::OperationPlan& 
     if (!result) {
         return std::move(result).error();
     }
-    if (result->refusal && options_.anyway) {
+    if (result->refusal && accepts_loss) {
         result->warnings.push_back(result->refusal->message);
     } else {
         plan.refusal = result->refusal;
