@@ -194,8 +194,14 @@ Result<void> ClusterAccess::use_member_names() {
     if (source_.seeds.kind == patroni::Seeds::Kind::api) {
         replace_dead_seed(source_, options_.timeout);
     }
-    client_.reset();
+    forget_overview();
     return {};
+}
+
+void ClusterAccess::forget_overview() {
+    if (!is_store(source_.seeds.kind)) {
+        client_.reset();
+    }
 }
 
 patroni::Client& ClusterAccess::client_for(const std::string& scope) {

@@ -47,6 +47,9 @@ public:
     /// is a member that is down, the REST APIs of the other members replace it.
     patroni::Result<void> use_member_names();
 
+    /// Must be called after a change. Without a DCS, `status` reuses an earlier `GET /cluster`.
+    void forget_overview();
+
     const ResolvedSource& source() const { return source_; }
     const patroni::MemberOptions& member_options() const { return member_options_; }
     Reporter& reporter() { return reporter_; }

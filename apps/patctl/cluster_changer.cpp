@@ -196,6 +196,7 @@ Result<void> ClusterChanger::send(OperationReport& report) {
         report.steps = result->steps;
     }
     report.outcome = result->outcome;
+    access_.forget_overview();
     const bool may_have_begun = result->outcome.kind != OutcomeKind::rejected &&
                                 result->outcome.kind != OutcomeKind::unsupported;
     if (!options_.no_wait && !loop.is_cancelled() && may_have_begun) {

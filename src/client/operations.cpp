@@ -296,8 +296,9 @@ private:
         };
         io_.get_status = [this](const Origin& member, milliseconds timeout,
                                 Callback<void(Result<MemberStatus>)> done) {
-            return rest::get_status(loop_.http(), access_.to(member, steady_clock::now() + timeout),
-                                    std::move(done));
+            rest::MemberAccess access = access_.to(member, steady_clock::now() + timeout);
+            access.is_polling = true;
+            return rest::get_status(loop_.http(), access, std::move(done));
         };
         io_.get_history = [this](const Origin& member, Callback<void(Result<History>)> done) {
             protocol::Request request;
