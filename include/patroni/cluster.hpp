@@ -95,6 +95,9 @@ struct PublishedMember {
     /// `OperationPlan::seen`, if the members were queried.
     std::optional<std::int64_t> server_version = {};
     std::optional<Pod> pod = {};  ///< Only in Kubernetes.
+    /// Without a DCS: the name of its container, or its address. An action may use it instead of
+    /// `name`. If both are the same, the name that Patroni uses is unknown.
+    std::string alias = {};
 };
 
 /// A member without a member key that is still named elsewhere. Its key has expired or was removed.

@@ -45,6 +45,9 @@ struct DiscoveredMember {
     std::string system_identifier = {};
     /// For `ClientOptions::known`: it was removed permanently and is not reported as missing.
     bool is_forgotten = false;
+    /// The name that registrator has for it, usually that of its container; otherwise empty. If
+    /// `name` is the same, Patroni may use another one. See `ClientOptions::uses_member_names`.
+    std::string alias = {};
 
     /// For people: `name`, or `host:port` of the REST API if there is no name.
     std::string display_name() const {

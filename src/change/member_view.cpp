@@ -34,6 +34,8 @@ PublishedMember published(const MemberHealth& row, bool is_paused) {
     member.scheduled_restart = row.scheduled_restart;
     member.paused = is_paused;
     member.server_version = row.server_version;
+    const bool has_only_address = member.api && row.name == member.api->address.text();
+    member.alias = has_only_address ? row.name : row.discovered.alias;
     return member;
 }
 

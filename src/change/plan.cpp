@@ -130,6 +130,7 @@ OperationPlan make_plan(const Cluster& seen, Action action) {
     plan.scope = seen.group ? seen.scope.substr(0, seen.scope.rfind('/')) : seen.scope;
     plan.group = seen.group;
     plan.seen = seen;
+    resolve_aliases(plan);
     if (seen.keys.empty() && seen.members.empty() && !seen.leader) {
         refuse(plan, Reason::no_cluster,
                "there is no cluster " + in_quotes(plan.scope) +

@@ -81,6 +81,10 @@ void check_switchover(OperationPlan& plan, const SwitchLeader& action) {
     if (!plan.seen.leader) {
         return refuse(plan, Reason::no_leader, "the cluster has no leader to switch from");
     }
+    if (refuse_unknown_name(plan, plan.seen.leader) ||
+        refuse_unknown_name(plan, action.candidate)) {
+        return;
+    }
     if (action.leader && action.leader != plan.seen.leader) {
         return refuse(
             plan, Reason::leader_mismatch,
@@ -149,6 +153,9 @@ void plan_action(OperationPlan& plan, const SwitchLeader& action) {
 void plan_action(OperationPlan& plan, const FailOver& action) {
     if (action.candidate.empty()) {
         return refuse(plan, Reason::candidate_required, "a failover needs a candidate");
+    }
+    if (refuse_unknown_name(plan, action.candidate)) {
+        return;
     }
     check_candidate(plan, action.candidate);
     if (plan.refusal) {

@@ -38,6 +38,10 @@ Value standby_patch(const StandbySource& source, const Value& config = {});
 /// The settings that a restart will change on the leader; null if no restart is pending there.
 Value pending_on_leader(const OperationPlan& plan);
 
+/// Replaces each `PublishedMember::alias` in the action by the member's name.
+void resolve_aliases(OperationPlan& plan);
+/// For a member that a request must name. Returns true if the plan is refused.
+bool refuse_unknown_name(OperationPlan& plan, const std::optional<std::string>& member);
 bool is_paused(const OperationPlan& plan);
 bool has_request(const OperationPlan& plan, const std::string& member);
 

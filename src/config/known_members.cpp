@@ -327,7 +327,7 @@ Discovery load_known_members(const Seeds& source, const Environment& environment
         Discovery known = known_of(*document);
         if (source.kind == Seeds::Kind::registrator) {
             for (DiscoveredMember& member : known.members) {
-                member.registrator.emplace().container = member.display_name();
+                member.alias = member.display_name();
             }
         }
         return known;

@@ -65,6 +65,7 @@ std::optional<Candidate> parse_candidate(const dcs::Entry& entry,
     candidate.member.api = Origin{false, std::move(*address)};
     // registrator doesn't know Patroni's names.
     candidate.member.name = identity ? identity->container : std::string(last_part(entry.key));
+    candidate.member.alias = *candidate.member.name;
     candidate.member.registrator = identity;
     return candidate;
 }

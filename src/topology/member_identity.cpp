@@ -5,7 +5,7 @@
 namespace patroni::topology {
 
 std::optional<std::string> patroni_name(const DiscoveredMember& member) {
-    return member.registrator ? std::nullopt : member.name;
+    return member.registrator || member.name == member.alias ? std::nullopt : member.name;
 }
 
 void add_published(std::map<Origin, DiscoveredMember>& published, const Discovery& discovery,
@@ -47,9 +47,12 @@ Discovery with_identities(Discovery discovery, const std::vector<Observation>& o
             name = record->second.name;
             member.postgres = member.postgres ? member.postgres : record->second.postgres;
         }
-        if (name && (!member.name || (replaces_containers && member.registrator))) {
+        if (name && (!member.name || (replaces_containers && !patroni_name(member)))) {
             member.name = name;
             member.registrator.reset();
+            if (name == member.alias) {
+                member.alias.clear();
+            }
         }
     }
     return discovery;

@@ -59,10 +59,32 @@ TEST_P(ThroughRegistrator, AProbeConfirmsThePrimary) {
 
 TEST_P(ThroughRegistrator, ASwitchoverHasTheNamesOfPatroni) {
     Operations operations{seeds_};
-    const OperationPlan plan = operations.prepare("", SwitchLeader{.candidate = "pg2"});
+    const OperationPlan plan = operations.prepare("", SwitchLeader{.candidate = "container-pg2"});
+    EXPECT_EQ(operations.prepare("", SwitchLeader{.candidate = "pg2"}).summary, plan.summary);
     const OperationResult result = operations.execute(plan);
     EXPECT_TRUE(result.outcome.as_asked()) << to_line(result.outcome);
     EXPECT_EQ(sim_.leader(), "pg2");
+}
+
+TEST_P(ThroughRegistrator, AKeyWithAServiceIdIsNoMemberName) {
+    sim_.put(SimulatedStore::etcd2, "/other/first", sim_.api("pg1").text());
+    const Seeds seeds = Seeds::registrator("etcd://" + sim_.etcd().text() + "/other").value();
+    EXPECT_EQ(Client(seeds).status(30s).clusters.at(0).primary, "first");
+    EXPECT_EQ(Operations(seeds).prepare("", RestartMembers{}).requests.at(0).member, "pg1");
+}
+
+TEST(WithoutMemberNames, ALeaderChangeIsRefusedWithTheSourceThatWorks) {
+    Simulator sim;
+    sim.add_cluster({.patroni_version = "0.90", .name_space = "elsewhere"});
+    sim.register_in_etcd("pg");
+    for (const Seeds& seeds :
+         {Seeds::registrator("etcd://" + sim.etcd().text() + "/pg-8008").value(),
+          Seeds::members(sim.api("pg1").text() + "," + sim.api("pg2").text()).value()}) {
+        Operations operations{seeds};
+        EXPECT_THAT(operations.prepare("", SwitchLeader{}).refusal.value().message,
+                    ::testing::HasSubstr("Use Patroni's DCS as the source"));
+        EXPECT_FALSE(operations.prepare("", RestartMembers{}).refusal) << "it needs no names";
+    }
 }
 
 INSTANTIATE_TEST_SUITE_P(Of, ThroughRegistrator, ::testing::Values("0.90", "2.1", "4.1"),
