@@ -12,6 +12,7 @@ from typing import Any
 from .channel import UNIX, SharedSocket, socket_path
 from .errors import ConfigurationError, PatroniTimeout
 from .follower import Follower
+from .fork import is_before_fork_of_uwsgi
 from .model import Cluster, Selection
 from .process import Process
 from .program import find_program
@@ -36,6 +37,10 @@ class BaseMonitor:
 
     `hung_read_limit` closes the read connections of all pools to a server that has not responded for this many seconds. Long statements on a
     healthy server continue. A read connection has any target but `primary`.
+
+    After a fork, the child starts its own process at the first use, and connections of the parent are not current there. Iterators of `events`
+    from before the fork end in the child. The parent is not affected. A Monitor that is created while uWSGI loads the application also starts
+    at its first use, which then raises the errors in its arguments.
     """
 
     _is_async = False
@@ -56,15 +61,17 @@ class BaseMonitor:
             arguments, variables = _arguments(source, scope, options)
             path = find_program(program)
             self._follower = Follower(path, partial(Process, [path, "follow", *arguments], variables), hung_read_limit=hung_read_limit)
-        self._follower.start()
         self._end = weakref.finalize(self, self._follower.close)  # also runs at the end of the interpreter
+        if is_before_fork_of_uwsgi():
+            return
+        self._follower.start()
         if not self._is_async:
             self._follower.wait_for_start()
 
     @property
     def clusters(self) -> tuple[Cluster, ...]:
         """The last known state of every cluster. Empty at the start."""
-        return tuple(self._follower.clusters.values())
+        return self._follower.known_clusters()
 
     def cluster(self, scope: str | None = None, group: int | None = None) -> Cluster | None:
         """The last known state of one cluster, or None. The default is the only cluster, and the coordinator's group of a Citus cluster."""

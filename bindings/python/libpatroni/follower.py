@@ -6,7 +6,6 @@ import contextlib
 import copy
 import json
 import logging
-import os
 import threading
 import time
 import weakref
@@ -16,13 +15,13 @@ from typing import Any, Callable, Optional, TypeVar
 
 from .channel import SILENCE_LIMIT, Channel, Unresponsive
 from .errors import ConfigurationError, PatroniError, error_from
+from .fork import notice_fork, register, registered
 from .hung_reads import HungReads
+from .log import log
 from .model import Cluster, Event, Member, Selection, time_from
 from .request import Request
 from .subscription import Subscription
 from .watched import Watched
-
-logger = logging.getLogger("libpatroni")
 
 #: Seconds before a restart. The delay doubles after each restart, and is reset after the process has run for RESET_AFTER seconds.
 FIRST_DELAY, LONGEST_DELAY, RESET_AFTER = 0.1, 10.0, 60.0
@@ -49,8 +48,7 @@ class Follower:
         #: The number of the process. Each process has its own generations, so connections of earlier ones are stale.
         self.run = 0
         self._reset()
-        with _followers_lock:
-            _followers.add(self)
+        register(self)
 
     def _reset(self) -> None:
         # RLock: the garbage collector may close another Monitor while this thread holds it.
@@ -71,6 +69,7 @@ class Follower:
 
     def start(self) -> None:
         """Starts the process if it is not running. Raises PatroniError after `close`."""
+        notice_fork()
         with self._lock:
             if self._is_closed:
                 raise PatroniError("the Monitor is closed", "cancelled")
@@ -79,8 +78,20 @@ class Follower:
                 thread.start()
                 self._thread = thread
 
+    def _resume(self) -> None:
+        """Starts the process if it is not running, as after a fork. No effect after `close`."""
+        notice_fork()
+        if not self._thread and not self._is_closed:
+            self.start()
+
+    def known_clusters(self) -> tuple[Cluster, ...]:
+        """Returns the last state of each cluster that this process has received."""
+        self._resume()
+        return tuple(self.clusters.values())
+
     def wait_for_start(self) -> None:
         """Raises ConfigurationError and closes this object if the process rejects its arguments."""
+        self._resume()
         self._has_started.wait(START_LIMIT)
         if self._rejection:
             self.close()
@@ -88,6 +99,7 @@ class Follower:
 
     def close(self) -> None:
         """Ends the process and all waiting calls."""
+        notice_fork()
         with self._lock:
             self._is_closed = True
             self.run += 1  # All connections are stale now, because there are no further reports.
@@ -104,7 +116,8 @@ class Follower:
     def forget_parent(self) -> None:
         """Called after a fork. The process and the connections belong to the parent, and its threads do not exist here."""
         if self._channel:
-            self._channel.abandon()
+            with contextlib.suppress(OSError):  # A daemon has closed all descriptors already.
+                self._channel.abandon()
         for subscription in list(self._subscriptions):
             subscription.forget_parent()
         self._subscriptions.clear()
@@ -113,6 +126,7 @@ class Follower:
 
     def send(self, request: Request[T]) -> Future[T]:
         """Sends a request. The future is always completed, even if the process ends."""
+        notice_fork()
         with self._lock:
             self.start()
             if self._rejection:
@@ -133,6 +147,7 @@ class Follower:
 
     def subscribe(self) -> Subscription:
         """Returns the current state of each cluster, then all events."""
+        notice_fork()
         subscription = Subscription()
         with self._lock:
             self.start()
@@ -150,11 +165,13 @@ class Follower:
 
     def is_current(self, selection: Selection) -> bool:
         """Whether a connection is still valid, by the rules in docs/follow.md, "A pool"."""
+        notice_fork()
         cleared = self._cleared.get((*selection.pool, selection.host, selection.port), 0)
         return selection.run == self.run and selection.generation > cleared and not self._has_other_primary(selection)
 
     def watch(self, watched: Watched) -> None:
         """Closes this connection when its writes could be lost, even while it is in use."""
+        notice_fork()
         with self._lock:
             self._watched.add(watched)
         if self._hung_reads and not watched.selection.is_for_writes:
@@ -162,6 +179,7 @@ class Follower:
 
     def report(self, selection: Selection, sqlstate: str, generation: int) -> None:
         """Reports an error of a connection. The generation of a failed connection attempt is 0."""
+        notice_fork()
         scope, group, target = selection.pool
         if selection.run == self.run:  # A later process does not know this generation.
             with contextlib.suppress(PatroniError):  # This error must not hide the reported one.
@@ -179,8 +197,8 @@ class Follower:
         closed = [one.selection for one in self._all(self._watched)
                   if is_stale(one.selection) and one.cut(f"writes to {one.selection.member.name} could be lost. {UNKNOWN_COMMIT}")]
         if closed:
-            logger.warning("closed %d connections to %s (%s:%d), because their writes could be lost",
-                           len(closed), closed[0].member.name, closed[0].host, closed[0].port)
+            log(logging.WARNING, "closed %d connections to %s (%s:%d), because their writes could be lost",
+                len(closed), closed[0].member.name, closed[0].host, closed[0].port)
 
     # ---- the thread
 
@@ -192,7 +210,7 @@ class Follower:
             if self._closing.is_set():
                 return
             delay = FIRST_DELAY if time.monotonic() - start > RESET_AFTER else min(max(FIRST_DELAY, delay * 2), LONGEST_DELAY)
-            logger.warning("%s%s", error, "" if isinstance(error, ConfigurationError) else f". The next attempt is in {delay:.1f} s")
+            log(logging.WARNING, "%s%s", error, "" if isinstance(error, ConfigurationError) else f". The next attempt is in {delay:.1f} s")
             with self._lock:
                 self.last_error = str(error)
                 if isinstance(error, ConfigurationError):
@@ -267,9 +285,9 @@ class Follower:
                 self.clusters[key] = Cluster.from_fields(line["cluster"], *key)
             event = Event(kind, self.clusters.get(key) or Cluster(*key), line["member"], line["why"], time_from(line["at"]))
             if kind in ("writable", "current") and event.cluster.writable:
-                logger.info("%s: %s is the primary", line["scope"], event.cluster.writable)
+                log(logging.INFO, "%s: %s is the primary", line["scope"], event.cluster.writable)
             elif kind == "not_writable":
-                logger.warning("%s: no writable primary: %s", line["scope"], line["why"])
+                log(logging.WARNING, "%s: no writable primary: %s", line["scope"], line["why"])
             for subscription in self._all(self._subscriptions):
                 subscription.put(event)
         # The ended process could not report stale connections, so they are compared with the new primary.
@@ -286,22 +304,6 @@ class Follower:
             return list(objects)
 
 
-_followers: weakref.WeakSet[Follower] = weakref.WeakSet()
-_followers_lock = threading.RLock()
-
-
 def followers_of(name: str) -> list[Follower]:
     """Returns the objects of this process that use a program or socket."""
-    with _followers_lock:
-        return [follower for follower in _followers if follower.name == name]
-
-
-def _after_fork() -> None:
-    global _followers_lock  # A thread of the parent may have held it.
-    _followers_lock = threading.RLock()
-    for follower in list(_followers):
-        follower.forget_parent()
-
-
-if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_after_fork)
+    return [one for one in registered() if isinstance(one, Follower) and one.name == name]

@@ -13,10 +13,9 @@ import time
 import weakref
 from typing import Any, Callable
 
+from .log import log
 from .model import Selection
 from .watched import Watched
-
-logger = logging.getLogger("libpatroni")
 
 
 class HungReads:
@@ -64,8 +63,8 @@ class HungReads:
             selection = connections[0].selection
             reason = f"{selection.member.name} is not responding"
             self._report(selection)  # first, so that the next `select` avoids this member
-            logger.warning("closed %d read connections to %s:%d, because %s",
-                           sum(one.cut(reason) for one in connections), selection.host, selection.port, reason)
+            log(logging.WARNING, "closed %d read connections to %s:%d, because %s",
+                sum(one.cut(reason) for one in connections), selection.host, selection.port, reason)
 
 
 def responds(server: Any, limit: float) -> bool:

@@ -12,8 +12,7 @@ from collections.abc import Mapping, Sequence
 
 from .channel import Channel
 from .errors import EXIT_USAGE, ConfigurationError, PatroniError
-
-logger = logging.getLogger("libpatroni")
+from .log import log
 
 #: Seconds to wait for the end of the process after a signal.
 STOP_LIMIT = 3.0
@@ -79,7 +78,7 @@ class Process(Channel):
         self._unfinished_line = rest[-2000:]
         for line in lines:
             if line.startswith(WARNING):
-                logger.warning("%s", line.decode(errors="replace"))
+                log(logging.WARNING, "%s", line.decode(errors="replace"))
             else:
                 self._errors = (self._errors + line + b"\n")[-2000:]
         return bool(text)

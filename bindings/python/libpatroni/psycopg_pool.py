@@ -15,6 +15,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import inspect
+import os
 import time
 import weakref
 from collections.abc import Awaitable, Iterator, Mapping
@@ -25,7 +26,7 @@ import psycopg
 import psycopg_pool
 
 from .async_monitor import AsyncMonitor
-from .errors import PatroniError, PatroniTimeout, sqlstate_of
+from .errors import ConfigurationError, PatroniError, PatroniTimeout, sqlstate_of
 from .guard import (
     CONNECT_TIMEOUT,
     SELECT_WAIT,
@@ -61,6 +62,24 @@ class Route:
     is_lasting: bool = False
     #: The time when the pool started to wait for a member.
     waiting_since: float | None = None
+    #: The process that has opened the pool.
+    process: int | None = None
+
+    @property
+    def is_inherited(self) -> bool:
+        """Whether the pool was opened before a fork. Its threads do not exist here, and its connections belong to the parent."""
+        return self.process not in (None, os.getpid())
+
+    def check_process(self) -> None:
+        """Raises ConfigurationError if the pool is inherited."""
+        if self.is_inherited:
+            raise ConfigurationError("this pool was opened before a fork, and belongs to the parent process. "
+                                     "Create it with open=False, and call open() in each worker", "config")
+
+    def claim(self) -> None:
+        """Records that this process opens the pool."""
+        self.check_process()
+        self.process = os.getpid()
 
     def is_over(self) -> bool:
         """Whether the pool is closed, or its `reconnect_timeout` is over.
@@ -189,15 +208,30 @@ class ConnectionPool(psycopg_pool.ConnectionPool[Connection]):
 
     `host`, `port` and `hostaddr` are ignored, even in the environment or a service file. New connections wait for a member until the pool is closed
     or its `reconnect_timeout` has passed.
+
+    Open the pool after a fork. In a child, a pool that the parent has opened raises ConfigurationError, and `close` has no effect.
     """
 
     def __init__(self, monitor: Monitor, conninfo: str = "", *, select: SelectOptions | None = None,
                  connection_class: type[Connection] = Connection, kwargs: GivenParameters = None, **options: Any) -> None:
         self.route = _route(monitor, select, self, is_async=False)
         super().__init__(conninfo, connection_class=connection_class, kwargs=_with_route(kwargs, self.route), **options)
+        if not self.closed:
+            self.route.claim()
+
+    def open(self, wait: bool = False, timeout: float = 30.0) -> None:
+        """Like in psycopg_pool."""
+        self.route.claim()
+        super().open(wait, timeout)
+
+    def close(self, timeout: float = 5.0) -> None:
+        """Like in psycopg_pool."""
+        if not self.route.is_inherited:
+            super().close(timeout)
 
     def wait(self, timeout: float = 30.0) -> None:
         """Waits until the pool has its first connections."""
+        self.route.check_process()
         with self.route.explaining():
             super().wait(_time_left(time.monotonic() + timeout, self.route))
             if _has_failed(self):
@@ -209,6 +243,7 @@ class ConnectionPool(psycopg_pool.ConnectionPool[Connection]):
 
         Raises PoolTimeout, immediately if waiting does not help.
         """
+        self.route.check_process()
         deadline = time.monotonic() + (self.timeout if timeout is None else timeout)
         while True:
             with self.route.explaining():
@@ -231,9 +266,22 @@ class AsyncConnectionPool(psycopg_pool.AsyncConnectionPool[AsyncConnection]):
                  connection_class: type[AsyncConnection] = AsyncConnection, kwargs: GivenParameters = None, **options: Any) -> None:
         self.route = _route(monitor, select, self, is_async=True)
         super().__init__(conninfo, connection_class=connection_class, kwargs=_with_route(kwargs, self.route), **options)
+        if not self.closed:
+            self.route.claim()
+
+    async def open(self, wait: bool = False, timeout: float = 30.0) -> None:
+        """Like in psycopg_pool."""
+        self.route.claim()
+        await super().open(wait, timeout)
+
+    async def close(self, timeout: float = 5.0) -> None:
+        """Like in psycopg_pool."""
+        if not self.route.is_inherited:
+            await super().close(timeout)
 
     async def wait(self, timeout: float = 30.0) -> None:
         """Like `ConnectionPool.wait`."""
+        self.route.check_process()
         with self.route.explaining():
             await super().wait(_time_left(time.monotonic() + timeout, self.route))
             if _has_failed(self):
@@ -242,6 +290,7 @@ class AsyncConnectionPool(psycopg_pool.AsyncConnectionPool[AsyncConnection]):
 
     async def getconn(self, timeout: float | None = None) -> AsyncConnection:
         """Like `ConnectionPool.getconn`."""
+        self.route.check_process()
         deadline = time.monotonic() + (self.timeout if timeout is None else timeout)
         while True:
             with self.route.explaining():

@@ -6,6 +6,7 @@ import threading
 from collections import deque
 from concurrent.futures import Future
 
+from .fork import notice_fork
 from .model import Event
 
 #: If the queue is full, the oldest event is dropped. Each event has the complete state of its cluster.
@@ -39,10 +40,13 @@ class Subscription:
     def forget_parent(self) -> None:
         """Called after a fork. A thread of the parent may have held the lock."""
         self._lock = threading.RLock()
+        self._waiting = None
+        self._events.clear()  # They would be outdated, without the events that follow them.
         self.end()
 
     def next(self) -> Future[Event | None]:
         """Returns the next event, or None at the end."""
+        notice_fork()
         future: Future[Event | None] = Future()
         with self._lock:
             if self._events or self._is_over:

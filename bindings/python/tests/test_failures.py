@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+import logging
 import os
 import pathlib
 import signal
@@ -196,3 +197,21 @@ def test_a_fork_has_its_own_process(simulator, patctl):
         assert os.waitpid(child, 0)[1] == 0
         assert monitor.is_current(old)
         assert monitor.select().member.name == "pg1"
+
+
+def test_an_exception_from_a_log_handler_does_not_end_the_monitor(simulator, patctl, caplog, capsys):
+    class Failing(logging.Handler):
+        def emit(self, record):
+            raise RuntimeError("the log is full")
+
+    caplog.set_level(logging.INFO, "libpatroni")
+    handler = Failing()
+    logging.getLogger("libpatroni").addHandler(handler)
+    try:
+        with Monitor(simulator.source, "demo", program=patctl) as monitor:
+            monitor.select()
+            simulator.run("kill pg1", "run 30")
+            assert monitor.select(names=["pg2", "pg3"]).member.name != "pg1"
+    finally:
+        logging.getLogger("libpatroni").removeHandler(handler)
+    assert "the log is full" in capsys.readouterr().err

@@ -1,0 +1,135 @@
+"""Monitors and pools in a child process, with the hooks of Python and without them, as under uWSGI."""
+
+import asyncio
+import concurrent.futures
+import ctypes
+import os
+import select
+import signal
+import sys
+import threading
+import time
+import traceback
+import types
+
+import pytest
+from conftest import wait_for
+from postgres import Postgres
+
+from libpatroni import AsyncMonitor, ConfigurationError, Monitor
+
+pytestmark = pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
+
+
+def fork_in_c():
+    time.sleep(0.2)  # Without the hooks, the child hangs if another thread is waiting for the interpreter lock.
+    return ctypes.PyDLL(None).fork()
+
+
+@pytest.fixture(params=[os.fork, fork_in_c], ids=["python", "c"])
+def in_child(request):
+    def run(work):
+        child = request.param()
+        if not child:
+            try:
+                signal.signal(signal.SIGALRM, signal.SIG_DFL)
+                signal.alarm(60)
+                work()
+                os._exit(0)
+            finally:
+                os.write(2, traceback.format_exc().encode())
+                os._exit(1)
+        assert os.waitpid(child, 0)[1] == 0
+
+    return run
+
+
+@pytest.fixture
+def monitor(simulator, patctl):
+    with Monitor(simulator.source, "demo", program=patctl) as made:
+        yield made
+
+
+def test_threads_of_a_child_select_at_the_same_time(monitor, in_child):
+    old = monitor.select()
+
+    def work():
+        with concurrent.futures.ThreadPoolExecutor(8) as threads:
+            selections = list(threads.map(lambda _: monitor.select(), range(8)))
+        assert all(monitor.is_current(one) for one in selections)
+        monitor.close()
+
+    in_child(work)
+    assert monitor.is_current(old)
+
+
+def test_nothing_of_the_parent_is_current_in_a_child(monitor, in_child):
+    old, events = monitor.select(), monitor.events()
+
+    def is_stale():
+        assert not monitor.is_current(old)
+
+    def has_no_events():
+        assert list(events) == []
+
+    def selects_again():
+        monitor.report_error(old)
+        assert monitor.is_current(monitor.select())
+
+    for first_call in (is_stale, has_no_events, selects_again, monitor.close):
+        in_child(first_call)
+    assert monitor.is_current(old)
+    assert monitor.select().member.name == "pg1"
+
+
+def test_a_child_that_only_reads_the_cluster_sees_a_new_primary(simulator, monitor, in_child):
+    monitor.select()
+
+    def work():
+        simulator.run("kill pg1", "run 30")
+        wait_for(lambda: monitor.cluster() and monitor.cluster().writable in ("pg2", "pg3"), 30)
+
+    in_child(work)
+
+
+def test_the_master_of_uwsgi_gets_no_thread(simulator, patctl, monkeypatch, in_child):
+    monkeypatch.setitem(sys.modules, "uwsgi", types.SimpleNamespace(worker_id=lambda: 0))
+    before = set(threading.enumerate())
+    with Monitor(simulator.source, "demo", program=patctl) as monitor:
+        assert set(threading.enumerate()) <= before
+        in_child(monitor.select)
+        assert monitor.select().member.name == "pg1"  # Without a master, the first worker is this process.
+
+
+def test_an_async_monitor_works_in_a_child(simulator, patctl, in_child):
+    monitor = AsyncMonitor(simulator.source, "demo", program=patctl)
+
+    def work():
+        assert asyncio.run(monitor.select()).member.name == "pg1"
+
+    work()
+    in_child(work)
+    asyncio.run(monitor.close())
+
+
+def test_a_pool_belongs_to_the_process_that_opens_it(fake, monkeypatch, in_child):
+    pytest.importorskip("psycopg_pool")
+    from libpatroni.psycopg_pool import ConnectionPool
+
+    server = Postgres()
+    monkeypatch.setenv("FAKE_PORT", str(server.port))
+    monitor = fake("works")
+    unopened = ConnectionPool(monitor, "dbname=app user=app", min_size=1, open=False)
+    with ConnectionPool(monitor, "dbname=app user=app", min_size=1) as pool:
+        pool.wait()
+
+        def work():
+            with pytest.raises(ConfigurationError, match="before a fork"):
+                pool.getconn()
+            pool.close()
+            with unopened:
+                unopened.putconn(unopened.getconn())
+
+        in_child(work)
+        assert not select.select(server.sessions[:1], [], [], 0)[0], "the child has ended the session of its parent"
+    server.close()
