@@ -1,5 +1,6 @@
 // Writes ten rows per second to the primary, through switchovers and failovers:
 //   08_always_write etcd3://10.0.0.1 SCOPE "dbname=app user=app"     (create table written (n int))
+// A row whose result is unknown is reported and not written again, because it may be committed.
 #include <patroni/monitor.hpp>
 #include <patroni/pool_guard.hpp>
 
@@ -9,6 +10,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <string_view>
 #include <sys/socket.h>
 #include <thread>
 
@@ -20,20 +22,30 @@ struct Session {
     std::uint64_t generation = 0;
 };
 
+/// Throws patroni::Failure after 60 seconds without a primary.
 Session connect(patroni::Monitor& monitor, patroni::PoolGuard& guard, const std::string& options) {
-    Session session;
-    session.endpoint = monitor.select({}, std::chrono::seconds(60)).postgres;
-    session.generation = guard.generation(session.endpoint);
-    session.connection.reset(PQconnectdb(("host=" + session.endpoint.host +
-                                          " port=" + std::to_string(session.endpoint.port) +
-                                          " connect_timeout=2 " + options)
-                                             .c_str()));
-    if (PQstatus(session.connection.get()) != CONNECTION_OK) {
+    while (true) {
+        Session session;
+        session.endpoint = monitor.select({}, std::chrono::seconds(60)).postgres;
+        session.generation = guard.generation(session.endpoint);
+        session.connection.reset(PQconnectdb(("host=" + session.endpoint.host +
+                                              " port=" + std::to_string(session.endpoint.port) +
+                                              " connect_timeout=2 " + options)
+                                                 .c_str()));
+        if (PQstatus(session.connection.get()) == CONNECTION_OK) {
+            return session;
+        }
         std::cerr << PQerrorMessage(session.connection.get());
         guard.report_error(session.endpoint, 0, "");
         std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }
-    return session;
+}
+
+/// True if the connection has ended, which can happen after the commit. With any other error, the
+/// server has rejected the statement. 40003 is statement_completion_unknown.
+bool may_be_committed(std::string_view sqlstate) {
+    return sqlstate.empty() || sqlstate.starts_with("08") || sqlstate.starts_with("57P") ||
+           sqlstate == "40003";
 }
 
 }  // namespace
@@ -79,9 +91,14 @@ int main(int argc, char** argv) {
                 std::this_thread::sleep_for(std::chrono::milliseconds(100));
                 continue;
             }
-            const char* sqlstate = PQresultErrorField(result.get(), PG_DIAG_SQLSTATE);
+            const char* field = PQresultErrorField(result.get(), PG_DIAG_SQLSTATE);
+            const std::string_view sqlstate = field != nullptr ? field : "";
             std::cerr << PQerrorMessage(session.connection.get());
-            guard.report_error(session.endpoint, session.generation, sqlstate ? sqlstate : "");
+            guard.report_error(session.endpoint, session.generation, sqlstate);
+            if (may_be_committed(sqlstate)) {
+                std::cerr << "row " << n++ << " may have been committed, so it is not repeated\n";
+            }
+            std::this_thread::sleep_for(std::chrono::milliseconds(50));
             session = connect(monitor, guard, argv[3]);
         }
     } catch (const patroni::Failure& failure) {

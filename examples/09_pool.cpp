@@ -1,5 +1,6 @@
 // A small pool for libpqxx that connects to the primary only. Four threads write with it:
 //   09_pool etcd3://10.0.0.1 SCOPE "dbname=app user=app"             (create table written (n int))
+// A row whose commit has an unknown result is reported and not written again.
 #include <patroni/monitor.hpp>
 #include <patroni/pool_guard.hpp>
 
@@ -11,6 +12,7 @@
 #include <mutex>
 #include <pqxx/pqxx>
 #include <string>
+#include <syncstream>
 #include <sys/socket.h>
 #include <thread>
 #include <vector>
@@ -113,6 +115,52 @@ private:
     const std::string options_;
 };
 
+enum class Written { yes, no, unknown };
+
+/// Writes one row in a transaction. Throws patroni::Failure after 60 seconds without a primary.
+Written write_row(Pool& pool, int n) {
+    Pool::Lent lent;
+    // A transaction that fails before its commit is rolled back, so it can be repeated.
+    Written after_error = Written::no;
+    try {
+        lent = pool.borrow();
+        pqxx::work transaction(*lent.connection);
+        transaction.exec("insert into written values (" + std::to_string(n) + ")");
+        after_error = Written::unknown;
+        transaction.commit();
+    } catch (const pqxx::failure& error) {
+        std::osyncstream(std::cerr) << error.what() << '\n';
+        if (lent.connection) {
+            const auto* sql_error = dynamic_cast<const pqxx::sql_error*>(&error);
+            pool.report(lent, sql_error != nullptr ? sql_error->sqlstate() : "");
+        }
+        return after_error;
+    }
+    std::osyncstream(std::cout) << n << ' ' << lent.endpoint.text() << std::endl;
+    pool.give_back(std::move(lent));
+    return Written::yes;
+}
+
+/// Writes rows until a thread fails. An exception must not leave a thread: that aborts the program.
+void write_rows(Pool& pool, std::atomic<int>& next, std::atomic<bool>& has_failed) {
+    try {
+        for (int n = next++; !has_failed;) {
+            const Written written = write_row(pool, n);
+            if (written == Written::unknown) {
+                std::osyncstream(std::cerr)
+                    << "row " << n << " may have been committed, so it is not repeated\n";
+            }
+            if (written != Written::no) {
+                n = next++;
+            }
+            std::this_thread::sleep_for(std::chrono::milliseconds(50));
+        }
+    } catch (const std::exception& error) {
+        std::osyncstream(std::cerr) << error.what() << '\n';
+        has_failed = true;
+    }
+}
+
 int main(int argc, char** argv) {
     if (argc != 4) {
         std::cerr << "usage: 09_pool SOURCE SCOPE \"LIBPQ OPTIONS\"\n";
@@ -124,38 +172,13 @@ int main(int argc, char** argv) {
         patroni::Monitor monitor{seeds};
         Pool pool(monitor, argv[3]);
         std::atomic<int> next{1};
-        std::mutex output;
-        const auto write = [&] {
-            for (int n = next++;;) {
-                Pool::Lent lent;
-                try {
-                    lent = pool.borrow();
-                    pqxx::work transaction(*lent.connection);
-                    transaction.exec("insert into written values (" + std::to_string(n) + ")");
-                    transaction.commit();
-                    const std::lock_guard lock(output);
-                    std::cout << n << ' ' << lent.endpoint.text() << std::endl;
-                    n = next++;
-                    pool.give_back(std::move(lent));
-                } catch (const pqxx::sql_error& error) {
-                    pool.report(lent, error.sqlstate());
-                } catch (const pqxx::failure&) {
-                    if (lent.connection) {
-                        pool.report(lent, "");
-                    }
-                }
-                std::this_thread::sleep_for(std::chrono::milliseconds(50));
-            }
-        };
-        const std::vector<std::jthread> threads = [&] {
-            std::vector<std::jthread> all;
-            for (int i = 0; i < 4; ++i) {
-                all.emplace_back(write);
-            }
-            return all;
-        }();
+        std::atomic<bool> has_failed{false};
+        std::vector<std::jthread> threads;
+        for (int i = 0; i < 4; ++i) {
+            threads.emplace_back([&] { write_rows(pool, next, has_failed); });
+        }
     } catch (const patroni::Failure& failure) {
         std::cerr << to_line(failure.error()) << '\n';
-        return 1;
     }
+    return 1;  // The threads end only after a failure.
 }

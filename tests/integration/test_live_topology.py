@@ -91,7 +91,9 @@ class LiveTopology(LabTestCase):
             program.stop()
         for name in ("08_always_write", "09_pool"):
             acknowledged = {int(line.split()[0]) for _, line in self.programs[name].lines}
-            stored = {int(line) for line in self.cluster.primary().sql(f"SELECT n FROM s{name}.written").split()}
+            rows = self.cluster.primary().sql(f"SELECT n FROM s{name}.written").split()
+            stored = {int(line) for line in rows}
+            self.assertEqual(len(rows), len(stored), f"{name} has written a row twice")
             self.assertGreater(len(acknowledged), 50)
             self.assertEqual(sorted(acknowledged - stored), [], name)
             self.assertNotIn("read-only", " ".join(line for _, line in self.programs[name].errors))
