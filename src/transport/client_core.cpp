@@ -1,7 +1,9 @@
 #include "transport/client_core.hpp"
 
 #include "base/operation_of.hpp"
+#include "protocol/header_table.hpp"
 #include "protocol/request_text.hpp"
+#include "transport/no_fork.hpp"
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -18,6 +20,8 @@ ClientCore::ClientCore(boost::asio::io_context& context, HttpClient::Options opt
       shared_(SharedParts::of(context)),
       kept_(context, options_.idle_limit) {
     options_.max_connections = std::max<std::size_t>(1, options_.max_connections);
+    const NoFork no_fork;
+    protocol::prepare_header_table();
 }
 
 Operation ClientCore::start(Call call, Callback<void(Result<protocol::Response>)> done) {

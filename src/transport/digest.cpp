@@ -1,6 +1,7 @@
 #include "transport/digest.hpp"
 
 #include "base/text.hpp"
+#include "transport/no_fork.hpp"
 
 #include <openssl/evp.h>
 #include <openssl/rand.h>
@@ -20,6 +21,7 @@ std::string hexadecimal(std::span<const unsigned char> bytes) {
 }
 
 std::optional<std::string> digest(std::string_view text, const EVP_MD* kind) {
+    const NoFork no_fork;
     std::array<unsigned char, EVP_MAX_MD_SIZE> bytes{};
     unsigned int size = 0;
     if (EVP_Digest(text.data(), text.size(), bytes.data(), &size, kind, nullptr) != 1) {
@@ -39,6 +41,7 @@ std::optional<std::string> sha256(std::string_view text) {
 }
 
 std::optional<std::string> random_token() {
+    const NoFork no_fork;
     std::array<unsigned char, 32> bytes{};
     return RAND_bytes(bytes.data(), static_cast<int>(bytes.size())) == 1
                ? std::optional(hexadecimal(bytes))

@@ -20,6 +20,12 @@ IoResult result_of(ssize_t count, Io when_blocked) {
 
 }  // namespace
 
+Stream::~Stream() {
+    if (socket_.is_open()) {
+        ::shutdown(socket_.native_handle(), SHUT_RDWR);
+    }
+}
+
 /// A received byte cannot belong to a request that was not sent yet.
 bool Stream::is_idle() {
     char byte = 0;

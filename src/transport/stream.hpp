@@ -32,7 +32,8 @@ struct IoResult {
 class Stream {
 public:
     explicit Stream(boost::asio::ip::tcp::socket socket) : socket_(std::move(socket)) {}
-    virtual ~Stream() = default;
+    /// Ends the connection even if a child process has inherited the descriptor.
+    virtual ~Stream();
     Stream(const Stream&) = delete;
     Stream& operator=(const Stream&) = delete;
 

@@ -231,6 +231,7 @@ Result<std::shared_ptr<TlsContext>> TlsContext::create(const TlsSettings& settin
 }
 
 Result<void> TlsContext::load(const TlsSettings& settings) {
+    const NoFork no_fork;
     ERR_clear_error();
     context_.reset(SSL_CTX_new(TLS_client_method()));
     if (!context_) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "transport/no_fork.hpp"
+
 #include <patroni/result.hpp>
 #include <patroni/tls_settings.hpp>
 
@@ -16,6 +18,7 @@ template <auto Free>
 struct OpensslFree {
     template <class T>
     void operator()(T* object) const noexcept {
+        const NoFork no_fork;
         Free(object);
     }
 };

@@ -30,6 +30,7 @@ const char* system_ca_file() {
 }
 
 std::shared_ptr<const TlsSettings> or_defaults(const std::shared_ptr<const TlsSettings>& settings) {
+    const NoFork no_fork;
     static const auto defaults = std::make_shared<const TlsSettings>();
     return settings ? settings : defaults;
 }

@@ -1,5 +1,7 @@
 #include "transport/tls_error.hpp"
 
+#include "transport/no_fork.hpp"
+
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
@@ -10,6 +12,7 @@ class TlsCategory final : public std::error_category {
 public:
     const char* name() const noexcept override { return "tls"; }
     std::string message(int value) const override {
+        const NoFork no_fork;
         const char* reason = ERR_reason_error_string(static_cast<unsigned int>(value));
         return reason != nullptr ? reason : "unknown TLS error";
     }
@@ -24,6 +27,7 @@ int reason_of(std::error_code code) {
 }  // namespace
 
 const std::error_category& tls_category() noexcept {
+    const NoFork no_fork;
     static const TlsCategory category;
     return category;
 }

@@ -1,6 +1,7 @@
 #include "transport/tls_stream.hpp"
 
 #include "transport/certificate.hpp"
+#include "transport/no_fork.hpp"
 #include "transport/resolver.hpp"
 #include "transport/tls_error.hpp"
 
@@ -33,8 +34,9 @@ TlsStream::TlsStream(boost::asio::ip::tcp::socket socket_in, std::shared_ptr<Tls
       context_(std::move(context)),
       name_(context_->name_for(address.host)),
       peer_(address.text()),
-      below_(std::move(below)),
-      ssl_(SSL_new(context_->native())) {
+      below_(std::move(below)) {
+    const NoFork no_fork;
+    ssl_.reset(SSL_new(context_->native()));
     bio_state_.fd = socket().native_handle();
     bio_state_.below = below_.get();
     BIO* bio = ssl_ ? new_socket_bio(bio_state_) : nullptr;
@@ -83,16 +85,19 @@ void TlsStream::forget_errors() {
 }
 
 IoResult TlsStream::handshake() {
+    const NoFork no_fork;
     forget_errors();
     return ssl_ ? result_of(SSL_do_handshake(ssl_.get())) : result_of(-1);
 }
 
 IoResult TlsStream::read_some(char* data, std::size_t size) {
+    const NoFork no_fork;
     forget_errors();
     return result_of(SSL_read(ssl_.get(), data, clamped(size)));
 }
 
 IoResult TlsStream::write_some(std::string_view bytes) {
+    const NoFork no_fork;
     forget_errors();
     return result_of(SSL_write(ssl_.get(), bytes.data(), clamped(bytes.size())));
 }
@@ -126,11 +131,13 @@ IoResult TlsStream::result_of(int returned) {
 }
 
 std::optional<ValidityPeriod> TlsStream::certificate() const {
+    const NoFork no_fork;
     return validity_of(SSL_get0_peer_certificate(ssl_.get()));
 }
 
 /// If the server's certificate was refused, OpenSSL's error does not say why.
 std::string TlsStream::tls_failure() const {
+    const NoFork no_fork;
     const long verdict = ssl_ ? SSL_get_verify_result(ssl_.get()) : X509_V_OK;
     if (!context_->verifies() || verdict == X509_V_OK) {
         return explain_tls_error(failure_, context_->has_certificate());
@@ -144,6 +151,7 @@ std::string TlsStream::tls_failure() const {
 
 /// Does not wait for the server's close_notify.
 void TlsStream::send_close_notify() {
+    const NoFork no_fork;
     if (ssl_ && !is_broken_ && SSL_is_init_finished(ssl_.get()) != 0) {
         ERR_clear_error();
         SSL_shutdown(ssl_.get());
