@@ -39,6 +39,18 @@
 // - Traces and other functions in options are called on the loop's thread. They must not call the
 //   library.
 //
+// Exceptions
+// - An exception from a handler leaves the `run()` of its executor, as usual in Asio. It does not
+//   affect the library.
+// - An exception from a trace or from the function of `PoolGuard::on_clear` is discarded, and the
+//   loop continues.
+//
+// fork
+// - An AsioLoop and its objects belong to the process that created them; see Runtime. A child may
+//   destroy its copies, and create a new AsioLoop.
+// - In the child, a new operation completes with an Error of kind `config`, and a constructor with
+//   an inherited AsioLoop throws that Failure. Operations from before the fork never complete.
+//
 // Boost versions
 // - No Boost type crosses the library's ABI. With a shared libpatroni, the program may use another
 //   Boost version.
@@ -70,7 +82,7 @@ namespace [[gnu::visibility("default")]] patroni {
 /// thread. It ends with the last copy and the last object that uses it.
 class AsioLoop {
 public:
-    AsioLoop() : thread_(std::make_shared<asio_detail::Thread>()) {}
+    AsioLoop() : thread_(asio_detail::Thread::create()) {}
 
 private:
     friend class AsioMember;

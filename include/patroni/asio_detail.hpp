@@ -47,6 +47,15 @@ public:
         thread_.join();
     }
 
+    /// A child process never destroys the object, because it does not have the thread.
+    static std::shared_ptr<Thread> create() {
+        return {new Thread(), [](Thread* thread) {
+                    if (!thread->runtime_.is_inherited()) {
+                        delete thread;
+                    }
+                }};
+    }
+
     Runtime& runtime() noexcept { return runtime_; }
 
     /// Runs `work` on the thread and waits for it. Rethrows its exceptions.
@@ -72,8 +81,9 @@ private:
         while (!stopping_) {
             try {
                 runtime_.run_until_stopped();
-            } catch (const std::exception&) {
-                // Out of memory. The affected operation was dropped, and its handler was notified.
+            } catch (...) {
+                // A function of the user has thrown, which has no effect. Or memory has run out:
+                // the affected operation was dropped, and its handler was notified.
                 continue;
             }
         }
@@ -195,6 +205,11 @@ public:
         using State = Pending<T, Kept, std::decay_t<decltype(executor)>>;
         auto slot = boost::asio::get_associated_cancellation_slot(handler);
         const auto state = std::make_shared<State>(std::forward<Handler>(handler), executor);
+        if (thread_->runtime().is_inherited()) {
+            return state->complete(error_of(
+                ErrorKind::config,
+                "this AsioLoop belongs to the parent process. Create a new one after fork()"));
+        }
         if (slot.is_connected()) {
             listen(slot, state);
         }
@@ -215,7 +230,8 @@ private:
                 heeded = heeded | cancellation_type::total;
             }
             const auto alive = thread.lock();
-            if (alive == nullptr || (type & heeded) == cancellation_type::none) {
+            if (alive == nullptr || alive->runtime().is_inherited() ||
+                (type & heeded) == cancellation_type::none) {
                 return;
             }
             alive->runtime().post([weak] {
@@ -249,6 +265,10 @@ public:
     Hosted(const Hosted&) = delete;
     Hosted& operator=(const Hosted&) = delete;
     ~Hosted() {
+        if (thread_->runtime().is_inherited()) {
+            [[maybe_unused]] const Object* abandoned = object_.release();
+            return;
+        }
         thread_->call([this] { object_.reset(); });
     }
 

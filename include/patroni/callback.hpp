@@ -11,6 +11,9 @@ namespace [[gnu::visibility("default")]] patroni {
 /// It accepts any function object, even a move-only one such as a lambda that holds a
 /// `std::unique_ptr`. A Callback can be moved but not copied, like `std::move_only_function` of
 /// C++23. Calling an empty one is undefined behavior.
+///
+/// A callback may throw. The library keeps working; Runtime and Monitor describe where the
+/// exception goes.
 template <class Signature>
 class Callback;
 

@@ -56,6 +56,8 @@ struct CallOptions {
 /// Blocking calls run the member's own event loop on the calling thread. Several threads may use
 /// such a member; their calls wait for each other. `start` needs a member on a Runtime, which may
 /// be used only on the Runtime's thread.
+///
+/// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
 class Member {
 public:
     /// `url` is `host[:port]` or a URL. The default port is 8008. Throws Failure (config) if it is

@@ -42,7 +42,7 @@ struct GroupReply : Reply<T> {
 /// queried immediately. If it is slow, the next one is queried in parallel. The first successful
 /// response cancels the other requests. Each member is queried at most once.
 ///
-/// Threads and event loops work as for Member.
+/// Threads, event loops, exceptions and `fork` work as for Member.
 class MemberGroup {
 public:
     /// Duplicate members are ignored. Throws Failure (config) if `members` is empty.

@@ -55,6 +55,14 @@ struct MonitorOptions {
 /// A monitor runs on its own thread or on the caller's Runtime. All functions are thread-safe.
 /// Callbacks are called on the monitor's thread, one at a time, and never from within the function
 /// that registers them.
+///
+/// An exception from a callback or from the trace does not disturb the monitor. All callbacks get
+/// the current event and later ones, including the callback that has thrown. On a Runtime, `run()`
+/// throws the exception. A monitor with its own thread discards it and writes a line to the trace.
+///
+/// After `fork`, the monitor belongs to the parent; see Runtime. In the child, `topology` returns
+/// nullptr, and the other functions throw Failure (config). The child may destroy its copy, and
+/// create a new monitor.
 class Monitor {
 public:
     /// Runs on its own thread. `source` is a URL as for Client. Throws Failure (config, unsupported
@@ -71,7 +79,8 @@ public:
     Monitor& operator=(const Monitor&) = delete;
 
     /// The latest view of a cluster. An empty `scope` means the only cluster. Without a `group`, a
-    /// Citus cluster returns its coordinator. nullptr if nothing is known about the cluster yet.
+    /// Citus cluster returns its coordinator. nullptr if nothing is known about the cluster yet,
+    /// and in a child process.
     std::shared_ptr<const Topology> topology(std::string_view scope = {},
                                              std::optional<int> group = std::nullopt) const;
 

@@ -14,7 +14,8 @@ public:
     explicit Operation(std::function<void()> cancel) : cancel_(std::move(cancel)) {}
 
     /// Ends the operation with an Error of kind `cancelled`. The callback is called soon, but never
-    /// from within this function. No effect if the operation has ended.
+    /// from within this function. No effect if the operation has ended, or in a child process after
+    /// `fork`.
     void cancel() {
         if (cancel_) {
             cancel_();

@@ -44,6 +44,8 @@ struct StoreOptions {
 /// Blocking functions run the store's own event loop on the calling thread. Several threads may use
 /// such a store; their calls wait for each other. The `start_` functions need a store on a Runtime,
 /// which may be used only on the Runtime's thread.
+///
+/// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
 class Store {
 public:
     static constexpr std::chrono::milliseconds default_timeout{10000};

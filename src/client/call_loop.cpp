@@ -23,6 +23,8 @@ CallLoop::CallLoop(Runtime* runtime, transport::HttpClient::Options options) try
     : own_(runtime == nullptr ? std::make_unique<Runtime>() : nullptr),
       runtime_(runtime == nullptr ? *own_ : *runtime),
       options_(std::move(options)) {
+    refuse_if_inherited(runtime_.impl().owner());
+    options_.trace = user_callback(runtime_, std::move(options_.trace));
     // Asio opens its file descriptors with the first timer. Fail here, not within a call.
     const boost::asio::steady_timer first(context());
     http_.emplace(context(), options_);
@@ -35,6 +37,7 @@ boost::asio::io_context& CallLoop::context() const {
 }
 
 void CallLoop::require_runtime() const {
+    refuse_if_inherited(owner_);
     if (is_own()) {
         refuse("functions with a callback need an object that was created on a Runtime");
     }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "client/inherited.hpp"
+#include "client/user_callback.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
@@ -21,19 +23,24 @@ namespace patroni {
 /// Runtime of the user, `block` runs an own loop on the calling thread, one thread at a time. With
 /// one, only the functions with a callback (`begin`) are available.
 ///
+/// Both refuse to work in a child process. Exceptions of the trace and of the callback of `begin`
+/// do not unwind through the library; see `user_callback`.
+///
 /// The destructor drops pending operations without calling their callbacks.
 class CallLoop {
 public:
     /// `runtime` is nullptr for an own loop; otherwise it must outlive this object. Throws Failure
-    /// (limit) if the process has too many open files.
+    /// (limit) if the process has too many open files, or (config) if `runtime` is inherited.
     CallLoop(Runtime* runtime, transport::HttpClient::Options options);
 
     Runtime& runtime() noexcept { return runtime_; }
+    const OwningProcess& owner() const noexcept { return owner_; }
     bool is_own() const noexcept { return own_ != nullptr; }
     const std::function<void(std::string_view)>& trace() const noexcept { return options_.trace; }
     transport::HttpClient& http() noexcept { return *http_; }
 
-    /// Throws Failure (config) without a Runtime of the user: no thread would run the loop.
+    /// Throws Failure (config) without a Runtime of the user: no thread would run the loop. Also
+    /// throws in a child process.
     void require_runtime() const;
 
     /// Expires when the pending operations are dropped.
@@ -58,6 +65,7 @@ private:
     [[noreturn]] static void refuse(const char* message);
     static Error cancelled_early();
 
+    OwningProcess owner_;
     std::unique_ptr<Runtime> own_;
     Runtime& runtime_;
     transport::HttpClient::Options options_;
@@ -69,6 +77,7 @@ private:
 
 template <class T, class Start>
 T CallLoop::block(Start start, const std::function<void()>& reset) {
+    refuse_if_inherited(owner_);
     if (!is_own()) {
         refuse("this object was created on a Runtime: use the functions with a callback");
     }
@@ -79,6 +88,7 @@ T CallLoop::block(Start start, const std::function<void()>& reset) {
         if (reset) {
             reset();
         }
+        runtime_.impl().forget_exceptions();
     }
     interrupted_ = true;
     const auto answer = std::make_shared<std::optional<Result<T>>>();
@@ -100,6 +110,7 @@ Operation CallLoop::begin(Callback<void(Result<T>)> done, Start start) {
         bool cancelled = false;
     };
     auto state = std::make_shared<State>();
+    done = user_callback(runtime_, std::move(done));
     runtime_.post(
         [alive = alive(), state, done = std::move(done), start = std::move(start)]() mutable {
             if (alive.expired()) {
@@ -110,10 +121,11 @@ Operation CallLoop::begin(Callback<void(Result<T>)> done, Start start) {
             }
             state->operation = start(std::move(done));
         });
-    return Operation([state] {
+    const auto cancel = [state] {
         state->cancelled = true;
         state->operation.cancel();
-    });
+    };
+    return only_for(owner_, Operation(cancel));
 }
 
 }  // namespace patroni

@@ -32,6 +32,7 @@ public:
           caller_(loop_.http(), make_member_access(std::move(origin), options)) {}
 
     CallLoop& loop() noexcept { return loop_; }
+    const OwningProcess& owner() const noexcept { return loop_.owner(); }
     const Origin& origin() const noexcept { return caller_.access().origin; }
     std::optional<Version> version() const { return caller_.version(); }
 
@@ -64,9 +65,17 @@ Member::Member(Origin origin, MemberOptions options)
     : impl_(std::make_unique<Impl>(nullptr, std::move(origin), options)) {}
 Member::Member(Runtime& runtime, Origin origin, MemberOptions options)
     : impl_(std::make_unique<Impl>(&runtime, std::move(origin), options)) {}
-Member::~Member() = default;
 Member::Member(Member&&) noexcept = default;
-Member& Member::operator=(Member&&) noexcept = default;
+
+Member::~Member() {
+    abandon_if_inherited(impl_);
+}
+
+Member& Member::operator=(Member&& other) noexcept {
+    abandon_if_inherited(impl_);
+    impl_ = std::move(other.impl_);
+    return *this;
+}
 
 const Origin& Member::origin() const {
     return impl_->origin();

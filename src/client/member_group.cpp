@@ -46,6 +46,7 @@ public:
     }
 
     CallLoop& loop() noexcept { return loop_; }
+    const OwningProcess& owner() const noexcept { return loop_.owner(); }
 
     Operation start(const rest::AnyRequest& request, GroupOptions options, Done done) {
         // Several members could carry out a command that changes something.
@@ -97,9 +98,17 @@ MemberGroup::MemberGroup(std::vector<Origin> members, MemberOptions options)
     : impl_(std::make_unique<Impl>(nullptr, std::move(members), options)) {}
 MemberGroup::MemberGroup(Runtime& runtime, std::vector<Origin> members, MemberOptions options)
     : impl_(std::make_unique<Impl>(&runtime, std::move(members), options)) {}
-MemberGroup::~MemberGroup() = default;
 MemberGroup::MemberGroup(MemberGroup&&) noexcept = default;
-MemberGroup& MemberGroup::operator=(MemberGroup&&) noexcept = default;
+
+MemberGroup::~MemberGroup() {
+    abandon_if_inherited(impl_);
+}
+
+MemberGroup& MemberGroup::operator=(MemberGroup&& other) noexcept {
+    abandon_if_inherited(impl_);
+    impl_ = std::move(other.impl_);
+    return *this;
+}
 
 template <class Request>
 GroupReply<typename Request::Data> MemberGroup::first_good(Request request, GroupOptions options) {

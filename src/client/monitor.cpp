@@ -30,6 +30,13 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
                                        {options.planned_hold, options.hold_limit}});
     post([](ClusterWatcher& watcher) { watcher.start(); });
     if (own_) {
+        own_->impl().on_discarded_exception = [this, is_tracing = false]() mutable {
+            // The trace itself may throw, which leads here again.
+            if (loop_.trace() && !std::exchange(is_tracing, true)) {
+                loop_.trace()("a callback has thrown an exception, and the Monitor continues");
+                is_tracing = false;
+            }
+        };
         try {
             thread_ = std::thread([this] { runtime_.run_until_stopped(); });
         } catch (const std::system_error& reason) {
@@ -48,6 +55,9 @@ Monitor::Impl::~Impl() {
         runtime_.post([this] { runtime_.stop(); });
         thread_.join();
     }
+    if (own_) {
+        own_->impl().on_discarded_exception = nullptr;  // It uses `loop_`, which ends first.
+    }
     watcher_->stop();
 }
 
@@ -65,7 +75,7 @@ Operation Monitor::Impl::add(Arguments... arguments) const {
             watcher.remove(state->number);
         }
     });
-    return Operation([&runtime = runtime_, weak = std::weak_ptr(watcher_), state] {
+    const auto cancel = [&runtime = runtime_, weak = std::weak_ptr(watcher_), state] {
         if (weak.expired()) {
             return;
         }
@@ -75,7 +85,8 @@ Operation Monitor::Impl::add(Arguments... arguments) const {
                 watcher->remove(state->number);
             }
         });
-    });
+    };
+    return only_for(owner(), Operation(cancel));
 }
 
 Monitor::Monitor(std::string_view source, MonitorOptions options)
@@ -84,14 +95,21 @@ Monitor::Monitor(Seeds seeds, MonitorOptions options)
     : impl_(std::make_unique<Impl>(nullptr, std::move(seeds), std::move(options))) {}
 Monitor::Monitor(Runtime& runtime, Seeds seeds, MonitorOptions options)
     : impl_(std::make_unique<Impl>(&runtime, std::move(seeds), std::move(options))) {}
-Monitor::~Monitor() = default;
+
+Monitor::~Monitor() {
+    abandon_if_inherited(impl_);
+}
 
 std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
                                                   std::optional<int> group) const {
+    if (impl_->owner().is_inherited()) {
+        return nullptr;
+    }
     return impl_->watcher().topology(std::string(scope), group);
 }
 
 Selection Monitor::select(Selector selector, std::chrono::milliseconds wait) {
+    refuse_if_inherited(impl_->owner());
     if (impl_->running_in_this_thread()) {
         throw Failure(Error{.kind = ErrorKind::config,
                             .message = "Monitor::select cannot wait in a callback: use "
@@ -112,11 +130,13 @@ Selection Monitor::select(Selector selector, std::chrono::milliseconds wait) {
 
 Operation Monitor::start_select(Selector selector, std::chrono::milliseconds wait,
                                 Callback<void(Result<Selection>)> done) {
-    return impl_->add(std::move(selector), wait, std::move(done));
+    refuse_if_inherited(impl_->owner());
+    return impl_->add(std::move(selector), wait, user_callback(impl_->runtime(), std::move(done)));
 }
 
 Operation Monitor::start_events(Callback<void(const TopologyEvent&)> listener) {
-    return impl_->add(std::move(listener));
+    refuse_if_inherited(impl_->owner());
+    return impl_->add(user_callback(impl_->runtime(), std::move(listener)));
 }
 
 }  // namespace patroni

@@ -18,6 +18,8 @@ public:
     Impl(Runtime* runtime, Seeds seeds, MonitorOptions options);
     ~Impl();
 
+    Runtime& runtime() const noexcept { return runtime_; }
+    const OwningProcess& owner() const noexcept { return loop_.owner(); }
     ClusterWatcher& watcher() const noexcept { return *watcher_; }
     bool running_in_this_thread() const noexcept { return runtime_.running_in_this_thread(); }
 

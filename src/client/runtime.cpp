@@ -1,3 +1,4 @@
+#include "client/inherited.hpp"
 #include "client/runtime_impl.hpp"
 
 #include <patroni/runtime.hpp>
@@ -9,35 +10,74 @@ namespace patroni {
 
 namespace asio = boost::asio;
 
-Runtime::Runtime() : impl_(std::make_unique<Impl>()) {}
-Runtime::~Runtime() = default;
+namespace {
 
-/// A stopped io_context does nothing until it is restarted.
+template <class Run>
+void run_loop(Runtime::Impl& runtime, Run run) {
+    refuse_if_inherited(runtime.owner());
+    runtime.rethrow_exception();  // Several callbacks of one step may have thrown.
+    runtime.context.restart();    // A stopped io_context does nothing.
+    run();
+    runtime.rethrow_exception();
+}
+
+}  // namespace
+
+void Runtime::Impl::on_callback_exception(std::exception_ptr exception) {
+    if (on_discarded_exception) {
+        return on_discarded_exception();
+    }
+    exceptions_.push_back(std::move(exception));
+    context.stop();
+}
+
+void Runtime::Impl::rethrow_exception() {
+    if (exceptions_.empty()) {
+        return;
+    }
+    const std::exception_ptr oldest = exceptions_.front();
+    exceptions_.pop_front();
+    std::rethrow_exception(oldest);
+}
+
+Runtime::Runtime() : impl_(std::make_unique<Impl>()) {}
+
+Runtime::~Runtime() {
+    abandon_if_inherited(impl_);
+}
+
 void Runtime::run() {
-    impl_->context.restart();
-    impl_->context.run();
+    run_loop(*impl_, [this] { impl_->context.run(); });
 }
 
 void Runtime::run_for(std::chrono::milliseconds limit) {
-    impl_->context.restart();
-    impl_->context.run_for(limit);
+    run_loop(*impl_, [this, limit] { impl_->context.run_for(limit); });
 }
 
 void Runtime::run_until_stopped() {
-    const auto guard = asio::make_work_guard(impl_->context);
-    run();
+    run_loop(*impl_, [this] {
+        const auto guard = asio::make_work_guard(impl_->context);
+        impl_->context.run();
+    });
 }
 
 void Runtime::stop() {
-    impl_->context.stop();
+    if (!is_inherited()) {
+        impl_->context.stop();
+    }
 }
 
 void Runtime::post(Callback<void()> work) {
+    refuse_if_inherited(impl_->owner());
     asio::post(impl_->context, [work = std::move(work)]() mutable { work(); });
 }
 
 bool Runtime::running_in_this_thread() const noexcept {
     return impl_->context.get_executor().running_in_this_thread();
+}
+
+bool Runtime::is_inherited() const noexcept {
+    return impl_->owner().is_inherited();
 }
 
 }  // namespace patroni

@@ -1,9 +1,14 @@
 #pragma once
 
+#include "base/owning_process.hpp"
+
+#include <patroni/callback.hpp>
 #include <patroni/runtime.hpp>
 
 #include <boost/asio/io_context.hpp>
 
+#include <exception>
+#include <list>
 #include <memory>
 #include <vector>
 
@@ -14,9 +19,24 @@ struct SharedStore;
 /// Keeps Asio out of the public header.
 class [[gnu::visibility("hidden")]] Runtime::Impl {
 public:
+    const OwningProcess& owner() const noexcept { return owner_; }
+
+    /// Keeps the exception for `rethrow_exception`, and stops the loop after the current step.
+    void on_callback_exception(std::exception_ptr exception);
+    /// Throws the oldest exception that is kept, if there is one.
+    void rethrow_exception();
+    void forget_exceptions() noexcept { exceptions_.clear(); }
+
     boost::asio::io_context context{1};
     /// See `open_store`.
     std::vector<std::weak_ptr<SharedStore>> stores;
+    /// For a loop without a caller that could catch exceptions of callbacks. If set, it is called
+    /// instead of keeping one, and the loop continues.
+    Callback<void()> on_discarded_exception;
+
+private:
+    OwningProcess owner_;
+    std::list<std::exception_ptr> exceptions_;
 };
 
 }  // namespace patroni

@@ -58,6 +58,7 @@ public:
     }
 
     CallLoop& loop() noexcept { return loop_; }
+    const OwningProcess& owner() const noexcept { return loop_.owner(); }
 
     std::string path(std::string_view scope, std::optional<int> group) const {
         if (!has_plain_parts(scope)) {
@@ -153,13 +154,13 @@ public:
             runtime.impl().context, loop_.alive(),
             discovery::ClusterMirror(seeds_.name_space, std::string(scope), options.raw,
                                      backend_->removal_hold()),
-            options.silence, std::move(on_event));
+            options.silence, user_callback(runtime, std::move(on_event)));
         runtime.post([this, alive = loop_.alive(), watch] {
             if (!alive.expired()) {
                 watch->start(*backend_);
             }
         });
-        return operation_of(watch);
+        return only_for(owner(), operation_of(watch));
     }
 
     StoreWrite removal(std::string_view scope, std::optional<int> group) const {
@@ -212,9 +213,17 @@ Store::Store(Seeds seeds, StoreOptions options)
     : impl_(std::make_unique<Impl>(nullptr, std::move(seeds), std::move(options))) {}
 Store::Store(Runtime& runtime, Seeds seeds, StoreOptions options)
     : impl_(std::make_unique<Impl>(&runtime, std::move(seeds), std::move(options))) {}
-Store::~Store() = default;
 Store::Store(Store&&) noexcept = default;
-Store& Store::operator=(Store&&) noexcept = default;
+
+Store::~Store() {
+    abandon_if_inherited(impl_);
+}
+
+Store& Store::operator=(Store&& other) noexcept {
+    abandon_if_inherited(impl_);
+    impl_ = std::move(other.impl_);
+    return *this;
+}
 
 std::string Store::path(std::string_view scope, std::optional<int> group) const {
     return impl_->path(scope, group);

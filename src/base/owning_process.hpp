@@ -1,0 +1,17 @@
+#pragma once
+
+#include <unistd.h>
+
+namespace patroni {
+
+/// Remembers the process that created an object. It needs no hook of `fork`.
+class OwningProcess {
+public:
+    /// True in a child process, which has only a copy of the object.
+    bool is_inherited() const noexcept { return ::getpid() != id_; }
+
+private:
+    pid_t id_ = ::getpid();
+};
+
+}  // namespace patroni

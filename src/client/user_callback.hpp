@@ -1,0 +1,33 @@
+#pragma once
+
+#include "client/runtime_impl.hpp"
+
+#include <patroni/runtime.hpp>
+
+#include <exception>
+#include <utility>
+
+namespace patroni {
+
+/// Wraps a Callback or std::function of the user, so that its exceptions never unwind through the
+/// library. They go to `Runtime::Impl::on_callback_exception`. An empty function stays empty.
+template <class Function>
+Function user_callback(Runtime& runtime, Function function) {
+    if (!function) {
+        return function;
+    }
+    return [impl = &runtime.impl(), function = std::move(function)](auto&&... arguments) mutable {
+        Runtime::Impl& loop = *impl;  // The function may destroy this closure.
+        try {
+            function(std::forward<decltype(arguments)>(arguments)...);
+        } catch (...) {
+            std::exception_ptr exception = std::current_exception();
+            if (!exception) {
+                throw;  // The thread is being cancelled.
+            }
+            loop.on_callback_exception(std::move(exception));
+        }
+    };
+}
+
+}  // namespace patroni
