@@ -23,6 +23,14 @@ struct PoolClear {
     std::string reason;  ///< For people.
 };
 
+/// Options of a PoolGuard.
+struct PoolGuardOptions {
+    /// If true, each call of `PoolGuard::generation` returns a new number. When PostgreSQL ends one
+    /// session, the other connections then stay current. Such numbers cannot be compared with each
+    /// other for equality, or with `TopologyMember::generation`.
+    bool generation_per_connection = false;
+};
+
 /// Detects stale connections in a pool. A session does not notice that its server is no longer the
 /// primary. It then stays read-only, or its writes are lost. Any pool can use a guard:
 ///
@@ -33,18 +41,27 @@ struct PoolClear {
 ///
 /// Endpoints are those of `Selection::postgres`. All functions are thread-safe and fast. The
 /// Monitor must outlive the guard.
+///
+/// After `fork`, the guard belongs to the parent. In the child, no connection is current,
+/// `generation` returns 0, and the other functions have no effect. A guard for an inherited Monitor
+/// cannot be created: Failure (config).
 class PoolGuard {
 public:
     /// `selector` describes the members of the pool. With target `primary`, the guard protects
     /// writes. For replicas it only uses reported errors, because read sessions stay valid after a
     /// role change.
     PoolGuard(Monitor& monitor, Selector selector);
+    PoolGuard(Monitor& monitor, Selector selector, PoolGuardOptions options);
     ~PoolGuard();
     PoolGuard(const PoolGuard&) = delete;
     PoolGuard& operator=(const PoolGuard&) = delete;
 
     /// Call this before you open a connection, and store the result with it. 0: the server does not
     /// accept writes, and the connection is never current.
+    ///
+    /// The result stays the same until the connections to this server become stale. For the
+    /// primary, it equals `TopologyMember::generation` until a reported error or an announced stop
+    /// has cleared the pool. See also `PoolGuardOptions::generation_per_connection`.
     std::uint64_t generation(const HostPort& endpoint) const;
 
     /// True if the connection may still be used.
@@ -53,7 +70,8 @@ public:
     /// `clear` is called on the monitor's thread when connections become stale, before the event
     /// for the next primary. A new function replaces the old one. This function and the destructor
     /// wait for a running call. So do not call them from `clear`, or while you hold a lock that
-    /// `clear` needs.
+    /// `clear` needs. An exception from `clear` is handled as for any callback of the Monitor. The
+    /// connections are stale anyway, and the call is not repeated.
     void on_clear(Callback<void(const PoolClear&)> clear);
 
     /// Reports the SQLSTATE of a failed connection, or "" if the socket failed. After a failed
@@ -61,8 +79,9 @@ public:
     /// not respond. Errors that do not affect the connection, such as a statement timeout, are
     /// ignored.
     ///
-    /// If PostgreSQL has terminated a session (57P01), this generation is stale. After a second one
-    /// within 10 seconds, all connections to the server are stale, because it is shutting down.
+    /// If PostgreSQL has ended a session (57P01, or a timeout of the session), this generation is
+    /// stale. With `generation_per_connection`, that is one connection. A second 57P01 within 10
+    /// seconds then makes all connections to the server stale, because it is shutting down.
     void report_error(const HostPort& endpoint, std::uint64_t generation,
                       std::string_view sqlstate);
 

@@ -51,12 +51,12 @@ constexpr std::size_t k_max_ended = 1000;
 
 }  // namespace
 
-/// Shared by the guard and its callbacks. Here a generation is the number of a connection, in the
-/// order in which the connections to one server were opened.
+/// Shared by the guard and its callbacks. The generations of one server from `first` to `last` are
+/// current. Without `generation_per_connection`, that is always one generation.
 class PoolGuard::State {
 public:
-    State(Monitor& monitor, Selector selector)
-        : monitor_(monitor), selector_(std::move(selector)) {}
+    State(Monitor& monitor, Selector selector, PoolGuardOptions options)
+        : monitor_(monitor), selector_(std::move(selector)), options_(options) {}
 
     std::uint64_t generation(const HostPort& endpoint) {
         const std::lock_guard lock(mutex_);
@@ -66,7 +66,8 @@ public:
         if (is_draining || (is_for_writes() && (member == nullptr || !member->writable))) {
             return 0;
         }
-        return ++connections_to(member, endpoint).last;
+        Connections& connections = connections_to(member, endpoint);
+        return options_.generation_per_connection ? ++connections.last : connections.last;
     }
 
     bool is_current(const HostPort& endpoint, std::uint64_t generation) {
@@ -116,6 +117,10 @@ public:
         if (connections == nullptr) {
             return std::nullopt;
         }
+        if (!options_.generation_per_connection) {
+            clear(*connections, generation);
+            return generation;
+        }
         const bool is_first_error = connections->ended.insert(generation).second;
         bool is_server_down = meaning == Meaning::lost && is_first_error;
         std::uint64_t stale = connections->last;
@@ -146,10 +151,13 @@ public:
     }
 
     bool is_for_writes() const { return selector_.target == Selector::Target::primary; }
+    const OwningProcess& owner() const noexcept { return owner_; }
     Monitor& monitor() noexcept { return monitor_; }
     const Selector& selector() const noexcept { return selector_; }
 
     Operation events;
+    /// In a child process, the state owns itself so that it is never destroyed.
+    std::shared_ptr<State> abandoned;
 
 private:
     struct Termination {
@@ -174,12 +182,26 @@ private:
     /// All connections are stale if the member has a new generation.
     Connections& connections_to(const TopologyMember* member, const HostPort& endpoint) {
         Connections& connections = connections_[endpoint];
-        if (is_for_writes() && member != nullptr &&
-            std::exchange(connections.member_generation, member->generation) !=
-                member->generation) {
-            clear(connections, connections.last);
+        if (is_for_writes() && member != nullptr) {
+            follow_member(connections, member->generation);
+        }
+        if (!options_.generation_per_connection) {
+            connections.last = connections.first;
         }
         return connections;
+    }
+
+    void follow_member(Connections& connections, std::uint64_t now) const {
+        const std::uint64_t before = std::exchange(connections.member_generation, now);
+        if (now == before) {
+            return;
+        }
+        if (options_.generation_per_connection) {
+            return clear(connections, connections.last);
+        }
+        // Keeps in step with the member. Its generation starts over if the cluster is recreated.
+        const std::uint64_t steps = now > before ? now - before : 1;
+        clear(connections, connections.first + steps - 1);
     }
 
     /// nullptr: all connections of this generation are stale.
@@ -212,8 +234,10 @@ private:
         return nullptr;
     }
 
+    OwningProcess owner_;
     Monitor& monitor_;
     const Selector selector_;
+    const PoolGuardOptions options_;
     std::mutex mutex_;
     std::map<HostPort, Connections> connections_;
     std::mutex calling_;  ///< Held while `clear_` is called.
@@ -221,7 +245,10 @@ private:
 };
 
 PoolGuard::PoolGuard(Monitor& monitor, Selector selector)
-    : state_(std::make_shared<State>(monitor, std::move(selector))) {
+    : PoolGuard(monitor, std::move(selector), PoolGuardOptions()) {}
+
+PoolGuard::PoolGuard(Monitor& monitor, Selector selector, PoolGuardOptions options)
+    : state_(std::make_shared<State>(monitor, std::move(selector), options)) {
     state_->events =
         monitor.start_events([weak = std::weak_ptr(state_)](const TopologyEvent& event) {
             if (const auto state = weak.lock()) {
@@ -231,26 +258,33 @@ PoolGuard::PoolGuard(Monitor& monitor, Selector selector)
 }
 
 PoolGuard::~PoolGuard() {
+    if (state_->owner().is_inherited()) {
+        State& state = *state_;
+        state.abandoned = std::move(state_);
+        return;
+    }
     state_->set_clear(nullptr);
     state_->events.cancel();
 }
 
 std::uint64_t PoolGuard::generation(const HostPort& endpoint) const {
-    return state_->generation(endpoint);
+    return state_->owner().is_inherited() ? 0 : state_->generation(endpoint);
 }
 
 bool PoolGuard::is_current(const HostPort& endpoint, std::uint64_t generation) const {
-    return state_->is_current(endpoint, generation);
+    return !state_->owner().is_inherited() && state_->is_current(endpoint, generation);
 }
 
 void PoolGuard::on_clear(Callback<void(const PoolClear&)> clear) {
-    state_->set_clear(std::move(clear));
+    if (!state_->owner().is_inherited()) {
+        state_->set_clear(user_callback(state_->monitor().impl_->runtime(), std::move(clear)));
+    }
 }
 
 void PoolGuard::report_error(const HostPort& endpoint, std::uint64_t generation,
                              std::string_view sqlstate) {
     const Meaning meaning = meaning_of(generation, sqlstate, state_->is_for_writes());
-    if (meaning == Meaning::nothing) {
+    if (meaning == Meaning::nothing || state_->owner().is_inherited()) {
         return;
     }
     auto& monitor = *state_->monitor().impl_;

@@ -322,7 +322,7 @@ TEST(PoolGuard, KeepsOtherConnectionsWhenOneSessionIsTerminated) {
     Simulator sim;
     sim.add_cluster({});
     Monitor monitor{store_of(sim)};
-    PoolGuard guard(monitor, {});
+    PoolGuard guard(monitor, {}, {.generation_per_connection = true});
     const HostPort primary = monitor.select({}, seconds(5)).postgres;
     std::promise<PoolClear> cleared;
     guard.on_clear([&](const PoolClear& clear) { cleared.set_value(clear); });
@@ -346,7 +346,7 @@ TEST(PoolGuard, DetectsAShutdownWithASharedGeneration) {
     Simulator sim;
     sim.add_cluster({});
     Monitor monitor{store_of(sim)};
-    PoolGuard guard(monitor, {});
+    PoolGuard guard(monitor, {}, {.generation_per_connection = true});
     const HostPort primary = monitor.select({}, seconds(5)).postgres;
     std::promise<PoolClear> cleared;
     guard.on_clear([&](const PoolClear& clear) { cleared.set_value(clear); });
@@ -360,7 +360,7 @@ TEST(PoolGuard, KeepsOtherConnectionsWhenPostgresEndsOneSession) {
     Simulator sim;
     sim.add_cluster({});
     Monitor monitor{store_of(sim)};
-    PoolGuard guard(monitor, {});
+    PoolGuard guard(monitor, {}, {.generation_per_connection = true});
     const HostPort primary = monitor.select({}, seconds(5)).postgres;
     const auto other = guard.generation(primary);
     for (const char* sqlstate : {"25P03", "25P04", "57P04", "57P05"}) {
