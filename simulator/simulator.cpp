@@ -13,7 +13,13 @@ Simulator::Simulator(Options options) : Simulator() {
         run_real_time(options.time_scale);
     }
 }
-Simulator::~Simulator() = default;
+
+/// A child process does not have the thread, and shares the sockets with its parent.
+Simulator::~Simulator() {
+    if (impl_->owner().is_inherited()) {
+        [[maybe_unused]] const Impl* abandoned = impl_.release();
+    }
+}
 
 void Simulator::add_cluster(SimulatedCluster options) {
     impl_->run([&] {

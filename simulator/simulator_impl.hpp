@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/owning_process.hpp"
 #include "simulator/clock.hpp"
 #include "simulator/etcd/etcd_server.hpp"
 #include "simulator/http/certificates.hpp"
@@ -23,6 +24,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -58,9 +60,14 @@ public:
     Impl(const Impl&) = delete;
     Impl& operator=(const Impl&) = delete;
 
+    const OwningProcess& owner() const noexcept { return owner_; }
+
     /// Runs the function on the thread of the servers and waits. Rethrows its exceptions.
     template <class Function>
     auto run(Function function) -> std::invoke_result_t<Function&> {
+        if (owner_.is_inherited()) {
+            throw std::logic_error("this Simulator belongs to the parent process");
+        }
         std::packaged_task<std::invoke_result_t<Function&>()> task{std::move(function)};
         auto result = task.get_future();
         boost::asio::post(context_, [this, &task] {
@@ -107,6 +114,7 @@ public:
     std::optional<boost::asio::ip::udp::socket> name_server_;
     std::unique_ptr<simulation::HttpServer> etcd_port_;
     std::map<std::string, std::unique_ptr<Entry>, std::less<>> clusters_;
+    OwningProcess owner_;
     std::thread thread_;
 };
 

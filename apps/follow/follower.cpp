@@ -236,7 +236,8 @@ patroni::PoolGuard& Follower::pool_guard(const patroni::Topology& cluster,
             .target = is_for_writes ? Selector::Target::primary : Selector::Target::replica,
             .scope = cluster.scope,
             .group = cluster.group};
-        guard = std::make_unique<patroni::PoolGuard>(followed_.monitor, pool);
+        guard = std::make_unique<patroni::PoolGuard>(
+            followed_.monitor, pool, patroni::PoolGuardOptions{.generation_per_connection = true});
         guard->on_clear([this, pool](const patroni::PoolClear& clear) {
             print(clear_line(pool, clear, patroni::wall_now()));
         });

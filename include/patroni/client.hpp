@@ -54,6 +54,8 @@ struct ClientOptions {
 /// If the process runs out of file descriptors, a call throws Failure (limit), or the affected
 /// members have an error of that kind. If it runs out of memory, blocking functions throw
 /// std::bad_alloc. They can be called again.
+///
+/// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
 class Client {
 public:
     /// `source` is the REST URL of one member ("http://10.0.0.1:8008") or the URL of the DCS

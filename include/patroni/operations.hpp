@@ -55,6 +55,8 @@ struct OperationsOptions {
 ///
 /// Blocking functions run their own event loop on the calling thread. The `start_` functions need
 /// an object on a Runtime, and must be called on its thread. Not thread-safe.
+///
+/// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
 class Operations {
 public:
     /// `seeds` of a DCS support all actions. Seeds of members (`api`, `members`, `registrator`) use

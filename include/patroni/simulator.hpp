@@ -195,7 +195,8 @@ enum class SimulatedTls {
 /// All functions are thread-safe, and their effect is complete when they return. If two clusters
 /// have a member with the same name, use "scope/name". A scope is optional if there is only one
 /// cluster. Unknown names throw std::invalid_argument. Actions that a real cluster does not support
-/// throw std::logic_error.
+/// throw std::logic_error. So do calls in a child process after `fork`, which may only destroy its
+/// copy.
 class Simulator {
 public:
     struct Options {

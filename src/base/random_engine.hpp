@@ -1,14 +1,22 @@
 #pragma once
 
+#include "base/owning_process.hpp"
+
 #include <chrono>
 #include <random>
 
 namespace patroni {
 
 /// Non-cryptographic random numbers, for jitter and load spreading. One per thread, because a
-/// std::random_device takes 10 us in a virtual machine.
+/// std::random_device takes 10 us in a virtual machine. A child process gets a new seed, or all
+/// workers of a server would make the same choices.
 inline std::minstd_rand& random_engine() {
     thread_local std::minstd_rand engine(std::random_device{}());
+    thread_local OwningProcess owner;
+    if (owner.is_inherited()) {
+        engine.seed(std::random_device{}());
+        owner = OwningProcess();
+    }
     return engine;
 }
 

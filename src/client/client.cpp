@@ -37,6 +37,7 @@ public:
     }
 
     CallLoop& loop() noexcept { return loop_; }
+    const OwningProcess& owner() const noexcept { return loop_.owner(); }
 
     Operation discover(std::chrono::milliseconds timeout, Callback<void(Result<Discovery>)> done) {
         return start<Discovery>(
@@ -204,9 +205,17 @@ Client::Client(Seeds seeds, ClientOptions options)
 Client::Client(Runtime& runtime, Seeds seeds, ClientOptions options)
     : impl_(std::make_unique<Impl>(&runtime, std::move(seeds), std::move(options))) {}
 
-Client::~Client() = default;
 Client::Client(Client&&) noexcept = default;
-Client& Client::operator=(Client&&) noexcept = default;
+
+Client::~Client() {
+    abandon_if_inherited(impl_);
+}
+
+Client& Client::operator=(Client&& other) noexcept {
+    abandon_if_inherited(impl_);
+    impl_ = std::move(other.impl_);
+    return *this;
+}
 
 Discovery Client::discover(std::chrono::milliseconds timeout) {
     return impl_->block<Discovery>(

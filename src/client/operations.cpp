@@ -98,6 +98,7 @@ public:
 
     CallLoop& loop() noexcept { return loop_; }
     const change::ClusterIo& io() const noexcept { return io_; }
+    const OwningProcess& owner() const noexcept { return loop_.owner(); }
 
     Operation prepare(std::string scope, Action action, std::optional<int> group,
                       Callback<void(Result<OperationPlan>)> done) {
@@ -157,6 +158,7 @@ public:
         if (!store_) {
             return Operation();
         }
+        on_change = user_callback(loop_.runtime(), std::move(on_change));
         watch_ = std::make_shared<SharedWatch>();
         return watch_store(plan.scope, plan.group,
                            [watch = watch_, on_change = std::move(on_change)](
@@ -368,9 +370,17 @@ Operations::Operations(Seeds seeds, OperationsOptions options)
     : impl_(std::make_unique<Impl>(nullptr, std::move(seeds), std::move(options))) {}
 Operations::Operations(Runtime& runtime, Seeds seeds, OperationsOptions options)
     : impl_(std::make_unique<Impl>(&runtime, std::move(seeds), std::move(options))) {}
-Operations::~Operations() = default;
 Operations::Operations(Operations&&) noexcept = default;
-Operations& Operations::operator=(Operations&&) noexcept = default;
+
+Operations::~Operations() {
+    abandon_if_inherited(impl_);
+}
+
+Operations& Operations::operator=(Operations&& other) noexcept {
+    abandon_if_inherited(impl_);
+    impl_ = std::move(other.impl_);
+    return *this;
+}
 
 const change::ClusterIo& Operations::io() const noexcept {
     return impl_->io();

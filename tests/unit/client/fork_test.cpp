@@ -123,7 +123,10 @@ TEST_F(Fork, ARuntimeFailsInTheChildAndKeepsItsWatchInTheParent) {
     std::optional<std::string> leader;
     Operation watch = store->start_watch("batman", {}, [&](const StoreEvent& event) {
         EXPECT_NE(event.kind, StoreEvent::Kind::lost);
-        if (event.cluster && (leader = event.cluster->leader) == wanted) {
+        if (event.cluster) {
+            leader = event.cluster->leader;
+        }
+        if (leader == wanted) {
             runtime->stop();
         }
     });
