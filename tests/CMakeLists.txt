@@ -129,7 +129,7 @@ target_link_libraries(capability_table PRIVATE patroni_whole patroni_compiler)
 set_target_properties(capability_table PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
 # One call of the library for each run: tests/integration/test_tour.py, test_store.py.
-foreach(tour IN ITEMS member_tour monitor_tour store_tour)
+foreach(tour IN ITEMS member_tour monitor_tour registrator_tour store_tour)
     file(GLOB tour_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/integration/${tour}/*.cpp")
     add_executable(${tour} ${tour_sources})
     target_include_directories(${tour} PRIVATE "${PROJECT_SOURCE_DIR}/src")
