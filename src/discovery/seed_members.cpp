@@ -91,6 +91,7 @@ private:
         const Error& error = status.error();
         if (is_unanswered(error) && !hung_seed_) {
             hung_seed_ = index_;
+            hung_error_ = error;
         }
         if (error.http_status != 0 && error.delivery == Delivery::answered) {
             return get_cluster(index_, end_of_share);  // A proxy may forward only this path.
@@ -115,7 +116,8 @@ private:
                       .endpoint = seed.text(),
                       .delivery = Delivery::answered};
         }
-        if (index_ == request_.seeds.endpoints.size()) {  // It is the hung seed.
+        const bool is_hung_seed = index_ == request_.seeds.endpoints.size();
+        if (is_hung_seed) {
             std::erase_if(problems_, [&](const Problem& one) { return one.where == seed.text(); });
         }
         if (response) {
@@ -124,8 +126,12 @@ private:
                               : from_status(seed, *response->status));
         }
         // The same request would block a thread of each other seed too.
-        if (is_unanswered(response.error()) || index_ == request_.seeds.endpoints.size()) {
+        if (is_unanswered(response.error())) {
             return fail(std::move(response).error());
+        }
+        if (is_hung_seed) {
+            return fail(response.error().kind == ErrorKind::timeout ? hung_error_
+                                                                    : response.error());
         }
         on_failed(std::move(response).error());
     }
@@ -167,6 +173,7 @@ private:
     std::size_t index_ = 0;
     std::optional<std::size_t>
         hung_seed_;  ///< The first one that did not respond to `GET /patroni`.
+    Error hung_error_;
     bool is_dcs_lost_ = false;
     std::vector<Problem> problems_;
     Operation call_;
