@@ -21,11 +21,12 @@ namespace [[gnu::visibility("default")]] patroni {
 struct MonitorOptions {
     /// For members that use HTTPS.
     TlsSettings member_tls = {};
-    /// Members found by an earlier run. Needed only if the program may start while the DCS is down.
+    /// Members found by an earlier run, with their PostgreSQL addresses. Needed only if the program
+    /// may start while the DCS is down.
     Discovery known = {};
-    /// How long a former leader keeps its connections while no member holds the leader lock. Does
-    /// not apply if its own status confirms that it may remain primary. Transactions that it
-    /// commits in this time can be lost.
+    /// How long a former leader keeps its connections while no member holds the leader lock, and
+    /// its Patroni may still acquire it again. Does not apply if the lock has expired, or if its
+    /// own status confirms that it may remain primary. docs/topology.md has the cases.
     std::chrono::milliseconds lock_grace{1000};
     /// If true, writes wait as soon as a switchover is requested, not only when the leader refuses
     /// them. Fewer connections fail, but all clients wait slightly longer.
@@ -50,7 +51,8 @@ struct MonitorOptions {
 ///
 /// It watches the DCS and detects a change within milliseconds. It queries members only if needed:
 /// after a leader change, or while the DCS does not respond. It also works if only the DCS or only
-/// members (`Seeds::api`) are reachable. docs/topology.md describes how it handles each event.
+/// members (`Seeds::api`) are reachable. docs/topology.md describes how it handles each event, and
+/// docs/load.md how many requests it sends.
 ///
 /// A monitor runs on its own thread or on the caller's Runtime. All functions are thread-safe.
 /// Callbacks are called on the monitor's thread, one at a time, and never from within the function

@@ -69,7 +69,8 @@ struct Seeds {
 
     Kind kind = Kind::members;
     Registry registry = Registry::etcd2;  ///< Only for registrator.
-    /// The servers of the DCS, or the REST APIs. Tried in this order.
+    /// The servers of the DCS, or the REST APIs. They are tried in this order, except that a
+    /// Monitor starts at a random server of the DCS.
     std::vector<Origin> endpoints;
     /// For registrator: its directory, such as "/dingo-postgresql95-8008", or the service in
     /// Consul's catalog.
