@@ -63,8 +63,8 @@ public:
             step_ = io_.wait(milliseconds(0), [self = shared_from_this()] { self->end(); });
             return;
         }
-        step_ = polls_->poll(
-            {primary_}, std::min(k_primary_timeout, timeout_),
+        step_ = poll_members(
+            io_, plan_, {primary_}, std::min(k_primary_timeout, timeout_),
             [self = shared_from_this()](const Statuses& statuses) { self->on_primary(statuses); });
     }
 
@@ -104,10 +104,11 @@ private:
         if (cancelled_) {
             return end();
         }
-        step_ = polls_->poll(candidates_behind(), std::min(k_probe_timeout, timeout_),
-                             [self = shared_from_this()](const Statuses& statuses) {
-                                 self->on_candidates(statuses);
-                             });
+        step_ =
+            poll_members(io_, plan_, candidates_behind(), std::min(k_member_poll_timeout, timeout_),
+                         [self = shared_from_this()](const Statuses& statuses) {
+                             self->on_candidates(statuses);
+                         });
     }
 
     void on_candidates(const Statuses& statuses) {
@@ -263,7 +264,6 @@ private:
     }
 
     void end() {
-        polls_->stop();
         if (cancelled_) {
             return done_(Error{.kind = ErrorKind::cancelled,
                                .message = "cancelled before anything was sent"});
@@ -282,7 +282,6 @@ private:
     Callback<void(Result<CatchUp>)> done_;
     const PublishedMember* primary_ = replaced_primary(plan_.seen);
     std::vector<const PublishedMember*> candidates_ = possible_leaders(plan_);
-    std::shared_ptr<MemberPolls> polls_ = std::make_shared<MemberPolls>(io_, plan_);
     steady_clock::time_point begun_ = steady_clock::now();
     WalPosition target_;
     std::map<std::string, std::optional<WalPosition>> positions_;

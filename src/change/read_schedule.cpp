@@ -6,10 +6,10 @@ namespace patroni::change {
 namespace {
 
 /// Between two reads without a change.
-constexpr std::chrono::seconds k_idle_interval{5};
+constexpr std::chrono::seconds k_idle_interval{30};
 
 /// Patroni reports `cluster_unlocked` also after it has failed to read the DCS.
-bool may_have_lost_dcs(const MemberStatus& status) {
+bool sees_no_lock(const MemberStatus& status) {
     return status.cluster_unlocked || status.failsafe_mode_is_active;
 }
 
@@ -23,12 +23,12 @@ auto state_of(const MemberStatus& status) {
 void ReadSchedule::on_statuses(const Statuses& statuses) {
     for (const auto& [member, status] : statuses) {
         const auto [last, is_new] = last_.try_emplace(member, status);
-        if (!may_have_lost_dcs(status) && (is_new || state_of(last->second) != state_of(status))) {
+        if (!sees_no_lock(status) && (is_new || state_of(last->second) != state_of(status))) {
             has_changed_ = true;
         }
         // Patroni before 2.1.2 does not report when it has reached the DCS.
         if (status.dcs_last_seen ? status.dcs_last_seen != last->second.dcs_last_seen
-                                 : !may_have_lost_dcs(status)) {
+                                 : !sees_no_lock(status)) {
             has_reached_dcs_ = true;
         }
         last->second = status;

@@ -123,8 +123,8 @@ private:
     }
 
     void poll() {
-        step_ = polls_->poll(
-            polled_members(), k_probe_timeout,
+        step_ = poll_members(
+            io_, plan_, polled_members(), k_member_poll_timeout,
             [self = shared_from_this()](const Statuses& statuses) { self->on_statuses(statuses); });
     }
 
@@ -292,7 +292,7 @@ private:
             return end(std::move(observed));
         }
         awaited_standbys_.erase(leader->name);
-        step_ = polls_->poll({leader}, k_probe_timeout,
+        step_ = poll_members(io_, plan_, {leader}, k_member_poll_timeout,
                              [self = shared_from_this(), name = leader->name,
                               observed = std::move(observed)](const Statuses& statuses) mutable {
                                  self->are_standbys_back(statuses, name)
@@ -359,7 +359,6 @@ private:
                 ") Patroni no longer checks, so it may happen anyway";
         }
         watch_.cancel();
-        polls_->stop();
         done_(std::move(outcome));
     }
 
@@ -391,7 +390,6 @@ private:
     transport::SteadyTime seen_at_{};  ///< When the evaluated cluster was current.
     std::optional<Cluster> last_read_;
     ReadSchedule read_schedule_;  ///< Only without a DCS.
-    std::shared_ptr<MemberPolls> polls_ = std::make_shared<MemberPolls>(io_, plan_);
 
     std::set<std::string> interrupted_;
     std::map<std::string, std::string>

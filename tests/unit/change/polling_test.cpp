@@ -41,9 +41,7 @@ protected:
         io.get_status = [this](const Origin&, milliseconds,
                                Callback<void(Result<MemberStatus>)> done) {
             ++polls;
-            if (!is_hung) {
-                pending.emplace_back([done = std::move(done)]() mutable { done(running(7)); });
-            }
+            pending.emplace_back([done = std::move(done)]() mutable { done(running(7)); });
             return Operation();
         };
     }
@@ -62,7 +60,6 @@ protected:
 
     ClusterIo io;
     std::deque<Callback<void()>> pending;
-    bool is_hung = false;
     int reads = 0;
     int polls = 0;
 };
@@ -71,12 +68,6 @@ TEST_F(ScriptedMembers, AreNotReadAgainWithoutANewContactWithTheDcs) {
     verify_for_some_rounds();
     EXPECT_EQ(reads, 1);
     EXPECT_GT(polls, 30);
-}
-
-TEST_F(ScriptedMembers, GetOneRequestEachWhileTheyAreHung) {
-    is_hung = true;
-    verify_for_some_rounds();
-    EXPECT_EQ(polls, 3);
 }
 
 TEST(ReadSchedule, NeedsAChangeOfAMemberThatHasItsDcs) {
