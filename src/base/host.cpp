@@ -139,4 +139,11 @@ Result<HostPort> parse_host_port(std::string_view text, std::uint16_t default_po
     return HostPort{std::move(parts->host), parts->port != 0 ? parts->port : default_port};
 }
 
+std::string host_key(const std::string& host) {
+    if (std::string bytes = address_bytes(host); !bytes.empty()) {
+        return bytes;
+    }
+    return to_lower(host.ends_with('.') ? host.substr(0, host.size() - 1) : host);
+}
+
 }  // namespace patroni

@@ -35,4 +35,7 @@ std::string ip_of(const std::optional<Origin>& api, const HostPort& postgres);
 /// Puts an IPv6 address in brackets, as needed before a port.
 std::string bracketed(std::string_view host);
 
+/// The same text for all spellings of a name or an IP address.
+std::string host_key(const std::string& host);
+
 }  // namespace patroni

@@ -1,5 +1,6 @@
 #include "topology/live_cluster.hpp"
 
+#include "base/host.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/fields.hpp"
 #include "codec/member_decoder.hpp"
@@ -77,28 +78,33 @@ std::string leader_handing_over(const Cluster& cluster) {
 
 /// Two members can publish one PostgreSQL address. The leader's is wrong if it is on the host of
 /// the other member's REST API, and not on that of its own.
-std::string owner_of_leader_address(const Cluster& cluster) {
-    const PublishedMember* leader = cluster.leader ? cluster.find(*cluster.leader) : nullptr;
-    const auto is_at_home = [](const PublishedMember& member) {
-        return member.api && member.postgres && member.api->address.host == member.postgres->host;
+std::string owner_of_leader_address(const std::vector<TopologyMember>& members,
+                                    const std::optional<std::string>& leader_name) {
+    const auto is_on_own_host = [](const TopologyMember& member) {
+        return host_key(member.api->address.host) == host_key(member.postgres->host);
     };
-    if (leader == nullptr || is_at_home(*leader)) {
+    const auto leader = std::ranges::find(members, leader_name.value_or(""), &TopologyMember::name);
+    if (leader == members.end() || !leader->api || !leader->postgres || is_on_own_host(*leader)) {
         return {};
     }
-    const auto owner = std::ranges::find_if(cluster.members, [&](const PublishedMember& member) {
-        return member.postgres == leader->postgres && is_at_home(member);
+    const auto owner = std::ranges::find_if(members, [&](const TopologyMember& member) {
+        return member.api && member.postgres && member.role != Role::gone &&
+               member.postgres->port == leader->postgres->port &&
+               host_key(member.postgres->host) == host_key(leader->postgres->host) &&
+               is_on_own_host(member);
     });
-    return owner != cluster.members.end() ? owner->name : "";
+    return owner != members.end() ? owner->name : "";
 }
 
-RouteRules::Config route_config(const Cluster& cluster) {
+RouteRules::Config route_config(const Cluster& cluster,
+                                const std::vector<TopologyMember>& members) {
     const auto unseen = std::ranges::find(cluster.gone, true, &GoneMember::may_have_led);
     return {.standby_cluster = cluster.standby_cluster,
             .paused = cluster.paused == true,
             .failsafe_mode = codec::is_truthy(cluster.config.find("failsafe_mode")),
             .handing_over = leader_handing_over(cluster),
             .unseen_leader = unseen != cluster.gone.end() ? unseen->name : "",
-            .address_owner = owner_of_leader_address(cluster)};
+            .address_owner = owner_of_leader_address(members, cluster.leader)};
 }
 
 std::optional<RouteRules::Lock> lock_of(const Cluster& cluster) {
@@ -175,7 +181,7 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
     is_paused_ = cluster->paused == true;
     scheduled_switchover_ = cluster->scheduled_switchover;
     set_members(make_members(cluster->members));
-    rules_.on_config_changed(route_config(*cluster), now);
+    rules_.on_config_changed(route_config(*cluster, members_), now);
     rules_.on_lock_changed(lock_of(*cluster), now);
     for (const PublishedMember& member : cluster->members) {
         rules_.on_member_key(member.name, parse_role(member.role_reported), member.state_reported,
@@ -221,12 +227,15 @@ void LiveCluster::on_status(const ClusterStatus& status, Time probed_at, Time no
         }
     }
     set_members(std::move(members));
+    const auto lock = lock_of(status);
     if (source_ == RouteRules::Source::members) {
         is_standby_cluster_ = status.standby_leader.has_value();
-        rules_.on_config_changed({.standby_cluster = is_standby_cluster_, .paused = is_paused_},
+        const auto leader = lock ? std::optional(lock->holder) : std::nullopt;
+        rules_.on_config_changed({.standby_cluster = is_standby_cluster_,
+                                  .paused = is_paused_,
+                                  .address_owner = owner_of_leader_address(members_, leader)},
                                  now);
     }
-    const auto lock = lock_of(status);
     if (lock || status.lock_source != FactSource::none) {
         rules_.on_lock_changed(lock, now);
     }

@@ -1,5 +1,4 @@
 #include "base/host.hpp"
-#include "base/text.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 
 #include <algorithm>
@@ -7,14 +6,6 @@
 
 namespace patroni::topology {
 namespace {
-
-/// The same text for all spellings of a name or an IP address.
-std::string host_key(const std::string& host) {
-    if (std::string bytes = address_bytes(host); !bytes.empty()) {
-        return bytes;
-    }
-    return to_lower(host.ends_with('.') ? host.substr(0, host.size() - 1) : host);
-}
 
 /// False for an address that is left from a stopped member or pod, and can be in use again. The
 /// loopback address of a member on another host is `misconfigured` instead.
