@@ -87,7 +87,7 @@ private:
             throw Failure(misuse(render::safe(answer_.target) +
                                  " is not a health check; use patctl api GET"));
         }
-        facts.dcs_lost = patroni::codec::has_lost_dcs(facts.status, {}, patroni::wall_now());
+        facts.dcs_lost = patroni::codec::has_lost_dcs(facts.status, {}, patroni::wall_now(), false);
         if (facts.dcs_lost) {
             answer_.not_known.push_back(to_line(patroni::codec::cluster_not_requested(
                 answer_.api, facts.status, patroni::wall_now())));

@@ -169,8 +169,8 @@ private:
     bool has_polled_ = false;  ///< Since the DCS was last read.
     /// Short for the first poll, because a selection may be pending.
     std::chrono::milliseconds poll_timeout_{300};
-    std::shared_ptr<RoundMemory> poll_memory_ =
-        std::make_shared<RoundMemory>(RoundMemory{OverviewSchedule::Reader::monitor});
+    std::shared_ptr<RoundMemory> poll_memory_ = std::make_shared<RoundMemory>(
+        RoundMemory{.reader = OverviewSchedule::Reader::monitor, .is_repeated = true});
     std::optional<Time> polled_at_;  ///< The end of the last poll.
     RequestBudget source_budget_;    ///< For polls that find no cluster.
     std::string source_problem_;  ///< Why the members could not be listed by a source without DCS.

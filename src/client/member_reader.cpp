@@ -6,6 +6,8 @@
 #include "client/call_loop.hpp"
 #include "client/make_member_access.hpp"
 #include "client/status_round.hpp"
+#include "codec/json.hpp"
+#include "rest/member_api.hpp"
 #include "rest/send.hpp"
 
 #include <algorithm>
@@ -31,7 +33,7 @@ public:
         discovery::Request request{seeds, access_.tls, access_.deadlines.total};
         request.uses_member_names = true;
         const auto round =
-            std::make_shared<StatusRound>(http_, std::move(request), nullptr,
+            std::make_shared<StatusRound>(http_, std::move(request), memory_,
                                           [self = shared_from_this()](Result<StatusReport> report) {
                                               self->on_report(std::move(report));
                                           });
@@ -58,6 +60,10 @@ private:
             return done_(std::move(clusters));
         }
         clusters_ = *std::move(clusters);
+        if (const Value* config = config_of_round()) {
+            change::add_config(clusters_.front(), codec::to_json(*config));
+            return done_(std::move(clusters_));
+        }
         const bool is_dcs_lost = std::ranges::any_of(report->clusters, [&](const auto& status) {
             return status.scope == clusters_.front().scope &&
                    std::ranges::count(status.problems, "cluster_unread", &ClusterProblem::kind) > 0;
@@ -71,6 +77,19 @@ private:
             }
         }
         read_config();
+    }
+
+    /// nullptr if the round has not read it, for example from Patroni before 1.6.1.
+    const Value* config_of_round() const {
+        const auto& members = clusters_.front().members;
+        for (const auto& [key, schedule] : memory_->schedules) {
+            const auto& read = schedule.last();
+            if (read && !read->config_error &&
+                std::ranges::count(members, read->member, &PublishedMember::api) > 0) {
+                return &read->overview.config;
+            }
+        }
+        return nullptr;
     }
 
     void end_without_config() {
@@ -100,8 +119,7 @@ private:
         if (!response && response.error().kind == ErrorKind::cancelled) {
             return done_(std::move(response).error());
         }
-        if (!response && response.error().kind == ErrorKind::timeout &&
-            response.error().delivery != Delivery::not_sent) {
+        if (!response && rest::is_unanswered(response.error())) {
             return end_without_config();  // The next member would block too.
         }
         if (!response || (response->status != 200 && response->status != k_no_config)) {
@@ -117,6 +135,7 @@ private:
     rest::MemberAccess access_;
     std::string scope_;
     Callback<void(Result<std::vector<Cluster>>)> done_;
+    std::shared_ptr<RoundMemory> memory_ = std::make_shared<RoundMemory>();
     Operation step_;
     std::vector<Cluster> clusters_;
     std::vector<Origin> responsive_;

@@ -43,9 +43,7 @@ void OverviewQuery::on_overview(Result<ClusterOverview> overview) {
         return start_details(*std::move(overview));
     }
     Error& error = overview.error();
-    const bool holds_thread =
-        error.kind == ErrorKind::timeout && error.delivery != Delivery::not_sent;
-    if (!holds_thread && !is_cancelled_ && index_ + 1 < candidates_.size()) {
+    if (!rest::is_unanswered(error) && !is_cancelled_ && index_ + 1 < candidates_.size()) {
         ++index_;
         return start();
     }

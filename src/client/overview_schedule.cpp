@@ -61,15 +61,14 @@ bool has_overview(const Response& response) {
 }  // namespace
 
 OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, Time now,
-                                                    WallTime clock) {
-    if (last_ && has_changed(responses)) {
+                                                    WallTime clock, bool is_repeated) {
+    Responses able;
+    std::ranges::copy_if(responses, std::back_inserter(able), has_overview);
+    if (last_ && (able.empty() || now > due_at_ + interval_ || has_changed(responses))) {
         interval_ = milliseconds(0);
     }
     const bool is_current = last_ && interval_.count() > 0;
-    Responses able;
-    std::ranges::copy_if(responses, std::back_inserter(able), has_overview);
-    Responses usable = with_dcs(able, clock);
-    has_decided_ = true;
+    Responses usable = with_dcs(able, clock, is_repeated);
     if (is_current) {
         const bool is_overdue = now >= due_at_ + interval_ / 2;
         std::erase_if(usable, [&](const Response& one) {
@@ -104,7 +103,6 @@ void OverviewSchedule::on_read(OverviewRead read, const Responses& responses, Ti
         config_ = read.overview.config;
     }
     last_ = std::move(read);
-    has_decided_ = true;
     error_.reset();
     failures_ = 0;
     retry_at_ = {};
@@ -134,15 +132,13 @@ bool OverviewSchedule::has_changed(const Responses& responses) const {
     return has_new_leader || state_of(responses) != state_;
 }
 
-OverviewSchedule::Responses OverviewSchedule::with_dcs(const Responses& responses,
-                                                       WallTime clock) const {
-    const bool is_repeated = has_decided_ || reader_ == Reader::monitor;
+OverviewSchedule::Responses OverviewSchedule::with_dcs(const Responses& responses, WallTime clock,
+                                                       bool is_repeated) const {
     Responses usable;
     std::optional<seconds> shortest_loss;
     for (const Response& response : responses) {
         const MemberStatus& status = *response.status;
-        if (is_repeated ? codec::may_have_lost_dcs(status, config_, clock)
-                        : codec::has_lost_dcs(status, config_, clock)) {
+        if (codec::has_lost_dcs(status, config_, clock, is_repeated)) {
             const seconds silence = *codec::dcs_silence(status, clock);
             shortest_loss = std::min(shortest_loss.value_or(silence), silence);
         } else {

@@ -22,8 +22,7 @@ class OverviewSchedule {
 public:
     using Time = std::chrono::steady_clock::time_point;
 
-    /// A Monitor reads less often. It also waits for a safe moment for its first read, which
-    /// `status` cannot.
+    /// A Monitor reads less often, and keeps the configuration after a change.
     enum class Reader { status, monitor };
 
     /// The result of a member's `GET /patroni`.
@@ -43,7 +42,8 @@ public:
 
     explicit OverviewSchedule(Reader reader) : reader_(reader) {}
 
-    Decision decide(const Responses& responses, Time now, WallTime clock);
+    /// `is_repeated`: the caller will try again; see `codec::has_lost_dcs`.
+    Decision decide(const Responses& responses, Time now, WallTime clock, bool is_repeated);
     void on_read(OverviewRead read, const Responses& responses, Time now);
     void on_failure(Error error, Time now);
 
@@ -53,7 +53,7 @@ public:
 private:
     std::chrono::milliseconds max_interval() const;
     bool has_changed(const Responses& responses) const;
-    Responses with_dcs(const Responses& responses, WallTime clock) const;
+    Responses with_dcs(const Responses& responses, WallTime clock, bool is_repeated) const;
     std::vector<std::size_t> choose_candidates(Responses responses) const;
 
     Reader reader_;
@@ -62,7 +62,6 @@ private:
     std::string state_;  ///< What the members reported at the last read.
     std::chrono::milliseconds interval_{0};
     Time due_at_{};
-    bool has_decided_ = false;
     std::optional<Error> error_;  ///< Of the last read.
     int failures_ = 0;
     Time retry_at_{};

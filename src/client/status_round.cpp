@@ -42,13 +42,14 @@ StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request
       seeds_(request.seeds),
       uses_member_names_(request.uses_member_names),
       memory_(memory ? std::move(memory) : std::make_shared<RoundMemory>()),
+      is_repeated_(std::exchange(memory_->is_repeated, true)),
       skips_seeds_(memory_->listed.has_value()),
       done_(std::move(done)),
       started_at_(steady_clock::now()),
       members_(http, with_memory(std::move(request))) {}
 
 discovery::Request StatusRound::with_memory(discovery::Request request) const {
-    request.is_repeated = memory_->reader == OverviewSchedule::Reader::monitor;
+    request.is_repeated = is_repeated_;
     if (skips_seeds_) {
         request.listed = memory_->listed;
     }
@@ -181,7 +182,8 @@ void StatusRound::read_seed_details() {
 
 void StatusRound::read_cluster(const std::string& key, const Indices& members) {
     OverviewSchedule& reads = schedule(key);
-    auto decision = reads.decide(responses_of(members), steady_clock::now(), wall_now());
+    auto decision =
+        reads.decide(responses_of(members), steady_clock::now(), wall_now(), is_repeated_);
     if (!decision.candidates.empty()) {
         auto earlier = decision.keeps_details ? reads.last() : std::nullopt;
         return make_query(key, decision.candidates, members, std::move(earlier))->start();
@@ -233,6 +235,9 @@ std::shared_ptr<OverviewQuery> StatusRound::make_query(const std::string& key,
 
 void StatusRound::on_read(const std::string& key, const Indices& members,
                           Result<OverviewRead> read) {
+    if (read && read->overview.members.empty() && seeds_.kind == Seeds::Kind::api) {
+        read = discovery::no_member_listed(read->member);
+    }
     if (!read) {
         schedule(key).on_failure(read.error(), steady_clock::now());
     }

@@ -22,6 +22,8 @@ namespace patroni {
 /// What the rounds of one client share, so that a round that repeats sends only `GET /patroni`.
 struct RoundMemory {
     OverviewSchedule::Reader reader = OverviewSchedule::Reader::status;
+    /// This is not the first round, or more will follow anyway.
+    bool is_repeated = false;
     /// By scope and system identifier. For the seeds of one cluster (`api`), the key is empty.
     std::map<std::string, OverviewSchedule> schedules = {};
     /// For `api`: the members that a seed has listed, or why a seed that responds cannot list them.
@@ -87,6 +89,7 @@ private:
     Seeds seeds_;
     bool uses_member_names_;
     std::shared_ptr<RoundMemory> memory_;
+    bool is_repeated_;
     bool skips_seeds_;  ///< The list of members is that of an earlier round.
     Callback<void(Result<StatusReport>)> done_;
     std::chrono::steady_clock::time_point started_at_;

@@ -27,14 +27,10 @@ std::optional<std::chrono::seconds> dcs_silence(const MemberStatus& status, Wall
     return time - std::clamp(std::chrono::seconds(*status.dcs_last_seen), {}, time);
 }
 
-bool may_have_lost_dcs(const MemberStatus& status, const Value& config, WallTime now) {
+bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now, bool can_retry) {
     const auto silence = dcs_silence(status, now);
-    return silence && *silence - k_clock_margin > loop_wait(config);
-}
-
-bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now) {
-    return may_have_lost_dcs(status, config, now) &&
-           (status.cluster_unlocked || status.failsafe_mode_is_active);
+    return silence && *silence - k_clock_margin > loop_wait(config) &&
+           (can_retry || status.cluster_unlocked || status.failsafe_mode_is_active);
 }
 
 Error cluster_not_requested(const Origin& member, const MemberStatus& status, WallTime now) {

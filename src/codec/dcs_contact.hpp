@@ -23,11 +23,11 @@ bool has_cluster_route(const MemberStatus& status);
 std::optional<std::chrono::seconds> dcs_silence(const MemberStatus& status, WallTime now);
 
 /// True if the member has missed an HA loop. `config` is the dynamic configuration, or null.
-bool may_have_lost_dcs(const MemberStatus& status, const Value& config, WallTime now);
-
-/// True if the member has noticed the loss too. That takes up to `loop_wait + retry_timeout`, but
-/// it is certain even if `loop_wait` is unknown.
-bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now);
+///
+/// A caller that `can_retry` acts on that alone. Any other one also needs the member to have
+/// noticed the loss. That takes up to `retry_timeout` longer, but is certain even if `loop_wait` is
+/// unknown.
+bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now, bool can_retry);
 
 /// The reason why `GET /cluster` was not sent to this member.
 Error cluster_not_requested(const Origin& member, const MemberStatus& status, WallTime now);

@@ -44,6 +44,9 @@ Operation discover(transport::HttpClient& http, const Request& request,
 /// Sorts by scope and name. The order of most sources is random.
 void sort_members(Discovery& discovery);
 
+/// The error for an overview without members.
+Error no_member_listed(const Origin& seed);
+
 /// The result of `discover` for a seed that has responded with this overview.
 Discovery members_of_overview(const Origin& seed, ClusterOverview overview);
 

@@ -8,11 +8,6 @@
 namespace patroni::discovery {
 namespace {
 
-/// True if the server may still be working on the request.
-bool is_unanswered(const Error& error) {
-    return error.kind == ErrorKind::timeout && error.delivery == Delivery::may_have_been_sent;
-}
-
 /// Used if the member is too old for `GET /cluster`, or the request failed.
 Discovery from_status(const Origin& seed, const MemberStatus& status) {
     Discovery discovery;
@@ -72,8 +67,7 @@ private:
         const Value config = request_.known && request_.known->configs.contains(status.scope)
                                  ? request_.known->configs.at(status.scope)
                                  : Value();
-        return request_.is_repeated ? codec::may_have_lost_dcs(status, config, wall_now())
-                                    : codec::has_lost_dcs(status, config, wall_now());
+        return codec::has_lost_dcs(status, config, wall_now(), request_.is_repeated);
     }
 
     void on_status(const Result<MemberStatus>& status, transport::SteadyTime end_of_share) {
@@ -89,7 +83,7 @@ private:
             return get_cluster(index_, request_.deadline);
         }
         const Error& error = status.error();
-        if (is_unanswered(error) && !hung_seed_) {
+        if (rest::is_unanswered(error) && !hung_seed_) {
             hung_seed_ = index_;
             hung_error_ = error;
         }
@@ -108,13 +102,8 @@ private:
     }
 
     void on_cluster(const Origin& seed, Result<rest::ClusterResponse> response) {
-        // The responding member itself must be in the list.
         if (response && response->overview && response->overview->members.empty()) {
-            response =
-                Error{.kind = ErrorKind::http_status,
-                      .message = "GET /cluster lists no member, not even the one that responds",
-                      .endpoint = seed.text(),
-                      .delivery = Delivery::answered};
+            response = no_member_listed(seed);
         }
         const bool is_hung_seed = index_ == request_.seeds.endpoints.size();
         if (is_hung_seed) {
@@ -126,7 +115,7 @@ private:
                               : from_status(seed, *response->status));
         }
         // The same request would block a thread of each other seed too.
-        if (is_unanswered(response.error())) {
+        if (rest::is_unanswered(response.error())) {
             return fail(std::move(response).error());
         }
         if (is_hung_seed) {
@@ -180,6 +169,13 @@ private:
 };
 
 }  // namespace
+
+Error no_member_listed(const Origin& seed) {
+    return {.kind = ErrorKind::http_status,
+            .message = "GET /cluster lists no member, not even the one that responds",
+            .endpoint = seed.text(),
+            .delivery = Delivery::answered};
+}
 
 Discovery members_of_overview(const Origin& seed, ClusterOverview overview) {
     Discovery discovery;

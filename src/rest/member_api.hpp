@@ -13,6 +13,11 @@
 
 namespace patroni::rest {
 
+/// True if the member may still work on the request, which then keeps one of its threads.
+inline bool is_unanswered(const Error& error) {
+    return error.kind == ErrorKind::timeout && error.delivery == Delivery::may_have_been_sent;
+}
+
 /// Requests that are the same for every version of Patroni. `done` is called once, from the loop,
 /// and not after the end of the HttpClient.
 ///

@@ -7,6 +7,7 @@
 
 #include <patroni/client.hpp>
 #include <patroni/monitor.hpp>
+#include <patroni/operations.hpp>
 #include <patroni/simulator.hpp>
 
 #include <gmock/gmock.h>
@@ -30,6 +31,7 @@ class LonePrimary {
 public:
     std::atomic<bool> has_dcs = true;
     std::atomic<bool> is_hung = false;
+    std::atomic<bool> has_keys = true;
 
     std::string url() const { return "http://" + server_.text(); }
     Origin api() const { return {false, server_.address()}; }
@@ -43,6 +45,9 @@ private:
         }
         if (!has_dcs) {
             return std::nullopt;
+        }
+        if (!has_keys) {
+            return python_answer(200, R"({"scope": "demo", "members": []})");
         }
         if (request.target == "/config") {
             return python_answer(200, R"({"ttl": 30, "failsafe_mode": true})");
@@ -59,6 +64,7 @@ private:
             std::chrono::floor<std::chrono::seconds>(wall_now()) - (has_dcs ? 0s : 21s);
         return R"({"state": "running", "role": "primary", "timeline": 1, "dcs_last_seen": )" +
                std::to_string(seen.time_since_epoch().count()) +
+               (has_keys ? "" : R"(, "cluster_unlocked": true)") +
                (has_dcs ? "" : R"(, "cluster_unlocked": true, "failsafe_mode_is_active": true)") +
                R"(, "patroni": {"version": "4.1.5", "scope": "demo", "name": "pg1"}})";
     }
@@ -107,6 +113,14 @@ TEST_P(LoadWithoutDcsSource, StatusSendsNoBlockingRequestDuringAnOutage) {
     EXPECT_EQ(report.clusters.at(0).lock_holder, "pg1");
 }
 
+TEST_P(LoadWithoutDcsSource, AMemberStaysInTheStatusWhenAllKeysAreGone) {
+    client_.status(30s);
+    member_.has_keys = false;
+    const ClusterStatus cluster = client_.status(30s).clusters.at(0);
+    EXPECT_EQ(cluster.members.at(0).name, "pg1");
+    EXPECT_EQ(cluster.lock_holder, std::nullopt);
+}
+
 TEST_P(LoadWithoutDcsSource, AHungMemberGetsOneRequest) {
     client_.status(30s);
     const auto before = member_.count("/patroni");
@@ -119,6 +133,18 @@ TEST_P(LoadWithoutDcsSource, AHungMemberGetsOneRequest) {
             continue;  // On a busy machine no time may be left for the member.
         }
     }
+    const auto allowed = 1 + (std::chrono::steady_clock::now() - start) / 12s;
+    EXPECT_LE(member_.count("/patroni") - before, allowed);
+}
+
+TEST_P(LoadWithoutDcsSource, AVerificationSendsAHungMemberOneRequest) {
+    Operations operations{seeds_of(member_, GetParam())};
+    const OperationPlan plan = operations.prepare("", SetPause{});
+    EXPECT_EQ(member_.count("/config"), 1);
+    const auto before = member_.count("/patroni");
+    member_.is_hung = true;
+    const auto start = std::chrono::steady_clock::now();
+    EXPECT_EQ(operations.verify(plan, {}, 6s).kind, OutcomeKind::unknown);
     const auto allowed = 1 + (std::chrono::steady_clock::now() - start) / 12s;
     EXPECT_LE(member_.count("/patroni") - before, allowed);
 }

@@ -34,8 +34,9 @@ protected:
         }
     }
 
-    OverviewSchedule::Decision decide() {
-        return schedule_.decide(responses_, OverviewSchedule::Time(time_), WallTime(time_));
+    OverviewSchedule::Decision decide(bool is_repeated = true) {
+        return schedule_.decide(responses_, OverviewSchedule::Time(time_), WallTime(time_),
+                                is_repeated);
     }
 
     void read(Value config = Value::object()) {
@@ -106,6 +107,22 @@ TEST_F(OverviewReads, StopBeforeTheMembersNoticeTheLossOfTheDcs) {
     EXPECT_FALSE(schedule_.last()) << "it is out of date";
 }
 
+TEST_F(OverviewReads, AreNotReusedIndefinitely) {
+    read();
+    time_ += 12min;
+    EXPECT_TRUE(decide().error);
+    EXPECT_FALSE(schedule_.last());
+}
+
+TEST_F(OverviewReads, AreNotReusedWithoutAnyResponse) {
+    for (auto& response : responses_) {
+        response.status = nullptr;  // Only a tunnel to the seed was open.
+    }
+    read();
+    decide();
+    EXPECT_FALSE(schedule_.last());
+}
+
 TEST_F(OverviewReads, RespectALongLoopWait) {
     read(Value::object({{"loop_wait", 30}}));
     time_ += 30s;
@@ -123,13 +140,11 @@ TEST_F(OverviewReads, NeedAContactAfterTheFailureOfAnotherMember) {
 
 TEST_F(OverviewReads, OfASingleStatusStopOnlyAfterACertainLoss) {
     time_ += 25s;
-    schedule_ = OverviewSchedule(OverviewSchedule::Reader::status);
-    EXPECT_FALSE(decide().candidates.empty()) << "loop_wait may be 30";
+    EXPECT_FALSE(decide(false).candidates.empty()) << "loop_wait may be 30";
     for (MemberStatus& member : members_) {
         member.cluster_unlocked = true;
     }
-    schedule_ = OverviewSchedule(OverviewSchedule::Reader::status);
-    EXPECT_THAT(decide().candidates, IsEmpty());
+    EXPECT_THAT(decide(false).candidates, IsEmpty());
 }
 
 TEST_F(OverviewReads, StayWithAMemberThatHasNotRespondedAndBackOff) {
