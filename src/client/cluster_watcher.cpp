@@ -16,12 +16,22 @@ using topology::RouteRules;
 constexpr milliseconds k_first_response_timeout{800};
 /// The time in which a DCS that responds again sends what has changed.
 constexpr milliseconds k_catch_up_time{1000};
+/// A watch on an unreachable node is silent, and commits can be lost until that is noticed. Only in
+/// etcd v3 is the check so cheap that it can be more frequent than usual.
+constexpr milliseconds k_etcd3_silence{3000};
 constexpr milliseconds k_discovery_timeout{2000};
 /// Limits the probes of all clusters to 100 per second while the DCS does not respond.
 constexpr milliseconds k_probe_interval_without_store{10};
 /// Otherwise to 1,000 per second. More would delay the events of the DCS if the members of
 /// thousands of clusters are unreachable.
 constexpr milliseconds k_probe_interval{1};
+
+bool has_older_leader(const Cluster& stored, const Topology& now) {
+    const PublishedMember* leader = stored.leader ? stored.find(*stored.leader) : nullptr;
+    const TopologyMember* holder = now.lock_holder();
+    return leader != nullptr && holder != nullptr && leader->name != holder->name &&
+           leader->timeline && leader->timeline < holder->timeline;
+}
 
 }  // namespace
 
@@ -55,7 +65,8 @@ void ClusterWatcher::start() {
     watch_ = std::make_shared<StoreWatcher>(
         http_.context(), shared_from_this(),
         discovery::ClusterMirror(seeds_.name_space, seeds_.scope, false, store_->removal_hold()),
-        WatchOptions().silence, [weak = weak_from_this()](const StoreEvent& event) {
+        seeds_.kind == Seeds::Kind::etcd3 ? k_etcd3_silence : WatchOptions().silence,
+        [weak = weak_from_this()](const StoreEvent& event) {
             if (const auto self = weak.lock()) {
                 self->on_store_event(event);
             }
@@ -142,6 +153,9 @@ void ClusterWatcher::on_cluster_changed(const Name& name,
     cluster.stored = stored;
     if (stored) {
         missing_reason_.clear();
+    }
+    if (has_polled_ && stored && has_older_leader(*stored, *cluster.live.topology())) {
+        return;  // The DCS repeats what it has missed; see `on_store_caught_up`.
     }
     cluster.live.on_cluster_changed(stored.get(), steady_clock::now());
     publish_changes(cluster);

@@ -77,6 +77,7 @@ StoreAccess StoreAccess::only(std::size_t index) const {
     StoreAccess access = *this;
     access.endpoints = {endpoints[index]};
     access.nodes = nullptr;
+    access.has_alternatives = has_alternatives || endpoints.size() > 1;
     return access;
 }
 
@@ -208,7 +209,8 @@ std::optional<Refusal> EndpointTurns::check_identity(const Snapshot& now,
 transport::Call EndpointTurns::call(protocol::Request request) const {
     transport::Call call = access_.call(index_, std::move(request));
     call.deadlines.total = call.request.is_login ? deadline_ : end_of_turn_;
-    if (access_.endpoints.size() == 1 && !access_.nodes && !access_.search) {
+    if (access_.endpoints.size() == 1 && !access_.has_alternatives && !access_.nodes &&
+        !access_.search) {
         transport::extend_connect_limit(call.deadlines);
     }
     return call;

@@ -32,6 +32,7 @@ struct StoreAccess {
     /// etcd checks a password with bcrypt, and finishes that even if the client has left. So a
     /// password is only sent to an endpoint that has responded, and the response is awaited.
     bool has_password = false;
+    bool has_alternatives = false;  ///< `only` has left out other endpoints.
 
     /// True if the endpoint is configured, false if the DCS reported it.
     bool is_configured(std::size_t index) const;
