@@ -161,6 +161,10 @@ std::vector<std::string> start_faults(const ServerFiles& files) {
          patroni::codec::parameter_conflicts(next_parameters(files), running_version(files))) {
         faults.push_back(name + ": " + problem);
     }
+    for (const std::string& line : files.invalid_hba_lines) {
+        faults.push_back("line " + patroni::shown_word(line) +
+                         " of pg_hba.conf is invalid (see pg_hba_file_rules)");
+    }
     faults.resize(std::min(faults.size(), k_max_faults));
     return faults;
 }

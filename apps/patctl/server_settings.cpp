@@ -226,6 +226,13 @@ Result<ServerFiles> server_files(const std::optional<patroni::HostPort>& postgre
         files.lines.push_back(
             {row[0].value_or(""), {row[1].value_or(""), row[2].value_or("")}, row[3].value_or("")});
     }
+    const auto rules = connection->query(R"(
+        SELECT line_number
+        FROM pg_catalog.pg_hba_file_rules
+        WHERE type IS NULL)");
+    for (const auto& row : rules.result.rows) {
+        files.invalid_hba_lines.push_back(row.at(0).value_or(""));
+    }
     return files;
 }
 

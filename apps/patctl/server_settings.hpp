@@ -70,6 +70,9 @@ struct FileSetting {
 struct ServerFiles {
     std::vector<FileSetting> lines;
     ServerSettings settings;
+    /// The numbers of invalid lines in pg_hba.conf. Only a superuser of PostgreSQL 10 or later gets
+    /// them.
+    std::vector<std::string> invalid_hba_lines = {};
 };
 
 /// Queries a server like `server_settings`. Both parts are empty without PGUSER. It is an Error if

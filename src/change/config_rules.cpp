@@ -5,6 +5,7 @@
 #include "base/text.hpp"
 #include "change/slot_rules.hpp"
 #include "codec/dynamic_config.hpp"
+#include "codec/hba_lines.hpp"
 #include "codec/json.hpp"
 #include "codec/parameter_conflicts.hpp"
 #include "codec/parameter_values.hpp"
@@ -181,6 +182,9 @@ std::string fault_of(const DynamicSetting& setting, const Value& value) {
                        ? std::string()
                        : expected("a list", value);
         case Reading::texts:
+            if (setting.name == "postgresql.pg_hba" && is_list_of_texts(value)) {
+                return codec::hba_fault(*value.if_array());
+            }
             return !codec::is_set(&value) || is_list_of_texts(value)
                        ? std::string()
                        : expected("a list of strings", value);

@@ -110,7 +110,8 @@ TEST(ConfigFaults, AcceptValuesThatPatroniReadsAsWritten) {
          std::string(R"({"maximum_lag_on_failover":"0x100000","maximum_lag_on_syncnode":1e6})"),
          std::string(
              R"({"pause":"yes","failsafe_mode":"1","synchronous_mode":"Quorum","check_timeline":"n"})"),
-         std::string(R"({"postgresql":{"use_slots":"on","use_pg_rewind":"on","pg_hba":["a"]}})"),
+         std::string(
+             R"({"postgresql":{"use_slots":"on","use_pg_rewind":"on","pg_hba":["local all all peer"]}})"),
          std::string(R"({"postgresql":{"pgbackrest":{"command":"x"},"basebackup":["v"]}})"),
          parameter(R"("wal_log_hints":"off","hot_standby":"on","wal_keep_size":"1GB")")}) {
         EXPECT_EQ(fault(config), "") << config;
@@ -246,6 +247,21 @@ TEST(ConfigFaults, RefuseValuesThatStopPostgres) {
     }
     EXPECT_THAT(fault_for({}, R"("log_timezone":"CEST")"), HasSubstr("a time zone"));
     EXPECT_EQ(fault_for({}, R"("max_connections":300000)"), "") << "9.5 accepts it";
+}
+
+TEST(ConfigFaults, RefuseInvalidLinesOfPgHba) {
+    const auto hba = [](const std::string& line) {
+        return fault(R"({"postgresql":{"pg_hba":["local all all peer",")" + line + R"("]}})");
+    };
+    for (const char* line : {"host all all 127.0.0.0/8 scram-sha256", "hots all all all md5",
+                             "host all all md5", "host all all all ldpa ldapbindpasswd=secret"}) {
+        EXPECT_THAT(hba(line), StartsWith("postgresql.pg_hba: line 2 ")) << line;
+        EXPECT_THAT(hba(line), ::testing::Not(HasSubstr("secret")));
+    }
+    for (const char* line : {"", "# note", "host a, b all 127.0.0.1 255.0.0.0 md5 # note",
+                             "hostssl all all all cert map=x", "include_dir rules", "host @more"}) {
+        EXPECT_EQ(hba(line), "") << line;
+    }
 }
 
 TEST(ConfigFaults, AcceptUnusualValidValues) {

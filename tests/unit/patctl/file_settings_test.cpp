@@ -31,6 +31,13 @@ std::vector<std::string> faults_of_line(const char* name, const char* value,
     return start_faults(files_with({{name, {"/d/postgresql.auto.conf:3", value}, error}}));
 }
 
+TEST(StartFaults, IncludeInvalidLinesOfPgHba) {
+    ServerFiles files = files_with({{"work_mem", {"postgresql.conf:1", "4MB"}, ""}});
+    files.invalid_hba_lines = {"7"};
+    EXPECT_THAT(start_faults(files),
+                ::testing::ElementsAre(::testing::StartsWith("line 7 of pg_hba.conf")));
+}
+
 TEST(StartFaults, NameTheLine) {
     EXPECT_THAT(faults_of_line("lc_time", "xx", k_not_applied),
                 ElementsAre("lc_time in /d/postgresql.auto.conf:3: setting could not be applied"));
