@@ -23,6 +23,9 @@ Result<void> check_leader(const ClusterStatus& cluster) {
     if (const std::string mismatch = render::lock_mismatch(cluster); !mismatch.empty()) {
         return refused(mismatch + ". Patroni can switch over only when one member has both roles");
     }
+    if (cluster.failsafe == true) {
+        return refused("failsafe mode is active, and Patroni cannot switch over without its DCS");
+    }
     if (cluster.leader() != nullptr) {
         return {};
     }

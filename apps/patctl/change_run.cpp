@@ -258,7 +258,9 @@ private:
     std::string override_advice() const {
         const auto reason =
             report_.plan.refusal ? report_.plan.refusal->reason : patroni::Reason::none;
-        if (reason == patroni::Reason::no_config && !options_.replace_file) {
+        const bool may_be_intact = std::ranges::count(report_.plan.seen.problems, "config_unread",
+                                                      &patroni::Problem::kind) > 0;
+        if (reason == patroni::Reason::no_config && !options_.replace_file && !may_be_intact) {
             return "to replace the configuration:  " +
                    access_.command_line("edit-config", cluster_) + " --replace FILE";
         }

@@ -94,7 +94,8 @@ private:
 
     void end_without_config() {
         clusters_.front().problems.push_back(
-            {"config_unread", "", "no member returned the dynamic configuration"});
+            {"config_unread", "",
+             "no member returned the dynamic configuration. Their DCS may be down"});
         done_(std::move(clusters_));
     }
 

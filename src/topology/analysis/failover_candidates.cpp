@@ -110,6 +110,11 @@ std::string describe_failover(const ClusterStatus& cluster) {
     if (has_problem("cluster_unread") && cluster.members.size() == 1) {
         return "the next leader is unknown, because the other members are not listed";
     }
+    // If this host reads the DCS, only the primary may be cut off from it.
+    if (has_problem("failsafe") && cluster.lock_source != FactSource::none) {
+        return "a replica that reaches the DCS can be promoted when the primary no longer contacts "
+               "it";
+    }
     if (has_problem("store_unseen") || has_problem("failsafe")) {
         return "no failover until Patroni reaches the DCS again";
     }
