@@ -44,7 +44,7 @@ struct ClientOptions {
 ///     patroni::Client client{"http://10.0.0.1:8008"};
 ///     patroni::StatusReport report = client.status(std::chrono::seconds(2));
 ///
-/// Keep one client and reuse it: it remembers which requests a cluster in trouble must not get. New
+/// Keep one client and reuse it: it remembers which requests an unhealthy cluster must not get. New
 /// members are included. The address of one running member, or of the DCS, is enough.
 ///
 /// Blocking functions run the client's own event loop on the calling thread. Several threads may

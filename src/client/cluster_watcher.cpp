@@ -60,6 +60,11 @@ void ClusterWatcher::start() {
     if (!store_) {
         return poll_members();
     }
+    for (const DiscoveredMember& member : known_->members) {
+        if (member.name && member.postgres) {
+            known_addresses_[member.scope.value_or(seeds_.scope)][*member.name] = *member.postgres;
+        }
+    }
     store_->set_known(known_->store);
     store_->choose_random_endpoint();
     watch_ = std::make_shared<StoreWatcher>(
@@ -206,6 +211,9 @@ ClusterWatcher::ClusterEntry& ClusterWatcher::entry(const Name& name) {
     if (!cluster) {
         cluster = std::make_unique<ClusterEntry>(*this, name);
         cluster->live.set_source(source_, steady_clock::now());
+        if (const auto known = known_addresses_.find(name.first); known != known_addresses_.end()) {
+            cluster->live.set_known_addresses(known->second);
+        }
     }
     cluster->live.set_clock(wall_now(), steady_clock::now());
     return *cluster;

@@ -154,6 +154,7 @@ private:
     dcs::Backend* store_;
     std::shared_ptr<const TlsSettings> member_tls_;
     std::shared_ptr<Discovery> known_;
+    std::map<std::string, topology::LiveCluster::Addresses> known_addresses_;  ///< By scope.
     topology::LiveCluster::Options options_;
     topology::RouteRules::Source source_;
     bool is_stopped_ = false;

@@ -181,6 +181,7 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
     is_paused_ = cluster->paused == true;
     scheduled_switchover_ = cluster->scheduled_switchover;
     set_members(make_members(cluster->members));
+    find_failsafe_leader(*cluster);
     rules_.on_config_changed(route_config(*cluster, members_), now);
     rules_.on_lock_changed(lock_of(*cluster), now);
     for (const PublishedMember& member : cluster->members) {
@@ -192,6 +193,27 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
     }
     set_announced_stops(cluster->members, cluster->config, now);
     update(now);
+}
+
+/// For a start while only the primary has lost the DCS. Its lock and member key have expired, but
+/// the key `failsafe` still has its REST API.
+void LiveCluster::find_failsafe_leader(const Cluster& cluster) {
+    if (cluster.leader || !rules_.last_leader().empty() ||
+        !codec::is_truthy(cluster.config.find("failsafe_mode"))) {
+        return;
+    }
+    const auto found = std::ranges::find_if(
+        cluster.gone, [](const GoneMember& gone) { return gone.may_have_led && gone.api; });
+    if (found == cluster.gone.end()) {
+        return;
+    }
+    leader_.emplace();
+    leader_->name = found->name;
+    leader_->api = found->api;
+    if (const auto known = known_addresses_.find(found->name); known != known_addresses_.end()) {
+        leader_->postgres = known->second;
+    }
+    rules_.assume_last_leader(found->name);
 }
 
 void LiveCluster::update_system_identifier(const Cluster& cluster) {
@@ -233,7 +255,8 @@ void LiveCluster::on_status(const ClusterStatus& status, Time probed_at, Time no
         const auto leader = lock ? std::optional(lock->holder) : std::nullopt;
         rules_.on_config_changed({.standby_cluster = is_standby_cluster_,
                                   .paused = is_paused_,
-                                  .address_owner = owner_of_leader_address(members_, leader)},
+                                  .address_owner = owner_of_leader_address(members_, leader),
+                                  .is_lock_unknown = status.lock_source == FactSource::none},
                                  now);
     }
     if (lock || status.lock_source != FactSource::none) {
@@ -404,7 +427,8 @@ Topology LiveCluster::build() const {
         member.generation = rules_.generation(member.name);
         member.draining = stops_.reason(member.name);
         // Patroni publishes a primary without the lock as a replica.
-        if (!member.holds_lock && is_standby(member.role) && rules_.runs_as_primary(member.name)) {
+        if (!member.holds_lock && (is_standby(member.role) || member.role == Role::unknown) &&
+            rules_.runs_as_primary(member.name)) {
             member.role = Role::primary;
         }
     }

@@ -10,6 +10,7 @@
 #include <patroni/topology.hpp>
 
 #include <chrono>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -36,6 +37,9 @@ public:
 
     LiveCluster(std::string scope, std::optional<int> group, Options options = {});
 
+    using Addresses = std::map<std::string, HostPort>;  ///< Of PostgreSQL, by member name.
+    /// From an earlier run, for a primary whose member key has already expired.
+    void set_known_addresses(Addresses addresses) { known_addresses_ = std::move(addresses); }
     void set_clock(WallTime clock, Time now) { stops_.set_clock(clock, now); }
     void set_source(RouteRules::Source source, Time now);
     /// The DCS has new data; nullptr: it has no key of this cluster.
@@ -63,6 +67,7 @@ public:
     std::optional<Time> due() const;
 
 private:
+    void find_failsafe_leader(const Cluster& cluster);
     void update_system_identifier(const Cluster& cluster);
     template <class Members>
     void set_announced_stops(const Members& members, const Value& config, Time now);
@@ -87,6 +92,7 @@ private:
     std::vector<TopologyMember> members_;  ///< Sorted by name.
     /// Members whose source does not have the name that Patroni uses.
     std::set<std::string, std::less<>> other_names_;
+    Addresses known_addresses_;
     /// The last leader. Its member key can expire while it remains primary: in failsafe mode, or
     /// when its Patroni was stopped in maintenance mode.
     std::optional<TopologyMember> leader_;

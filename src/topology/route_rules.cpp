@@ -329,6 +329,9 @@ std::string RouteRules::reason_without_leader() const {
     if (source_ == Source::store_lost) {
         return "the DCS does not respond, and no member reports that it is primary";
     }
+    if (config_.is_lock_unknown) {
+        return "the leader lock is unknown, and no member reports that it is primary";
+    }
     if (config_.unseen_leader.empty()) {
         return "the leader lock is free";
     }

@@ -71,6 +71,7 @@ public:
         std::string unseen_leader = {};  ///< A former leader whose member key has expired.
         /// Another member whose PostgreSQL address the leader publishes as its own.
         std::string address_owner = {};
+        bool is_lock_unknown = false;  ///< No member has responded to `GET /cluster`.
     };
 
     struct Lock {
@@ -88,6 +89,11 @@ public:
     /// Detects a failover or switchover: the lock has another holder. nullopt: it is free. Outdated
     /// claims are ignored.
     void on_lock_changed(const std::optional<Lock>& lock, Time now);
+    /// The lock was already free at the start. This member is probed as if it had just lost it.
+    void assume_last_leader(const std::string& member) {
+        last_leader_ = member;
+        members_.try_emplace(member);
+    }
     /// The DCS was restored or replaced: its revisions may be lower than before.
     void on_watch_gap() { newest_revision_ = acquired_revision_ = 0; }
     /// The DCS has another cluster of the same name: all sessions are stale.

@@ -276,6 +276,23 @@ TEST(SlowDcsEndpoint, IsAwaitedBesideTheNextOnes) {
     EXPECT_TRUE(was_last_asked);
 }
 
+TEST(StartInFailsafeMode, FindsAPrimaryWhoseKeysHaveExpired) {
+    Simulator sim;
+    sim.add_cluster({.automatic_failover = true});
+    const Seeds seeds = Seeds::etcd3(sim.etcd().text(), "batman").value();
+    sim.put(SimulatedStore::etcd3, "/service/batman/config",
+            R"({"ttl": 30, "failsafe_mode": true})");
+    sim.advance(30s);
+    const Discovery known = Client(seeds).discover(30s);
+    sim.partition("pg1");
+    sim.advance(60s);
+    ASSERT_EQ(sim.leader(), std::nullopt);
+    EXPECT_EQ(Monitor(seeds, {.known = known}).select().postgres, sim.postgres("pg1"));
+
+    const ClusterStatus status = Client(seeds).status(30s).clusters.at(0);
+    EXPECT_THAT(status.succession, ::testing::HasSubstr("can be promoted"));
+}
+
 class RestartWithoutDcs : public TestWithFolder {};
 
 TEST_F(RestartWithoutDcs, FindsTheMembersOfTheEarlierMonitor) {
