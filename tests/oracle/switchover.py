@@ -2,6 +2,8 @@
 
 The cases are random clusters with a running leader. Patroni has two checks: `is_failover_possible` of its REST API, which rejects the request, and
 that of `Ha`, with which the leader discards it. `patctl switchover --dry-run` must fail in the same cases.
+
+patctl also refuses a candidate that does not catch up, which Patroni does not check. So the replicas catch up after their first response.
 """
 
 import json
@@ -63,6 +65,8 @@ def check(rng):
     keys[names[0]].pop("tags", None)
     for name in names:
         MEMBERS[name].document = responses[name]
+    for name in names[1:]:
+        MEMBERS[name].progress = {"timeline": timeline, "xlog": {"received_location": END, "replayed_location": END, "paused": False}}
     mode, sync = config.get("synchronous_mode"), None
     if mode and rng.random() < 0.9:
         sync = {"leader": names[0], "sync_standby": ",".join(name for name in names[1:] if rng.random() < 0.6) or None,

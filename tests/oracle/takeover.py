@@ -35,10 +35,13 @@ NAMES = ["pg1", "pg2", "pg3", "pg4"]
 
 
 class Rest:
-    """The REST API of a member. Responds with `document`, or closes the connection if it is None."""
+    """The REST API of a member. Responds with `document`, or closes the connection if it is None.
+
+    After one response, the fields of `progress` replace those of `document`.
+    """
 
     def __init__(self):
-        self.document = None
+        self.document, self.progress = None, {}
         member = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
@@ -50,6 +53,7 @@ class Rest:
                     self.close_connection = True
                     return
                 body = json.dumps(member.document).encode()
+                member.document, member.progress = member.document | member.progress, {}
                 self.send_response(200)
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
@@ -154,7 +158,7 @@ def check(rng):
     responses, keys = {}, {}
     for name in names:
         responses[name], keys[name] = make_member(rng, name, timeline)
-        MEMBERS[name].document = responses[name]
+        MEMBERS[name].document, MEMBERS[name].progress = responses[name], {}
     mode, sync, failsafe, failover = config.get("synchronous_mode"), None, None, None
     if mode and rng.random() < 0.9:
         sync = {"leader": rng.choice(["pg9", "pg9", names[0]]), "sync_standby": ",".join(name for name in names if rng.random() < 0.6) or None,
