@@ -123,9 +123,6 @@ func (c *Cluster) FailOver() string {
 		}
 		c.leader, next.lagBytes = next, 0
 		c.publish("lock_moved", next, "")
-		if old != nil {
-			c.cut(old)
-		}
 		c.publish("role", next, "replica -> primary")
 		if old != nil {
 			c.setListed(old, false)
@@ -153,7 +150,6 @@ func (c *Cluster) Freeze(name string) {
 		m.isFrozen = true
 		if m == c.leader {
 			c.loseLock()
-			c.cut(m)
 		}
 		c.setListed(m, false)
 	})
@@ -212,6 +208,7 @@ func (c *Cluster) loseLock() {
 	old := c.leader
 	c.leader, c.writable = nil, false
 	c.publish("lock_lost", old, "")
+	c.cut(old)
 	c.publish("not_writable", old, c.whyNotWritable())
 }
 

@@ -133,8 +133,6 @@ class FakeCluster:
             old = self._release_lock()
             self._update(new.name, role="primary", state="running", holds_lock=True, lag_bytes=None)
             self._publish("lock_moved", new.name)
-            if old:
-                self._cut(old)
             self._publish("role", new.name, f"{new.role} -> primary")
             if old:
                 self._remove(old)
@@ -155,7 +153,6 @@ class FakeCluster:
                 raise ValueError(f"{name} is frozen already" if name else "there is no primary. Name the member to freeze")
             if name == self.primary:
                 self._release_lock()
-                self._cut(name)
             self._remove(name)
 
     def recover(self, member: str) -> None:
@@ -206,6 +203,7 @@ class FakeCluster:
         if old:
             self._update(old, holds_lock=False, writable=False)
             self._publish("lock_lost", old)
+            self._cut(old)
             self._publish("not_writable", old, self._cluster().why_not_writable)
         return old
 
