@@ -105,7 +105,14 @@ FileCheck check_members(const ClusterStatus& now, const std::vector<std::string>
         if (!files) {
             unchecked.push_back(patroni::shown_word(member.name));
             error = files.error().message;
-        } else if (const auto faults = start_faults(*files); !faults.empty()) {
+            continue;
+        }
+        // pg_hba_file_rules exists since 10.
+        if (!files->hba_error.empty() && running_version(*files) >= 100000) {
+            check.warnings.push_back("pg_hba.conf of " + patroni::shown_word(member.name) +
+                                     " was not checked: " + files->hba_error);
+        }
+        if (const auto faults = start_faults(*files); !faults.empty()) {
             members_by_faults[patroni::joined(faults, "; ")].push_back(
                 patroni::shown_word(member.name));
         }

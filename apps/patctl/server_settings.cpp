@@ -230,6 +230,9 @@ Result<ServerFiles> server_files(const std::optional<patroni::HostPort>& postgre
         SELECT line_number
         FROM pg_catalog.pg_hba_file_rules
         WHERE type IS NULL)");
+    if (rules.failure) {
+        files.hba_error = query_error(*postgres, rules.failure->text, environment).message;
+    }
     for (const auto& row : rules.result.rows) {
         files.invalid_hba_lines.push_back(row.at(0).value_or(""));
     }

@@ -70,9 +70,8 @@ struct FileSetting {
 struct ServerFiles {
     std::vector<FileSetting> lines;
     ServerSettings settings;
-    /// The numbers of invalid lines in pg_hba.conf. Only a superuser of PostgreSQL 10 or later gets
-    /// them.
-    std::vector<std::string> invalid_hba_lines = {};
+    std::vector<std::string> invalid_hba_lines = {};  ///< Their numbers in pg_hba.conf.
+    std::string hba_error = {};  ///< Why `pg_hba_file_rules` could not be read; empty: it was read.
 };
 
 /// Queries a server like `server_settings`. Both parts are empty without PGUSER. It is an Error if

@@ -168,6 +168,16 @@ class ChangesOf41(Changes):
             self.assert_exit(self.patctl(*change, "lc_time=null", environment=login), 0)
         self.assert_exit(self.patctl("restart", *source, "--dry-run", environment=login), 0)
 
+    def test_7_an_unreadable_pg_hba_is_reported_as_unchecked(self):
+        leader = self.cluster.primary()
+        leader.sql("CREATE ROLE reader LOGIN PASSWORD 'reader-pass' IN ROLE pg_read_all_settings")
+        leader.sql("GRANT SELECT ON pg_file_settings TO reader")
+        leader.sql("GRANT EXECUTE ON FUNCTION pg_show_all_file_settings() TO reader")
+        login = {"PGUSER": "reader", "PGPASSWORD": "reader-pass", "PGDATABASE": "postgres"}
+        result = self.patctl("restart", self.store, "demo", *self.login, "-f", "pretty", "--dry-run", environment=login)
+        self.assert_exit(result, 0)
+        self.assertIn(f"pg_hba.conf of {leader.name} was not checked: ", result.out)
+
     def test_7_alter_system_is_explained(self):
         """Patroni applies it at a reload. Parameters that Patroni passes on PostgreSQL's command line are not affected."""
         login = {"PGUSER": "postgres", "PGPASSWORD": "super-pass"}
