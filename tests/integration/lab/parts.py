@@ -1,11 +1,13 @@
 """Finds the programs that scripts/lab-install has installed."""
 
+import importlib
 import os
 import pathlib
 import re
 import shutil
 import socket
 import subprocess
+import sys
 
 MODERN = "4.1.5"
 OLD = "0.90"
@@ -49,6 +51,17 @@ def venv(version):
     return folder
 
 
+def library(name):
+    """Imports a module from the virtual environment of the lab's Patroni, such as kazoo.client or psycopg2."""
+    for folder in venv(MODERN).glob("lib/python3*/site-packages"):
+        if str(folder) not in sys.path:
+            sys.path.append(str(folder))
+    try:
+        return importlib.import_module(name)
+    except ImportError:
+        raise Missing(f"no {name} for {sys.executable} in the lab (scripts/lab-install installs it for /usr/bin/python3)") from None
+
+
 def installed_versions():
     """Returns all installed Patroni versions, oldest first."""
     names = [marker.parent.name.removeprefix("patroni-") for marker in home().glob("patroni-*/.complete")]
@@ -59,6 +72,17 @@ def postgres_15():
     if not (POSTGRES_15 / "postgres").exists():
         raise Missing("no PostgreSQL 15 (scripts/lab-install installs it)")
     return POSTGRES_15
+
+
+def postgres(major):
+    """Returns the directory with the programs of a major version. Debian's is used if lab-install has not installed that version."""
+    folder = home() / f"postgresql-{major}"
+    if (folder / ".complete").exists():
+        return folder / "bin"
+    debian = pathlib.Path(f"/usr/lib/postgresql/{major}/bin")
+    if not (debian / "postgres").exists():
+        raise Missing(f"no PostgreSQL {major} in {home()} (scripts/lab-install --postgres {major})")
+    return debian
 
 
 def postgres_96():

@@ -4,7 +4,6 @@ import contextlib
 import logging
 import pathlib
 import socket
-import sys
 
 from . import parts, processes
 from .ports import free_port
@@ -18,15 +17,9 @@ MORE_JARS = ("netty-codec.jar", "netty-resolver.jar", "netty-transport-native-un
 
 def client_library():
     """Returns the module kazoo from the virtual environment of the lab's Patroni."""
-    for folder in parts.venv(parts.MODERN).glob("lib/python3*/site-packages"):
-        if str(folder) not in sys.path:
-            sys.path.append(str(folder))
-    try:
-        import kazoo.client
-    except ImportError:
-        raise parts.Missing("no kazoo in the lab (scripts/lab-install installs it)") from None
+    parts.library("kazoo.client")
     logging.getLogger("kazoo").setLevel(logging.CRITICAL)
-    return kazoo
+    return parts.library("kazoo")
 
 
 class Server(processes.Server):
