@@ -1,0 +1,1 @@
+"""A Patroni cluster on four hosts of its own. See README.md."""

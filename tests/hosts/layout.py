@@ -1,0 +1,111 @@
+"""The set-up of a cluster, and the configuration files that follow from it."""
+
+import dataclasses
+import json
+
+from lab import parts
+
+from .machines import ADDRESS, ARCHIVE, DB_HOSTS, DOMAIN
+
+PASSWORD = {user: f"{user}-secret" for user in ("root", "patroni", "api", "postgres", "replicator", "rewind", "app", "monitor")}
+CA = "/etc/tls/ca.crt"
+PATRONICTL_FILE = "/var/lib/postgresql/.config/patroni/patronictl.yaml"  # on admin
+ROUTER_FILE = "/etc/patroni-router.yml"  # on admin
+REST_PORT, POSTGRES_PORT = 8008, 5432
+DCS_PORT = {"etcd": 2379, "zookeeper": 2181}
+
+
+def as_yaml(value):
+    """Returns maps and lists of scalars as block YAML."""
+    return _block(value, "").lstrip() + "\n"
+
+
+def _block(value, indent):
+    if isinstance(value, dict) and value:
+        return "".join(f"\n{indent}{key}:{_block(one, indent + '  ')}" for key, one in value.items())
+    if isinstance(value, list) and value:
+        return "".join(f"\n{indent}- {json.dumps(one)}" for one in value)
+    return "" if value is None else " " + json.dumps(value)
+
+
+def merged(base, more):
+    """Returns `more` over `base`, map by map. None removes a key."""
+    result = dict(base)
+    for key, value in more.items():
+        if value is None:
+            result.pop(key, None)
+        else:
+            result[key] = merged(result.get(key) or {}, value) if isinstance(value, dict) else value
+    return result
+
+
+@dataclasses.dataclass
+class Setup:
+    postgres: int = 15  # the major version
+    patroni: str = parts.MODERN
+    layout: str = "autobase"  # or debian
+    dcs: str = "etcd"  # or zookeeper
+    log: str = "stderr"  # or csvlog, jsonlog
+    volume_megabytes: int = 2048  # of the file system with the data directory
+    dynamic: dict = dataclasses.field(default_factory=dict)  # changes of the first dynamic configuration
+    local: dict = dataclasses.field(default_factory=dict)  # changes of Patroni's file on every host
+
+    is_debian = property(lambda self: self.layout == "debian")
+    scope = property(lambda self: f"{self.postgres}-main" if self.is_debian else "prod")
+    namespace = property(lambda self: "/postgresql-common/" if self.is_debian else "/service/")
+    config_file = property(lambda self: f"/etc/patroni/{self.scope if self.is_debian else 'patroni'}.yml")
+    data_dir = property(lambda self: f"/var/lib/postgresql/{self.postgres}/main")
+    config_dir = property(lambda self: f"/etc/postgresql/{self.postgres}/main")
+    postgres_bin = property(lambda self: parts.postgres(self.postgres))
+    patroni_bin = property(lambda self: parts.venv(self.patroni) / "bin")
+
+    def dcs_section(self):
+        nodes = [f"{host}.{DOMAIN}:{DCS_PORT[self.dcs]}" for host in DB_HOSTS]
+        if self.dcs == "zookeeper":
+            return {"zookeeper": {"hosts": nodes}}
+        return {"etcd3": {"hosts": ",".join(nodes), "protocol": "https", "cacert": CA, "username": "patroni", "password": PASSWORD["patroni"]}}
+
+    def client_config(self):
+        """Returns what a client of the cluster needs."""
+        return {"scope": self.scope, "namespace": self.namespace, **self.dcs_section(),
+                "ctl": {"cacert": CA, "authentication": {"username": "api", "password": PASSWORD["api"]}}}
+
+    def router_config(self):
+        return {"clusters": {self.scope: {"patroni": PATRONICTL_FILE}}, "control": "/run/lab/router.control"}
+
+    def _logging(self):
+        return {"logging_collector": "on", "log_destination": self.log, "log_directory": "/var/log/postgresql",
+                "log_filename": f"postgresql-{self.scope}.log" if self.is_debian else "postgresql-%a.log",
+                "log_line_prefix": "%m [%p] %q%u@%d " if self.is_debian else "%t [%p-%l] %r %q%u@%d "}
+
+    def dynamic_config(self):
+        parameters = {"max_connections": 100, "wal_level": "logical", "wal_log_hints": "on", "shared_buffers": "32MB",
+                      "password_encryption": "scram-sha-256", "hot_standby_feedback": "on", "archive_mode": "on",
+                      "archive_command": f"cp %p {ARCHIVE}/%f.$(hostname) && mv {ARCHIVE}/%f.$(hostname) {ARCHIVE}/%f"}
+        users = "app,monitor,rewind" if self.is_debian else "all"  # Debian's superuser has no password, and only a socket.
+        networks = ("10.77.0.0/24", "127.0.0.1/32")
+        pg_hba = ["local all all peer", "local replication all peer",
+                  *(f"host all {users} {network} scram-sha-256" for network in networks),
+                  *(f"host replication replicator {network} scram-sha-256" for network in networks)]
+        postgresql = {"use_pg_rewind": True, "use_slots": True, "pg_hba": pg_hba,
+                      "parameters": parameters if self.is_debian else parameters | self._logging()}
+        return merged({"ttl": 20, "loop_wait": 4, "retry_timeout": 8, "maximum_lag_on_failover": 1048576, "postgresql": postgresql}, self.dynamic)
+
+    def local_config(self, host):
+        name = ADDRESS[host] if self.is_debian else f"{host}.{DOMAIN}"
+        return merged(self.client_config() | {
+            "name": host, "log": {"dir": "/var/log/patroni"},
+            "restapi": {"listen": f"{ADDRESS[host]}:{REST_PORT}", "connect_address": f"{name}:{REST_PORT}", "certfile": "/etc/tls/server.crt",
+                        "keyfile": "/etc/tls/server.key", "authentication": {"username": "api", "password": PASSWORD["api"]}},
+            "bootstrap": {"dcs": self.dynamic_config(), "initdb": [{"encoding": "UTF8"}, "data-checksums", "no-sync"]},
+            "watchdog": {"mode": "off"},
+            "postgresql": {
+                "listen": f"*:{POSTGRES_PORT}" if self.is_debian else f"{ADDRESS[host]},127.0.0.1:{POSTGRES_PORT}",
+                "connect_address": f"{name}:{POSTGRES_PORT}",
+                "use_unix_socket": True, "data_dir": self.data_dir, "config_dir": self.config_dir,
+                "bin_dir": str(self.postgres_bin), "pgpass": "/var/lib/postgresql/.pgpass_patroni",
+                "basebackup": [{"checkpoint": "fast"}, "no-sync"],
+                "authentication": {"superuser": {"username": "postgres", "password": None if self.is_debian else PASSWORD["postgres"]},
+                                   "replication": {"username": "replicator", "password": PASSWORD["replicator"]},
+                                   "rewind": {"username": "rewind", "password": PASSWORD["rewind"]}},
+                "parameters": {"unix_socket_directories": "/var/run/postgresql"} | (self._logging() if self.is_debian else {})}}, self.local)
