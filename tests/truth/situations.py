@@ -1,13 +1,14 @@
 """The situations. Each function gets the testbed, and leaves a cluster that recovers on its own."""
 
 import contextlib
-import json
-import os
-import signal
 import time
 
-from lab import processes
+from hosts.single_etcd import ETCD_PORT
+from hosts.standby import SOURCE
 from lab.waiting import wait_until
+
+WRITE_4_MB = """CREATE TABLE IF NOT EXISTS filler (data text);
+                INSERT INTO filler SELECT repeat(md5(i::text), 32) FROM generate_series(1, 4000) i"""
 
 ALL = {}
 SINCE = {}  # {situation: first Patroni version with the feature}
@@ -26,20 +27,32 @@ def situation(since="0", standby_cluster=False):
 
 def switch_over(testbed):
     """Returns the old leader after the switchover, when the cluster is healthy again."""
-    leader = testbed.cluster.primary()
-    leader.request("POST", "/failover" if testbed.is_old else "/switchover", json.dumps({"leader": leader.name}))
-    wait_until("another primary", lambda: testbed.cluster.primary() is not leader, 60)
-    testbed.cluster.wait_until_healthy()
+    lab = testbed.lab
+    leader = lab.primary()
+    lab.request(leader, "POST", "/failover" if testbed.is_old else "/switchover", {"leader": leader}, 60)
+    wait_until("another primary", lambda: lab.primary() != leader, 60, 0.5)
+    lab.wait_healthy()
     return leader
+
+
+def lose_power(lab, hosts, seconds):
+    for host in hosts:
+        lab.power_off(host)
+    time.sleep(seconds)
+    for host in hosts:
+        lab.power_on(host)
+
+
+def freeze_dcs(lab, seconds):
+    lab.signal("admin", "dcs", "STOP")
+    time.sleep(seconds)
+    lab.signal("admin", "dcs", "CONT")
 
 
 @situation()
 def replica_crashes(testbed):
     """The first situation, so this replica was never the leader."""
-    replica = testbed.cluster.replicas()[0]
-    replica.kill()
-    time.sleep(45)
-    replica.resume()
+    lose_power(testbed.lab, testbed.lab.replicas()[:1], 45)
 
 
 @situation()
@@ -52,80 +65,78 @@ def switchover(testbed):
 def host_is_patched(testbed):
     """The leader is switched over, shut down, and restarted later."""
     leader = switch_over(testbed)
-    leader.signal(signal.SIGTERM)
-    wait_until("Patroni has stopped", leader.ended, 60)
-    time.sleep(testbed.long)
-    leader.resume()
+    testbed.lab.stop(leader, "patroni")
+    lose_power(testbed.lab, [leader], testbed.long)
 
 
 @situation()
 def patroni_hangs(testbed):
     """PostgreSQL continues, so two primaries accept writes for some time."""
-    leader = testbed.cluster.primary()
+    lab = testbed.lab
+    leader = lab.primary()
     with testbed.without_url(leader):
-        leader.signal(signal.SIGSTOP)
+        lab.signal(leader, "patroni", "STOP")
         time.sleep(50)
-        leader.signal(signal.SIGCONT)
+        lab.signal(leader, "patroni", "CONT")
 
 
 @situation()
 def primary_crashes(testbed):
-    leader = testbed.cluster.primary()
-    leader.kill()
+    """Its host loses power, so connections time out."""
+    lose_power(testbed.lab, [testbed.lab.primary()], 50)
+
+
+@situation()
+def primary_is_killed(testbed):
+    """Its host continues, so connections are refused."""
+    lab = testbed.lab
+    leader = lab.primary()
+    lab.stop(leader, "patroni", "KILL")
+    lab.signal_postgres(leader, "KILL")
     time.sleep(50)
-    leader.resume()
+    lab.start(leader, "patroni")
 
 
 @situation()
 def machine_hangs(testbed):
     """All processes of the primary are stopped. Its ports accept connections and do not respond."""
-    leader = testbed.cluster.primary()
-    postmaster = processes.postmaster(leader.data)
-    family = [postmaster, *processes.descendants(postmaster)]
+    lab = testbed.lab
+    leader = lab.primary()
     with testbed.without_url(leader):
-        leader.signal(signal.SIGSTOP)
-        for one in family:
-            os.kill(one, signal.SIGSTOP)
+        lab.signal(leader, "patroni", "STOP")
+        lab.signal_postgres(leader, "STOP")
         time.sleep(50)
-        for one in family:
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(one, signal.SIGCONT)
-        leader.signal(signal.SIGCONT)
+        lab.signal_postgres(leader, "CONT")
+        lab.signal(leader, "patroni", "CONT")
 
 
 @situation()
 def dcs_hangs(testbed):
-    with testbed.etcd.frozen():
-        time.sleep(50)
+    freeze_dcs(testbed.lab, 50)
 
 
 @situation(since="3.0")
 def dcs_hangs_in_failsafe_mode(testbed):
     testbed.patch(failsafe_mode=True)
     time.sleep(5)
-    with testbed.etcd.frozen():
-        time.sleep(50)
+    freeze_dcs(testbed.lab, 50)
     time.sleep(5)
     testbed.patch(failsafe_mode=None)
 
 
-@situation(since="2.0")  # Older versions also connect directly to the address that etcd reports.
+@situation(since="2.0")  # Patroni 0.90 does not demote while its packets are dropped, so the primary has no leader lock.
 def primary_loses_the_dcs(testbed):
-    leader = testbed.cluster.primary()
-    proxy = testbed.dcs_proxies[leader.name]
-    proxy.shut()
+    lab = testbed.lab
+    lab.cut(lab.primary(), "admin", ETCD_PORT)
     time.sleep(50)
-    proxy.reopen()
+    lab.heal()
 
 
 @situation()
 def primary_crashes_while_paused(testbed):
     testbed.patch(pause=True)
     time.sleep(4)
-    leader = testbed.cluster.primary()
-    leader.kill()
-    time.sleep(45)
-    leader.resume()
+    lose_power(testbed.lab, [testbed.lab.primary()], 45)
     time.sleep(5)
     testbed.patch(pause=None)
 
@@ -133,29 +144,24 @@ def primary_crashes_while_paused(testbed):
 @situation()
 def patroni_stops_while_paused(testbed):
     """PostgreSQL continues and accepts writes, as intended in maintenance mode."""
+    lab = testbed.lab
     testbed.patch(pause=True)
     time.sleep(4)
-    leader = testbed.cluster.primary()
-    leader.signal(signal.SIGTERM)
+    leader = lab.primary()
+    lab.stop(leader, "patroni")
     time.sleep(45)
-    leader.resume()
+    lab.start(leader, "patroni")
     time.sleep(5)
     testbed.patch(pause=None)
 
 
-def crash_two_of_three(testbed):
-    leader = testbed.cluster.primary()
-    crashed = [leader, testbed.cluster.replicas()[0]]
-    for member in crashed:
-        member.kill()
-    time.sleep(45)
-    for member in crashed:
-        member.resume()
+def crash_two_of_three(lab):
+    lose_power(lab, [lab.primary(), lab.replicas()[0]], 45)
 
 
 @situation()
 def majority_crashes(testbed):
-    crash_two_of_three(testbed)
+    crash_two_of_three(testbed.lab)
 
 
 @situation(since="4.0")
@@ -163,54 +169,59 @@ def majority_crashes_in_quorum_mode(testbed):
     """There is no failover in this case."""
     testbed.patch(synchronous_mode="quorum")
     time.sleep(8)
-    crash_two_of_three(testbed)
-    testbed.cluster.wait_until_healthy()
+    crash_two_of_three(testbed.lab)
+    testbed.lab.wait_healthy()
     testbed.patch(synchronous_mode=None)
 
 
 @situation(since="2.1")  # In 0.90 replicas use the credentials in the leader's member key.
 def replica_cannot_stream(testbed):
     """Its replication user does not exist."""
-    replica = testbed.cluster.replicas()[0]
-    original = replica.config.read_text()
-    replica.config.write_text(original.replace("username: replicator", "username: nosuch"))
-    replica.signal(signal.SIGHUP)
-    wait_until("the replica is not streaming", lambda: replica.sql("SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'") == "0", 60)
-    testbed.cluster.write_wal(4)
+    lab = testbed.lab
+    replica = lab.replicas()[0]
+    lab.write_config(replica, {"postgresql": {"authentication": {"replication": {"username": "nosuch"}}}})
+    lab.signal(replica, "patroni", "HUP")
+    streams = "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'"
+    wait_until("the replica is not streaming", lambda: lab.answer(replica, streams) == "0", 60, 0.5)
+    lab.sql(lab.primary(), WRITE_4_MB)
     time.sleep(30)
-    replica.config.write_text(original)
-    replica.signal(signal.SIGHUP)
+    lab.write_config(replica)
+    lab.signal(replica, "patroni", "HUP")
 
 
 @situation()
 def replicas_restart_and_reinitialize(testbed):
     """One replica restarts, the other one is reinitialized."""
-    first, second = testbed.cluster.replicas()
+    first, second = testbed.lab.replicas()
     for member, path in ((first, "/restart"), (second, "/reinitialize")):
         with contextlib.suppress(TimeoutError):  # The response comes after the restart.
-            member.request("POST", path, "{}")
+            testbed.lab.request(member, "POST", path, {})
     time.sleep(20)
 
 
 @situation(since="2.1", standby_cluster=True)
 def upstream_crashes(testbed):
-    upstream = testbed.upstream.primary()
-    upstream.kill()
+    """Not a power failure, after which PostgreSQL would report the WAL receiver as streaming until `wal_receiver_timeout`."""
+    upstream = testbed.upstream
+    primary = upstream.primary()
+    upstream.kill(primary)
     time.sleep(40)
-    upstream.resume()
+    upstream.start(primary)
 
 
 @situation(since="2.1", standby_cluster=True)
 def upstream_fails_over_with_lag(testbed):
     """The upstream cluster continues on a new timeline, from an earlier position than that of the standby cluster."""
-    old = testbed.upstream.primary()
-    candidate = testbed.upstream.replicas()[0]
-    with candidate.held_back():
-        testbed.upstream.write_wal(4)
+    upstream = testbed.upstream
+    [candidate] = set(upstream.members) - {SOURCE}
+    upstream.switch_over_to(SOURCE)  # After an earlier failover, the standby cluster would be streaming from the candidate.
+    upstream.wait_healthy()
+    testbed.wait_healthy()
+    with upstream.receiver_stopped(candidate):
+        upstream.sql(SOURCE, WRITE_4_MB)
         time.sleep(2)
-        old.kill()
-    wait_until("the failover of the upstream cluster", candidate.is_primary, 60)
-    old.resume()
+        upstream.kill(SOURCE)
+    wait_until("the failover of the upstream cluster", lambda: upstream.is_primary(candidate), 60, 0.5)
+    upstream.start(SOURCE)
     time.sleep(40)
-    # The standby cluster uses the address of the old primary, and pg_rewind needs a primary.
-    candidate.request("POST", "/switchover", json.dumps({"leader": candidate.name, "candidate": old.name}))
+    upstream.switch_over_to(SOURCE)  # The standby cluster uses the address of the old primary, and pg_rewind needs a primary.

@@ -2,85 +2,72 @@
 
 import collections
 import contextlib
-import json
 import re
 import time
 
-from lab import cluster, parts
-from lab.cutting_proxy import CuttingProxy
-from lab.etcd import Etcd
-from lab.member import ModernMember
+from hosts.cluster import programs_in
+from hosts.old_patroni import OldLab, OldSetup
+from hosts.single_etcd import SingleEtcdLab, SingleEtcdSetup
+from hosts.standby import StandbyLab, StandbySetup
+from lab import parts
 from lab.waiting import TimedOut, wait_until
-from lab.workspace import Workspace
-from postgres_observer import IDLE, LEADING, STREAMING, PostgresObserver
 from reports import Reports
+from timeline import IDLE, LEADING, STREAMING, OldTimeline, StandbyTimeline, Timeline
 
-# Seconds in which a program must detect a change: one HA loop of Patroni, and one interval of the observer.
-DETECTION = 5
+TTL, LOOP_WAIT = 20, 1
+# The default interval between connection attempts costs 5 s when a replication slot is late.
+DYNAMIC = {"ttl": TTL, "loop_wait": LOOP_WAIT, "retry_timeout": 3,
+           "postgresql": {"parameters": {"wal_retrieve_retry_interval": "100ms", "archive_mode": "off", "autovacuum": "off"}}}
+OLD_DYNAMIC = DYNAMIC | {"ttl": 10}
+
+# Seconds in which a program must detect a change: one HA loop of Patroni, and the intervals of the program and of the observer.
+DETECTION = LOOP_WAIT + 4
 # A problem may still be reported for so many seconds after its end.
 RECOVERY = 15
-# The leader lock of a member that crashed or hangs expires after 20 s. Programs that query no member cannot detect it earlier.
-LOCK_EXPIRY = 22
+# The leader lock of a member that crashed or hangs expires after `ttl`. Programs that query no member cannot detect it earlier.
+LOCK_EXPIRY = TTL + 2
 # Alerts wait until the lock has expired, and then for 15 s without a leader.
 ALERT = LOCK_EXPIRY + 17
 DETECTION_BY_SOURCE = {"fleet": LOCK_EXPIRY, "dsn": LOCK_EXPIRY, "check": ALERT, "router": LOCK_EXPIRY}
 WITHOUT_UPSTREAM_PROBLEMS = ("check", "dsn", "router")
 
 
-class DcsProxy(CuttingProxy):
-    """The connection of one member to the DCS."""
+class Testbed(contextlib.ExitStack):
+    """A cluster of three members, or a standby cluster of two with its upstream cluster. Members have the names of their hosts.
 
-    def section(self):
-        return f"etcd3:\n  hosts:\n  - {self.address}\n  use_proxies: true\n"
+    The DCS is on admin, so that it survives the loss of two members. Everything ends with the context.
+    """
 
-
-class Testbed:
-    """A cluster of three members, or a standby cluster of two with its upstream cluster."""
-
-    def __init__(self, version, is_standby_cluster=False, long=40):
+    def __init__(self, folder, version, postgres, is_standby_cluster=False, long=40):
+        super().__init__()
         self.long = long
         self.is_old = version == parts.OLD
-        self.workspace = Workspace("truth")
-        self.etcd = Etcd(self.workspace).start()
-        self.dcs_proxies = {}
-        self.upstream = self._upstream_cluster(version) if is_standby_cluster else None
-        self.cluster = self._observed_cluster(version)
-        self.excluded = None  # The programs do not get the URL of this member.
-        if not self.upstream:
-            self.cluster.start()
-            self.cluster.primary().sql("CREATE TABLE truth (at timestamptz DEFAULT now())")
+        if self.is_old:
+            self.lab, self._timeline = OldLab(folder, OldSetup(dynamic=OLD_DYNAMIC)), OldTimeline
+        elif is_standby_cluster:
+            self.lab, self._timeline = StandbyLab(folder, StandbySetup(postgres, version, dynamic=DYNAMIC)), StandbyTimeline
         else:
-            for member in self.cluster.members:
-                member.start()
-        self.observer = PostgresObserver(self.cluster, self.upstream)
-        dcs = f"{'etcd' if self.is_old else 'etcd3'}://{self.etcd.address}"
-        self.reports = Reports(self.workspace, dcs, self.cluster.members, self.usable_members, "standby_leader" if self.upstream else "primary")
+            self.lab, self._timeline = SingleEtcdLab(folder, SingleEtcdSetup(postgres, version, dynamic=DYNAMIC)), Timeline
+        self.upstream = self.lab.upstream if is_standby_cluster else None
+        self.excluded = None  # The programs do not get the URL of this member.
         # Without its upstream, a standby cluster is degraded. That needs no alert, but it must be reported.
         self.calm = {"ok"} if self.upstream else {"ok", "degraded"}
+        self.observer = self.reports = None
 
-    def _upstream_cluster(self, version):
-        """Allows a failover to a replica with a large lag."""
-        upstream = cluster.modern_cluster(self.workspace, self.etcd, "origin", 2, version=version, dcs_extra=f"    maximum_lag_on_failover: {1 << 30}")
-        upstream.start()
-        upstream.primary().sql("CREATE TABLE truth (at timestamptz DEFAULT now())")
-        return upstream
-
-    def _observed_cluster(self, version):
-        if self.is_old:
-            return cluster.old_cluster(self.workspace, self.etcd)
-        dcs_extra = ""
-        if self.upstream:
-            port = self.upstream.primary().postgres_port
-            dcs_extra = f"    standby_cluster: {{host: 127.0.0.1, port: {port}}}"
-        names = [f"copy{number}" for number in (1, 2)] if self.upstream else [f"node{number}" for number in (1, 2, 3)]
-        self.dcs_proxies = {name: DcsProxy(self.etcd.port) for name in names}
-        return cluster.Cluster(self.workspace, [
-            ModernMember(self.workspace, "copy" if self.upstream else "demo", name, proxy, version=version, dcs_extra=dcs_extra)
-            for name, proxy in self.dcs_proxies.items()])
+    def start(self):
+        """Raises parts.Missing if the lab cannot run here."""
+        parts.library("psycopg2")
+        parts.built("patroni-router")
+        self.enter_context(self.lab).up(programs_in())
+        self.observer = self._timeline(self.lab)
+        self.callback(self.observer.end)
+        self.reports = Reports(self.lab, self.usable_members, "standby_leader" if self.upstream else "primary")
+        self.callback(self.reports.end)
+        self.settle()
 
     def usable_members(self):
         """Returns the members whose URL the programs may use."""
-        return [member for member in self.cluster.members if not member.ended() and member is not self.excluded]
+        return [member for member in self.lab.members if self.lab.is_running(member, "patroni") and member != self.excluded]
 
     @contextlib.contextmanager
     def without_url(self, member):
@@ -90,34 +77,54 @@ class Testbed:
         self.excluded = None
 
     def patch(self, **settings):
-        self.usable_members()[0].request("PATCH", "/config", json.dumps(settings))
+        """Changes the dynamic configuration, even if there is no primary."""
+        if self.is_old:
+            return  # Patroni 0.90 has none, so its situations take place without the setting.
+        wait_until("PATCH /config", lambda: self.lab.request(self.usable_members()[0], "PATCH", "/config", settings)[0] == 200, 30, 0.5)
 
     def _is_healthy(self):
-        now = time.monotonic()
-        states = [list(self.observer.seconds.get(int(now) - back, {}).values()) for back in (2, 3)]
-        return all(sorted(one) == sorted([STREAMING] * (len(self.cluster.members) - 1) + [LEADING]) for one in states)
+        states = [list(self.observer.second(time.time() - back).values()) for back in (2, 3)]
+        return all(sorted(one) == sorted([STREAMING] * (len(self.lab.members) - 1) + [LEADING]) for one in states)
+
+    def wait_healthy(self, seconds=150):
+        wait_until("one leader and streaming replicas", self._is_healthy, seconds, 0.5)
 
     def settle(self):
         """Waits until the cluster is healthy and no program has to report a problem."""
         try:
-            wait_until("one leader and streaming replicas", self._is_healthy, 60 if self.is_old else 150, 0.5)
+            self.wait_healthy(60 if self.is_old else 150)
         except TimedOut:
             if not self.is_old:
                 raise
-            for member in self.cluster.members:  # Patroni 0.90 does not rewind an old primary.
-                if self.observer.was_never([LEADING, STREAMING], member.name, time.monotonic() - 5, time.monotonic() - 2):
-                    member.request("POST", "/reinitialize", "{}")
-            wait_until("one leader and streaming replicas", self._is_healthy, 150, 0.5)
+            for member in self.lab.members:  # Patroni 0.90 does not rewind an old primary.
+                if self.observer.was_never([LEADING, STREAMING], member, time.time() - 5, time.time() - 2):
+                    self.lab.request(member, "POST", "/reinitialize", {})
+            self.wait_healthy()
         time.sleep(RECOVERY + 4)
 
     # ---- comparison of the reports with the observed states
 
+    def changes(self, begin):
+        """Returns a line for each change of the observed states, and of the report of each source."""
+        seconds = range(int(begin), int(time.time()) - 1)
+        entries = [(second, "observed", ", ".join(map(" ".join, self.observer.second(second).items()))) for second in seconds]
+        for report in list(self.reports.received):
+            claims = [f"[{kind}: {member}]" for kind, member, _ in report.claims]
+            entries.append((report.at, report.source, " ".join([report.verdict, *claims, *report.critical]).partition("\n")[0]))
+        lines, last = [], {}
+        for at, source, text in sorted(entry for entry in entries if entry[0] >= int(begin)):
+            without_numbers = re.sub(r"\b[0-9.]+", "", text)
+            if last.get(source) != without_numbers:
+                lines.append(f"{at - int(begin):5.1f} s  {source:8}  {text}")
+            last[source] = without_numbers
+        return lines
+
     def play(self, situation):
         """Returns {(source, kind of error): [seconds, example]}."""
-        begin, events = time.monotonic(), len(self.reports.leader_events())
+        begin, events = time.time(), len(self.reports.leader_events())
         situation(self)
         self.settle()
-        end = time.monotonic()
+        end = time.time()
         errors = collections.defaultdict(lambda: [0, ""])
         for report in list(self.reports.received):
             if begin <= report.at < end - 4:
@@ -125,6 +132,8 @@ class Testbed:
                     error = errors[report.source, kind]
                     error[0] += 1
                     error[1] = error[1] or f"after {report.at - begin:.0f} s: {example}"
+        for source, last in self.reports.without_verdict(end - RECOVERY).items():  # Such a source would pass every other check.
+            errors[source, "no verdict"] = [RECOVERY, f"the cluster is healthy, reported: {last and last.critical}"]
         gap = self.observer.longest_gap(begin, end)
         all_events = self.reports.leader_events()
         for _, text in all_events[:len(all_events) - events]:
@@ -158,7 +167,7 @@ class Testbed:
             if self.upstream and kind in ("leader", "routed to"):
                 continue  # A standby leader stays the leader without its upstream.
             if self._is_false(kind, member, detail, since, until, long_ago):
-                state = self.observer.seconds.get(int(report.at), {}).get(member, "is down")
+                state = self.observer.second(report.at).get(member, "is down")
                 yield f'"{kind}"', f"{member} {detail}, but it {state}"
 
     def _has_other_verdict_nearby(self, report):
@@ -180,4 +189,4 @@ class Testbed:
             return self.observer.was_always([LEADING, STREAMING], member, long_ago, until + 3)  # A stopping primary accepts writes until its checkpoint is complete.
         if detail == "unfenced_leader":
             return self.observer.was_never([LEADING], member, since, until)
-        return member not in self.observer.last_leading
+        return self.observer.was_never([LEADING], member, self.observer.begin, time.time())
