@@ -1,0 +1,216 @@
+"""The clients on admin. Each has its own address, so that the members' logs show what it has sent."""
+
+import json
+import re
+import subprocess
+import threading
+import time
+from typing import NamedTuple
+
+from hosts.cluster import programs_in
+from hosts.layout import CA, DCS_PORT, PASSWORD, PATRONICTL_FILE, REST_PORT, ROUTER_FILE
+from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN, LOGS, PROGRAMS, call
+from hosts.observer import History, Threads
+from lab import parts
+from plan import FOLLOWERS
+
+WRITERS = parts.REPOSITORY / "tests/chaos/writers"
+CONSOLE_PORT = 8010
+MOST_STARTS = 8  # of a writer; each start has its own table
+
+
+def build(bindir, checkout, folder):
+    """Builds the writers with the packages of this checkout. Returns all files that the hosts need."""
+    programs = programs_in(bindir)
+    pool = programs[0].with_name("09_pool")
+    if not pool.exists():
+        raise parts.Missing(f"no {pool} (build it: scripts/build dev)")
+    requirements = (checkout / "bindings/python/tests/requirements.txt").read_text().split()
+    call(parts.venv(parts.MODERN) / "bin/pip", "install", "--quiet", "--disable-pip-version-check", "--target", folder / "python",
+         *(one for one in requirements if re.match(r"psycopg(-\w+)?==", one)))
+    call("cp", "--recursive", *checkout.glob("bindings/python/**/libpatroni/"), WRITERS / "writer.py", folder / "python")
+    call(parts.program("go"), "build", "-o", folder / "go-writer", WRITERS / "writer.go", cwd=checkout / "bindings/go/drivertest")
+    return [*programs, pool, folder / "python", folder / "go-writer"]
+
+
+def host_named(name):
+    """Returns the host with this name or address."""
+    return next(host for host in DB_HOSTS if name in (host, ADDRESS[host], f"{host}.{DOMAIN}"))
+
+
+class Usage(NamedTuple):
+    megabytes: float
+    descriptors: int
+
+
+class Client:
+    """A program that is started again a second after its end, as by systemd."""
+
+    rate = 2.0  # requests a second that docs/load.md allows it
+    first_input = ""
+
+    def __init__(self, clients, name, command):
+        self.lab, self.timeline, self.has_ended = clients.lab, clients.timeline, clients.has_ended
+        self.name, self.command = name, command
+        self.address, self.group = self.lab.add_alias(len(clients.by_name))
+        self.starts = History()  # of the program or its Monitor
+        self.crashes = History()
+        self.last_line_at = 0
+        self._start_number, self._is_killed = 0, False
+
+    def start(self):
+        threading.Thread(target=self._supervise, daemon=True).start()
+
+    def _supervise(self):
+        with open(self.lab.path("admin", f"{LOGS}/{self.name}.log"), "a", buffering=1) as log:
+            while not self.has_ended.is_set():
+                self._start_number += 1
+                self._run(log)
+                self.has_ended.wait(1)
+
+    def _run(self, log):
+        script = f"cd; echo $$ > /run/lab/{self.name}.pid; exec env " + self.command.replace("{start}", str(self._start_number))
+        self.starts.add(True)
+        line = ""
+        with subprocess.Popen(self.lab.command("admin", script, group=self.group), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, text=True, errors="replace", start_new_session=True) as process:
+            process.stdin.write(self.first_input)
+            process.stdin.flush()
+            for line in process.stdout:
+                self.last_line_at = time.time()
+                log.write(f"{self.last_line_at:.3f} {line}")
+                self.read(line)
+        if not (self._is_killed or self.has_ended.is_set() or self.may_end(process.returncode)):
+            self.crashes.add(f"{self.name} ended with {process.returncode}: {line.strip()[:200]}")
+        self._is_killed = False
+
+    def read(self, line):
+        pass
+
+    def may_end(self, _code):
+        return False
+
+    def _processes(self):
+        """Returns the directories in /proc of the program and its children."""
+        if not (own := self.lab.process("admin", self.name)):
+            return []
+        return [own, *(own.with_name(pid) for children in own.glob("task/*/children") for pid in children.read_text().split())]
+
+    def kill_monitor(self):
+        """Kills the process with the Monitor. In Python and Go, that is a child."""
+        if processes := self._processes():
+            self._is_killed = len(processes) == 1
+            self.starts.add(True)
+            self.lab.run("admin", f"kill -KILL {processes[-1].name}")
+
+    def usage(self):
+        processes = self._processes()
+        kilobytes = sum(int(re.search(r"RssAnon:\s*(\d+)", (one / "status").read_text())[1]) for one in processes)
+        return Usage(kilobytes / 1024, sum(len(list((one / "fd").iterdir())) for one in processes))
+
+
+class Row(NamedTuple):
+    table: str
+    number: int
+    host: str
+
+
+class Writer(Client):
+    def __init__(self, clients, name, command):
+        login = f"user=app password={PASSWORD['app']} dbname=app options=-csearch_path={name}_{{start}}"
+        super().__init__(clients, name, command.replace("{login}", login))
+        self.rows = History()
+        schemas = [f"{name}_{start}" for start in range(1, MOST_STARTS + 1)]
+        self.lab.sql("db1", "SET ROLE app;" + "".join(f"CREATE SCHEMA {one}; CREATE TABLE {one}.written (n int);" for one in schemas), "app")
+
+    def read(self, line):
+        if found := re.fullmatch(r"(\d+) ([\w.]+)(:\d+)?\n", line):
+            self.rows.add(Row(f"{self.name}_{self._start_number}.written", int(found[1]), host_named(found[2])))
+
+
+class ExamplePool(Writer):
+    def may_end(self, code):
+        """The example gives up after a minute without a primary."""
+        return code == 1 and time.time() - self.rows.last(time.time())[0] > 59
+
+
+class Follower(Client):
+    """A worker that has asked for the primary once."""
+
+    rate = 0.5
+    first_input = json.dumps({"id": 1, "ask": "select", "wait": 600}) + "\n"
+
+    def __init__(self, clients, name, source):
+        super().__init__(clients, name, f"patctl follow {source} {clients.lab.setup.scope}")
+        self.primary = History()
+
+    def read(self, line):
+        if line.startswith("{") and (cluster := json.loads(line).get("cluster")):
+            self.primary.add(cluster["writable"])
+
+
+class Console(Client):
+    def __init__(self, clients):
+        super().__init__(clients, "console", f"STATE_DIRECTORY=/var/lib/postgresql patctl serve --listen 127.0.0.1:{CONSOLE_PORT}")
+        self.alerts = History()  # a list of (severity, problem)
+
+    def scrape(self):
+        ended = self.lab.run("admin", f"curl -sf -m 10 http://127.0.0.1:{CONSOLE_PORT}/metrics")
+        if ended.returncode == 0:
+            alerts = [(severity, problem) for problem, severity in re.findall(r'(?m)^patctl_alert\{.*problem="(\w+)".*severity="(\w+)"', ended.stdout)]
+            if alerts != (self.alerts.last(time.time())[1] or []):
+                self.timeline.add(f"console: alerts {alerts}")
+            self.alerts.add(alerts)
+
+
+class Status(NamedTuple):
+    begin: float
+    text: str
+    headline: str
+
+
+class Clients(Threads):
+    def __init__(self, lab, plan, timeline):
+        super().__init__()
+        self.lab, self.timeline = lab, timeline
+        self.by_name = {}
+        self.statuses = History()  # at the end of each run
+        self.commands = History()  # of the operator too; at the start of each run
+        setup = lab.setup
+        python = f"PATCTL={PROGRAMS}/patctl /usr/bin/python3 -B {PROGRAMS}/python/writer.py"
+        nodes = ",".join(f"{host}.{DOMAIN}:{DCS_PORT[setup.dcs]}" for host in DB_HOSTS)
+        dcs = f"etcd3-tls://patroni:{PASSWORD['patroni']}@{nodes}" if setup.dcs == "etcd" else f"zookeeper://{nodes}"
+        urls = f"--cacert {CA} --api " + ",".join(f"https://{host}.{DOMAIN}:{REST_PORT}" for host in DB_HOSTS)
+        self._add(Client(self, "router", f"patroni-router -c {ROUTER_FILE}"))
+        self.console = self._add(Console(self))
+        self.writers = [
+            self._add(Writer(self, "routed", f"{python} 'host=127.0.0.1 port=5000 {{login}}'")),
+            self._add(Writer(self, "python", f"{python} '{{login}}' {PATRONICTL_FILE}")),
+            self._add(Writer(self, "go", f"go-writer '{{login}}' {PATRONICTL_FILE}")),
+            self._add(ExamplePool(self, "cpp", f"SSL_CERT_FILE={CA} 09_pool {dcs}{setup.namespace} {setup.scope} '{{login}}'"))]
+        self.followers = [self._add(Follower(self, f"follow-{number}", urls if number <= plan.followers_with_urls else ""))
+                          for number in range(1, FOLLOWERS + 1)]
+
+    def _add(self, client):
+        self.by_name[client.name] = client
+        return client
+
+    def start(self):
+        """All start together, as after a deployment."""
+        for client in self.by_name.values():
+            client.start()
+        self.repeat(2, self.console.scrape)
+        self.repeat(2, self._status)
+
+    def patctl(self, words):
+        """Returns the completed process. Ctrl-C ends a command after two minutes."""
+        self.commands.add(words)
+        return self.lab.run("admin", f"timeout -s INT -k 10 120 patctl {words}")
+
+    def _status(self):
+        begin = time.time()
+        text = self.patctl("status -f pretty --timeout 10").stdout  # so that a busy machine does not decide the result
+        headline = next(iter(re.findall(r"(?m)^(?:OK|DEGRADED|NO LEADER|SPLIT|UNKNOWN) .*", text)), text.partition("\n")[0])
+        summary = " ".join([headline, *sorted(set(re.findall(r"(?m)\[\w+\]$", text)))])
+        self.timeline.add_if_changed("status", summary, text)
+        self.statuses.add(Status(begin, text, headline))

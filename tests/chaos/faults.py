@@ -1,0 +1,158 @@
+"""The faults. They name hosts by the role that these have at the start of a round. `repair` ends all of them."""
+
+import contextlib
+import time
+from typing import NamedTuple
+
+from hosts.layout import DCS_PORT, POSTGRES_PORT, REST_PORT
+from hosts.machines import DB_HOSTS
+from hosts.observer import STREAMING
+
+MEMBERS = ("the primary", "replica 1", "replica 2")
+GROUPS = {**{role: [role] for role in (*MEMBERS, "admin")}, "both replicas": MEMBERS[1:], "all members": MEMBERS,
+          "the primary and replica 1": MEMBERS[:2], "all hosts": (*MEMBERS, "admin")}
+ONE_MEMBER = ("the primary", "the primary", "replica 1", "replica 2")
+LINKS = (("the primary", "replica 1"), ("the primary", "both replicas"), ("both replicas", "the primary"), ("replica 1", "the primary"),
+         ("replica 2", "the primary"), ("replica 1", "replica 2"), ("the primary", "all hosts"), ("replica 1", "all hosts"),
+         ("admin", "the primary"), ("admin", "replica 1"), ("admin", "all members"))
+FILLER = "filler"
+
+
+def choose(chance):
+    return chance.choices((Cut, PowerLoss, ServiceFault, FullVolume, ClientKilled), (5, 2, 8, 1, 1))[0].choose(chance)
+
+
+def hosts_of(group, roles):
+    return [roles[role] for role in GROUPS[group]]
+
+
+class Cut(NamedTuple):
+    source: str
+    target: str
+    what: str  # one direction, both directions, or the service whose port is cut
+
+    @classmethod
+    def choose(cls, chance):
+        return cls(*chance.choice(LINKS), chance.choice(["one direction", "both directions", "PostgreSQL", "REST API", "DCS"]))
+
+    def __str__(self):
+        return f"cut from {self.source} to {self.target} ({self.what})"
+
+    def begin(self, world, roles):
+        port = {"PostgreSQL": POSTGRES_PORT, "REST API": REST_PORT, "DCS": DCS_PORT[world.lab.setup.dcs]}.get(self.what)
+        for source in hosts_of(self.source, roles):
+            for target in hosts_of(self.target, roles):
+                if source != target or self.what == "DCS":  # Patroni can lose the node on its own host too.
+                    world.lab.cut(source, target, port)
+                    if self.what == "both directions":
+                        world.lab.cut(target, source)
+
+    @property
+    def hides_dcs(self):
+        """Whether clients can lose a node of the DCS, or that node its quorum."""
+        return self.what in ("one direction", "both directions") or (self.source, self.what) == ("admin", "DCS")
+
+    @property
+    def hides_all_of_dcs(self):
+        return self.hides_dcs and (self.source, self.target) == ("admin", "all members")
+
+
+class PowerLoss(NamedTuple):
+    group: str
+    hides_dcs = True
+    hides_all_of_dcs = False
+
+    @classmethod
+    def choose(cls, chance):
+        return cls(chance.choice([*ONE_MEMBER, "both replicas", "the primary and replica 1"]))
+
+    def __str__(self):
+        return f"power loss on {self.group}"
+
+    def begin(self, world, roles):
+        for host in hosts_of(self.group, roles):
+            world.lab.power_off(host)
+
+
+class ServiceFault(NamedTuple):
+    service: str
+    how: str
+    group: str
+    hides_dcs = property(lambda self: self.service == "DCS")
+    hides_all_of_dcs = False
+
+    @classmethod
+    def choose(cls, chance):
+        service = chance.choice(["Patroni", "PostgreSQL", "DCS"])
+        groups = [*MEMBERS, "both replicas", "all members", "all members"] if service == "DCS" else ONE_MEMBER
+        return cls(service, chance.choice(["killed", "killed", "frozen", "restarted"]), chance.choice(groups))
+
+    def __str__(self):
+        return f"{self.service} {self.how} on {self.group}"
+
+    def begin(self, world, roles):
+        lab, service = world.lab, self.service.lower()
+        name = {"killed": "KILL", "frozen": "STOP", "restarted": "TERM"}[self.how]
+        for host in filter(lab.pid, hosts_of(self.group, roles)):
+            if self.service == "PostgreSQL" and self.how == "restarted":
+                lab.run(host, f"pg_ctl stop --no-wait -D {lab.setup.data_dir}")  # Patroni starts it again.
+            elif self.service == "PostgreSQL":
+                lab.signal_postgres(host, name)
+            elif lab.is_running(host, service):
+                lab.signal(host, service, name)
+                if self.how == "restarted":
+                    world.start_when_ended(host, service)
+
+
+class FullVolume(NamedTuple):
+    role: str
+    hides_dcs = hides_all_of_dcs = False
+
+    @classmethod
+    def choose(cls, chance):
+        return cls(chance.choice(ONE_MEMBER))
+
+    def __str__(self):
+        return f"full volume on {self.role}"
+
+    def begin(self, world, roles):
+        """The primary then uses up the WAL files that exist, as a busy server would within seconds."""
+        lab, host, primary = world.lab, roles[self.role], roles["the primary"]
+        if not lab.pid(host):
+            return
+        lab.run(host, f"cd {lab.setup.data_dir}/..; fallocate -l $(($(df -B1 --output=avail . | tail -1) - 1000000)) {FILLER}; cat /dev/zero >> {FILLER}")
+        for _ in range(12):
+            has_switched = lab.answer(primary, "SELECT pg_logical_emit_message(false, '', ''); SELECT pg_switch_wal()")
+            if not has_switched or (host != primary and world.postgres.state(host, time.time()) != STREAMING):
+                return
+
+
+class ClientKilled(NamedTuple):
+    name: str
+    hides_dcs = hides_all_of_dcs = False
+
+    @classmethod
+    def choose(cls, chance):
+        return cls(chance.choice(["router", "console", "python", "go", "cpp", "follow-20"]))
+
+    def __str__(self):
+        return f"kill of the client {self.name}"
+
+    def begin(self, world, _roles):
+        world.clients.by_name[self.name].kill_monitor()
+
+
+def repair(lab):
+    """Ends all faults. The servers then have to recover."""
+    lab.heal()
+    for host in DB_HOSTS:
+        if not lab.pid(host):
+            lab.power_on(host)
+        lab.must(host, f"rm -f {lab.setup.data_dir}/../{FILLER}")
+        lab.signal_postgres(host, "CONT")
+        for service in ("dcs", "patroni"):
+            if lab.is_running(host, service):
+                with contextlib.suppress(RuntimeError):  # It may end in the meantime.
+                    lab.signal(host, service, "CONT")
+            else:
+                lab.start(host, service)

@@ -1,0 +1,65 @@
+"""What a seed chooses: the set-up, the clients, and an endless list of rounds."""
+
+import random
+from typing import NamedTuple
+
+import faults
+from hosts.layout import Setup
+from lab import parts
+
+PATRONIS = ("3.3.11", parts.MODERN)
+FOLLOWERS = 20
+# {host} is a member, and {number} differs from round to round.
+TASKS = ("switchover", "switchover --candidate {host}", "drain {host}", "restart --rolling", "edit-config postgresql.parameters.work_mem={number}MB",
+         "edit-config postgresql.parameters.max_locks_per_transaction={number}")
+
+
+class Task(NamedTuple):
+    """Planned work of the operator."""
+    words: str
+    role: str
+
+
+class Round(NamedTuple):
+    seconds: int  # until all faults end
+    faults: list  # (second, fault)
+    task: tuple | None  # (second, Task)
+
+    def __str__(self):
+        steps = [(second, str(fault)) for second, fault in self.faults]
+        if self.task:
+            second, task = self.task
+            steps.append((second, "patctl " + task.words.format(host=f"<{task.role}>", number="N")))
+        return "; ".join(f"{second} s: {text}" for second, text in [*sorted(steps), (self.seconds, "repair")])
+
+
+class Plan:
+    def __init__(self, seed):
+        self.seed = seed
+        choose = random.Random(f"set-up {seed}").choice
+        patroni = choose(PATRONIS)
+        self.mode = choose(["asynchronous", "synchronous", *["quorum"] * (patroni == parts.MODERN)])
+        self.has_failsafe = choose([False, True])
+        self.followers_with_urls = choose([0, 0, 4, 10])
+        self.setup = Setup(
+            postgres=choose(range(13, 19)), patroni=patroni, layout=choose(["autobase", "debian"]), dcs=choose(["etcd", "etcd", "zookeeper"]),
+            volume_megabytes=768,
+            dynamic={"synchronous_mode": {"asynchronous": False, "synchronous": True, "quorum": "quorum"}[self.mode],
+                     "failsafe_mode": self.has_failsafe, "postgresql": {"parameters": {"max_wal_size": "96MB", "min_wal_size": "32MB"}}},
+            local={"log": {"loggers": {"patroni.api": "DEBUG"}, "format": "%(created).3f %(levelname)s: %(message)s"}})
+
+    def __str__(self):
+        setup = self.setup
+        return (f"PostgreSQL {setup.postgres}, Patroni {setup.patroni}, {self.mode}, {'' if self.has_failsafe else 'no '}failsafe mode, "
+                f"{setup.layout} layout, {setup.dcs}, {self.followers_with_urls} of {FOLLOWERS} followers with member URLs")
+
+    def round(self, number):
+        chance = random.Random(f"round {number} of {self.seed}")
+        seconds = chance.choice([12, 30, 45, 45, 60])
+        chosen = [(0, faults.choose(chance))]
+        if chance.random() < 0.5:
+            chosen.append((chance.choice([0, seconds // 6, seconds // 3]), faults.choose(chance)))
+        task = None
+        if chance.random() < 0.7:
+            task = chance.randrange(1, seconds // 2), Task(chance.choice(TASKS), chance.choice(faults.MEMBERS))
+        return Round(seconds, chosen, task)

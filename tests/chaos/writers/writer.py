@@ -1,0 +1,55 @@
+"""Commits rows until it is killed:  writer.py LOGIN [PATRONI_FILE]
+
+With Patroni's file it uses the pool of libpatroni. Otherwise LOGIN has the address of the router.
+Prints the number and the server of each row whose commit was confirmed, as examples/09_pool.cpp does.
+"""
+
+import itertools
+import logging
+import sys
+import time
+
+import psycopg
+from libpatroni import Monitor
+from libpatroni.psycopg_pool import ConnectionPool
+
+ROWS = itertools.count(1)
+
+
+def write_row(connection):
+    row = next(ROWS)
+    [server] = connection.execute("INSERT INTO written VALUES (%s) RETURNING host(inet_server_addr())", [row]).fetchone()
+    print(row, server, flush=True)
+    time.sleep(0.1)
+
+
+def repeat(function):
+    while True:
+        try:
+            function()
+        except psycopg.Error as error:
+            print(type(error).__name__, *str(error).splitlines()[:1], flush=True)
+            time.sleep(0.2)
+
+
+def through_router(login):
+    with psycopg.connect(login, autocommit=True) as connection:
+        while True:
+            write_row(connection)
+
+
+def through_pool(pool):
+    with pool.connection() as connection:
+        write_row(connection)
+
+
+def main(login, patroni_file=None):
+    logging.basicConfig(level=logging.INFO, format="%(name)s: %(message)s")
+    logging.getLogger("psycopg").setLevel(logging.WARNING)
+    if not patroni_file:
+        repeat(lambda: through_router(login))
+    with Monitor(patroni_file) as monitor, ConnectionPool(monitor, login, kwargs={"autocommit": True}, min_size=2, open=True) as pool:
+        repeat(lambda: through_pool(pool))
+
+
+main(*sys.argv[1:])
