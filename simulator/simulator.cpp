@@ -137,8 +137,12 @@ void Simulator::pause_replay(std::string_view member, bool on) {
 }
 
 void Simulator::write(std::uint64_t bytes, std::string_view scope) {
-    impl_->change_cluster(
-        scope, [&](ClusterState& cluster) { simulation::write(cluster, bytes, impl_->now()); });
+    impl_->change_cluster(scope, [&](ClusterState& cluster) {
+        if (const MemberState* leader = cluster.source()) {
+            require_responsive(*leader);
+        }
+        simulation::write(cluster, bytes, impl_->now());
+    });
 }
 
 void Simulator::sync_mode(SimulatedSync mode, std::string_view scope) {

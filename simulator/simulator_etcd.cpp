@@ -74,6 +74,10 @@ void Simulator::require_etcd_login(std::string_view user, std::string_view passw
     });
 }
 
+void Simulator::etcd_login_time(std::chrono::milliseconds time) {
+    impl_->run([&] { impl_->etcd_.password_checks().set_duration(time); });
+}
+
 void Simulator::forget_etcd_tokens() {
     impl_->run([&] { impl_->etcd_.auth().forget_tokens(); });
 }

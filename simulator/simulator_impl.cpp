@@ -113,6 +113,7 @@ void Simulator::Impl::open_ports(Entry& entry, simulation::MemberState& member) 
     auto ports = std::unique_ptr<Entry::Ports>(new Entry::Ports{
         .api = {context_, handler}, .postgres = simulation::ReservedPort{context_}});
     member.api = ports->api.address();
+    member.server = &ports->api;
     member.postgres = ports->postgres.address();
     // Since 3.3.9, 4.0.8 and 4.1.1, Patroni's REST API has five threads. Earlier versions have one
     // per connection.

@@ -9,13 +9,32 @@ using simulation::ClusterState;
 using simulation::MemberState;
 using std::chrono::milliseconds;
 
+namespace {
+
+void require_running(const MemberState& member) {
+    if (!member.running()) {
+        throw std::logic_error("patroni::Simulator: PostgreSQL of '" + member.name +
+                               "' is not running");
+    }
+}
+
+}  // namespace
+
 void Simulator::crash_postgres(std::string_view member) {
     impl_->change(member, [](const Impl::Found& found) {
-        if (!found.member.running()) {
-            throw std::logic_error("patroni::Simulator: PostgreSQL of '" + found.member.name +
-                                   "' is not running");
-        }
+        require_running(found.member);
         found.entry.ha->crash(found.member);
+    });
+}
+
+void Simulator::hang_postgres(std::string_view member, bool on) {
+    impl_->change(member, [on](const Impl::Found& found) {
+        if (!on) {
+            found.entry.ha->resume_postgres(found.member);
+            return;
+        }
+        require_running(found.member);
+        found.entry.ha->hang_postgres(found.member);
     });
 }
 
@@ -55,7 +74,7 @@ void Simulator::pending_restart(std::string_view member, std::string_view parame
 
 void Simulator::stall_replication(std::string_view member, bool on) {
     impl_->change(member, [on](const Impl::Found& found) {
-        found.member.is_stalled = on;
+        found.entry.ha->stall_replication(found.member, on);
         settle(found.entry.state);
     });
 }
@@ -102,7 +121,10 @@ void Simulator::run_real_time(double scale) {
 }
 
 void Simulator::stop_time() {
-    impl_->run([&] { impl_->clock_.run(0); });
+    impl_->run([&] {
+        impl_->clock_.run(0);
+        impl_->etcd_.password_checks().time_stopped();
+    });
 }
 
 WallTime Simulator::now() const {
@@ -140,7 +162,8 @@ void Simulator::expire() {
             }
             const auto lock = cluster.lock;
             for (MemberState& member : cluster.members) {
-                if (member.has_key && (!member.alive || !member.reaches_store)) {
+                if (member.has_key &&
+                    (!member.alive || !member.reaches_store || member.postgres_hung_since)) {
                     drop_keys(cluster, member);
                 }
             }

@@ -175,8 +175,8 @@ enum class SimulatedTls {
 ///
 /// The REST APIs respond byte for byte like real ones: HTTP/1.0, no Content-Length, one request per
 /// connection. Since 3.3.9, 4.0.8 and 4.1.1 they have five workers, so five idle connections block
-/// them. Each version writes its own keys to etcd, where they can be read, written and watched. See
-/// `versions` and `is_verified`.
+/// them. A blocked request keeps its worker even after the client has left. Each version writes its
+/// own keys to etcd, where they can be read, written and watched. See `versions` and `is_verified`.
 ///
 /// There is no real PostgreSQL. Its port accepts connections while it would be running, but never
 /// responds.
@@ -279,7 +279,8 @@ public:
     /// Like `pg_wal_replay_pause()`: the replica receives WAL but does not replay it.
     void pause_replay(std::string_view member, bool on = true);
     /// While on, the replica receives no WAL, as behind a firewall that drops its packets. It and
-    /// the primary still report `streaming`. A switchover to it loses what it has not received.
+    /// the primary still report `streaming` for 60 s, the default of `wal_receiver_timeout`. A
+    /// switchover to it loses what it has not received.
     void stall_replication(std::string_view member, bool on = true);
     /// The primary writes and commits this many bytes. Replicas follow as far as their lag allows.
     void write(std::uint64_t bytes, std::string_view scope = {});
@@ -292,6 +293,10 @@ public:
 
     /// Crashes PostgreSQL. Patroni restarts it in its next HA loop.
     void crash_postgres(std::string_view member);
+    /// Hangs a running PostgreSQL, as SIGSTOP does. `GET /patroni`, `/metrics` and the health
+    /// checks block until it is switched off, or until `crash_postgres` or `kill`. The HA loop
+    /// blocks too, so the member's keys expire. Its replication connections end after 60 s.
+    void hang_postgres(std::string_view member, bool on = true);
     /// While on, PostgreSQL cannot start ("start failed").
     void fail_starts(std::string_view member, bool on = true);
     /// Disconnects the member from the DCS. Its REST API and PostgreSQL stay reachable. A leader
@@ -346,6 +351,10 @@ public:
     /// may access the keys with this prefix, such as "/service/".
     void require_etcd_login(std::string_view user, std::string_view password,
                             std::string_view key_prefix = {});
+    /// Sets the simulated time that etcd needs to check one password: for each v3 login, and for
+    /// each v2 request. The checks run one at a time, and continue after the client has left. The
+    /// default is 90 ms with real time, and 0 with manual time.
+    void etcd_login_time(std::chrono::milliseconds time);
     /// Invalidates all tokens, so v3 clients must log in again. Open watches continue.
     void forget_etcd_tokens();
     /// Resets the connections of all open watches. For other faults, use `fault_etcd`.

@@ -6,6 +6,18 @@
 #include <utility>
 
 namespace patroni::simulation {
+namespace {
+
+/// Returns "user:password", or an empty text if the header is not for basic authentication.
+std::string basic_credentials(std::optional<std::string_view> authorization) {
+    constexpr std::string_view scheme = "basic ";
+    if (!authorization || !equals_ignoring_case(authorization->substr(0, scheme.size()), scheme)) {
+        return {};
+    }
+    return decode_base64(authorization->substr(scheme.size())).value_or("");
+}
+
+}  // namespace
 
 void EtcdAuth::require(std::string user, std::string password, std::string prefix) {
     user_ = std::move(user);
@@ -44,17 +56,16 @@ EtcdAuth::Judgement EtcdAuth::judge_token(std::optional<std::string_view> author
     return user_ ? Judgement::no_user : Judgement::allowed;
 }
 
+bool EtcdAuth::has_basic_user(std::optional<std::string_view> authorization) const {
+    return user_ && basic_credentials(authorization).starts_with(*user_ + ":");
+}
+
 bool EtcdAuth::allows_basic(std::optional<std::string_view> authorization,
                             std::string_view path) const {
     if (!user_) {
         return true;
     }
-    constexpr std::string_view scheme = "basic ";
-    if (!authorization || !equals_ignoring_case(authorization->substr(0, scheme.size()), scheme)) {
-        return false;
-    }
-    const bool known =
-        decode_base64(authorization->substr(scheme.size())) == *user_ + ":" + password_;
+    const bool known = basic_credentials(authorization) == *user_ + ":" + password_;
     return known && (std::string(path) + "/").starts_with(prefix_);
 }
 

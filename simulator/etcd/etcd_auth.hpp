@@ -18,6 +18,9 @@ public:
     /// An empty `prefix` grants all keys. As in etcd, earlier tokens stay valid.
     void require(std::string user, std::string password, std::string prefix);
     bool enabled() const { return user_.has_value(); }
+    /// etcd checks a password only if the user exists.
+    bool has_user(std::string_view user) const { return user_ == user; }
+    bool has_basic_user(std::optional<std::string_view> authorization) const;
     /// Returns a new token, or nullopt if the user or password is wrong.
     std::optional<std::string> login(std::string_view user, std::string_view password);
     /// etcd 3: checks the Authorization header, which is the token itself.

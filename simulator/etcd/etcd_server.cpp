@@ -1,5 +1,7 @@
 #include "simulator/etcd/etcd_server.hpp"
 
+#include "codec/json.hpp"
+
 #include <chrono>
 #include <string>
 #include <string_view>
@@ -18,6 +20,28 @@ EtcdServer::EtcdServer(Clock& clock)
       api3_(v3_, quorum_, [this] { return clock_.wall(); }) {}
 
 void EtcdServer::answer(const HttpRequest& request, const HttpResponder& responder) {
+    if (checks_password(request)) {
+        password_checks_.add([this, request, responder] { route(request, responder); });
+    } else {
+        route(request, responder);
+    }
+}
+
+/// The v2 API has no tokens, so it checks the password of every request for keys.
+bool EtcdServer::checks_password(const HttpRequest& request) const {
+    if (request.target.starts_with("/v2/keys")) {
+        return auth_.has_basic_user(request.header("Authorization"));
+    }
+    if (!request.target.ends_with("/auth/authenticate")) {
+        return false;
+    }
+    const Result<Value> body = codec::parse_json(request.body);
+    const Value* name = body ? body->find("name") : nullptr;
+    const std::string* user = name == nullptr ? nullptr : name->if_string();
+    return user != nullptr && auth_.has_user(*user);
+}
+
+void EtcdServer::route(const HttpRequest& request, const HttpResponder& responder) {
     if (request.version.empty() || !request.is_well_formed()) {
         responder.reply({});  // etcd recognizes no protocol
         return;

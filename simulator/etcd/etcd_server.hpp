@@ -2,6 +2,7 @@
 
 #include "simulator/etcd/etcd2_api.hpp"
 #include "simulator/etcd/etcd3_gateway.hpp"
+#include "simulator/etcd/password_checks.hpp"
 
 #include <cstdint>
 #include <string>
@@ -26,6 +27,7 @@ public:
     }
     EtcdLeases& leases() { return leases_; }
     EtcdAuth& auth() { return auth_; }
+    PasswordChecks& password_checks() { return password_checks_; }
     /// Called when time has passed. Ends expired keys and leases.
     void pass();
 
@@ -35,11 +37,15 @@ public:
     void cut_watches();
 
 private:
+    bool checks_password(const HttpRequest& request) const;
+    void route(const HttpRequest& request, const HttpResponder& responder);
+
     Clock& clock_;
     EtcdStore etcd2_{SimulatedStore::etcd2};
     EtcdStore etcd3_{SimulatedStore::etcd3};
     EtcdLeases leases_{etcd3_};
     EtcdAuth auth_;
+    PasswordChecks password_checks_{clock_};
     EtcdQuorum quorum_{clock_};
     Etcd3 v3_{.store = etcd3_, .leases = leases_, .auth = auth_};
     Etcd2Api api2_;

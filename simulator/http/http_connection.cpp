@@ -68,7 +68,9 @@ void HttpConnection::read() {
     channel_.read_some(asio::buffer(chunk_),
                        [self = shared_from_this()](error_code error, std::size_t size) {
                            self->reading_ = false;
-                           if (error || self->received_.size() > max_request_bytes) {
+                           // A read can succeed just before the server resets the connection.
+                           if (error || !self->service_->connections.contains(self) ||
+                               self->received_.size() > max_request_bytes) {
                                self->close();
                                return;
                            }
@@ -116,15 +118,49 @@ void HttpConnection::take() {
     if (fault != nullptr) {
         service_->spend_fault();
     }
-    service_->handler(current_, HttpResponder(weak_from_this(), answer_));
+    service_->handler(current_, HttpResponder(weak_from_this(), answer_, begin_handler()));
     if (!over_ || pause_.count() > 0 || end_ == SendPlan::End::wait) {
         read();  // as above
+    }
+}
+
+/// Returns the guard for the responder: a handler that gives up without a response has ended too.
+std::shared_ptr<void> HttpConnection::begin_handler() {
+    if (service_->workers == 0) {
+        return nullptr;
+    }
+    service_->handling.insert(shared_from_this());
+    return {nullptr, [weak = weak_from_this(), answer = answer_](void*) {
+                if (const auto self = weak.lock(); self && self->answer_ == answer) {
+                    self->end_handler();
+                }
+            }};
+}
+
+void HttpConnection::end_handler() {
+    const auto self = shared_from_this();
+    if (service_->handling.erase(self) != 0) {
+        ++service_->handled;
+        release_worker();
+    }
+}
+
+void HttpConnection::release_worker() {
+    const auto self = shared_from_this();
+    if (has_worker_ && !service_->connections.contains(self) &&
+        !service_->handling.contains(self)) {
+        has_worker_ = false;
+        --service_->busy;
+        service_->start_waiting();
     }
 }
 
 /// Drops data for a request that was abandoned.
 void HttpConnection::answer(std::uint64_t answer, std::vector<std::string> segments,
                             SendPlan::End end) {
+    if (answer == answer_ && end != SendPlan::End::more) {
+        end_handler();
+    }
     if (!answers(answer)) {
         return;
     }
@@ -193,7 +229,7 @@ void HttpConnection::finish() {
     }
 }
 
-/// Removes the connection from the server once, which frees a worker.
+/// Removes the connection from the server once.
 void HttpConnection::leave() {
     timer_.cancel();
     if (service_->connections.erase(shared_from_this()) != 0) {
@@ -206,10 +242,7 @@ void HttpConnection::leave() {
             // the caller may still be using this connection
             asio::post(channel_.executor(), std::move(gone));
         }
-        if (has_worker_) {
-            --service_->busy;
-            service_->start_waiting();
-        }
+        release_worker();
     }
 }
 

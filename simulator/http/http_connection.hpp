@@ -30,8 +30,11 @@ struct HttpService {
     SimulatedTraffic traffic;
     std::set<std::shared_ptr<HttpConnection>> connections;
     std::size_t workers = 0;  ///< 0: one for each connection.
-    std::size_t busy = 0;     ///< Workers with a connection.
+    std::size_t busy = 0;     ///< Workers with a connection or a running handler.
     std::deque<std::weak_ptr<HttpConnection>> waiting;
+    /// Connections, open or closed, whose handler has not responded. Empty with unlimited workers.
+    std::set<std::shared_ptr<HttpConnection>> handling;
+    std::size_t handled = 0;  ///< The number of connections that have left `handling`.
 
     void start_waiting();
 
@@ -51,6 +54,8 @@ public:
     void resume();
     void reset();
     void close();
+    /// Stops waiting for the handler of the current request.
+    void end_handler();
 
     // For HttpResponder. `answer` is the number of the response.
     bool answers(std::uint64_t answer) const { return answering_ && answer == answer_ && !over_; }
@@ -61,6 +66,8 @@ private:
     void read();
     void take();
     bool is_held(const HttpRequest& request) const;
+    std::shared_ptr<void> begin_handler();
+    void release_worker();
     void send_next();
     void sent();
     void finish();

@@ -6,8 +6,9 @@
 
 namespace patroni::simulation {
 
-HttpResponder::HttpResponder(std::weak_ptr<HttpConnection> connection, std::uint64_t answer)
-    : connection_(std::move(connection)), answer_(answer) {}
+HttpResponder::HttpResponder(std::weak_ptr<HttpConnection> connection, std::uint64_t answer,
+                             std::shared_ptr<void> guard)
+    : connection_(std::move(connection)), answer_(answer), guard_(std::move(guard)) {}
 
 void HttpResponder::reply(HttpReply reply) const {
     if (const auto connection = connection_.lock()) {

@@ -16,9 +16,14 @@ class HttpConnection;
 /// The server's faults apply to the data. Copies answer the same request. Call it on the server's
 /// thread. After the response is complete or the connection is closed, calls have no effect. Until
 /// then the client and its next request wait.
+///
+/// The request keeps its worker until the response is complete or the last copy is destroyed, even
+/// if the client has left.
 class HttpResponder {
 public:
-    HttpResponder(std::weak_ptr<HttpConnection> connection, std::uint64_t answer);
+    /// `guard` is destroyed with the last copy.
+    HttpResponder(std::weak_ptr<HttpConnection> connection, std::uint64_t answer,
+                  std::shared_ptr<void> guard);
 
     void reply(HttpReply reply) const;
     void send(std::string bytes) const;
@@ -34,6 +39,7 @@ public:
 private:
     std::weak_ptr<HttpConnection> connection_;
     std::uint64_t answer_;
+    std::shared_ptr<void> guard_;
 };
 
 }  // namespace patroni::simulation

@@ -40,6 +40,10 @@ public:
         for (const auto& connection : connections) {
             connection->reset();
         }
+        const auto handling = service_->handling;
+        for (const auto& connection : handling) {
+            connection->end_handler();
+        }
     }
 
     void resume() {
@@ -138,6 +142,20 @@ void HttpServer::tls(std::shared_ptr<asio::ssl::context> context) {
 void HttpServer::workers(std::size_t count) {
     impl_->service_->workers = count;
     impl_->service_->start_waiting();
+}
+
+bool HttpServer::is_blocked() const {
+    const HttpService& service = *impl_->service_;
+    return service.workers != 0 && service.handling.size() >= service.workers;
+}
+
+std::size_t HttpServer::queue_place() const {
+    const HttpService& service = *impl_->service_;
+    return is_blocked() ? service.handled + service.waiting.size() + 1 : 0;
+}
+
+bool HttpServer::has_reached(std::size_t place) const {
+    return impl_->service_->handled >= place;
 }
 
 const SimulatedTraffic& HttpServer::traffic() const {

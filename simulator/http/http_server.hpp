@@ -54,6 +54,13 @@ public:
     /// The number of connections served at the same time. Others are accepted and wait. 0:
     /// unlimited.
     void workers(std::size_t count);
+    /// True if all workers are in handlers that have not responded. Workers that wait for a client
+    /// do not count: that takes real time, which is unrelated to the simulated time.
+    bool is_blocked() const;
+    /// Returns the place in the queue that a new request would get, for `has_reached`.
+    std::size_t queue_place() const;
+    /// True if a request at that place would have a worker by now.
+    bool has_reached(std::size_t place) const;
     const SimulatedTraffic& traffic() const;
 
 private:

@@ -56,6 +56,15 @@ void note_restart(MemberState& member, std::string_view name, const std::string&
     }
 }
 
+std::chrono::milliseconds wal_receiver_timeout_of(const Value& config) {
+    const Value* value = parameter(config, "wal_receiver_timeout");
+    const auto number = value == nullptr ? std::nullopt : codec::parse_int(*value, "ms");
+    if (!number || *number < 0 || !std::in_range<std::int32_t>(*number)) {
+        return k_wal_receiver_timeout;
+    }
+    return std::chrono::milliseconds(*number);
+}
+
 /// The configured synchronous mode, if this version supports it. A standby cluster has none.
 SimulatedSync sync_of(const ClusterState& cluster) {
     const Value* mode = cluster.config.find("synchronous_mode");
@@ -102,6 +111,7 @@ void apply_config(ClusterState& cluster) {
         apply_seconds(cluster, "loop_wait", cluster.loop_wait);
         apply_seconds(cluster, "retry_timeout", cluster.retry_timeout);
     }
+    cluster.wal_receiver_timeout = wal_receiver_timeout_of(cluster.config);
     // Without this section the cluster is not a standby cluster, or was promoted.
     if (const Value* standby = cluster.config.find("standby_cluster");
         standby == nullptr || standby->if_object() == nullptr) {

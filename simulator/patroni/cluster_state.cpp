@@ -107,7 +107,15 @@ const MemberState* ClusterState::source() const {
 }
 
 bool ClusterState::follows(const MemberState& member) const {
-    return member.running() && !member.primary && member.connected && source() != nullptr;
+    const MemberState* leader = source();
+    if (!member.running() || member.primary || !member.connected || leader == nullptr) {
+        return false;
+    }
+    const auto has_timed_out = [this](std::optional<SimulatedMoment> since) {
+        return since && wal_receiver_timeout.count() > 0 && time >= *since + wal_receiver_timeout;
+    };
+    return !has_timed_out(member.stalled_since) && !has_timed_out(member.postgres_hung_since) &&
+           !has_timed_out(leader->postgres_hung_since);
 }
 
 bool ClusterState::streaming(const MemberState& member) const {

@@ -9,12 +9,15 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace patroni::simulation {
+
+class HttpServer;
 
 enum class Postgres {
     running,
@@ -52,6 +55,7 @@ struct MemberState {
     Value tags;
     HostPort api;
     HostPort postgres;
+    const HttpServer* server = nullptr;  ///< The server at `api`.
 
     bool alive = true;  ///< The processes exist.
     /// Only this member cannot reach the DCS.
@@ -85,8 +89,11 @@ struct MemberState {
     std::uint64_t location = 0;  ///< Primary: written; standby: received.
     std::uint64_t replayed = 0;
     bool connected = true;  ///< For a standby: it receives WAL if there is a source.
-    /// Its replication connection carries no WAL, but both ends still report it as streaming.
-    bool is_stalled = false;
+    /// Since when its replication connection carries no WAL.
+    std::optional<SimulatedMoment> stalled_since;
+    std::optional<SimulatedMoment> postgres_hung_since;
+    /// REST handlers that continue when PostgreSQL is no longer hung.
+    std::vector<std::function<void()>> blocked_handlers;
     bool received_since_start = false;
     bool replay_paused = false;
     std::uint64_t receive_lag = 0;
@@ -99,11 +106,17 @@ struct MemberState {
     Value published;  ///< The JSON of its member key.
 
     bool running() const { return alive && state == Postgres::running; }
+    /// The HA loop queries PostgreSQL without a timeout on the client side.
+    bool is_loop_blocked() const { return hangs || postgres_hung_since; }
+    bool receives_nothing() const { return stalled_since || postgres_hung_since; }
     bool has_tag(std::string_view tag) const {
         const Value* value = tags.find(tag);
         return value != nullptr && *value == Value(true);
     }
 };
+
+/// PostgreSQL's default, which `wal_sender_timeout` has too.
+inline constexpr std::chrono::milliseconds k_wal_receiver_timeout{60'000};
 
 /// The state of a cluster, from which all responses are made. No network.
 struct ClusterState {
@@ -129,6 +142,7 @@ struct ClusterState {
     std::chrono::seconds ttl{30};
     std::chrono::seconds loop_wait{10};
     std::chrono::seconds retry_timeout{10};
+    std::chrono::milliseconds wal_receiver_timeout = k_wal_receiver_timeout;  ///< 0: none.
     std::string system_identifier;
     std::vector<MemberState> members;  ///< Sorted by name.
     std::optional<std::string> lock;   ///< The holder of the leader lock.
@@ -163,7 +177,7 @@ struct ClusterState {
     const MemberState* source() const;
     MemberState* source();
     /// True for a standby that receives WAL, by streaming or (with the `nostream` tag) from an
-    /// archive.
+    /// archive. A dead connection counts until `wal_receiver_timeout`.
     bool follows(const MemberState& member) const;
     bool streaming(const MemberState& member) const;
     /// Returns the member that it streams from. nullptr if there is none or if it is outside the

@@ -70,7 +70,7 @@ void HaLoop::hear(const std::vector<EtcdChange>& changes) {
 
 void HaLoop::schedule(const std::string& name, SimulatedMoment delay) {
     MemberState* due = cluster_.find(name);
-    if (due == nullptr || due->hangs) {
+    if (due == nullptr || due->is_loop_blocked()) {
         return;
     }
     due->next_run = clock_.time() + delay;
@@ -78,7 +78,8 @@ void HaLoop::schedule(const std::string& name, SimulatedMoment delay) {
     const unsigned number = ++loops_[name];
     clock_.after(delay, [this, name, number] {
         MemberState* member = cluster_.find(name);
-        if (member != nullptr && member->alive && !member->hangs && loops_[name] == number) {
+        if (member != nullptr && member->alive && !member->is_loop_blocked() &&
+            loops_[name] == number) {
             schedule(name, cluster_.loop_wait);
             loop(*member);
         }

@@ -51,6 +51,10 @@ public:
     void restart(MemberState& member, std::chrono::milliseconds timeout, Done done);
     void reinitialize(MemberState& member);
     void crash(MemberState& member);
+    void hang_postgres(MemberState& member);
+    /// Ends a hang of PostgreSQL, if there is one. Blocked REST handlers and the loop continue.
+    void resume_postgres(MemberState& member);
+    void stall_replication(MemberState& member, bool on);
     /// Stops its loops, or resumes them immediately.
     void hang(MemberState& member, bool on);
     /// Called when the member cannot reach the DCS or is gone. Its keys remain until they expire.
@@ -103,11 +107,15 @@ private:
     void promote(MemberState& member);
     void demote(MemberState& member);
     void connect(MemberState& member);
+    void publish_replication_timeout(MemberState& member);
 
     // store_loss.cpp
     void lose_store(MemberState& member);
     void without_store(MemberState& member);
-    bool keeps_lead_by_failsafe(MemberState& member);
+    /// The place of `POST /failsafe` in the queue of each member without a free thread.
+    using QueuePlaces = std::map<std::string, std::size_t>;
+    void send_failsafe(MemberState& member);
+    bool keeps_lead_by_failsafe(MemberState& member, const QueuePlaces& places);
 
     ClusterState& cluster_;
     Clock& clock_;

@@ -1,5 +1,6 @@
 // The leader race, with the rules and function names of Patroni's ha.py.
 #include "base/text.hpp"
+#include "simulator/http/http_server.hpp"
 #include "simulator/patroni/failover_request.hpp"
 #include "simulator/patroni/ha_loop.hpp"
 
@@ -34,7 +35,8 @@ bool in_sync_key(const ClusterState& cluster, const MemberState& member) {
 /// stopped counts as unreachable.
 bool is_reachable(const ClusterState& cluster, const MemberState& member) {
     const bool up = member.state == Postgres::running;
-    return member.alive && member.answers && (up || !cluster.since(2, 1));
+    const bool blocks = member.postgres_hung_since || member.server->is_blocked();
+    return member.alive && member.answers && !blocks && (up || !cluster.since(2, 1));
 }
 
 std::int64_t cluster_timeline(const ClusterState& cluster) {

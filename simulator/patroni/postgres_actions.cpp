@@ -105,7 +105,44 @@ void HaLoop::crash(MemberState& member) {
     member.state = Postgres::crashed;
     member.action.clear();
     ++member.action_count;
+    resume_postgres(member);
     changed(member);
+}
+
+void HaLoop::hang_postgres(MemberState& member) {
+    if (!member.postgres_hung_since) {
+        member.postgres_hung_since = cluster_.time;
+        stop_renewing(member);
+        publish_replication_timeout(member);
+    }
+}
+
+void HaLoop::resume_postgres(MemberState& member) {
+    if (!member.postgres_hung_since) {
+        return;
+    }
+    member.postgres_hung_since.reset();
+    changed(member);
+    wake(member);
+    for (const auto& handler : std::exchange(member.blocked_handlers, {})) {
+        handler();
+    }
+}
+
+void HaLoop::stall_replication(MemberState& member, bool on) {
+    if (!on) {
+        member.stalled_since.reset();
+    } else if (!member.stalled_since) {
+        member.stalled_since = cluster_.time;
+        publish_replication_timeout(member);
+    }
+}
+
+/// Without automatic failover, members publish a change before their next HA loop.
+void HaLoop::publish_replication_timeout(MemberState& member) {
+    if (!cluster_.automatic) {
+        step(member, cluster_.wal_receiver_timeout, [](MemberState&) {});
+    }
 }
 
 void HaLoop::boot(MemberState& member) {

@@ -76,6 +76,39 @@ bool needs_store(const ClusterState& cluster, const MemberState& member, std::st
                                 (name == "history" && cluster.since(1, 6, 1)));
 }
 
+/// True if a GET request calls `get_postgresql_status`, as all do that return the status.
+bool queries_postgres(const ClusterState& cluster, const MemberState& member,
+                      std::string_view name) {
+    if (name == "config") {
+        return !cluster.since(1);
+    }
+    if (name == "cluster" || name == "history") {
+        return !cluster.since(1, 6, 1);
+    }
+    if (name == "failsafe") {
+        return !cluster.since(3);
+    }
+    if (name == "liveness") {
+        return !cluster.since(2);
+    }
+    if (name == "readiness" && cluster.since(2)) {
+        return cluster.since(4, 1) && !cluster.holds_lock(member);
+    }
+    return true;
+}
+
+/// If PostgreSQL is hung, returns true. The request is then handled again when the hang ends.
+bool waits_for_postgres(const RestCall& call) {
+    if (!call.member.postgres_hung_since) {
+        return false;
+    }
+    call.member.blocked_handlers.emplace_back([&ha = call.ha, name = call.member.name,
+                                               request = call.request, responder = call.responder] {
+        answer_rest(ha, *ha.cluster().find(name), request, responder);
+    });
+    return true;
+}
+
 /// Handles GET requests. nullopt if the path is a health check in this version.
 std::optional<HttpReply> get_document(const ClusterState& cluster, const MemberState& member,
                                       const HttpRequest& request, std::string_view name,
@@ -141,6 +174,9 @@ void answer_rest(HaLoop& ha, MemberState& member, const HttpRequest& request,
         if (needs_store(cluster, member, name) && call.fails_without_store()) {
             return;
         }
+        if (queries_postgres(cluster, member, name) && waits_for_postgres(call)) {
+            return;
+        }
         if (auto document = get_document(cluster, member, request, name, replies, now)) {
             responder.reply(*std::move(document));
             return;
@@ -155,6 +191,9 @@ void answer_rest(HaLoop& ha, MemberState& member, const HttpRequest& request,
         return;
     }
     if (request.method == "OPTIONS" || (request.method == "HEAD" && cluster.since(2, 1, 5))) {
+        if (waits_for_postgres(call)) {
+            return;
+        }
         const bool healthy = is_healthy(cluster, member, request.target);
         responder.reply(Replies::status_only(healthy, cluster.since(2)));
         return;
@@ -162,9 +201,16 @@ void answer_rest(HaLoop& ha, MemberState& member, const HttpRequest& request,
     const Write* write = find_write(cluster, request.method, name);
     if (write == nullptr) {
         responder.reply(replies.unsupported_method(request.method));
-    } else if (!write->is_protected || is_allowed(call)) {
-        write->handle(call);
+        return;
     }
+    if (write->is_protected && !is_allowed(call)) {
+        return;
+    }
+    // These need the lock of `_async_executor`, which the HA loop holds during its query.
+    if ((name == "restart" || name == "reinitialize") && waits_for_postgres(call)) {
+        return;
+    }
+    write->handle(call);
 }
 
 }  // namespace patroni::simulation

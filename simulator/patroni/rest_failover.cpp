@@ -53,8 +53,7 @@ std::pair<int, std::string> outcome(const Waiting& waiting) {
 void poll(const std::shared_ptr<Waiting>& waiting) {
     waiting->ha.clock().after(std::chrono::seconds(1), [waiting] {
         const MemberState* member = waiting->ha.cluster().find(waiting->member);
-        // The member or the client is gone.
-        if (member == nullptr || !member->alive || !waiting->responder.open()) {
+        if (member == nullptr || !member->alive) {
             return;
         }
         auto [status, text] =

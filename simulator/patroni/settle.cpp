@@ -66,14 +66,14 @@ void choose_sync_standbys(ClusterState& cluster) {
 
 void stream(ClusterState& cluster) {
     MemberState* leader = cluster.source();
-    if (leader == nullptr) {
+    if (leader == nullptr || leader->postgres_hung_since) {
         return;
     }
     if (!leader->primary) {
         follow_remote(*leader);
     }
     for (MemberState& member : cluster.members) {
-        if (&member != leader && cluster.follows(member) && !member.is_stalled) {
+        if (&member != leader && cluster.follows(member) && !member.receives_nothing()) {
             follow(*leader, member, cluster.streaming(member));
         }
     }
@@ -92,7 +92,7 @@ void publish_leader(ClusterState& cluster) {
 void publish_all(ClusterState& cluster) {
     publish_leader(cluster);
     for (MemberState& member : cluster.members) {
-        if (member.alive && member.reaches_store) {
+        if (member.alive && member.reaches_store && !member.postgres_hung_since) {
             member.published = member_key(cluster, member);
         }
     }

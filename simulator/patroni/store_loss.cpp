@@ -1,10 +1,18 @@
 // Members that cannot reach the DCS, and failsafe mode.
+#include "simulator/http/http_server.hpp"
 #include "simulator/patroni/ha_loop.hpp"
 #include "simulator/patroni/transitions.hpp"
 
 #include <algorithm>
+#include <chrono>
 
 namespace patroni::simulation {
+namespace {
+
+/// The timeout in `call_failsafe_member`. urllib3 does not repeat a POST after a read timeout.
+constexpr std::chrono::seconds k_failsafe_timeout{2};
+
+}  // namespace
 
 void HaLoop::partition(MemberState& member) {
     member.cut_off = true;
@@ -73,21 +81,45 @@ void HaLoop::without_store(MemberState& member) {
         if (cluster_.paused || lonely.state != Postgres::running || !lonely.primary) {
             return;
         }
-        if (keeps_lead_by_failsafe(lonely)) {
-            return;
-        }
-        lonely.leads_alone = false;
-        lonely.failsafe_until.reset();
-        step_down(lonely);
+        send_failsafe(lonely);
     });
+}
+
+/// `POST /failsafe` waits for a thread like any other request.
+void HaLoop::send_failsafe(MemberState& member) {
+    QueuePlaces places;
+    for (const MemberState& other : cluster_.members) {
+        if (&other != &member && cluster_.failsafe.find(other.name) != nullptr &&
+            other.server->is_blocked()) {
+            places.emplace(other.name, other.server->queue_place());
+        }
+    }
+    const auto decide = [this, places](MemberState& primary) {
+        if (!primary.postgres_hung_since && !keeps_lead_by_failsafe(primary, places)) {
+            primary.leads_alone = false;
+            primary.failsafe_until.reset();
+            step_down(primary);
+        }
+    };
+    if (places.empty()) {
+        decide(member);
+    } else {
+        step(member, k_failsafe_timeout, decide);
+    }
 }
 
 /// Every member in the `failsafe` key must respond, and none may be a primary
 /// (`check_failsafe_topology`). All of them are then in failsafe mode for one ttl.
-bool HaLoop::keeps_lead_by_failsafe(MemberState& member) {
+bool HaLoop::keeps_lead_by_failsafe(MemberState& member, const QueuePlaces& places) {
     const bool on = cluster_.since(3) && config_flag(cluster_, "failsafe_mode");
     const Value::Object* known = cluster_.failsafe.if_object();
     if (!on || known == nullptr || cluster_.failsafe.find(member.name) == nullptr) {
+        return false;
+    }
+    const auto got_thread = [this](const auto& place) {
+        return cluster_.find(place.first)->server->has_reached(place.second);
+    };
+    if (!std::ranges::all_of(places, got_thread)) {
         return false;
     }
     const bool all = std::ranges::all_of(*known, [&](const Value::Field& field) {

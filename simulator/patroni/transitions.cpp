@@ -28,6 +28,10 @@ void require(bool condition, const std::string& message) {
 
 }  // namespace
 
+void require_responsive(const MemberState& member) {
+    require(!member.postgres_hung_since, "PostgreSQL of '" + member.name + "' is hung");
+}
+
 void drop_keys(ClusterState& cluster, MemberState& member) {
     member.has_key = false;
     if (cluster.lock == member.name) {
@@ -76,6 +80,8 @@ void finish_wal(ClusterState& cluster, MemberState& leader) {
 void kill(ClusterState& cluster, MemberState& member) {
     if (member.alive) {
         member.alive = false;
+        member.postgres_hung_since.reset();
+        member.blocked_handlers.clear();
         member.action.clear();
         ++member.action_count;
         settle(cluster);
@@ -108,12 +114,13 @@ void start(ClusterState& cluster, MemberState& member, WallTime now) {
 }
 
 void promote(ClusterState& cluster, MemberState& member, WallTime now) {
+    require_responsive(member);
     require(member.running() && !cluster.holds_lock(member),
             "'" + member.name + "' is not a running replica");
-    if (MemberState* old = cluster.source()) {
+    if (MemberState* old = cluster.source(); old != nullptr && !old->postgres_hung_since) {
         // A clean shutdown waits until the replicas have received all WAL.
         old->location += old->primary ? shutdown_bytes : 0;
-        member.location = member.is_stalled ? member.location : old->location;
+        member.location = member.stalled_since ? member.location : old->location;
         old->primary = false;
         old->replayed = old->location;
         restart_postgres(cluster, *old, now);
@@ -147,6 +154,7 @@ void promote(ClusterState& cluster, MemberState& member, WallTime now) {
 void stop_postgres(ClusterState& cluster, MemberState& member) {
     require(cluster.paused, "Patroni restarts PostgreSQL unless the cluster is paused");
     require(member.running(), "PostgreSQL of '" + member.name + "' is not running");
+    require_responsive(member);
     if (cluster.holds_lock(member)) {
         cluster.lock.reset();
     }

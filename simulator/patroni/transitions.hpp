@@ -26,6 +26,8 @@ void set_sync(ClusterState& cluster, SimulatedSync mode);
 void set_tags(ClusterState& cluster, MemberState& member, const Value& tags);
 void set_paused(ClusterState& cluster, bool on, WallTime now);
 
+/// Throws std::logic_error if the member's PostgreSQL is hung.
+void require_responsive(const MemberState& member);
 /// Restarts PostgreSQL: the start time changes, and the received position is reset.
 void restart_postgres(ClusterState& cluster, MemberState& member, WallTime now);
 /// Promotes the member's PostgreSQL. The old timeline ends at its position.

@@ -3,6 +3,7 @@
 #include "codec/json.hpp"
 #include "unit/patctl/command_line.hpp"
 
+#include <patroni/member.hpp>
 #include <patroni/simulator.hpp>
 #include <patroni/store.hpp>
 
@@ -27,7 +28,14 @@ protected:
         source = {
             (cluster.store == SimulatedStore::etcd3 ? "etcd3://" : "etcd://") + sim.etcd().text(),
             "demo"};
+        const bool has_config = cluster.patroni_version != "0.90";
         sim.add_cluster(std::move(cluster));
+        if (has_config) {
+            // Stalled replicas must report `streaming` however long a command takes.
+            const auto patch =
+                codec::parse_json(R"({"postgresql": {"parameters": {"wal_receiver_timeout": 0}}})");
+            Member("http://" + sim.api("pg1").text()).call(PatchConfig{patch.value()});
+        }
     }
     void stall(const Words& members) {
         for (const std::string& member : members) {
