@@ -12,6 +12,7 @@ import signal
 import subprocess
 import tempfile
 import threading
+import time
 import typing
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -24,6 +25,7 @@ DIRECTORY = pathlib.Path(tempfile.mkdtemp(prefix="oracle-"))
 (DIRECTORY / "patronictl").symlink_to(parts.patctl())
 FILE = DIRECTORY / "patroni.yml"
 ENVIRONMENT = {"PATH": os.environ["PATH"], "HOME": str(DIRECTORY)}
+LIMIT = 60  # seconds; only for a program that is hung
 
 
 class Dcs(BaseHTTPRequestHandler):
@@ -102,7 +104,8 @@ def run_original(variables):
         os.waitpid(child, 0)
         return
     try:
-        signal.alarm(2)
+        signal.alarm(LIMIT)
+        time.sleep = lambda _: os._exit(0)  # Patroni sleeps before it retries an unreachable DCS.
         os.environ.clear()
         os.environ.update(ENVIRONMENT | variables)
         CliRunner().invoke(ctl, ["-c", str(FILE), "list"])
@@ -112,7 +115,7 @@ def run_original(variables):
 
 def run_drop_in(variables):
     with contextlib.suppress(subprocess.TimeoutExpired):  # Like the original, it retries an unreachable DCS.
-        subprocess.run([DIRECTORY / "patronictl", "-c", FILE, "list"], env=ENVIRONMENT | variables, capture_output=True, timeout=2, check=False)
+        subprocess.run([DIRECTORY / "patronictl", "-c", FILE, "list"], env=ENVIRONMENT | variables, capture_output=True, timeout=LIMIT, check=False)
 
 
 VALUES = ["admin", "p%40ss", "100%", "a+b", "'a b'", "'a:b'", "0123", "1_000", "1e5", "yes", "Off", "'#x'", "~", "2026-12-21", "1.50",
@@ -170,8 +173,10 @@ def check(rng):
     text, variables = make(rng)
     FILE.write_bytes(text)
     original = requests_of(lambda: run_original(variables))
+    if original[0] is None:  # The drop-in may support more.
+        return ""
     drop_in = requests_of(lambda: run_drop_in(variables))
-    if drop_in == original or original[0] is None:  # The drop-in may support more.
+    if drop_in == original:
         return ""
     # Credentials that Patroni ignores: docs/deviations.md.
     without_login = drop_in[0], [one for one in drop_in[1] if one[0] == "keys"]
