@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <arpa/inet.h>
 #include <cerrno>
+#include <csignal>
 #include <netinet/in.h>
 #include <stdexcept>
 #include <sys/socket.h>
@@ -212,6 +213,11 @@ void LoopbackServer::accept_loop() {
 }
 
 void LoopbackServer::serve_one(int fd, int number) {
+    // OpenSSL writes without MSG_NOSIGNAL, and the client may have closed the connection.
+    sigset_t blocked;
+    sigemptyset(&blocked);
+    sigaddset(&blocked, SIGPIPE);
+    ::pthread_sigmask(SIG_BLOCK, &blocked, nullptr);
     Peer peer(fd, number, tls_);
     serve_(peer);
     --open_;  // Before the close, which lets the client continue.
