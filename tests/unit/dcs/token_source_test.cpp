@@ -10,6 +10,7 @@
 #include <fstream>
 #include <sstream>
 #include <thread>
+#include <tuple>
 
 namespace patroni::testing::kubernetes {
 namespace {
@@ -44,11 +45,14 @@ TEST(KubernetesToken, AProgramCanPrintACertificate) {
 }
 
 TEST(KubernetesToken, AProgramThatGivesNoneIsAnError) {
-    for (const auto& [script, why] :
-         {std::pair{"exit 3", "sh failed"}, std::pair{"echo x", "printed no ExecCredential"},
-          std::pair{"exec >&-; sleep 60", "did not finish"},
-          std::pair{"sleep 60", "did not finish"}}) {
-        const auto refused = TokenSource::create(with_program(script), milliseconds(300));
+    constexpr milliseconds k_ample{30'000};
+    constexpr milliseconds k_short{300};
+    for (const auto& [script, limit, why] :
+         {std::tuple{"exit 3", k_ample, "sh failed"},
+          std::tuple{"echo x", k_ample, "printed no ExecCredential"},
+          std::tuple{"exec >&-; sleep 60", k_short, "did not finish"},
+          std::tuple{"sleep 60", k_short, "did not finish"}}) {
+        const auto refused = TokenSource::create(with_program(script), limit);
         ASSERT_FALSE(refused);
         EXPECT_EQ(refused.error().kind, ErrorKind::config);
         EXPECT_THAT(refused.error().message, HasSubstr(why));
