@@ -12,6 +12,9 @@ target_compile_definitions(patroni_test_support PRIVATE
     PATRONI_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data")
 target_compile_options(patroni_test_support PRIVATE -O0)
 target_link_libraries(patroni_test_support PUBLIC patroni_whole PRIVATE patroni_compiler)
+# support/idle_clock.cpp replaces steady_clock::now.
+set(wrap_steady_clock "LINKER:--wrap=_ZNSt6chrono3_V212steady_clock3nowEv")
+target_link_options(patroni_test_support INTERFACE ${wrap_steady_clock})
 
 # A program of tests, one library of objects for each folder below unit/ that is named. ctest runs it in PROCESSES
 # processes, which share the tests among them.
@@ -65,6 +68,12 @@ target_link_libraries(console_day PRIVATE patctl_console patroni::simulator patr
     GTest::gtest_main)
 set_target_properties(console_day PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
+# For the recorded examples, whose timeouts are too short for a busy machine.
+add_library(program_idle_clock OBJECT program_idle_clock.cpp support/idle_clock.cpp)
+target_include_directories(program_idle_clock PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
+target_link_libraries(program_idle_clock PRIVATE patroni_compiler)
+target_link_options(program_idle_clock INTERFACE ${wrap_steady_clock})
+
 # Programs that were written for a release (tests/compat): they must build without a new warning, and work, today.
 file(GLOB releases CONFIGURE_DEPENDS "compat/*/api.cpp")
 foreach(api IN LISTS releases)
@@ -89,6 +98,7 @@ foreach(api IN LISTS releases)
         target_link_libraries(${program} PRIVATE patroni::simulator patroni_compiler)
         add_dependencies(compat_${release} ${program})
         if(example MATCHES "_test_with_")
+            target_link_libraries(${program} PRIVATE program_idle_clock)
             add_test(NAME ${program} COMMAND ${program})
             set_tests_properties(${program} PROPERTIES LABELS unit)
         endif()

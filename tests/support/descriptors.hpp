@@ -2,8 +2,8 @@
 
 #include <cstddef>
 #include <filesystem>
-#include <iterator>
 #include <sys/resource.h>
+#include <system_error>
 
 #ifdef __has_feature
 #if __has_feature(address_sanitizer)
@@ -22,10 +22,18 @@ inline constexpr bool k_descriptors_can_be_limited = false;
 inline constexpr bool k_descriptors_can_be_limited = true;
 #endif
 
-/// The number of open file descriptors of this process.
+/// The number of open file descriptors of this process. It leaves out files in /proc, which an
+/// IdleClock opens in any thread.
 inline std::size_t open_descriptors() {
-    const std::filesystem::directory_iterator all("/proc/self/fd");
-    return static_cast<std::size_t>(std::distance(begin(all), end(all)));
+    std::size_t count = 0;
+    for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd")) {
+        std::error_code is_closed;
+        const auto target = std::filesystem::read_symlink(entry.path(), is_closed);
+        if (!is_closed && !target.native().starts_with("/proc/")) {
+            ++count;
+        }
+    }
+    return count;
 }
 
 /// Limits the descriptors of this process to those below `limit` until it is destroyed.

@@ -1,6 +1,7 @@
 // TLS that breaks at an exact byte of the handshake or the response, for every query, command and
 // source.
 #include "support/descriptors.hpp"
+#include "support/idle_clock.hpp"
 #include "unit/faults/byte_relay.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/faulty_member.hpp"
@@ -150,6 +151,7 @@ protected:
         return settings;
     }
 
+    IdleClock idle_clock_;
     std::string ca_file_;
 };
 
@@ -174,7 +176,7 @@ TEST_P(FaultBytes, EveryCallOfAMember) {
         const std::size_t descriptors = open_descriptors();
         const std::size_t before = server.requests();
         relay.cut(cut_of(row, good, call.has_body()));
-        const LoopTime watch;
+        const IdleClock watch;
         const CallEnd end = call.run(member, {.timeout = time_for(row.expected)});
         EXPECT_LE(watch.elapsed(), time_for(row.expected) + k_overrun);
         relay.relayed();
@@ -213,7 +215,7 @@ TEST_P(FaultBytes, EverySource) {
         const Relayed good = relay.relayed();
         const std::size_t descriptors = open_descriptors();
         relay.cut(cut_of(row, good, true));
-        const LoopTime watch;
+        const IdleClock watch;
         const auto error =
             thrown_by([&] { Client(seeds, options).discover(time_for(row.expected)); });
         EXPECT_LE(watch.elapsed(), time_for(row.expected) + k_overrun);

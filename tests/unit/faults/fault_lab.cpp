@@ -1,6 +1,5 @@
 #include "unit/faults/fault_lab.hpp"
 
-#include <fstream>
 #include <thread>
 
 namespace patroni::testing {
@@ -10,15 +9,6 @@ using std::chrono::steady_clock;
 
 constexpr const char* k_scopes[] = {"batman", "robin"};
 constexpr const char* k_names[] = {"pg1", "pg2", "pg3"};
-
-/// The second number of schedstat: nanoseconds in which the thread was ready but not running.
-std::chrono::nanoseconds time_on_run_queue() {
-    std::ifstream file("/proc/thread-self/schedstat");
-    long long ran = 0;
-    long long waited = 0;
-    file >> ran >> waited;
-    return std::chrono::nanoseconds(waited);
-}
 
 template <class Condition>
 bool comes_true(Condition condition) {
@@ -95,14 +85,6 @@ bool FaultLab::only_etcd_is_connected() {
 
 bool FaultLab::all_connections_ended() {
     return comes_true([this] { return open_at_members() + sim.etcd_traffic().open == 0; });
-}
-
-LoopTime::LoopTime() : started_(steady_clock::now()), kept_waiting_(time_on_run_queue()) {}
-
-std::chrono::milliseconds LoopTime::elapsed() const {
-    const auto wall = steady_clock::now() - started_;
-    return std::chrono::duration_cast<std::chrono::milliseconds>(
-        wall - (time_on_run_queue() - kept_waiting_));
 }
 
 }  // namespace patroni::testing

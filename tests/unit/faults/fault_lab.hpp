@@ -38,18 +38,6 @@ private:
     std::size_t open_at_members();
 };
 
-/// Measures elapsed time without the time in which the thread was ready but other processes had the
-/// CPU.
-class LoopTime {
-public:
-    LoopTime();
-    std::chrono::milliseconds elapsed() const;
-
-private:
-    std::chrono::steady_clock::time_point started_;
-    std::chrono::nanoseconds kept_waiting_;
-};
-
 /// Returns the failure that the blocking call throws, or nullopt.
 template <class Call>
 std::optional<Error> thrown_by(Call call) {

@@ -1,5 +1,6 @@
 // Every fault of a simulated server, for every source of the client.
 #include "support/descriptors.hpp"
+#include "support/idle_clock.hpp"
 #include "unit/faults/fault_cell.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/fault_rows.hpp"
@@ -35,7 +36,7 @@ protected:
         milliseconds elapsed{};
         {
             Client client(seeds);
-            const LoopTime watch;
+            const IdleClock watch;
             error = read(client, total);
             elapsed = watch.elapsed();
         }

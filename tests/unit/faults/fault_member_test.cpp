@@ -1,6 +1,7 @@
 // Every fault of a member, for every query and every command. A write that may have been sent has
 // an unknown outcome and is sent once.
 #include "support/descriptors.hpp"
+#include "support/idle_clock.hpp"
 #include "transport/cares_resolver.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/faulty_member.hpp"
@@ -107,7 +108,7 @@ protected:
             member.call(GetStatus{});  // Caches the version, which some writes need.
             server_.fault(GetParam().fault(call));
             const std::size_t before = server_.requests();
-            const LoopTime watch;
+            const IdleClock watch;
             end = run(member, {.timeout = time_for(expected)});
             EXPECT_LE(watch.elapsed(), time_for(expected) + k_overrun);
             EXPECT_EQ(server_.requests() - before, requests);
@@ -118,6 +119,7 @@ protected:
         expect_end(end, call.is_write, expected);
     }
 
+    IdleClock idle_clock_;
     FaultyMember server_;
 };
 
@@ -180,7 +182,7 @@ TEST(FaultDns, ANameServerThatNeverAnswersEndsEveryCallUnsent) {
         rest::MemberCaller caller(
             http, {.origin = {.tls = false, .address = {"pg1.silent.invalid", 8008}}});
         std::optional<CallEnd> end;
-        const LoopTime watch;
+        const IdleClock watch;
         call.start_below(caller, std::chrono::steady_clock::now() + time_for(expected),
                          [&](CallEnd ended) { end = std::move(ended); });
         context.run();
@@ -266,7 +268,7 @@ TEST(FaultRequest, AServerThatDoesNotReadALargeOneLeavesItUnknown) {
             Member member("127.0.0.1:" + std::to_string(deaf.local_endpoint().port()));
             Value config = large_config(1);
             const CallOptions options{.timeout = milliseconds(1000)};
-            const LoopTime watch;
+            const IdleClock watch;
             outcome = replace ? member.call(PutConfig{std::move(config)}, options).data
                               : member.call(PatchConfig{std::move(config)}, options).data;
             EXPECT_LE(watch.elapsed(), options.timeout + k_overrun);
@@ -278,6 +280,7 @@ TEST(FaultRequest, AServerThatDoesNotReadALargeOneLeavesItUnknown) {
 
 /// The query for the version fails, so the write must not be sent.
 TEST(FaultMemberVersion, AWriteThatNeedsAVersionIsNotSentWithoutOne) {
+    const IdleClock idle_clock;
     FaultyMember server;
     for (const auto& fault : {Fault::silent(), Fault::reset_after_request(), Fault::garbage(),
                               Fault::truncate(100), Fault::endless_body()}) {

@@ -1,5 +1,6 @@
 // Every fault, for Consul and ZooKeeper as sources and for the watches of every DCS.
 #include "support/descriptors.hpp"
+#include "support/idle_clock.hpp"
 #include "unit/faults/fault_cell.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/fault_rows.hpp"
@@ -55,7 +56,7 @@ void ask_in_a_cell(const Question& question, const Seeds& seeds, const Expected&
     count_cell();
     const std::size_t descriptors = open_descriptors();
     const milliseconds total = time_for(expected);
-    const LoopTime watch;
+    const IdleClock watch;
     const auto error = thrown_by([&] { question.ask(seeds, total); });
     EXPECT_LE(watch.elapsed(), total + k_overrun);
     EXPECT_TRUE(all_connections_ended());
@@ -165,6 +166,7 @@ void watch_in_a_cell(const Breakable& store, const Expected& expected, bool goes
     const std::size_t descriptors = open_descriptors();
     store.spoil();
     {
+        const IdleClock idle_clock;
         BrokenWatch watch(store.seeds, store.heal);
         EXPECT_TRUE(watch.run(expected, goes_on));
         if (expected.kind && !expected.by_deadline) {

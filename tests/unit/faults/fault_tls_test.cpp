@@ -2,6 +2,7 @@
 // server.
 #include "client/status_round.hpp"
 #include "support/descriptors.hpp"
+#include "support/idle_clock.hpp"
 #include "transport/cares_resolver.hpp"
 #include "unit/faults/fault_lab.hpp"
 #include "unit/faults/faulty_member.hpp"
@@ -81,7 +82,7 @@ TEST_P(FaultTls, EndsWithItsKindOnEveryPath) {
                    lab_.sim.traffic(FaultLab::member(kind, "pg1")).requests;
         };
         const auto before = requests();
-        const LoopTime watch;
+        const IdleClock watch;
         const auto error = thrown_by([&] { client.status(GetParam().total); });
         EXPECT_LE(watch.elapsed(), GetParam().total + milliseconds(50));
         ASSERT_TRUE(error);
@@ -93,6 +94,7 @@ TEST_P(FaultTls, EndsWithItsKindOnEveryPath) {
 }
 
 TEST_P(FaultTls, OfOneMemberLeavesTheOthersAlone) {
+    const IdleClock idle_clock;
     for (const auto* name : {"pg1", "pg2", "pg3"}) {
         const bool bad = name == std::string("pg2");
         lab_.sim.tls(FaultLab::member(Kind::members, name),
@@ -133,7 +135,7 @@ TEST_P(FaultTls, EndsEveryCallUnsent) {
         const milliseconds total =
             GetParam().kind == ErrorKind::timeout ? milliseconds(120) : k_ample;
         const auto before = server.requests();
-        const LoopTime watch;
+        const IdleClock watch;
         const CallEnd end = call.run(member, {.timeout = total});
         EXPECT_LE(watch.elapsed(), total + k_overrun);
         EXPECT_TRUE(server.all_connections_ended());
@@ -158,6 +160,7 @@ INSTANTIATE_TEST_SUITE_P(
 
 /// A TLS port responds to plain HTTP with an alert, possibly after the request was sent.
 TEST(FaultPlain, OnATlsPortIsToldToEveryCall) {
+    const IdleClock idle_clock;
     FaultyMember server;
     server.tls(SimulatedTls::valid);
     for (const MemberCall& call : member_calls()) {
@@ -200,7 +203,7 @@ TEST(FaultDns, ANameServerThatNeverAnswersIsATimeout) {
                                : std::optional(report.error());
             });
         const std::size_t descriptors = open_descriptors();
-        const LoopTime watch;
+        const IdleClock watch;
         round->start();
         context.run();
         EXPECT_LE(watch.elapsed(), total + milliseconds(50));
