@@ -35,6 +35,17 @@ public:
         }
         return *slot;
     }
+
+    /// Runs until the condition is true, which may depend on other threads. Fails after a minute.
+    template <class Condition>
+    void run_until(Condition condition) {
+        const auto end = in(std::chrono::minutes(1));
+        while (!condition()) {
+            ASSERT_TRUE(std::chrono::steady_clock::now() < end) << "not within a minute";
+            context.restart();
+            context.run_for(std::chrono::milliseconds(5));
+        }
+    }
 };
 
 class TestWithRuntime : public ::testing::Test {

@@ -1,4 +1,5 @@
 #include "support/failure_of.hpp"
+#include "support/idle_clock.hpp"
 #include "support/store_samples.hpp"
 #include "unit/client/fake_member.hpp"
 #include "unit/client/listed.hpp"
@@ -62,6 +63,7 @@ TEST(BlockingClient, DoesNotQueryOldMembersForCluster) {
 }
 
 TEST(BlockingClient, DoesNotRepeatABlockedRequestOnAnotherMember) {
+    const IdleClock idle_clock;
     FakeMember primary("p", "primary", {.status = true, .cluster = false});
     FakeMember replica("r", "replica");
     Client client(listed({&primary.server, &replica.server}));
@@ -113,6 +115,7 @@ struct SilentRow {
 class BoundedTime : public ::testing::TestWithParam<SilentRow> {};
 
 TEST_P(BoundedTime, EndsInTime) {
+    const IdleClock idle_clock;
     FakeMember quiet("q", "primary", GetParam().seed);
     Client client(GetParam().as_seed ? Seeds::api(quiet.server.text()).value()
                                      : listed({&quiet.server}));
@@ -137,6 +140,7 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& test) { return std::string(test.param.what); });
 
 TEST(BlockingClient, UnreachableMemberLeavesTimeForCluster) {
+    const IdleClock idle_clock;
     FakeMember primary("p");
     FakeMember quiet("q", "replica", {.status = false, .cluster = false});
     Client client(listed({&primary.server, &quiet.server}));
@@ -147,6 +151,7 @@ TEST(BlockingClient, UnreachableMemberLeavesTimeForCluster) {
 }
 
 TEST(BlockingClient, ReportsOnceWhatItWaitsFor) {
+    const IdleClock idle_clock;
     FakeMember primary("p");
     FakeMember quiet("q", "replica", {.status = false, .cluster = false});
     std::vector<std::vector<std::string>> told;
@@ -163,6 +168,7 @@ TEST(BlockingClient, ReportsOnceWhatItWaitsFor) {
 }
 
 TEST(BlockingClient, ReportsThatItWaitsForTheSource) {
+    const IdleClock idle_clock;
     FakeMember quiet("q", "primary", {.status = false, .cluster = false});
     std::vector<std::string> told;
     ClientOptions options;
@@ -174,6 +180,7 @@ TEST(BlockingClient, ReportsThatItWaitsForTheSource) {
 }
 
 TEST(BlockingClient, SeedWithAHungDcsReportsItself) {
+    const IdleClock idle_clock;
     FakeMember alone("q", "primary", {.cluster = false});
     const auto report = Client(Seeds::api(alone.server.text()).value()).status(milliseconds(1500));
     ASSERT_EQ(report.clusters.size(), 1U);

@@ -1,3 +1,4 @@
+#include "support/idle_clock.hpp"
 #include "unit/client/fake_member.hpp"
 #include "unit/client/listed.hpp"
 
@@ -16,7 +17,7 @@ class StopLater {
 public:
     StopLater(Runtime& runtime, milliseconds time, Callback<void()> first)
         : thread_([&runtime, time, work = std::move(first)]() mutable {
-              std::this_thread::sleep_for(time);
+              IdleClock::sleep_for(time);
               runtime.post(std::move(work));
           }) {}
     ~StopLater() { thread_.join(); }
@@ -102,6 +103,7 @@ struct Phase {
 class CancelIn : public ::testing::TestWithParam<Phase> {};
 
 TEST_P(CancelIn, CallsBackSoonAndOnce) {
+    const IdleClock idle_clock;
     FakeMember first("p", "primary", GetParam().first);
     FakeMember second("r", "replica", GetParam().second);
     Runtime runtime;
@@ -165,6 +167,7 @@ TEST(CallbackClient, CancelsADiscovery) {
 class DestroyIn : public ::testing::TestWithParam<Phase> {};
 
 TEST_P(DestroyIn, DropsTheCallback) {
+    const IdleClock idle_clock;
     FakeMember first("p", "primary", GetParam().first);
     FakeMember second("r", "replica", GetParam().second);
     Runtime runtime;

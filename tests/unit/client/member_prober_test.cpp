@@ -38,7 +38,7 @@ std::size_t count_probes(milliseconds min_interval, std::size_t expected, millis
     update();
     const auto end = steady_clock::now() + std::chrono::seconds(20);
     while (steady_clock::now() < end && api.requests().size() < expected) {
-        context.run_for(milliseconds(20));
+        context.run_one_for(milliseconds(20));
     }
     context.run_for(extra_time);
     return api.requests().size();

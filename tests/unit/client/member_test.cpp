@@ -1,4 +1,5 @@
 #include "support/failure_of.hpp"
+#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 
 #include <patroni/member.hpp>
@@ -115,6 +116,7 @@ TEST(Member, SendsCredentialsOnlyWithWrites) {
 }
 
 TEST(Member, ReportsWhetherAWriteWasSent) {
+    const IdleClock idle_clock;
     const auto refused = failure_of([] {
         Member member(closed_port().text());
         member.call(Reload{});
@@ -143,6 +145,7 @@ TEST(Member, ReportsWhetherAWriteWasSent) {
 }
 
 TEST(Member, RetriesAReadWithinItsTimeout) {
+    const IdleClock idle_clock;
     std::atomic<int> count = 0;
     ScriptedServer server([&](const SeenRequest&) -> std::optional<std::string> {
         return ++count < 3 ? "" : status_answer("4.1.5");

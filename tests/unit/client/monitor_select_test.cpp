@@ -1,5 +1,6 @@
 // Monitor::select on simulated clusters, as the first call of a program.
 #include "support/failure_of.hpp"
+#include "support/idle_clock.hpp"
 #include "support/version_name.hpp"
 #include "unit/client/fake_member.hpp"
 #include "unit/client/listed.hpp"
@@ -27,6 +28,7 @@ using Target = Selector::Target;
 class EveryVersion : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(EveryVersion, FindsThePrimaryFromEachSource) {
+    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({.patroni_version = GetParam()});
     sim.register_in_etcd("postgresql");
@@ -106,6 +108,7 @@ TEST(MonitorSelect, IgnoresADeadPrimaryWithAMemberKey) {
 }
 
 TEST(MonitorSelect, IgnoresADeadReplicaUntilItIsBack) {
+    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({.members = {"pg1", "pg2"}});
     sim.kill("pg2");
@@ -132,6 +135,7 @@ TEST(MonitorSelect, FindsAMemberWithAHungPatroni) {
 }
 
 TEST(MonitorSelect, ReturnsOnlyRequestedMembers) {
+    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({});
     Monitor monitor{etcd_of(sim)};

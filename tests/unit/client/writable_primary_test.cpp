@@ -1,5 +1,6 @@
 #include "client/primary_search.hpp"
 #include "support/failure_of.hpp"
+#include "support/idle_clock.hpp"
 #include "support/version_name.hpp"
 #include "unit/client/fake_member.hpp"
 #include "unit/client/listed.hpp"
@@ -75,6 +76,7 @@ INSTANTIATE_TEST_SUITE_P(Versions, PrimaryOfVersion, ::testing::ValuesIn(Simulat
                          [](const auto& tested) { return version_name(tested.param); });
 
 TEST(WritablePrimary, ErrorDescribesEveryMember) {
+    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({});
     sim.kill("pg1");
@@ -90,6 +92,7 @@ TEST(WritablePrimary, ErrorDescribesEveryMember) {
 
 /// At whatever time the last attempt starts.
 TEST(WritablePrimary, ShortLastAttemptKeepsTheError) {
+    const IdleClock idle_clock;
     Simulator sim;
     sim.add_cluster({});
     sim.kill("pg1");

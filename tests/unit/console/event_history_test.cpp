@@ -1,5 +1,6 @@
 #include "console/event_history.hpp"
 
+#include "support/idle_clock.hpp"
 #include "support/own_file.hpp"
 
 #include <gmock/gmock.h>
@@ -8,7 +9,6 @@
 #include <csignal>
 #include <filesystem>
 #include <sys/resource.h>
-#include <thread>
 #include <unistd.h>
 
 namespace console {
@@ -130,9 +130,10 @@ TEST_F(HistoryFile, BelongsToOneProcess) {
 }
 
 TEST_F(HistoryFile, LosesAtMostTheLastSecond) {
+    const patroni::testing::IdleClock idle_clock;
     const auto history = open();
     history->write(event(1));
-    std::this_thread::sleep_for(std::chrono::milliseconds(1500));
+    patroni::testing::IdleClock::sleep_for(std::chrono::milliseconds(1500));
     // The files of a killed process.
     const std::string copy = folder_ + "/copy.db";
     std::filesystem::copy_file(file_, copy);

@@ -5,6 +5,7 @@
 #include "dcs/etcd3/etcd3_dialogues.hpp"
 #include "dcs/write_judge.hpp"
 #include "support/event_loop.hpp"
+#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 
 #include <gmock/gmock.h>
@@ -361,6 +362,7 @@ TEST(StoreWriter, APutIsNeverSentTwice) {
 }
 
 TEST(StoreWriter, TheOtherEndpointIsLookedAtFirstAndWrittenTo) {
+    const IdleClock idle_clock;
     Node first({k_silence});
     Node second({holds("old", 5), written(8)});
     const auto write =
@@ -374,6 +376,7 @@ TEST(StoreWriter, TheOtherEndpointIsLookedAtFirstAndWrittenTo) {
 }
 
 TEST(StoreWriter, SilenceEndsWithTheDeadline) {
+    const IdleClock idle_clock;
     Node node({k_silence});
     const auto write = write_to(seeds_of({node.address()}), k_cas, milliseconds(400));
     ASSERT_TRUE(write.result) << write.result.error().message;
@@ -394,7 +397,7 @@ TEST(StoreWriter, CancelledBeforeItWasSentNothingWasDone) {
         loop.http, dcs::access_of(loop.http, seeds), dcs::etcd3::make_dialogues(seeds), k_put,
         EventLoop::in(milliseconds(5000)),
         [&](Result<StoreOutcome> result) { slot = std::move(result); });
-    loop.context.run_for(milliseconds(50));
+    loop.run_until([&] { return !node.asked().empty(); });
     operation.cancel();
     EXPECT_FALSE(slot) << "never from within cancel()";
     ASSERT_FALSE(loop.wait(slot));
@@ -413,7 +416,7 @@ TEST(StoreWriter, AfterALateCancelTheOutcomeIsUnknown) {
             loop.http, dcs::access_of(loop.http, seeds), dcs::etcd3::make_dialogues(seeds), k_cas,
             EventLoop::in(milliseconds(5000)),
             [&](Result<StoreOutcome> result) { slot = std::move(result); });
-        loop.context.run_for(milliseconds(80));
+        loop.run_until([&] { return node.asked().size() == (while_looking ? 2U : 1U); });
         ASSERT_FALSE(slot);
         operation.cancel();
         ASSERT_TRUE(loop.wait(slot)) << slot->error().message;

@@ -3,6 +3,7 @@
 
 #include "base/base64.hpp"
 #include "support/event_loop.hpp"
+#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/store_samples.hpp"
 
@@ -222,6 +223,7 @@ TEST(Discover, ADeadSeedIsAProblemAndTheNextIsUsed) {
 }
 
 TEST(Discover, AnUnresponsiveSeedLeavesTimeForTheNext) {
+    const IdleClock idle_clock;
     ScriptedServer quiet([](const SeenRequest&) { return std::nullopt; });
     ScriptedServer good([](const SeenRequest&) { return http_answer(200, k_cluster); });
     const auto discovery =

@@ -1,6 +1,7 @@
 #include "base/base64.hpp"
 #include "codec/json.hpp"
 #include "patctl/checkup_advice.hpp"
+#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/test_with_folder.hpp"
 #include "unit/patctl/command_line.hpp"
@@ -306,6 +307,7 @@ TEST_F(Doctor, ADeadDcsEndsTheCheck) {
 }
 
 TEST_F(Doctor, ALostQuorumIsOneFailure) {
+    const IdleClock idle_clock;
     ScriptedServer left([this](const SeenRequest& request) {
         return request.target == "/version" ? etcd(request) : std::nullopt;
     });
@@ -404,9 +406,9 @@ TEST_F(Doctor, AnOpenPortIsNoFirewall) {
 }
 
 TEST_F(Doctor, ASlowDcsMayHaveAQuorum) {
+    const IdleClock idle_clock;
     ScriptedServer slow([this](const SeenRequest& request) {
-        std::this_thread::sleep_for(
-            std::chrono::milliseconds(request.target == "/version" ? 0 : 800));
+        IdleClock::sleep_for(std::chrono::milliseconds(request.target == "/version" ? 0 : 800));
         return etcd(request);
     });
     const auto printed =

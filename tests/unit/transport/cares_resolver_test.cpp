@@ -1,6 +1,7 @@
 #include "transport/cares_resolver.hpp"
 
 #include "support/descriptors.hpp"
+#include "support/idle_clock.hpp"
 #include "unit/transport/client_test.hpp"
 #include "unit/transport/dns_server.hpp"
 
@@ -121,6 +122,7 @@ TEST_F(CaresResolverTest, LostPacketsAreSentAgain) {
 }
 
 TEST_F(CaresResolverTest, CancelEndsTheQueryAndTheLoop) {
+    const patroni::testing::IdleClock idle_clock;
     const DnsServer server([](const std::string&) { return std::string("silent"); });
     resolver_.emplace(*context_, server.address());
     bool called = false;
@@ -145,6 +147,7 @@ TEST_F(CaresResolverTest, CancelDoesNotAffectOtherQueries) {
 }
 
 TEST_F(CaresResolverTest, DestructionDropsTheCallback) {
+    const patroni::testing::IdleClock idle_clock;
     const DnsServer server([](const std::string&) { return std::string("silent"); });
     resolver_.emplace(*context_, server.address());
     operation_ = resolver_->resolve("pg1.example", 1, [&](Result<Endpoints>) { FAIL(); });

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "support/idle_clock.hpp"
 #include "transport/http_client.hpp"
 #include "unit/transport/loopback_server.hpp"
 
@@ -34,6 +35,7 @@ protected:
     /// A server that outlives the client, for kept connections.
     LoopbackServer& serve(LoopbackServer::Serve serve);
 
+    patroni::testing::IdleClock idle_clock_;
     std::size_t descriptors_before_;
     std::optional<boost::asio::io_context> context_;
     std::optional<HttpClient> client_;

@@ -3,7 +3,6 @@
 #include <gmock/gmock.h>
 
 #include <future>
-#include <thread>
 
 namespace patroni::transport::test {
 namespace {
@@ -110,7 +109,7 @@ TEST_F(HttpClientFailure, BodyIsTooSlow) {
         peer.send("HTTP/1.0 200 OK\r\n\r\n");
         for (int i = 0; i < 100; ++i) {
             peer.send("x");
-            std::this_thread::sleep_for(milliseconds(10));
+            patroni::testing::IdleClock::sleep_for(milliseconds(10));
         }
     });
     Call call = call_to(server.port(), milliseconds(5000));
@@ -127,7 +126,7 @@ TEST_F(HttpClientFailure, SlowBodyWithProgressIsComplete) {
         peer.send("HTTP/1.0 200 OK\r\n\r\n");
         for (int i = 0; i < 10; ++i) {
             peer.send(part);
-            std::this_thread::sleep_for(milliseconds(50));
+            patroni::testing::IdleClock::sleep_for(milliseconds(50));
         }
     });
     Call call = call_to(server.port(), milliseconds(5000));
