@@ -43,6 +43,23 @@ def lose_power(lab, hosts, seconds):
         lab.power_on(host)
 
 
+def kill_primary(lab, seconds):
+    leader = lab.primary()
+    lab.stop(leader, "patroni", "KILL")
+    lab.signal_postgres(leader, "KILL")
+    time.sleep(seconds)
+    lab.start(leader, "patroni")
+
+
+@contextlib.contextmanager
+def paused(testbed):
+    testbed.patch(pause=True)
+    time.sleep(4)
+    yield
+    time.sleep(5)
+    testbed.patch(pause=None)
+
+
 def freeze_dcs(lab, seconds):
     lab.signal("admin", "dcs", "STOP")
     time.sleep(seconds)
@@ -89,12 +106,7 @@ def primary_crashes(testbed):
 @situation()
 def primary_is_killed(testbed):
     """Its host continues, so connections are refused."""
-    lab = testbed.lab
-    leader = lab.primary()
-    lab.stop(leader, "patroni", "KILL")
-    lab.signal_postgres(leader, "KILL")
-    time.sleep(50)
-    lab.start(leader, "patroni")
+    kill_primary(testbed.lab, 50)
 
 
 @situation()
@@ -134,25 +146,26 @@ def primary_loses_the_dcs(testbed):
 
 @situation()
 def primary_crashes_while_paused(testbed):
-    testbed.patch(pause=True)
-    time.sleep(4)
-    lose_power(testbed.lab, [testbed.lab.primary()], 45)
-    time.sleep(5)
-    testbed.patch(pause=None)
+    """The replicas report that they are streaming until `wal_receiver_timeout`, because no packet ends their connections."""
+    with paused(testbed):
+        lose_power(testbed.lab, [testbed.lab.primary()], 45)
+
+
+@situation(since="1.1")
+def primary_is_killed_while_paused(testbed):
+    with paused(testbed):
+        kill_primary(testbed.lab, 45)
 
 
 @situation()
 def patroni_stops_while_paused(testbed):
     """PostgreSQL continues and accepts writes, as intended in maintenance mode."""
     lab = testbed.lab
-    testbed.patch(pause=True)
-    time.sleep(4)
-    leader = lab.primary()
-    lab.stop(leader, "patroni")
-    time.sleep(45)
-    lab.start(leader, "patroni")
-    time.sleep(5)
-    testbed.patch(pause=None)
+    with paused(testbed):
+        leader = lab.primary()
+        lab.stop(leader, "patroni")
+        time.sleep(45)
+        lab.start(leader, "patroni")
 
 
 def crash_two_of_three(lab):

@@ -83,7 +83,8 @@ class Testbed(contextlib.ExitStack):
         wait_until("PATCH /config", lambda: self.lab.request(self.usable_members()[0], "PATCH", "/config", settings)[0] == 200, 30, 0.5)
 
     def _is_healthy(self):
-        states = [list(self.observer.second(time.time() - back).values()) for back in (2, 3)]
+        """Needs several seconds, because PostgreSQL before 18 reports a diverged replica as streaming during each attempt."""
+        states = [list(self.observer.second(time.time() - back).values()) for back in range(2, 7)]
         return all(sorted(one) == sorted([STREAMING] * (len(self.lab.members) - 1) + [LEADING]) for one in states)
 
     def wait_healthy(self, seconds=150):
@@ -97,7 +98,7 @@ class Testbed(contextlib.ExitStack):
             if not self.is_old:
                 raise
             for member in self.lab.members:  # Patroni 0.90 does not rewind an old primary.
-                if self.observer.was_never([LEADING, STREAMING], member, time.time() - 5, time.time() - 2):
+                if not self.observer.was_always([LEADING, STREAMING], member, time.time() - 6, time.time() - 2):
                     self.lab.request(member, "POST", "/reinitialize", {})
             self.wait_healthy()
         time.sleep(RECOVERY + 4)
