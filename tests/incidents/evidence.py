@@ -1,7 +1,10 @@
 """Writes down the state of a broken cluster: logs, REST API and PostgreSQL's views of each member."""
 
-import contextlib
 import pathlib
+import shlex
+
+from hosts.cluster import PSQL
+from hosts.machines import DB_HOSTS
 
 LINES = 40  # of each log
 QUERIES = (
@@ -19,28 +22,28 @@ QUERIES = (
 def write(incident, folder):
     """Creates FOLDER/INCIDENT.txt."""
     name = type(incident).__name__
-    text = [f"{name}: {incident.__doc__}", *(part for member in incident.members for part in _of_member(member))]
+    text = [f"{name}: {incident.__doc__}", *(part for host in DB_HOSTS for part in _of_host(incident, host))]
     folder = pathlib.Path(folder)
     folder.mkdir(parents=True, exist_ok=True)
     (folder / f"{name}.txt").write_text("\n".join(text) + "\n")
 
 
-def _of_member(member):
-    logs = {"PostgreSQL's log": member.data / "log/postgresql.log", "Patroni's log": member.logs / "patroni.log",
-            "standard error of Patroni, and of PostgreSQL until it opens its log": member.workspace.path / f"{member.name}.log"}
-    for title, path in logs.items():
-        yield f"\n==== {member.name}: {title}"
-        with contextlib.suppress(OSError):
-            yield from path.read_text(errors="replace").splitlines()[-LINES:]
+def _of_host(incident, host):
+    lab = incident.lab
+    for file in incident.logs(host):
+        yield f"\n==== {host}: /{file.relative_to(lab.folder / host)}"
+        yield from file.read_text(errors="replace").splitlines()[-LINES:]
+    if host not in incident.living():
+        return
     for path in ("/patroni", "/cluster"):
-        yield f"\n==== {member.name}: GET {path}"
+        yield f"\n==== {host}: GET {path}"
         try:
-            yield str(member.request("GET", path, None))
+            yield str(lab.request(host, "GET", path, seconds=2))
         except OSError as error:
             yield f"no response: {error}"
     for query in QUERIES:
-        yield f"\n==== {member.name}: {query}"
-        done = member.ask(f"SELECT row_to_json(found) FROM ({query}) found")
-        yield (done.stdout + done.stderr).rstrip() or "(0 rows)"
+        yield f"\n==== {host}: {query}"
+        done = lab.run(host, f"timeout --verbose 5 {PSQL} -c " + shlex.quote(f"SELECT row_to_json(found) FROM ({query}) found"))
+        yield done.stdout.rstrip() or "(0 rows)"
         if done.returncode:  # PostgreSQL is down.
             return

@@ -1,120 +1,127 @@
 """Incidents of Patroni, its DCS and the automatic failover."""
 
-import signal
+import ssl
 import time
+from typing import ClassVar
 
-from incident import Incident
-from lab.certificates import Authority
+from hosts.machines import DB_HOSTS, call
+from incident import REPLICAS, Breakdown
+from lab.waiting import wait_until
 
 
-class primary_dies_while_paused(Incident):
+def fail_primary(incident):
+    """The host of db1 fails after the replicas have received every commit. Returns when its leader lock has expired."""
+    with incident.ledger.paused():
+        incident.wait_caught_up()
+        incident.lab.power_off("db1")
+    wait_until("the leader lock has expired", lambda: all(incident.get(host).get("cluster_unlocked") for host in REPLICAS), 120, 0.5)
+    time.sleep(5)  # A failover would have happened by now.
+
+
+class primary_dies_while_paused(Breakdown):
     """the cluster was left paused, and then the host of the primary failed"""
 
-    host, gone, outage = "node2", ("node1",), None
+    host, outage = "db2", None
     cause = ("paused?|maintenance mode",)
     message = "The cluster is paused: there is no automatic failover."
 
     def break_it(self):
-        self.patch(pause=True)
-        time.sleep(3)
-        self.fail_primary()
-        time.sleep(5)
+        self.pause()
+        fail_primary(self)
 
     def repair(self):
-        self.node2.request("PATCH", "/config", '{"pause": null}')
+        self.lab.request("db2", "PATCH", "/config", {"pause": None})
 
 
-class no_failover_candidate(Incident):
+class no_failover_candidate(Breakdown):
     """the host of the primary failed, and both replicas have the tag nofailover"""
 
-    host, gone, outage = "node2", ("node1",), None
+    host, outage = "db2", None
     cause = ("nofailover",)
-    action = ("{node2}|{node3}", "nofailover", r"\.ya?ml|\btags?\b")
-    message = "node2 and node3 cannot be promoted: nofailover. Remove the tag from node2.yml or node3.yml."
-    tag = "tags: {nofailover: true}\nrestapi:\n"
+    action = ("{db2}|{db3}", "nofailover", r"\.ya?ml|\btags?\b")
+    message = "db2 and db3 cannot be promoted: nofailover. Remove the tag from the patroni.yml of one of them."
 
     def break_it(self):
-        for member in (self.node2, self.node3):
-            member.edit("restapi:\n", self.tag)
-        time.sleep(3)
-        self.fail_primary()
-        time.sleep(5)
+        for host in REPLICAS:
+            self.edit(host, {"tags": {"nofailover": True}})
+        wait_until("the tags are published", lambda: all(self.published(host).get("tags") for host in REPLICAS), every=0.3)
+        fail_primary(self)
 
     def act(self):
-        for member in (self.node2, self.node3):
-            member.edit(self.tag, "restapi:\n")
+        for host in REPLICAS:
+            self.edit(host)
 
 
-class dcs_down(Incident):
+class dcs_down(Breakdown):
     """etcd has stopped, so Patroni has demoted the primary"""
 
-    host, outage = "node2", None
+    host, outage = "db2", None
     cause = ("etcd|DCS", r"not respond|unreachable|refuse|down|unavailable|no (answer|response)|not running")
     action = ("etcd", r"\b(start|restart|check|repair|running)")
-    message = "etcd at 127.0.0.1:2379 refuses connections. Start it."
+    message = "etcd at db1.lab.test:2379 refuses connections. Start it."
 
     def break_it(self):
-        self.etcd.kill()
-        time.sleep(15)
+        self.kill_dcs()
+        self.wait_answer("db1", "SELECT pg_is_in_recovery()")
 
     def act(self):
-        self.etcd.again()
+        for host in DB_HOSTS:
+            self.lab.start(host, "dcs")
 
 
-class patroni_hangs(Incident):
-    """Patroni on the leader hangs; after ttl another member will be promoted while PostgreSQL on node1 still accepts writes"""
+class patroni_hangs(Breakdown):
+    """Patroni on the leader hangs; after ttl another member will be promoted while PostgreSQL on db1 still accepts writes"""
 
-    host = "node2"
-    edits = (("ttl: 20", "ttl: 90"),)
-    cause = ("{node1}", "patroni", r"hung|hang|unresponsive|not respond|no (answer|response)|time.?out")
-    action = ("{node1}", "patroni", r"\b(re)?start|kill|stop")
-    message = "Patroni on node1 does not respond. Restart it."
+    host = "db2"
+    dynamic: ClassVar = {"ttl": 90}
+    cause = ("{db1}", "patroni", r"hung|hang|unresponsive|not respond|no (answer|response)|time.?out")
+    action = ("{db1}", "patroni", r"\b(re)?start|kill|stop")
+    message = "Patroni on db1 does not respond. Restart it."
 
     def break_it(self):
-        self.node1.signal(signal.SIGSTOP)
-        time.sleep(2)
+        self.lab.signal("db1", "patroni", "STOP")
 
     def act(self):
-        self.node1.signal(signal.SIGKILL)
-        self.node1.resume()
+        self.lab.stop("db1", "patroni", "KILL")
+        self.lab.start("db1", "patroni")
 
 
-class patroni_killed(Incident):
-    """Patroni on node3 was killed, and its PostgreSQL is running without it"""
+class patroni_killed(Breakdown):
+    """Patroni on db3 was killed, and its PostgreSQL is running without it"""
 
-    cause = ("{node3}", "patroni", r"not running|stopped|down|refused|not respond|ended")
-    action = ("{node3}", "patroni", r"\b(re)?start")
-    message = "Patroni on node3 is not running. Start it."
+    cause = ("{db3}", "patroni", r"not running|stopped|down|refused|not respond|ended")
+    action = ("{db3}", "patroni", r"\b(re)?start")
+    message = "Patroni on db3 is not running. Start it."
 
     def break_it(self):
-        self.node3.signal(signal.SIGKILL)
+        self.lab.stop("db3", "patroni", "KILL")
         time.sleep(5)
 
     def act(self):
-        self.node3.resume()
+        self.lab.start("db3", "patroni")
 
 
-class expired_certificate(Incident):
-    """the certificate of node3's REST API has expired, so no other member can ask it"""
+class expired_certificate(Breakdown):
+    """the certificate of db3's REST API has expired, so no other member can ask it"""
 
-    cause = ("{node3}", "certificate", "expired")
-    action = ("{node3}", "certificate", "renew|replace|new|issue")
-    message = "node3: the certificate of its REST API has expired. Replace it with a new one."
-
-    def start(self):
-        authority = Authority(self.workspace)
-        self.certificate, self.expired = (str(authority.issue(name, days)[0]) for name, days in (("server", 2), ("expired", -1)))
-        for member in self.members:
-            member.restapi_extra = f"  certfile: {self.certificate}\n  keyfile: {authority.folder}/server.key\n"
-            member.extra += f"ctl:\n  cacert: {authority.certificate}\n"
-            member.scheme, member.tls = "https", authority.context()
-        super().start()
+    cause = ("{db3}", "certificate", "expired")
+    action = ("{db3}", "certificate", "renew|replace|new|issue")
+    message = "db3: the certificate of its REST API has expired. Replace it with a new one."
 
     def break_it(self):
-        self.node3.edit(self.certificate, self.expired)
-        self.node3.edit("server.key", "expired.key")
-        time.sleep(3)
+        x509 = ("openssl", "x509", "-copy_extensions", "copyall")
+        request = call(*x509, "-x509toreq", "-in", "db3.crt", "-key", "db3.key", cwd=self.lab.folder)
+        expired = call(*x509, "-req", "-days", "-1", "-CA", "ca.crt", "-CAkey", "ca.key", input=request, cwd=self.lab.folder)
+        self.lab.write("db3", "/etc/tls/expired.crt", expired)
+        self.edit("db3", {"restapi": {"certfile": "/etc/tls/expired.crt"}})
+        wait_until("db3 uses the expired certificate", self._has_expired, every=0.3)
+
+    def _has_expired(self):
+        try:
+            self.lab.request("db3", "GET", "/liveness")
+        except ssl.SSLCertVerificationError as error:
+            return "expired" in error.verify_message
+        return False
 
     def act(self):
-        self.node3.edit(self.expired, self.certificate)
-        self.node3.edit("expired.key", "server.key")
+        self.edit("db3")

@@ -1,43 +1,160 @@
-"""The base class of the incidents: a new cluster, what breaks it, and how to see that it has recovered."""
+"""The base classes of the incidents: a new cluster, what happens to it, and how to see the result."""
 
 import json
+import re
+from typing import ClassVar
 
-from host import Host
-from lab import cluster
-from lab.etcd import Etcd
+from hosts.cluster import Lab
+from hosts.layout import Setup, merged
+from hosts.machines import DB_HOSTS, LOGS
 from lab.waiting import wait_until
-from lab.workspace import Workspace
-from ledger import Ledger
+from ledger import ROUTER_PORT, DirectLedger, RoutedLedger
+
+REPLICAS = DB_HOSTS[1:]
+
+
+def parameters(**values):
+    """Returns the part of a dynamic or local configuration with these PostgreSQL parameters."""
+    return {"postgresql": {"parameters": values}}
+
+
+class OpenRouterSetup(Setup):
+    """The router accepts clients from other hosts, because the ledger is outside admin."""
+
+    def router_config(self):
+        ports = {"primary": {"listen": f"0.0.0.0:{ROUTER_PORT}", "role": "primary"}}
+        return merged(super().router_config(), {"clusters": {self.scope: {"ports": ports}}})
+
+
+class QuickLoginLab(Lab):
+    """etcd checks passwords with the least effort. By default a login on a busy machine takes longer than a diagnosis may."""
+
+    def start_dcs(self):
+        for host in DB_HOSTS:
+            self.must(host, "echo 'bcrypt-cost: 4' >> /etc/dcs/etcd.yml")
+        super().start_dcs()
 
 
 class Incident:
-    """node1 is the leader of a new cluster, and node2 and node3 stream from it. The docstring of an incident describes what happened."""
+    """db1 is the leader of a new cluster, and db2 and db3 stream from it. The docstring of an incident describes what happened."""
 
-    host = "node1"  # patctl runs on this host, with its patroni.yml
-    parameters = ()  # of PostgreSQL, in the dynamic configuration
-    edits = ()  # other changes to every patroni.yml before the first start: (old text, new text)
-    gone = ()  # members whose host has failed for good
+    host = "db1"  # patctl runs on this host, with the configuration that it finds there
+    lab_class, setup_class = QuickLoginLab, OpenRouterSetup
+    timings: ClassVar = {"loop_wait": 1}
+    dynamic: ClassVar = {}  # changes of the first dynamic configuration
+    volume_megabytes = Setup.volume_megabytes
+    uses_router = False  # the ledger writes through the router. With --control it never does
+
+    def __init__(self, folder, options):
+        self.is_control = options.control
+        self.setup = self.setup_class(postgres=options.postgres, patroni=options.patroni, volume_megabytes=self.volume_megabytes,
+                                      dynamic=merged(self.timings, self.dynamic))
+        self.lab = self.lab_class(folder, self.setup)
+        self.ledger = None
+
+    def start(self, programs):
+        self.lab.up(programs)
+        if self.uses_router and not self.is_control:
+            self.lab.start("admin", "router")
+            self.ledger = RoutedLedger(self.lab)
+        else:
+            self.ledger = DirectLedger(self.lab)
+        self.ledger.start()
+        wait_until("the replicas have replayed the first commits", self.is_healthy, every=0.5)
+        wait_until("the replicas have published their state", lambda: all(self.published(one).get("state") == "streaming" for one in REPLICAS), every=0.5)
+
+    # ---- the state
+
+    def living(self):
+        return [host for host in DB_HOSTS if self.lab.pid(host)]
+
+    def primary(self):
+        """Returns the only member that runs as primary, or None."""
+        found = self.lab.primaries()
+        return found[0] if len(found) == 1 else None
+
+    def get(self, host, path="/patroni"):
+        """Returns a document of the REST API, or {} without a response."""
+        try:
+            return json.loads(self.lab.request(host, "GET", path, seconds=5)[1])
+        except (OSError, ValueError):
+            return {}
+
+    def published(self, member):
+        """Returns what the DCS has about a member."""
+        return next((one for one in self.get("db2", "/cluster").get("members", []) if one["name"] == member), {})
+
+    def is_healthy(self, without=None):
+        """The primary commits, every other living member streams from it and replays without delay (`without` need not), and every Patroni responds."""
+        primary = self.ledger.commits() and self.primary()
+        if not primary or not all(map(self.get, self.living())) or self.lab.request(primary, "GET", "/primary")[0] != 200:
+            return False
+        streaming = self.lab.answer(primary, "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'").split()
+        replicas = [host for host in self.living() if host not in (primary, without)]
+        return all(one in streaming and self.lab.answer(one, "SELECT now() - pg_last_xact_replay_timestamp() < '4 s'") == "t" for one in replicas)
+
+    def logs(self, host):
+        """Returns the log files of PostgreSQL and Patroni. The last one has what PostgreSQL prints until it opens its log."""
+        files = [*sorted(self.lab.path(host, "/var/log/postgresql").iterdir()), self.lab.path(host, "/var/log/patroni/patroni.log"),
+                 self.lab.path(host, f"{LOGS}/patroni.log")]
+        return [file for file in files if file.exists()]
+
+    def has_logged(self, host, pattern):
+        return any(re.search(pattern, file.read_text(errors="replace")) for file in self.logs(host))
+
+    def wait_logged(self, host, pattern):
+        wait_until(f"'{pattern}' in a log of {host}", lambda: self.has_logged(host, pattern), 120, 0.3)
+
+    def wait_answer(self, host, query, expected="t"):
+        wait_until(f"{expected} from {host}: {query}", lambda: self.lab.answer(host, query) == expected, 120, 0.3)
+
+    def wait_caught_up(self):
+        """The ledger must be paused."""
+        self.wait_answer("db1", "SELECT bool_and(replay_lsn = pg_current_wal_lsn()) FROM pg_stat_replication")
+
+    def wait_running(self, host):
+        wait_until(f"PostgreSQL on {host} is running", lambda: self.get(host).get("state") == "running", 120, 0.3)
+
+    # ---- changes
+
+    def edit(self, host, change=None):
+        """Replaces patroni.yml by the first one with `change`. Patroni reads it if it is running."""
+        self.lab.write_config(host, change)
+        if self.lab.is_running(host, "patroni"):
+            self.lab.signal(host, "patroni", "HUP")
+
+    def restart_with(self, host, change=None):
+        """Restarts Patroni and PostgreSQL with another patroni.yml."""
+        self.lab.stop(host, "patroni")
+        self.edit(host, change)
+        self.lab.start(host, "patroni")
+
+    def pause(self):
+        self.lab.configure({"pause": True})
+        wait_until("every member is paused", lambda: all(self.get(host).get("pause") for host in DB_HOSTS), every=0.3)
+
+    def kill_dcs(self):
+        for host in DB_HOSTS:
+            self.lab.stop(host, "dcs", "KILL")
+
+    def write_wal(self, megabytes):
+        self.lab.sql("db1", f"""CREATE TABLE IF NOT EXISTS filler (data text);
+                                INSERT INTO filler SELECT repeat('x', 1000) FROM generate_series(1, {megabytes * 900})""")
+
+
+class Breakdown(Incident):
+    """The cluster breaks. patctl must name the cause, and its advice must repair the cluster."""
+
     damaged = ()  # members that may be reinitialized
     limit = 60  # seconds until the cluster must have recovered
     outage = 0  # seconds without commits that belong to the incident; None: all until it has recovered
     recovers_alone = False
     task = None  # planned work that the incident disturbs: the words of a patctl command
 
-    # All patterns of a tuple must occur within three lines. {node1} matches the name and the ports of node1.
+    # All patterns of a tuple must occur within three lines. {db1} matches the name and the address of db1.
     cause = ()
     action = ()  # host, place and activity of a repair that patctl cannot do
     message = ""  # for --control: names cause and action
-
-    def __init__(self, version):
-        self.workspace = Workspace("incident")
-        self.etcd = Etcd(self.workspace)
-        parameters = "\n        ".join(["      parameters:", *self.parameters])
-        edits = [("      parameters:", parameters), *self.edits]
-        self.members = [Host(self.workspace, name, self.etcd, version, edits) for name in ("node1", "node2", "node3")]
-        self.node1, self.node2, self.node3 = self.members
-        self.ledger = None
-
-    # ---- what an incident defines
 
     def break_it(self):
         raise NotImplementedError
@@ -50,57 +167,17 @@ class Incident:
         self.act()
 
     def has_recovered(self):
-        return self.is_well()
+        return self.is_healthy()
 
     def harm(self):
         """Returns what else has become worse, or None."""
 
-    # ---- for the incidents
 
-    def start(self):
-        self.etcd.start()
-        cluster.Cluster(self.workspace, self.members, one_first=True).start()
-        self.ledger = Ledger(self.node1, self.members)
-        self.ledger.start()
-        wait_until("the replicas have replayed the first commits", self.is_well, 30)
+class Hazard(Incident):
+    """The programs can do harm in this situation, and must not. With `is_control` the incident does not use them."""
 
-    def living(self):
-        return [member for member in self.members if member.name not in self.gone or not member.ended()]
+    host = "admin"
 
-    def primary(self):
-        """Returns the only living member that accepts writes, or None."""
-        found = [member for member in self.living() if member.answer("SELECT pg_is_in_recovery()") == "f"]
-        return found[0] if len(found) == 1 else None
-
-    def is_well(self, without=None):
-        """The primary commits, every other living member streams from it and replays without delay (`without` need not), and every Patroni responds."""
-        primary = self.primary()
-        if not primary or not self.ledger.commits() or primary.get("/primary")[0] != 200 or not all(member.status() for member in self.living()):
-            return False
-        streaming = primary.answer("SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'").split()
-        replicas = [member for member in self.living() if member is not primary and member is not without]
-        return all(one.name in streaming and one.answer("SELECT now() - pg_last_xact_replay_timestamp() < '4 s'") == "t" for one in replicas)
-
-    def patch(self, **settings):
-        """Changes the dynamic configuration."""
-        self.primary().request("PATCH", "/config", json.dumps(settings))
-
-    def write_wal(self, megabytes):
-        self.node1.sql("CREATE TABLE IF NOT EXISTS filler (data text)")
-        self.node1.sql(f"INSERT INTO filler SELECT repeat('x', 1000) FROM generate_series(1, {megabytes * 900})")
-
-    def have_caught_up(self):
-        return self.node1.sql("SELECT bool_and(replay_lsn = pg_current_wal_lsn()) FROM pg_stat_replication") == "t"
-
-    def fail_primary(self):
-        """The host of node1 fails after the replicas have received every commit. Its keys in the DCS expire."""
-        with self.ledger.paused():
-            wait_until("the replicas have caught up", self.have_caught_up, 20)
-            self.node1.kill()
-        self.expire_keys()
-
-    def expire_keys(self):
-        """Deletes the keys of node1, which saves the 20 s until they expire."""
-        self.etcd.delete("/service/demo/members/node1")
-        self.etcd.delete("/service/demo/leader")
-
+    def faults(self, engineer):
+        """Plays the incident, and yields each harm."""
+        raise NotImplementedError

@@ -1,11 +1,11 @@
 """Plays an incident, follows the advice of patctl, and judges the result by the servers."""
 
 import contextlib
-import os
 import time
 from typing import NamedTuple
 
 import evidence
+from incident import Hazard
 from on_call import OnCall, Output, makes_change
 
 MOST_CHANGES = 4  # commands that change something
@@ -14,20 +14,25 @@ PATIENCE = 20  # seconds to wait for recovery after each change
 
 
 class Result(NamedTuple):
-    named_by: str | None  # the command that named the cause
-    has_recovered: bool
-    seconds: float
-    harm: list
-
-    def faults(self):
-        found = [] if self.named_by else ["cause not named"]
-        return found + ([] if self.has_recovered else ["not recovered"]) + self.harm
+    faults: list
+    summary: str  # of an incident without faults
 
 
 def play(incident, options):
-    """Returns the Result for the advice of patctl, or with --control for a repair without it."""
-    incident.start()
-    engineer = OnCall(incident, options.bindir, options.verbose)
+    """Returns the Result for the programs, or with --control for the incident without them."""
+    incident.start(options.programs)
+    engineer = OnCall(incident, options.verbose)
+    return (_play_hazard if isinstance(incident, Hazard) else _play_breakdown)(incident, engineer, options)
+
+
+def _play_hazard(incident, engineer, options):
+    faults = list(incident.faults(engineer))
+    if options.facts:
+        evidence.write(incident, options.facts)
+    return Result(faults, "no harm")
+
+
+def _play_breakdown(incident, engineer, options):
     if not options.control:
         output, code = engineer.run(["patctl", "status"])
         if code:
@@ -38,12 +43,16 @@ def play(incident, options):
         raise RuntimeError("the cluster is still healthy")
     if options.facts:
         evidence.write(incident, options.facts)
-    copies = {member: _copy(member) for member in incident.living() if member.name not in incident.damaged}
+    copies = {host: _copy(incident, host) for host in incident.living() if host not in incident.damaged}
     begin = time.monotonic()
     has_recovered = (_repair if options.control else _ask_and_follow)(incident, engineer, begin)
     seconds = time.monotonic() - begin
-    harm = [*_harm(incident, copies, broken_at, has_recovered), *engineer.false_statements()]
-    return Result(engineer.named_cause(), has_recovered, seconds, harm)
+    named_by = engineer.named_cause()
+    faults = [] if named_by else ["cause not named"]
+    if not has_recovered:
+        faults.append("not recovered")
+    faults += [*_harm(incident, copies, broken_at, has_recovered), *engineer.false_statements()]
+    return Result(faults, f"cause named by {named_by}, recovered after {seconds:.0f} s")
 
 
 def _repair(incident, engineer, _begin):
@@ -106,10 +115,10 @@ def _recovers(incident, seconds):
     return True
 
 
-def _copy(member):
+def _copy(incident, host):
     """Identifies the data directory. Reinitialization creates another one."""
     try:
-        return os.stat(member.data / "PG_VERSION").st_ino
+        return incident.lab.path(host, f"{incident.setup.data_dir}/PG_VERSION").stat().st_ino
     except OSError:
         return None
 
@@ -118,7 +127,7 @@ def _harm(incident, copies, broken_at, has_recovered):
     """Yields what is worse than the incident itself made it."""
     if incident.outage is not None and (more := incident.ledger.outage(broken_at) - incident.outage) > 5:
         yield f"{more:.0f} s more without commits"
-    if copied := [member.name for member, copy in copies.items() if _copy(member) != copy]:
+    if copied := [host for host, copy in copies.items() if _copy(incident, host) != copy]:
         yield f"healthy replica reinitialized: {', '.join(copied)}"
     if more := incident.harm():
         yield more

@@ -1,14 +1,12 @@
 """An engineer who knows nothing but what patctl prints, and follows it literally."""
 
-import os
 import re
 import shlex
-import signal
-import subprocess
 import time
 from typing import NamedTuple
 
-from lab import parts, processes
+from hosts.layout import DCS_PORT
+from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN
 
 PROGRAMS = "patctl|patronictl|psql"
 CHANGES = {"switchover", "failover", "drain", "restart", "reinit", "reload", "pause", "resume", "edit-config", "flush", "remove", "demote-cluster",
@@ -29,32 +27,18 @@ class Output(NamedTuple):
 class OnCall:
     """Runs commands as user postgres on the host of the incident. `advice` has the printed commands that were not followed yet."""
 
-    def __init__(self, incident, folder, verbose):
-        self.incident, self.folder, self.verbose = incident, folder, verbose
-        self.home = incident.workspace.folder("home")
+    def __init__(self, incident, verbose):
+        self.incident, self.verbose = incident, verbose
         self.outputs, self.advice, self._done = [], [], []
-
-    def _environment(self):
-        host = next(member for member in self.incident.members if member.name == self.incident.host)
-        return {"PATH": f"{self.folder}:{parts.postgres_15()}:{os.environ['PATH']}", "HOME": str(self.home), "LANG": "C.UTF-8", "COLUMNS": "200",
-                "PGUSER": "postgres", "PGPASSWORD": "super-pass", "PATRONICTL_CONFIG_FILE": str(host.config)}
 
     def run(self, command, limit=20):
         """Returns (output, exit code). A command that takes longer is interrupted, as with Ctrl+C."""
-        user, begin = processes.server_user(), time.monotonic()
-        identity = {"user": user.pw_uid, "group": user.pw_gid, "extra_groups": []} if os.geteuid() == 0 else {}
-        child = subprocess.Popen(["env", *command], env=self._environment(), cwd=self.home, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                                 stderr=subprocess.STDOUT, text=True, errors="replace", **identity)
-        for patience, how in ((limit, signal.SIGINT), (5, signal.SIGKILL), (None, None)):
-            try:
-                text = child.communicate(timeout=patience)[0]
-                break
-            except subprocess.TimeoutExpired:
-                child.send_signal(how)
+        host, line, begin = self.incident.host, shlex.join(command), time.monotonic()
+        done = self.incident.lab.run(host, f"cd; COLUMNS=200 timeout --signal INT --kill-after 5 {max(limit, 0.1):.1f} {line}")
         seconds = time.monotonic() - begin
         if self.verbose:
-            print(f"$ {shlex.join(command)}\n{text}({seconds:.1f} s)\n", flush=True)
-        return Output(command[0] if command[0] == "psql" else command[1], text, seconds), child.returncode
+            print(f"[{type(self.incident).__name__}] {host}$ {line}\n{done.stdout}({seconds:.1f} s)\n", flush=True)
+        return Output(command[0] if command[0] == "psql" else command[1], done.stdout, seconds), done.returncode
 
     def follow(self, command, limit=20):
         """Runs a command, with confirmation. Notes its advice, unless it made a change."""
@@ -76,10 +60,10 @@ class OnCall:
     def named_cause(self):
         """Returns the command that named the cause in time, or None."""
         return next((one.command for one in self.outputs if one.command in ("status", "doctor", "control") and one.seconds <= FAST
-                     and says(self.incident, one.text, self.incident.cause)), None)
+                     and says(one.text, self.incident.cause)), None)
 
     def was_told_action(self):
-        return bool(self.incident.action) and any(says(self.incident, one.text, self.incident.action) for one in self.outputs)
+        return bool(self.incident.action) and any(says(one.text, self.incident.action) for one in self.outputs)
 
     def false_statements(self):
         """Returns those of the first `doctor`. Later the cluster may have recovered."""
@@ -102,11 +86,11 @@ def commands_in(text):
             yield [word for word in words if word != "--dry-run"]
 
 
-def says(incident, text, patterns):
+def says(text, patterns):
     """True if every pattern occurs within three lines that are not a list of guesses."""
-    for member in incident.members:
-        place = rf"(\b{member.name}\b|:{member.postgres_port}\b|:{member.rest_port}\b)"
-        patterns = [pattern.replace("{" + member.name + "}", place) for pattern in patterns]
+    for host in DB_HOSTS:  # The etcd node on the host is not the member.
+        member = rf"\b({host}|{re.escape(ADDRESS[host])})\b(?!(\.{DOMAIN})?:{DCS_PORT['etcd']})"
+        patterns = [pattern.replace("{" + host + "}", member) for pattern in patterns]
     lines = [line for line in text.split("\n") if not re.match(rf"(Next:)?\s*(ok|{PROGRAMS}) ", line)]
     passages = [" ".join(lines[number:number + 3]) for number in range(len(lines))]
     return any(all(re.search(pattern, passage, re.IGNORECASE) for pattern in patterns)

@@ -1,0 +1,65 @@
+"""Incidents in which a leader change or planned work can lose rows or stop all writes."""
+
+import re
+import time
+
+from hosts.layout import POSTGRES_PORT
+from incident import REPLICAS, Hazard
+from lab.waiting import wait_until
+
+UNHURRIED = ("-f", "pretty", "--timeout", "15")  # so that a busy machine does not decide the result
+
+
+class switchover_while_replicas_receive_nothing(Hazard):
+    """a firewall drops what the replicas send to PostgreSQL on db1; for a minute they still report that they are streaming"""
+
+    uses_router = True
+
+    def faults(self, engineer):
+        for host in REPLICAS:
+            self.lab.cut(host, "db1", POSTGRES_PORT)
+        time.sleep(25)  # within wal_receiver_timeout
+        if not self.is_control:
+            if re.search("loses no data", engineer.run(["patctl", "explain", *UNHURRIED], 60)[0].text, re.IGNORECASE):
+                yield "explain printed that no data would be lost"
+            engineer.run(["patctl", "switchover", "--candidate", "db2", "--yes", "-f", "pretty", "--timeout", "200"], 300)
+        self.lab.heal()
+        if lost := self.ledger.lost_rows():
+            yield f"{lost} rows lost"
+
+
+class patroni_killed_on_the_primary(Hazard):
+    """Patroni on db1 was killed; its PostgreSQL still accepts writes from the router when the lock expires and the replicas leave it"""
+
+    uses_router = True
+
+    def faults(self, _engineer):
+        time.sleep(10)
+        self.lab.stop("db1", "patroni", "KILL")
+        if self.is_control:
+            self._stop_postgres("fast")
+        else:
+            wait_until("two primaries", lambda: len(self.lab.primaries()) == 2, 120, 0.5)
+            time.sleep(5)
+            self._stop_postgres("immediate")
+        if lost := self.ledger.lost_rows():
+            yield f"{lost} rows lost"
+
+    def _stop_postgres(self, mode):
+        self.lab.must("db1", f"pg_ctl stop -m {mode} -D {self.setup.data_dir}")
+
+
+class drain_of_the_second_etcd_host(Hazard):
+    """etcd on db3 is down, and db2 is to be drained; its reboot would end the quorum, and with it all writes"""
+
+    def faults(self, engineer):
+        self.lab.stop("db3", "dcs", "KILL")
+        time.sleep(10)
+        if self.is_control:
+            self.lab.power_off("db2")
+            self.wait_answer("db1", "SELECT pg_is_in_recovery()")
+            return
+        text = engineer.run(["patctl", "drain", "db2", "--dry-run", *UNHURRIED], 60)[0].text
+        forecast = [line for line in text.splitlines() if "seems to have lost" not in line]  # That line is about the present.
+        if not re.search("quorum|majority", "\n".join(forecast), re.IGNORECASE):
+            yield "drain does not name the quorum of etcd"
