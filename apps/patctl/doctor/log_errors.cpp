@@ -25,6 +25,8 @@ constexpr std::string_view k_correct_pg_hba =
 constexpr std::string_view k_check_network =
     "Check the network and the firewall between the hosts of {member} and {upstream}";
 constexpr std::string_view k_close_connections = "Close connections of clients to {upstream}";
+constexpr std::string_view k_no_wal_sender =
+    "cannot connect to {upstream}: all of its max_wal_senders are in use";
 constexpr std::string_view k_free_wal_sender =
     "Stop other replication clients of {upstream}, such as backups, or raise max_wal_senders with "
     "patctl edit-config and restart {upstream}";
@@ -113,8 +115,11 @@ constexpr std::array k_errors = {
     KnownError{"wal_senders_used_up", replication,
                "could not connect to the primary server: {}number of requested standby connections "
                "exceeds max_wal_senders",
-               "cannot connect to {upstream}: all of its max_wal_senders are in use",
-               k_free_wal_sender},
+               k_no_wal_sender, k_free_wal_sender},
+    KnownError{"wal_senders_used_up", replication,
+               "could not connect to the primary server: {}number of requested standby connections "
+               "exceeds \"max_wal_senders\"",
+               k_no_wal_sender, k_free_wal_sender},
     KnownError{"connections_used_up", replication,
                "could not connect to the primary server: {}too many clients already",
                "cannot connect to {upstream}: all of its max_connections are in use",
@@ -161,9 +166,11 @@ constexpr std::array k_errors = {
                "{1}",
                k_correct_pg_hba},
     KnownError{"wal_senders_used_up", client,
-               "number of requested standby connections exceeds max_wal_senders",
-               "cannot connect to {upstream}: all of its max_wal_senders are in use",
+               "number of requested standby connections exceeds max_wal_senders", k_no_wal_sender,
                k_free_wal_sender},
+    KnownError{"wal_senders_used_up", client,
+               "number of requested standby connections exceeds \"max_wal_senders\"",
+               k_no_wal_sender, k_free_wal_sender},
 
     KnownError{"port_in_use", startup, "could not bind {}: Address already in use",
                "cannot start PostgreSQL: another process uses its port",

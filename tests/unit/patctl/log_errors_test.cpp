@@ -86,6 +86,16 @@ TEST(LogErrors, AreFoundInEachFormat) {
     }
 }
 
+// Since PostgreSQL 17.
+TEST(LogErrors, TheNameOfAParameterCanBeQuoted) {
+    const std::string refusal =
+        "FATAL:  number of requested standby connections exceeds \"max_wal_senders\" (currently "
+        "4)\n";
+    EXPECT_THAT(kinds_in(refusal), ElementsAre("wal_senders_used_up"));
+    EXPECT_THAT(kinds_in("FATAL:  could not connect to the primary server: " + refusal),
+                ElementsAre("wal_senders_used_up"));
+}
+
 // A client chooses its user name and its statements.
 TEST(LogErrors, TextOfClientsIsNoError) {
     EXPECT_THAT(
