@@ -52,10 +52,10 @@ std::optional<postgres::Parameters> login(const ResolvedSource& source,
     return parameters.empty() ? std::nullopt : std::optional(std::move(parameters));
 }
 
-std::vector<ServerFacts> read_servers(const patroni::ClusterStatus& status,
-                                      const postgres::Parameters& login,
-                                      const patroni::config::Environment& environment,
-                                      std::chrono::milliseconds limit) {
+std::vector<std::future<ServerFacts>> start_reading(const patroni::ClusterStatus& status,
+                                                    const postgres::Parameters& login,
+                                                    const patroni::config::Environment& environment,
+                                                    std::chrono::milliseconds limit) {
     std::vector<std::future<ServerFacts>> answers;
     for (const patroni::MemberHealth& member : status.members) {
         if (!member.postgres) {
@@ -74,9 +74,7 @@ std::vector<ServerFacts> read_servers(const patroni::ClusterStatus& status,
         answers.push_back(
             std::async(std::launch::async, &read_server, member.name, parameters, limit));
     }
-    std::vector<ServerFacts> servers;
-    std::ranges::transform(answers, std::back_inserter(servers), &std::future<ServerFacts>::get);
-    return servers;
+    return answers;
 }
 
 /// The first line of an error of libpq, without the password.
@@ -169,6 +167,20 @@ void add_findings(const ClusterFacts& cluster, Checkup& checkup) {
     }
 }
 
+/// Runs `postgres` only if the member on this host has a problem.
+void examine_host(const Configuration& configuration, ClusterFacts& cluster) {
+    HostFacts& host = cluster.host;
+    host = read_host(configuration);
+    const auto* member = cluster.status.find(host.member);
+    if (host.member.empty() || (member != nullptr && member->healthy)) {
+        return;
+    }
+    host.postgres_log = read_postgres_log(configuration, host.installation());
+    if (cluster.is_down(host.member)) {
+        host.start = check_start(host.installation());
+    }
+}
+
 /// Returns SCOPE, or SCOPE/GROUP for a Citus cluster.
 std::string scope_of(const Configuration& configuration) {
     const std::string group = text_at(configuration, "citus.group");
@@ -182,8 +194,10 @@ void examine_cluster(const patroni::ClusterStatus& status, const ResolvedSource&
                      std::chrono::milliseconds limit, Checkup& checkup) {
     ClusterFacts cluster{.status = status, .servers = {}, .host = {}, .source = source.described};
     std::string password = environment.set("PGPASSWORD").value_or("");
+    // An unresponsive server takes the whole limit, so this host is examined in the meantime.
+    std::vector<std::future<ServerFacts>> servers;
     if (const auto credentials = login(source, environment)) {
-        cluster.servers = read_servers(status, *credentials, environment, limit);
+        servers = start_reading(status, *credentials, environment, limit);
         for (const auto& [name, value] : *credentials) {
             password = name == "password" ? value : password;
         }
@@ -195,12 +209,10 @@ void examine_cluster(const patroni::ClusterStatus& status, const ResolvedSource&
              .remedy = "Set PGUSER and PGPASSWORD, or pass Patroni's own file with -c"});
     }
     if (source.configured && scope_of(source.configured->configuration) == status.scope) {
-        HostFacts& host = cluster.host;
-        host = read_host(source.configured->configuration);
-        if (!host.member.empty() && cluster.is_down(host.member)) {
-            host.start = check_start(host.data_directory, host.programs);
-        }
+        examine_host(source.configured->configuration, cluster);
     }
+    std::ranges::transform(servers, std::back_inserter(cluster.servers),
+                           &std::future<ServerFacts>::get);
     add_unexamined(cluster, password, checkup);
     add_findings(cluster, checkup);
 }

@@ -29,14 +29,15 @@ std::string read_end(const fs::path& file) {
     return {std::istreambuf_iterator<char>(stream), {}};
 }
 
-/// The newest file of a directory; empty if there is none.
-fs::path newest_file(const fs::path& directory) {
+/// Returns the newest file whose name begins with `prefix`; empty if there is none.
+fs::path newest_file(const fs::path& directory, std::string_view prefix) {
     std::error_code error;
     fs::path newest;
     fs::file_time_type changed = fs::file_time_type::min();
     for (const auto& entry : fs::directory_iterator(directory, error)) {
         const auto time = entry.last_write_time(error);
-        if (!error && entry.is_regular_file(error) && time > changed) {
+        if (!error && entry.is_regular_file(error) && time > changed &&
+            entry.path().filename().string().starts_with(prefix)) {
             newest = entry.path();
             changed = time;
         }
@@ -44,10 +45,9 @@ fs::path newest_file(const fs::path& directory) {
     return newest;
 }
 
-/// The file `current_logfiles` exists only while PostgreSQL is running.
-fs::path postgres_log(const Configuration& configuration, const fs::path& data) {
-    const std::string configured = text_at(configuration, "postgresql.parameters.log_directory");
-    return newest_file(data / (configured.empty() ? "log" : configured));
+/// Returns how the names of the files begin. With csvlog and jsonlog they have another extension.
+std::string_view prefix_of(std::string_view log_filename) {
+    return log_filename.substr(0, std::min(log_filename.find('%'), log_filename.rfind(".log")));
 }
 
 /// The system identifier is the first field of pg_control, in the byte order of the host.
@@ -91,6 +91,8 @@ HostFacts read_host(const Configuration& configuration) {
     }
     host.member = member;
     host.data_directory = data.string();
+    const std::string config_directory = text_at(configuration, "postgresql.config_dir");
+    host.config_directory = config_directory.empty() ? host.data_directory : config_directory;
     host.replication_user =
         text_at(configuration, "postgresql.authentication.replication.username");
     host.rewind_user = text_at(configuration, "postgresql.authentication.rewind.username");
@@ -111,15 +113,31 @@ HostFacts read_host(const Configuration& configuration) {
         host.disk_bytes = space.capacity;
         host.free_bytes = space.available;
     }
-    if (const fs::path log = postgres_log(configuration, data); !log.empty()) {
-        host.postgres_log = find_errors(read_end(log));
-    }
     if (const std::string directory = text_at(configuration, "log.dir"); !directory.empty()) {
         const std::string log = read_end(fs::path(directory) / "patroni.log");
         host.patroni_log = find_errors(log);
         host.paused_since = paused_since(log);
     }
     return host;
+}
+
+// The file `current_logfiles` exists only while PostgreSQL is running. patroni.yml does not have
+// the parameters of the dynamic configuration, so it is only the second choice.
+std::optional<std::vector<LogError>> read_postgres_log(const Configuration& configuration,
+                                                       const Installation& installation) {
+    std::string directory = read_parameter(installation, "log_directory");
+    std::string name;
+    if (directory.empty()) {
+        directory = text_at(configuration, "postgresql.parameters.log_directory");
+    } else {
+        name = read_parameter(installation, "log_filename");
+    }
+    const fs::path log = newest_file(
+        fs::path(installation.data) / (directory.empty() ? "log" : directory), prefix_of(name));
+    if (log.empty()) {
+        return std::nullopt;
+    }
+    return find_errors(read_end(log));
 }
 
 }  // namespace patctl::doctor

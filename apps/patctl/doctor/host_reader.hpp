@@ -21,6 +21,7 @@ struct HostFacts {
     std::string replication_user = {};
     std::string rewind_user = {};
     std::string data_directory = {};
+    std::string config_directory = {};  ///< Has postgresql.conf.
     std::string programs = {};  ///< The directory of PostgreSQL's programs; empty: the search path.
     /// False if the data directory exists but belongs to another user.
     bool is_readable = true;
@@ -32,17 +33,23 @@ struct HostFacts {
     std::uint64_t free_bytes = 0;
     /// True if other users may read the data directory: then PostgreSQL does not start.
     bool is_exposed = false;
-    std::optional<std::vector<LogError>> postgres_log = {};  ///< nullopt: there is no such file.
+    std::optional<std::vector<LogError>> postgres_log = {};  ///< nullopt: it was not read.
     std::vector<LogError> patroni_log = {};
     std::string paused_since = {};  ///< By the log of Patroni; empty if unknown.
     StartCheck start = {};          ///< Only if its PostgreSQL is not running.
+
+    Installation installation() const { return {programs, data_directory, config_directory}; }
 };
 
 /// Returns a scalar of the configuration as text; empty if it is missing.
 std::string text_at(const patroni::config::Configuration& configuration, std::string_view path);
 
 /// `configuration` is that of patctl. Only a patroni.yml has a member name and a data directory.
-/// Does not fill `start`.
+/// Runs no program, and therefore fills neither `postgres_log` nor `start`.
 HostFacts read_host(const patroni::config::Configuration& configuration);
+
+/// Returns the known errors in the newest log file of PostgreSQL; nullopt: there is no such file.
+std::optional<std::vector<LogError>> read_postgres_log(
+    const patroni::config::Configuration& configuration, const Installation& installation);
 
 }  // namespace patctl::doctor

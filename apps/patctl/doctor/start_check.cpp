@@ -9,6 +9,7 @@
 #include <chrono>
 #include <csignal>
 #include <filesystem>
+#include <optional>
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <thread>
@@ -19,8 +20,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Returns false if it did not end in time.
-bool wait_for(pid_t process) {
+/// Returns the status of waitpid; nullopt if the process did not end in time.
+std::optional<int> wait_for(pid_t process) {
     constexpr std::chrono::seconds k_limit{1};
     const auto end = std::chrono::steady_clock::now() + k_limit;
     int status = 0;
@@ -28,26 +29,38 @@ bool wait_for(pid_t process) {
         if (std::chrono::steady_clock::now() >= end) {
             ::kill(process, SIGKILL);
             ::waitpid(process, &status, 0);
-            return false;
+            return std::nullopt;
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(2));
     }
-    return true;
+    return status;
 }
 
-/// Returns the output and the errors of a program; empty if it cannot run.
-std::string output_of(std::vector<std::string> words) {
+struct Output {
+    std::string text = {};  ///< With the errors; empty if the program cannot run.
+    bool has_succeeded = false;
+};
+
+Output output_of(std::vector<std::string> words) {
     const int file = ::memfd_create("output", MFD_CLOEXEC);
     const auto process =
         patroni::start_program(std::move(words), patroni::own_environment(), file, file);
-    std::string text;
-    if (process && wait_for(*process)) {
+    Output output;
+    if (const auto status = process ? wait_for(*process) : std::nullopt) {
         std::array<char, 16 * 1024> buffer{};
         const ssize_t size = ::pread(file, buffer.data(), buffer.size(), 0);
-        text.assign(buffer.data(), static_cast<std::size_t>(std::max(size, ssize_t{0})));
+        output.text.assign(buffer.data(), static_cast<std::size_t>(std::max(size, ssize_t{0})));
+        output.has_succeeded = *status == 0;
     }
     ::close(file);
-    return text;
+    return output;
+}
+
+/// Passes the directories as Patroni does when it starts PostgreSQL.
+Output show(const Installation& installation, const char* parameter) {
+    const fs::path file = fs::path(installation.configuration) / "postgresql.conf";
+    return output_of({(fs::path(installation.programs) / "postgres").string(), "-C", parameter,
+                      "-D", installation.data, "--config-file=" + file.string()});
 }
 
 /// `libraries` is the usual directory of server libraries, which has that of PL/pgSQL. Only plain
@@ -70,12 +83,13 @@ void check_libraries(std::string_view setting, const fs::path& libraries, StartC
 
 }  // namespace
 
-StartCheck check_start(const std::string& data_directory, const std::string& programs) {
-    const std::string postgres = programs.empty() ? "postgres" : programs + "/postgres";
-    const auto setting = [&](const char* name) {
-        return output_of({postgres, "-C", name, "-D", data_directory});
-    };
-    const std::string buffers = setting("shared_buffers");
+std::string read_parameter(const Installation& installation, const char* name) {
+    const Output output = show(installation, name);
+    return output.has_succeeded ? std::string(patroni::trim(output.text)) : std::string();
+}
+
+StartCheck check_start(const Installation& installation) {
+    const std::string buffers = show(installation, "shared_buffers").text;
     StartCheck check{
         .errors = find_errors(buffers),
         .shared_buffers = 0,
@@ -88,18 +102,18 @@ StartCheck check_start(const std::string& data_directory, const std::string& pro
     constexpr std::uint64_t k_block_size = 8192;
     check.shared_buffers =
         k_block_size * patroni::parse_integer<std::uint64_t>(patroni::trim(buffers)).value_or(0);
-    if (patroni::trim(setting("ssl")) == "on") {
+    if (read_parameter(installation, "ssl") == "on") {
         for (const char* file : {"ssl_cert_file", "ssl_key_file"}) {
             std::error_code error;
-            const fs::path path = fs::path(data_directory) / patroni::trim(setting(file));
+            const fs::path path = fs::path(installation.data) / read_parameter(installation, file);
             if (!fs::exists(path, error)) {
                 check.missing_certificate = path.string();
             }
         }
     }
-    if (!programs.empty()) {
-        check_libraries(patroni::trim(setting("shared_preload_libraries")),
-                        fs::path(programs).parent_path() / "lib", check);
+    if (!installation.programs.empty()) {
+        check_libraries(read_parameter(installation, "shared_preload_libraries"),
+                        fs::path(installation.programs).parent_path() / "lib", check);
     }
     return check;
 }

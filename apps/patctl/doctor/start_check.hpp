@@ -19,8 +19,18 @@ struct StartCheck {
     std::string other_libraries = {};                 ///< The same setting without them.
 };
 
-/// Reads the configuration with `postgres -C`, which starts no server and changes nothing.
-/// `programs` is the directory of PostgreSQL's programs; empty: the search path.
-StartCheck check_start(const std::string& data_directory, const std::string& programs);
+/// The directories of the PostgreSQL on this host.
+struct Installation {
+    std::string programs;  ///< Empty: the search path.
+    std::string data;
+    std::string configuration;  ///< Has postgresql.conf.
+};
+
+// Both functions use `postgres -C`, which starts no server and changes nothing.
+
+/// Returns the value that a parameter would have at the next start; empty if that is unknown.
+std::string read_parameter(const Installation& installation, const char* name);
+
+StartCheck check_start(const Installation& installation);
 
 }  // namespace patctl::doctor
