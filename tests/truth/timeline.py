@@ -18,17 +18,17 @@ class Timeline(PostgresObserver):
         super().__init__(lab)
 
     def second(self, at):
-        """Returns {member: LEADING, STREAMING or IDLE} from the first responses in this second, without members that did not respond.
+        """Returns {member: LEADING, STREAMING or IDLE} from the responses in this second, without members that did not respond.
 
         `state` would extend the last response of a hung server by two seconds, and with it the time in which programs must detect the hang.
         """
         found = {}
         for host in DB_HOSTS:
-            row, has_committed = (_first(history[host], int(at)) for history in (self._states, self._commits))
-            if row is None:
+            rows, commits = ([value for _, value in history[host].between(int(at), int(at) + 1)] for history in (self._states, self._commits))
+            if not rows or rows[0] is None:
                 continue
-            _, sender = row
-            if has_committed or sender == UPSTREAM:
+            _, sender = rows[0]
+            if any(commits) or sender == UPSTREAM:  # The first write after a restart fails on the old connection.
                 found[host] = LEADING
             else:
                 found[host] = STREAMING if sender else IDLE
@@ -69,7 +69,3 @@ class OldTimeline(Timeline, OldObserver):
 
 class StandbyTimeline(Timeline, StandbyObserver):
     pass
-
-
-def _first(history, second):
-    return next((value for _, value in history.between(second, second + 1)), None)
