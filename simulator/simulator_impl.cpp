@@ -4,6 +4,17 @@
 #include <utility>
 
 namespace patroni {
+namespace {
+
+simulation::PostgresPort::State port_state(const simulation::MemberState& member) {
+    using enum simulation::PostgresPort::State;
+    if (!member.running()) {
+        return stopped;
+    }
+    return member.postgres_hung_since ? hung : running;
+}
+
+}  // namespace
 
 Simulator::Impl::Impl()
     : etcd_port_(std::make_unique<simulation::HttpServer>(
@@ -94,7 +105,7 @@ void Simulator::Impl::begin(Entry& entry) {
 void Simulator::Impl::publish(Entry& entry) {
     for (const auto& member : entry.state.members) {
         if (const auto ports = entry.ports.find(member.name); ports != entry.ports.end()) {
-            ports->second->postgres.listen(member.running());
+            ports->second->postgres.set(port_state(member));
         }
     }
     if (etcd_.has_quorum()) {
@@ -111,7 +122,7 @@ void Simulator::Impl::open_ports(Entry& entry, simulation::MemberState& member) 
         simulation::answer_rest(*entry.ha, *entry.state.find(name), request, responder);
     };
     auto ports = std::unique_ptr<Entry::Ports>(new Entry::Ports{
-        .api = {context_, handler}, .postgres = simulation::ReservedPort{context_}});
+        .api = {context_, handler}, .postgres = simulation::PostgresPort{context_}});
     member.api = ports->api.address();
     member.server = &ports->api;
     member.postgres = ports->postgres.address();

@@ -5,11 +5,11 @@
 #include "simulator/etcd/etcd_server.hpp"
 #include "simulator/http/certificates.hpp"
 #include "simulator/http/http_server.hpp"
-#include "simulator/http/reserved_port.hpp"
 #include "simulator/patroni/ha_loop.hpp"
 #include "simulator/patroni/published_keys.hpp"
 #include "simulator/patroni/rest_api.hpp"
 #include "simulator/patroni/transitions.hpp"
+#include "simulator/postgres_port.hpp"
 
 #include <patroni/simulator.hpp>
 
@@ -42,7 +42,7 @@ public:
     struct Entry {
         struct Ports {
             simulation::HttpServer api;
-            simulation::ReservedPort postgres;
+            simulation::PostgresPort postgres;
         };
         simulation::ClusterState state;
         std::map<std::string, std::unique_ptr<Ports>, std::less<>> ports;

@@ -178,8 +178,8 @@ enum class SimulatedTls {
 /// them. A blocked request keeps its worker even after the client has left. Each version writes its
 /// own keys to etcd, where they can be read, written and watched. See `versions` and `is_verified`.
 ///
-/// There is no real PostgreSQL. Its port accepts connections while it would be running, but never
-/// responds.
+/// There is no real PostgreSQL. While it would be running, its port declines the first request of a
+/// connection, as a server without TLS does, and then closes the connection.
 ///
 /// By default, time passes only with `advance`. Members then publish immediately, and there is no
 /// automatic failover. With real time, the clusters act on their own; see

@@ -19,18 +19,8 @@ tcp::acceptor bound_acceptor(boost::asio::io_context& context, std::uint16_t por
     return acceptor;
 }
 
-ReservedPort::ReservedPort(boost::asio::io_context& context)
-    : context_(context), holder_(bound_acceptor(context, 0)) {
+ReservedPort::ReservedPort(boost::asio::io_context& context) : holder_(bound_acceptor(context, 0)) {
     address_ = {.host = "127.0.0.1", .port = holder_.local_endpoint().port()};
-}
-
-void ReservedPort::listen(bool on) {
-    if (!on) {
-        listener_.reset();
-    } else if (!listener_) {
-        listener_ = bound_acceptor(context_, address_.port);
-        listener_->listen();
-    }
 }
 
 }  // namespace patroni::simulation

@@ -5,7 +5,6 @@
 #include <boost/asio/ip/tcp.hpp>
 
 #include <cstdint>
-#include <optional>
 
 namespace boost::asio {
 class io_context;
@@ -23,13 +22,9 @@ public:
     explicit ReservedPort(boost::asio::io_context& context);
 
     const HostPort& address() const { return address_; }
-    /// If true, connections are accepted but never answered.
-    void listen(bool on);
 
 private:
-    boost::asio::io_context& context_;
     boost::asio::ip::tcp::acceptor holder_;
-    std::optional<boost::asio::ip::tcp::acceptor> listener_;
     HostPort address_;
 };
 
