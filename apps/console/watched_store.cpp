@@ -3,7 +3,6 @@
 #include "base/certificate_expiry.hpp"
 #include "base/random_engine.hpp"
 #include "base/wall_now.hpp"
-#include "client/observe_member.hpp"
 #include "client/runtime_impl.hpp"
 #include "dcs/backend.hpp"
 
@@ -350,6 +349,7 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
         patroni::observe_member(
             loop_.http(), members[i].api, members[i].postgres,
             {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + k_response_timeout}},
+            {.for_hang = !unlimited_.contains(members[i].api)},
             [weak = weak_from_this(), poll, i](Observation response) {
                 if (const auto self = weak.lock()) {
                     self->on_response(*poll, i, std::move(response));
@@ -366,6 +366,7 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
 }
 
 void WatchedStore::on_response(Poll& poll, std::size_t index, Observation response) {
+    unlimited_.note(poll.targets.members[index].api, response.answer);
     if (poll.targets.members[index].api) {
         counts_.response_times.add(std::chrono::duration<double>(response.round_trip).count());
         ++counts_.responses[response.answer ? "ok"

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "client/call_loop.hpp"
+#include "client/observe_member.hpp"
 #include "client/store_watcher.hpp"
 #include "console/watched_cluster.hpp"
 #include "dcs/backend.hpp"
@@ -114,6 +115,7 @@ private:
     /// Without the clusters that are being polled.
     std::map<Name, std::chrono::steady_clock::time_point> next_polls_;
     std::size_t active_polls_ = 0;
+    patroni::UnlimitedMembers unlimited_;
     std::set<Name> listed_;
     bool is_listed_ = false;       ///< The current watch has listed all clusters.
     bool is_store_reset_ = false;  ///< The DCS is being read after it has lost its data.

@@ -1,7 +1,6 @@
 #include "client/member_poll.hpp"
 
 #include "base/wall_now.hpp"
-#include "client/observe_member.hpp"
 #include "codec/gone_members.hpp"
 #include "dcs/find_endpoints.hpp"
 
@@ -53,9 +52,10 @@ transport::SteadyTime part_of(transport::SteadyTime deadline, int percent) {
     return now + (deadline - now) * percent / 100;
 }
 
-MemberPoll::MemberPoll(transport::HttpClient& http, discovery::Request request)
+MemberPoll::MemberPoll(transport::HttpClient& http, discovery::Request request, PollMemory& memory)
     : http_(http),
       request_(std::move(request)),
+      memory_(memory),
       budget_(std::make_shared<transport::Budget>(
           request_.deadline, transport::Budget::Limits{.bytes = k_budget_bytes})) {}
 
@@ -341,6 +341,7 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
         }
         operations_.push_back(
             observe_member(http_, member.api, member.postgres, access(index, deadline),
+                           {.for_hang = needs_hang_check(member)},
                            [this, owner = owner_.lock(), index](topology::Observation&& seen) {
                                on_observation(index, std::move(seen));
                            }));
@@ -360,7 +361,15 @@ rest::MemberAccess MemberPoll::access(std::size_t index, transport::SteadyTime d
             .is_polling = true};
 }
 
+/// A single request to a member without a known problem needs no check. A program that is run again
+/// and again then blocks one thread at most, because `known` has the members that did not respond.
+bool MemberPoll::needs_hang_check(const DiscoveredMember& member) const {
+    const bool may_be_hung = member.silent_since || member.seen_at || discovery_.is_remembered;
+    return (request_.is_repeated || may_be_hung) && !memory_.unlimited.contains(member.api);
+}
+
 void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen) {
+    memory_.unlimited.note(discovery_.members[index].api, seen.answer);
     auto& silent_since = discovery_.members[index].silent_since;
     silent_since = seen.answer ? std::nullopt : std::optional(silent_since.value_or(seen.at));
     observations_[index] = std::move(seen);

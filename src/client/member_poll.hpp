@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/observe_member.hpp"
 #include "discovery/discover.hpp"
 #include "rest/member_access.hpp"
 #include "topology/grouping.hpp"
@@ -21,11 +22,17 @@ namespace patroni {
 /// dead server does not use up the time of the next step.
 transport::SteadyTime part_of(transport::SteadyTime deadline, int percent);
 
+/// What the polls of one client share.
+struct PollMemory {
+    UnlimitedMembers unlimited = {};
+};
+
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time
 /// (`GET /patroni`).
 class MemberPoll {
 public:
-    MemberPoll(transport::HttpClient& http, discovery::Request request);
+    /// `memory` must outlive this object.
+    MemberPoll(transport::HttpClient& http, discovery::Request request, PollMemory& memory);
 
     /// `owner` is the object that holds this one; pending requests keep it alive. `done` is called
     /// once: with the error of the source, or without one after all members responded or failed.
@@ -65,11 +72,13 @@ private:
 
     void query_members();
     void query_batch(std::size_t first, transport::SteadyTime deadline);
+    bool needs_hang_check(const DiscoveredMember& member) const;
     void on_observation(std::size_t index, topology::Observation&& seen);
     void end(std::optional<Error> error);
 
     transport::HttpClient& http_;
     discovery::Request request_;
+    PollMemory& memory_;
     std::shared_ptr<transport::Budget> budget_;
     transport::SteadyTime started_at_{};
     std::weak_ptr<void> owner_;

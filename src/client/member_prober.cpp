@@ -1,7 +1,6 @@
 #include "client/member_prober.hpp"
 
 #include "base/random_engine.hpp"
-#include "client/observe_member.hpp"
 
 #include <algorithm>
 #include <random>
@@ -149,20 +148,18 @@ void MemberProber::probe(const TopologyMember& member, ProbeReason reason) {
         std::chrono::ceil<milliseconds>(member.round_trip.value_or(std::chrono::microseconds(0)));
     const auto connect_timeout =
         is_early ? std::max(k_early_connect_timeout, 3 * round_trip) : k_response_timeout;
-    get_status(member, connect_timeout,
-               [this, member, reason](const Result<MemberStatus>& response) {
-                   note_result(response);
-                   response_time_ =
-                       std::chrono::duration_cast<milliseconds>(steady_clock::now() - probed_at_);
-                   if (probed_member_ == member.name) {
-                       probed_member_.clear();
-                   }
-                   // Without the leader lock, an open port does not prove that the member is
-                   // writable.
-                   if (!response && reason != ProbeReason::lock_lost) {
-                       connect(member);
-                   }
-               });
+    get_status(member, connect_timeout, [this, member, reason](const topology::Observation& seen) {
+        note_result(seen.answer);
+        response_time_ = std::chrono::duration_cast<milliseconds>(steady_clock::now() - probed_at_);
+        if (probed_member_ == member.name) {
+            probed_member_.clear();
+        }
+        // Without the leader lock, an open port does not prove that the member is
+        // writable.
+        if (!seen.answer && !seen.is_hung && reason != ProbeReason::lock_lost) {
+            connect(member);
+        }
+    });
 }
 
 void MemberProber::note_result(const Result<MemberStatus>& response) {
@@ -187,28 +184,31 @@ void MemberProber::measure(const TopologyMember& member) {
     }
     last->second = now;
     budget_.spend(1, now);
-    get_status(member, k_response_timeout, [this, member](const Result<MemberStatus>& response) {
-        if (!response) {
+    get_status(member, k_response_timeout, [this, member](const topology::Observation& seen) {
+        if (!seen.answer && !seen.is_hung) {
             connect(member);
         }
     });
 }
 
 void MemberProber::get_status(const TopologyMember& member, milliseconds connect_timeout,
-                              std::function<void(const Result<MemberStatus>&)> done) {
+                              std::function<void(const topology::Observation&)> done) {
     const auto started_at = steady_clock::now();
     observe_member(
-        http_, member.api, std::nullopt,
+        http_, member.api, member.postgres,
         {.tls = tls_,
          .deadlines = {.total = started_at + k_response_timeout, .connect = connect_timeout}},
-        [this, alive = std::weak_ptr(alive_), name = member.name, started_at,
+        {.for_hang = !unlimited_.contains(member.api), .after_failure = false},
+        [this, alive = std::weak_ptr(alive_), name = member.name, api = member.api,
          done = std::move(done)](topology::Observation seen) {
             if (alive.expired()) {
                 return;
             }
+            unlimited_.note(api, seen.answer);
             cluster_.reject_other_member(name, seen.answer);
-            cluster_.on_probe(name, seen.answer, started_at, steady_clock::now());
-            done(seen.answer);
+            const auto now = steady_clock::now();
+            cluster_.on_probe(name, seen.answer, now - seen.round_trip, now);
+            done(seen);
             on_result_();
         });
 }

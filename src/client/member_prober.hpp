@@ -1,5 +1,6 @@
 #pragma once
 
+#include "client/observe_member.hpp"
 #include "client/request_budget.hpp"
 #include "topology/live_cluster.hpp"
 #include "transport/http_client.hpp"
@@ -55,7 +56,7 @@ private:
     void probe(const TopologyMember& member, topology::ProbeReason reason);
     void note_result(const Result<MemberStatus>& response);
     void get_status(const TopologyMember& member, std::chrono::milliseconds connect_timeout,
-                    std::function<void(const Result<MemberStatus>&)> done);
+                    std::function<void(const topology::Observation&)> done);
     void connect(const TopologyMember& member);
 
     transport::HttpClient& http_;
@@ -78,6 +79,7 @@ private:
     std::map<std::string, Time> measured_at_;  ///< Start of the last measurement.
     std::map<std::string, std::unique_ptr<transport::RawConnection>> connections_;
     std::map<std::string, Time> connected_at_;  ///< Start of the last connection.
+    UnlimitedMembers unlimited_;
     std::shared_ptr<char> alive_ = std::make_shared<char>();
 };
 

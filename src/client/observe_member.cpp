@@ -2,6 +2,7 @@
 
 #include "base/host.hpp"
 #include "base/wall_now.hpp"
+#include "client/hang_check.hpp"
 #include "client/postgres_port.hpp"
 #include "rest/member_api.hpp"
 #include "topology/member_health.hpp"
@@ -30,17 +31,10 @@ bool must_check_port(const Result<MemberStatus>& response) {
                : topology::is_silent(response.error()) || response.error().kind == ErrorKind::tls;
 }
 
-}  // namespace
-
-Operation observe_member(transport::HttpClient& http, const std::optional<Origin>& api,
-                         const std::optional<HostPort>& postgres, rest::MemberAccess access,
-                         Callback<void(topology::Observation)> done) {
-    const auto step = std::make_shared<Operation>();
-    // Behind an HTTP proxy only the REST API is reachable.
-    auto port = api && api->proxy ? std::nullopt : postgres;
-    if (const std::string ip = port ? ip_of(api, *port) : ""; !ip.empty()) {
-        port->host = ip;
-    }
+/// `step` has the running operation.
+void query(transport::HttpClient& http, const std::optional<Origin>& api,
+           const std::optional<HostPort>& port, rest::MemberAccess access,
+           const std::shared_ptr<Operation>& step, Callback<void(topology::Observation)> done) {
     auto on_response = [&http, port, step, started_at = steady_clock::now(),
                         timeout = port_timeout(access.deadlines.total),
                         done = std::move(done)](Result<MemberStatus>&& response) mutable {
@@ -69,6 +63,47 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
                 Error{.kind = ErrorKind::config, .message = "its REST API address is unknown"});
         });
     }
+}
+
+}  // namespace
+
+void UnlimitedMembers::note(const std::optional<Origin>& api,
+                            const Result<MemberStatus>& response) {
+    if (!api || !response || !response->version) {
+        return;
+    }
+    if (*response->version < Version{3, 3, 9}) {
+        apis_.insert(*api);
+    } else {
+        apis_.erase(*api);
+    }
+}
+
+Operation observe_member(transport::HttpClient& http, const std::optional<Origin>& api,
+                         const std::optional<HostPort>& postgres, rest::MemberAccess access,
+                         PortChecks checks, Callback<void(topology::Observation)> done) {
+    const auto step = std::make_shared<Operation>();
+    // Behind an HTTP proxy only the REST API is reachable.
+    auto port = api && api->proxy ? std::nullopt : postgres;
+    if (const std::string ip = port ? ip_of(api, *port) : ""; !ip.empty()) {
+        port->host = ip;
+    }
+    const auto later_port = checks.after_failure ? port : std::nullopt;
+    if (!checks.for_hang || !api || !port) {
+        query(http, api, later_port, std::move(access), step, std::move(done));
+        return Operation([step] { step->cancel(); });
+    }
+    const auto deadline = access.deadlines.total;
+    *step = check_for_hang(
+        http, *port, port_timeout(deadline), deadline,
+        [&http, api, later_port, access = std::move(access), step,
+         done = std::move(done)](Result<void> checked) mutable {
+            if (checked) {
+                return query(http, api, later_port, std::move(access), step, std::move(done));
+            }
+            const bool is_hung = checked.error().kind == ErrorKind::timeout;
+            done({.answer = std::move(checked).error(), .at = wall_now(), .is_hung = is_hung});
+        });
     return Operation([step] { step->cancel(); });
 }
 

@@ -9,13 +9,33 @@
 #include <patroni/url.hpp>
 
 #include <optional>
+#include <set>
 
 namespace patroni {
 
-/// Queries a member (`GET /patroni`). If its Patroni does not respond or cannot reach PostgreSQL,
-/// also checks the port at `postgres`. Without `api` the result is an error (config).
+/// When `observe_member` connects to PostgreSQL.
+struct PortChecks {
+    /// Before the request, which is not sent if PostgreSQL is hung. It would block one of the five
+    /// threads of Patroni's REST API without a limit, so five clients could block all of them.
+    bool for_hang = false;
+    /// Afterwards, if Patroni does not respond or cannot reach PostgreSQL.
+    bool after_failure = true;
+};
+
+/// The members whose Patroni starts a thread for each request. They need no check for a hang, which
+/// their PostgreSQL may log.
+class UnlimitedMembers {
+public:
+    void note(const std::optional<Origin>& api, const Result<MemberStatus>& response);
+    bool contains(const std::optional<Origin>& api) const { return api && apis_.contains(*api); }
+
+private:
+    std::set<Origin> apis_;
+};
+
+/// Queries a member (`GET /patroni`). Without `api` the result is an error (config).
 Operation observe_member(transport::HttpClient& http, const std::optional<Origin>& api,
                          const std::optional<HostPort>& postgres, rest::MemberAccess access,
-                         Callback<void(topology::Observation)> done);
+                         PortChecks checks, Callback<void(topology::Observation)> done);
 
 }  // namespace patroni

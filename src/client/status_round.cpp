@@ -46,7 +46,7 @@ StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request
       skips_seeds_(memory_->listed.has_value()),
       done_(std::move(done)),
       started_at_(steady_clock::now()),
-      members_(http, with_memory(std::move(request))) {}
+      members_(http, with_memory(std::move(request)), memory_->poll) {}
 
 discovery::Request StatusRound::with_memory(discovery::Request request) const {
     request.is_repeated = is_repeated_;

@@ -33,6 +33,7 @@ struct RoundMemory {
     std::map<Origin, DiscoveredMember> published = {};
     /// Of the last round, for one cluster: the requests beside one `GET /patroni` for each member.
     std::size_t further_requests = 0;
+    PollMemory poll = {};
 
     /// The cost of the last round for a cluster of its report. A member without a response costs
     /// nothing: it is unreachable, or an earlier request is still awaited.

@@ -23,6 +23,7 @@ struct Observation {
     std::vector<std::string> postgres_addresses = {};
     /// Set by `assign_responses` if another member responded at its address.
     std::optional<Error> mismatch = {};
+    bool is_hung = false;  ///< Its PostgreSQL is hung, so Patroni was not queried.
 };
 
 /// The members of one cluster. Two clusters can have the same scope by mistake; their system

@@ -57,6 +57,20 @@ public:
         }
     }
 
+    void end_sending() {
+        boost::system::error_code ignored;
+        stream_->socket().shutdown(boost::asio::socket_base::shutdown_send, ignored);
+    }
+
+    void keep_unanswered() {
+        if (!is_dropped() && stream_) {
+            boost::system::error_code ignored;
+            stream_->socket().cancel(ignored);
+            core_.unanswered().put_raw(origin_.address, std::move(stream_));
+        }
+        close();
+    }
+
     void close() {
         is_closed_ = true;  // Keep `handlers_`: one of them may be running.
         deadline_->stop();
@@ -221,6 +235,19 @@ RawConnection::~RawConnection() {
 
 void RawConnection::send(std::string_view bytes) {
     state_->send(bytes);
+}
+
+void RawConnection::send_last(std::string_view bytes) {
+    state_->send(bytes);
+    state_->end_sending();
+}
+
+void RawConnection::keep_unanswered() {
+    state_->keep_unanswered();
+}
+
+bool RawConnection::is_unanswered(HttpClient& http, const HostPort& address) {
+    return http.core_->unanswered().is_unanswered(address);
 }
 
 void RawConnection::trace(std::string_view text) {

@@ -38,7 +38,14 @@ public:
 
     /// Call it only after `opened`.
     void send(std::string_view bytes);
+    /// The same for the last few bytes of a plain connection. The server then reads its end.
+    void send_last(std::string_view bytes);
     void trace(std::string_view text);
+
+    /// Ends the handlers, but leaves an open connection to `is_unanswered`. It needs no event loop.
+    void keep_unanswered();
+    /// True while the server has neither responded on such a connection nor closed it.
+    static bool is_unanswered(HttpClient& http, const HostPort& address);
 
 private:
     class State;

@@ -66,4 +66,24 @@ void UnansweredCalls::put(const Key& key, const Call& call, std::unique_ptr<Stre
     entry.tls = call.tls;
 }
 
+void UnansweredCalls::put_raw(const HostPort& address, std::unique_ptr<Stream> stream) {
+    std::erase_if(raw_, [](const auto& entry) { return !has_no_response_yet(*entry.second); });
+    if (raw_.size() < k_max_unanswered) {
+        stream->enable_keepalive();
+        raw_.try_emplace(address, std::move(stream));
+    }
+}
+
+bool UnansweredCalls::is_unanswered(const HostPort& address) {
+    const auto found = raw_.find(address);
+    if (found == raw_.end()) {
+        return false;
+    }
+    if (has_no_response_yet(*found->second)) {
+        return true;
+    }
+    raw_.erase(found);
+    return false;
+}
+
 }  // namespace patroni::transport

@@ -27,6 +27,11 @@ public:
     /// The server has responded, or the connection has ended.
     void forget(const Key& key) { entries_.erase(key); }
 
+    /// Keeps a connection of another protocol than HTTP, one for each address.
+    void put_raw(const HostPort& address, std::unique_ptr<Stream> stream);
+    /// True if that connection is still open and without a response.
+    bool is_unanswered(const HostPort& address);
+
 private:
     struct Entry {
         std::unique_ptr<Stream> stream;  ///< nullptr while a call waits on it.
@@ -36,6 +41,7 @@ private:
     };
 
     std::map<Key, Entry> entries_;
+    std::map<HostPort, std::unique_ptr<Stream>> raw_;
 };
 
 }  // namespace patroni::transport

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "transport/http_client.hpp"
+
+#include <patroni/callback.hpp>
+#include <patroni/operation.hpp>
+#include <patroni/result.hpp>
+#include <patroni/url.hpp>
+
+#include <chrono>
+
+namespace patroni {
+
+/// Fails with `timeout` if PostgreSQL accepts a connection but does not respond until `deadline`.
+/// The only other error is `cancelled`. A port that refuses the connection or cannot be reached
+/// within `connect_timeout` is not hung.
+///
+/// The unanswered connection stays open, and later checks fail immediately until it gets a
+/// response. New connections would fill the queue of the server, which then looks unreachable.
+Operation check_for_hang(transport::HttpClient& http, const HostPort& postgres,
+                         std::chrono::milliseconds connect_timeout, transport::SteadyTime deadline,
+                         Callback<void(Result<void>)> done);
+
+}  // namespace patroni
