@@ -197,7 +197,7 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
     if (has_lost_store(row) || row.store->is_down()) {
         return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
     }
-    if (problem.what.kind == "writes_wait") {
+    if (problem.what.kind == "writes_wait" && problem.what.member.empty()) {
         return "Turning off synchronous_mode_strict lets writes continue, but a failover can then "
                "lose them.";
     }

@@ -4,6 +4,7 @@
 #include "base/random_engine.hpp"
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
+#include "client/stall_check.hpp"
 #include "dcs/backend.hpp"
 
 #include <algorithm>
@@ -353,6 +354,9 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
             [weak = weak_from_this(), poll, i](Observation response) {
                 if (const auto self = weak.lock()) {
                     self->on_response(*poll, i, std::move(response));
+                    if (--poll->waiting == 0) {
+                        self->check_stalls(poll);
+                    }
                 }
             });
     }
@@ -376,9 +380,22 @@ void WatchedStore::on_response(Poll& poll, std::size_t index, Observation respon
         response.answer->document = {};  // Saves memory: there can be thousands.
     }
     poll.responses[index] = std::move(response);
-    if (--poll.waiting == 0) {
-        finish_poll(poll);
+}
+
+void WatchedStore::check_stalls(const std::shared_ptr<Poll>& poll) {
+    const auto behind = patroni::standbys_behind(poll->targets.members, poll->responses);
+    if (behind.empty()) {
+        return finish_poll(*poll);
     }
+    patroni::check_for_stalls(
+        loop_.http(),
+        {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + 3 * k_response_timeout}},
+        poll->targets.members, poll->responses, behind,
+        [weak = weak_from_this(), poll](std::size_t /*requests*/) {
+            if (const auto self = weak.lock()) {
+                self->finish_poll(*poll);
+            }
+        });
 }
 
 void WatchedStore::finish_poll(Poll& poll) {

@@ -108,6 +108,9 @@ struct MemberHealth {
     /// True if a failover to this member loses no confirmed commit: it is a healthy synchronous
     /// standby with all WAL, and commits wait for it (`SyncSummary::commits_wait`).
     bool takes_over_without_loss = false;
+    /// True if this synchronous standby reports `streaming`, but has received nothing for a second
+    /// although the primary has more WAL. Its connection is probably broken.
+    bool is_stalled = false;
 
     bool has_reason(std::string_view reason) const noexcept;
     /// The received WAL that is not replayed yet. A promotion waits for it.

@@ -189,7 +189,8 @@ private:
     std::chrono::milliseconds waiting_after_;
     bool uses_member_names_;
     std::shared_ptr<Discovery> known_;
-    std::shared_ptr<RoundMemory> memory_ = std::make_shared<RoundMemory>();
+    std::shared_ptr<RoundMemory> memory_ =
+        std::make_shared<RoundMemory>(RoundMemory{.poll = {.checks_stalls = true}});
     RequestBudget budget_;
     std::atomic<std::chrono::steady_clock::time_point> next_status_at_;
     topology::ProblemAges ages_;

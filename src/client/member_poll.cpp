@@ -1,6 +1,7 @@
 #include "client/member_poll.hpp"
 
 #include "base/wall_now.hpp"
+#include "client/stall_check.hpp"
 #include "codec/gone_members.hpp"
 #include "dcs/find_endpoints.hpp"
 
@@ -377,8 +378,28 @@ void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen)
     if (--pending_ == 0) {
         const bool is_silent = std::ranges::none_of(
             observations_, [](const auto& one) { return one.answer.has_value(); });
-        end(is_silent ? seed_error_ : std::nullopt);
+        if (is_silent) {
+            return end(seed_error_);
+        }
+        check_stalls();
     }
+}
+
+void MemberPoll::check_stalls() {
+    memory_.stall_requests = 0;
+    const auto behind = memory_.checks_stalls && !is_cancelled_
+                            ? standbys_behind(discovery_.members, observations_)
+                            : std::vector<std::size_t>();
+    if (behind.empty()) {
+        return end(std::nullopt);
+    }
+    operations_.push_back(check_for_stalls(
+        http_, access(behind.front(), part_of(request_.deadline, k_members_percent)),
+        discovery_.members, observations_, behind,
+        [this, owner = owner_.lock()](std::size_t requests) {
+            memory_.stall_requests = requests;
+            end(std::nullopt);
+        }));
 }
 
 void MemberPoll::end(std::optional<Error> error) {

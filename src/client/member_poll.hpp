@@ -25,6 +25,8 @@ transport::SteadyTime part_of(transport::SteadyTime deadline, int percent);
 /// What the polls of one client share.
 struct PollMemory {
     UnlimitedMembers unlimited = {};
+    bool checks_stalls = false;      ///< For a report about the health of the cluster.
+    std::size_t stall_requests = 0;  ///< Of the last poll.
 };
 
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time
@@ -74,6 +76,7 @@ private:
     void query_batch(std::size_t first, transport::SteadyTime deadline);
     bool needs_hang_check(const DiscoveredMember& member) const;
     void on_observation(std::size_t index, topology::Observation&& seen);
+    void check_stalls();
     void end(std::optional<Error> error);
 
     transport::HttpClient& http_;

@@ -31,7 +31,8 @@ std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
                (member.error && member.error->delivery != Delivery::not_sent &&
                 member.error->kind != ErrorKind::timeout);
     });
-    return std::max<std::size_t>(static_cast<std::size_t>(reached) + further_requests, 1);
+    return std::max<std::size_t>(
+        static_cast<std::size_t>(reached) + further_requests + poll.stall_requests, 1);
 }
 
 StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request,

@@ -46,6 +46,7 @@ void set_live_values(MemberHealth& row, const MemberStatus& status, const Observ
                      const PublishedMember* published) {
     row.observed_at = observation.at;
     row.round_trip = observation.round_trip;
+    row.is_stalled = observation.is_stalled;
     row.role = live_role(status, published);
     row.role_reported = status.role_reported;
     row.role_source = FactSource::live;

@@ -195,7 +195,7 @@ void add_refused_logins(const ClusterFacts& cluster, std::vector<Finding>& findi
 void add_commit_wait(const ClusterFacts& cluster, const ServerFacts& leader,
                      std::vector<Finding>& findings) {
     constexpr std::chrono::seconds k_min_time{3};
-    if (leader.commit_wait.longest < k_min_time || cluster.has_problem("writes_wait")) {
+    if (leader.commit_wait.longest < k_min_time || cluster.is_blocked_by_strict_mode()) {
         return;
     }
     findings.push_back(

@@ -40,6 +40,12 @@ const ServerFacts* ClusterFacts::leader() const {
     return found != nullptr && !found->failure ? found : nullptr;
 }
 
+bool ClusterFacts::is_blocked_by_strict_mode() const {
+    return std::ranges::any_of(status.problems, [](const patroni::ClusterProblem& problem) {
+        return problem.kind == "writes_wait" && problem.member.empty();
+    });
+}
+
 bool ClusterFacts::has_problem(std::string_view kind) const {
     return std::ranges::any_of(status.problems, [kind](const patroni::ClusterProblem& problem) {
         return problem.kind == kind;

@@ -27,6 +27,7 @@ struct ClusterFacts {
     const ServerFacts* leader() const;
     /// True if `status` has a problem of this kind.
     bool has_problem(std::string_view kind) const;
+    bool is_blocked_by_strict_mode() const;
     /// The known errors in the logs of a member: PostgreSQL's, and on this host Patroni's as well.
     std::vector<LogError> log_of(std::string_view member) const;
     /// True if its PostgreSQL is not running, as far as this host knows.

@@ -42,7 +42,7 @@ void add_pause(const ClusterFacts& cluster, std::vector<Finding>& findings) {
 }
 
 void add_strict_mode(const ClusterFacts& cluster, std::vector<Finding>& findings) {
-    if (!cluster.has_problem("writes_wait")) {
+    if (!cluster.is_blocked_by_strict_mode()) {
         return;
     }
     findings.push_back(

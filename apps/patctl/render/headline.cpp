@@ -9,6 +9,18 @@ namespace {
 using patroni::ClusterStatus;
 using patroni::Role;
 
+std::string writes_part(const ClusterStatus& cluster) {
+    for (const patroni::ClusterProblem& problem : cluster.problems) {
+        if (problem.kind == "writes_wait") {
+            return ", but commits are blocked";
+        }
+        if (problem.kind == "not_synchronous" && !problem.member.empty()) {
+            return ", but commits may be blocked";
+        }
+    }
+    return " accepts writes";
+}
+
 /// A split brain comes first.
 std::string leader_part(const ClusterStatus& cluster) {
     if (cluster.primaries_seen.size() > 1) {
@@ -24,10 +36,7 @@ std::string leader_part(const ClusterStatus& cluster) {
         return "primary " + safe(*cluster.primary) + ", but writes may go to another member";
     }
     if (cluster.primary) {
-        const bool waits =
-            std::ranges::count(cluster.problems, "writes_wait", &patroni::ClusterProblem::kind) > 0;
-        return "primary " + safe(*cluster.primary) +
-               (waits ? ", but commits are blocked" : " accepts writes");
+        return "primary " + safe(*cluster.primary) + writes_part(cluster);
     }
     if (cluster.standby_leader) {
         return "standby leader " + safe(*cluster.standby_leader);

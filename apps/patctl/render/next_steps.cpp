@@ -86,10 +86,12 @@ private:
 
     void add_remedies() {
         for (const Remedy& remedy : k_remedies) {
-            // A requested switchover may only be in progress.
+            // A requested switchover may only be in progress. Strict mode is not the cause if
+            // commits wait for a certain member.
             if (std::ranges::any_of(cluster_.problems, [&](const ClusterProblem& problem) {
                     return problem.kind == remedy.problem &&
-                           (remedy.command != "flush" || !problem.is_pending());
+                           (remedy.command != "flush" || !problem.is_pending()) &&
+                           (problem.kind != "writes_wait" || problem.member.empty());
                 })) {
                 add(remedy.command,
                     (remedy.arguments.empty() ? "" : " ") + std::string(remedy.arguments));

@@ -19,22 +19,51 @@ bool confirms_commits(const ReplicationConnection& standby) {
            (standby.sync_state == "sync" || standby.sync_state == "quorum");
 }
 
-/// False for other clients that confirm commits, such as pg_receivewal: Patroni cannot promote
-/// them.
-bool is_synchronous_member(const ClusterStatus& cluster, const ReplicationConnection& standby) {
-    return confirms_commits(standby) && cluster.sync &&
-           std::ranges::any_of(cluster.sync->standbys, [&](const std::string& name) {
-               return equals_ignoring_case(name, standby.application_name);
-           });
+/// The members that the primary lists as synchronous standbys. Other clients that confirm commits,
+/// such as pg_receivewal, do not count: Patroni cannot promote them.
+struct Standbys {
+    std::vector<std::string> working;
+    std::vector<std::string> stalled;
+    /// PostgreSQL lists a hung standby as healthy until wal_sender_timeout. If the member itself
+    /// does not stream, the connection belongs to a standby of the same name in another cluster.
+    std::vector<std::string> unconfirmed;
+
+    std::size_t count() const { return working.size() + stalled.size() + unconfirmed.size(); }
+};
+
+Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary) {
+    Standbys found;
+    for (const std::string& name :
+         cluster.sync ? cluster.sync->standbys : std::vector<std::string>()) {
+        const bool is_listed =
+            std::ranges::any_of(primary.replication, [&](const ReplicationConnection& standby) {
+                return confirms_commits(standby) &&
+                       equals_ignoring_case(name, standby.application_name);
+            });
+        if (!is_listed) {
+            continue;
+        }
+        const auto member = std::ranges::find_if(cluster.members, [&](const MemberHealth& one) {
+            return one.role_source == FactSource::live && equals_ignoring_case(one.name, name);
+        });
+        if (member != cluster.members.end() && member->is_stalled) {
+            found.stalled.push_back(member->name);
+        } else if (member != cluster.members.end() && !member->has_reason("not_streaming")) {
+            found.working.push_back(member->name);
+        } else {
+            found.unconfirmed.push_back(name);
+        }
+    }
+    return found;
 }
 
-/// PostgreSQL lists a hung standby as healthy until wal_sender_timeout. If the member itself does
-/// not stream, the connection belongs to a standby of the same name in another cluster.
-bool is_responding(const ClusterStatus& cluster, const ReplicationConnection& standby) {
-    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
-        return member.role_source == FactSource::live && !member.has_reason("not_streaming") &&
-               equals_ignoring_case(member.name, standby.application_name);
-    });
+/// How many of the standbys must confirm each commit.
+std::size_t needed_standbys(const Standbys& standbys, const Value& config) {
+    if (!codec::is_quorum_mode(config)) {
+        return standbys.count();
+    }
+    const auto configured = codec::number_in_effect(config, "synchronous_node_count");
+    return std::min(standbys.count(), static_cast<std::size_t>(configured));
 }
 
 /// Finds addresses such as localhost, the default of `connect_address`. If all members have one,
@@ -81,19 +110,21 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     if (leader == nullptr || !codec::is_synchronous(published.config())) {
         return {};
     }
-    bool has_standby = false;
-    for (const ReplicationConnection& standby : leader->replication) {
-        if (is_synchronous_member(cluster, standby)) {
-            if (is_responding(cluster, standby)) {
-                return {};
-            }
-            has_standby = true;
-        }
-    }
+    const Standbys standbys = find_standbys(cluster, *leader);
     const bool commits_wait = codec::commits_wait_for_standby(published.config());
-    if (has_standby && commits_wait) {
-        return {{"not_synchronous", "",
-                 "no synchronous standby responds: if they are hung, commits are blocked"}};
+    const std::size_t needed = commits_wait ? needed_standbys(standbys, published.config()) : 0;
+    if (standbys.working.size() + standbys.unconfirmed.size() < needed) {
+        return {{"writes_wait", standbys.stalled.front(),
+                 "is a synchronous standby and receives no WAL, so commits are blocked. Unless its "
+                 "connection recovers, PostgreSQL closes it after wal_sender_timeout"}};
+    }
+    if (standbys.working.size() < needed) {
+        return {{"not_synchronous", standbys.unconfirmed.front(),
+                 "is a synchronous standby, but does not report streaming. If it is hung, commits "
+                 "are blocked"}};
+    }
+    if (!standbys.working.empty()) {
+        return {};
     }
     if (commits_wait && codec::is_truthy(published.config().find("synchronous_mode_strict")) &&
         std::ranges::none_of(leader->replication, confirms_commits)) {

@@ -216,6 +216,10 @@ private:
             add_reason("not_streaming", member_.replication_state
                                             ? "is in archive recovery, not streaming"
                                             : "is not streaming");
+        } else if (member_.is_stalled) {
+            add_reason("not_streaming",
+                       "reports streaming, but receives no WAL. Check its connection to the "
+                       "primary, and its disk");
         } else if (may_have_diverged(member_, *leader_)) {
             add_reason("not_streaming", "reports no timeline and may have diverged from the " +
                                             leader_word() +

@@ -1,0 +1,138 @@
+#include "client/stall_check.hpp"
+
+#include "base/operation_of.hpp"
+#include "base/text.hpp"
+#include "rest/member_api.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+using topology::Observation;
+
+constexpr std::chrono::seconds k_stall_time{1};
+
+bool waits_for(const MemberStatus& primary, const std::string& standby) {
+    return std::ranges::any_of(primary.replication, [&](const ReplicationConnection& connection) {
+        return (connection.sync_state == "sync" || connection.sync_state == "quorum") &&
+               equals_ignoring_case(connection.application_name, standby);
+    });
+}
+
+class StallCheck : public std::enable_shared_from_this<StallCheck> {
+public:
+    StallCheck(transport::HttpClient& http, rest::MemberAccess access,
+               const std::vector<DiscoveredMember>& members, std::vector<Observation>& observations,
+               Callback<void(std::size_t)> done)
+        : http_(http),
+          access_(std::move(access)),
+          members_(members),
+          observations_(observations),
+          done_(std::move(done)) {
+        access_.is_polling = true;
+    }
+
+    void query(const std::vector<std::size_t>& standbys) {
+        pending_ = standbys.size();
+        requests_ += standbys.size();
+        for (const std::size_t index : standbys) {
+            access_.origin = *members_[index].api;
+            operations_.push_back(rest::get_status(
+                http_, access_,
+                [self = shared_from_this(), index](const Result<MemberStatus>& response) {
+                    self->on_response(index, response);
+                }));
+        }
+    }
+
+    void cancel() {
+        is_cancelled_ = true;
+        for (Operation& operation : operations_) {
+            operation.cancel();
+        }
+    }
+
+private:
+    void on_response(std::size_t index, const Result<MemberStatus>& response) {
+        Observation& first = observations_[index];
+        if (response && response->received_location == first.answer->received_location) {
+            first.is_stalled = has_waited_;
+            unchanged_.push_back(index);
+        }
+        if (--pending_ > 0) {
+            return;
+        }
+        const bool has_time =
+            std::chrono::steady_clock::now() + k_stall_time < access_.deadlines.total;
+        if (unchanged_.empty() || has_waited_ || is_cancelled_ || !has_time) {
+            return done_(requests_);
+        }
+        operations_.push_back(http_.wait(k_stall_time, [self = shared_from_this()] {
+            if (self->is_cancelled_) {
+                return self->done_(self->requests_);
+            }
+            self->has_waited_ = true;
+            self->query(std::exchange(self->unchanged_, {}));
+        }));
+    }
+
+    transport::HttpClient& http_;
+    rest::MemberAccess access_;
+    const std::vector<DiscoveredMember>& members_;
+    std::vector<Observation>& observations_;
+    Callback<void(std::size_t)> done_;
+    std::vector<Operation> operations_;
+    std::vector<std::size_t> unchanged_;
+    std::size_t pending_ = 0;
+    std::size_t requests_ = 0;
+    bool has_waited_ = false;
+    bool is_cancelled_ = false;
+};
+
+}  // namespace
+
+std::vector<std::size_t> standbys_behind(const std::vector<DiscoveredMember>& members,
+                                         const std::vector<Observation>& observations) {
+    const auto cluster_of = [](const MemberStatus& status) {
+        return std::pair(status.scope, status.system_identifier);
+    };
+    std::map<std::pair<std::string, std::optional<std::string>>, const MemberStatus*> primaries;
+    for (const Observation& seen : observations) {
+        if (seen.answer && seen.answer->location && !seen.answer->replication.empty()) {
+            primaries.emplace(cluster_of(*seen.answer), &*seen.answer);
+        }
+    }
+    std::vector<std::size_t> behind;
+    for (std::size_t index = 0; index < observations.size(); ++index) {
+        const auto& standby = observations[index].answer;
+        if (!standby || !standby->received_location || standby->replication_state != "streaming") {
+            continue;
+        }
+        const auto primary = primaries.find(cluster_of(*standby));
+        if (primary != primaries.end() &&
+            *standby->received_location < *primary->second->location &&
+            waits_for(*primary->second, standby->name.value_or(members[index].display_name()))) {
+            behind.push_back(index);
+        }
+    }
+    return behind;
+}
+
+Operation check_for_stalls(transport::HttpClient& http, rest::MemberAccess access,
+                           const std::vector<DiscoveredMember>& members,
+                           std::vector<Observation>& observations,
+                           const std::vector<std::size_t>& behind,
+                           Callback<void(std::size_t)> done) {
+    const auto check = std::make_shared<StallCheck>(http, std::move(access), members, observations,
+                                                    std::move(done));
+    check->query(behind);
+    return operation_of(check);
+}
+
+}  // namespace patroni
