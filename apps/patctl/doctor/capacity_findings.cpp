@@ -194,8 +194,7 @@ void add_refused_logins(const ClusterFacts& cluster, std::vector<Finding>& findi
 /// With synchronous_mode_strict, this is a finding about Patroni.
 void add_commit_wait(const ClusterFacts& cluster, const ServerFacts& leader,
                      std::vector<Finding>& findings) {
-    constexpr std::chrono::seconds k_min_time{3};
-    if (leader.commit_wait.longest < k_min_time || cluster.is_blocked_by_strict_mode()) {
+    if (!cluster.has_waiting_commits() || cluster.is_blocked_by_strict_mode()) {
         return;
     }
     findings.push_back(

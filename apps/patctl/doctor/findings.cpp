@@ -40,10 +40,26 @@ const ServerFacts* ClusterFacts::leader() const {
     return found != nullptr && !found->failure ? found : nullptr;
 }
 
+bool ClusterFacts::has_waiting_commits() const {
+    constexpr std::chrono::seconds k_min_time{3};
+    const ServerFacts* server = leader();
+    return server != nullptr && server->commit_wait.longest >= k_min_time;
+}
+
 bool ClusterFacts::is_blocked_by_strict_mode() const {
-    return std::ranges::any_of(status.problems, [](const patroni::ClusterProblem& problem) {
+    const auto is_strict_wait = [](const patroni::ClusterProblem& problem) {
         return problem.kind == "writes_wait" && problem.member.empty();
-    });
+    };
+    if (std::ranges::any_of(status.problems, is_strict_wait)) {
+        return true;
+    }
+    // After a host has failed, the leader lists its connection for wal_sender_timeout.
+    const bool is_alone =
+        std::ranges::all_of(status.members, [this](const patroni::MemberHealth& member) {
+            return status.is_led_by(member.name) || member.error ||
+                   member.role == patroni::Role::gone;
+        });
+    return is_alone && status.sync && status.sync->strict && has_waiting_commits();
 }
 
 bool ClusterFacts::has_problem(std::string_view kind) const {

@@ -27,6 +27,9 @@ struct ClusterFacts {
     const ServerFacts* leader() const;
     /// True if `status` has a problem of this kind.
     bool has_problem(std::string_view kind) const;
+    /// True if commits on the leader have been waiting for a synchronous standby for some seconds.
+    bool has_waiting_commits() const;
+    /// True if synchronous_mode_strict blocks commits, and there is no standby to confirm them.
     bool is_blocked_by_strict_mode() const;
     /// The known errors in the logs of a member: PostgreSQL's, and on this host Patroni's as well.
     std::vector<LogError> log_of(std::string_view member) const;

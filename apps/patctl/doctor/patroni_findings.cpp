@@ -48,7 +48,7 @@ void add_strict_mode(const ClusterFacts& cluster, std::vector<Finding>& findings
     findings.push_back(
         {.kind = "synchronous_mode_strict",
          .cause = "Commits wait, because synchronous_mode_strict is on and no synchronous standby "
-                  "is connected",
+                  "responds",
          .severity = Severity::critical,
          .effect = "Clients hang in COMMIT",
          .remedy = "Bring a standby back. If that takes too long, let commits continue without "

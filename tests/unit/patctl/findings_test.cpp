@@ -149,6 +149,20 @@ TEST_F(Findings, TheDataOfAnotherClusterIsFoundWithoutItsServer) {
     EXPECT_EQ(findings[0].member, "pg2");
 }
 
+// After a power failure the primary lists the connection of a standby for wal_sender_timeout.
+TEST_F(Findings, StrictModeBlocksCommitsWhileNoReplicaResponds) {
+    status.sync.emplace().strict = true;
+    primary().commit_wait = {.sessions = 1, .longest = std::chrono::seconds(5)};
+    EXPECT_THAT(patroni_findings(cluster), IsEmpty()) << "pg2 responds";
+    status.members[1].error = patroni::Error{.kind = patroni::ErrorKind::timeout, .message = ""};
+    const auto findings = patroni_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_THAT(findings[0].command, HasSubstr("synchronous_mode_strict=false"));
+    EXPECT_THAT(capacity_findings(cluster), IsEmpty()) << "one finding is enough";
+    primary().commit_wait = {};
+    EXPECT_THAT(patroni_findings(cluster), IsEmpty()) << "only its Patroni is down";
+}
+
 TEST_F(Findings, AKilledProcessIsReportedForAnHour) {
     primary().log = find_errors(
         "2026-12-23 05:17:16.642 UTC [1] LOG:  server process (PID 4711) was terminated by signal "
