@@ -233,6 +233,13 @@ void WatchedStore::set_error(std::optional<Error> error) {
     } else if (!had_error) {
         outage_since_ = patroni::wall_now();
         outage_timer_.start(k_outage_delay, [this] { publish_outage(); });
+        poll_all();  // The DCS may have failed together with the hosts of primaries.
+    }
+}
+
+void WatchedStore::poll_all() {
+    for (auto& [name, time] : next_polls_) {
+        time = std::min(time, steady_clock::now());
     }
 }
 
@@ -240,10 +247,7 @@ void WatchedStore::publish_outage() {
     outage_.reset();
     if (error_) {
         outage_ = "The DCS " + name_ + " cannot be read: " + to_line(*error_);
-        // Primaries may demote themselves now, which only the members report.
-        for (auto& [name, time] : next_polls_) {
-            time = std::min(time, steady_clock::now());
-        }
+        poll_all();  // Primaries may demote themselves now, which only the members report.
     } else if (is_isolated_) {
         outage_ =
             "The members of many clusters of " + name_ +
@@ -350,7 +354,7 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
         patroni::observe_member(
             loop_.http(), members[i].api, members[i].postgres,
             {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + k_response_timeout}},
-            {.for_hang = !unlimited_.contains(members[i].api)},
+            {.for_hang = !unchecked_.contains(members[i].api)},
             [weak = weak_from_this(), poll, i](Observation response) {
                 if (const auto self = weak.lock()) {
                     self->on_response(*poll, i, std::move(response));
@@ -370,7 +374,7 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
 }
 
 void WatchedStore::on_response(Poll& poll, std::size_t index, Observation response) {
-    unlimited_.note(poll.targets.members[index].api, response.answer);
+    unchecked_.note(poll.targets.members[index].api, response.answer);
     if (poll.targets.members[index].api) {
         counts_.response_times.add(std::chrono::duration<double>(response.round_trip).count());
         ++counts_.responses[response.answer ? "ok"

@@ -87,6 +87,7 @@ private:
     void report_leader_changes(WatchedCluster& cluster);
     void set_error(std::optional<patroni::Error> error);
     void publish_outage();
+    void poll_all();
     bool detect_isolation(const Poll& poll);
     bool are_pods_unreachable() const;
     void check_certificate();
@@ -116,7 +117,7 @@ private:
     /// Without the clusters that are being polled.
     std::map<Name, std::chrono::steady_clock::time_point> next_polls_;
     std::size_t active_polls_ = 0;
-    patroni::UnlimitedMembers unlimited_;
+    patroni::UncheckedMembers unchecked_;
     std::set<Name> listed_;
     bool is_listed_ = false;       ///< The current watch has listed all clusters.
     bool is_store_reset_ = false;  ///< The DCS is being read after it has lost its data.

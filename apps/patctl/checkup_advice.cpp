@@ -234,6 +234,9 @@ std::string member_tls_advice(const Error& error) {
 
 /// For a member that does not respond in time.
 std::string silence_advice(const patroni::MemberHealth& member) {
+    if (member.is_postgres_hung) {
+        return "Check the disk of that host, and whether the processes of PostgreSQL are stopped.";
+    }
     if (member.error->delivery != patroni::Delivery::not_sent) {
         return "It accepts connections, but sends no answer: Patroni or its PostgreSQL is hung. "
                "Check the Patroni log on that host.";

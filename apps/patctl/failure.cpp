@@ -21,7 +21,7 @@ TlsFault tls_fault(const patroni::Error& error) {
     const auto contains = [&](std::string_view words) {
         return error.message.find(words) != std::string::npos;
     };
-    return contains("does the port speak https") ? TlsFault::no_tls
+    return contains("does the port speak https") || contains("no TLS handshake") ? TlsFault::no_tls
            : contains("certificate has expired") || contains("certificate is not yet valid")
                ? TlsFault::expired
            : contains("certificate is not trusted")   ? TlsFault::untrusted

@@ -111,6 +111,9 @@ struct MemberHealth {
     /// True if this synchronous standby reports `streaming`, but has received nothing for a second
     /// although the primary has more WAL. Its connection is probably broken.
     bool is_stalled = false;
+    /// True if its PostgreSQL accepts connections but does not respond. Patroni was not queried
+    /// then, because the request would block its REST API. False if that was not checked.
+    bool is_postgres_hung = false;
 
     bool has_reason(std::string_view reason) const noexcept;
     /// The received WAL that is not replayed yet. A promotion waits for it.

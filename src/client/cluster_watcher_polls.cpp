@@ -164,7 +164,8 @@ ClusterWatcher::Time ClusterWatcher::next_poll_at() {
     std::size_t members = 1;
     for (const auto& [name, cluster] : clusters_) {
         if (cluster->is_urgent || !is_urgent) {
-            ready_at = std::max(ready_at, cluster->budget.ready_at());
+            ready_at = std::max(ready_at,
+                                cluster->budget.ready_at(cluster->live.topology()->members.size()));
         }
         is_unsettled = is_unsettled || cluster->is_unsettled;
         members = std::max(members, cluster->live.topology()->members.size());

@@ -16,7 +16,8 @@ namespace patroni {
 /// within `connect_timeout` is not hung.
 ///
 /// The unanswered connection stays open, and later checks fail immediately until it gets a
-/// response. New connections would fill the queue of the server, which then looks unreachable.
+/// response, or for two minutes. New connections would fill the queue of the server, which then
+/// looks unreachable.
 Operation check_for_hang(transport::HttpClient& http, const HostPort& postgres,
                          std::chrono::milliseconds connect_timeout, transport::SteadyTime deadline,
                          Callback<void(Result<void>)> done);

@@ -4,6 +4,7 @@
 #include "client/stall_check.hpp"
 #include "codec/gone_members.hpp"
 #include "dcs/find_endpoints.hpp"
+#include "transport/connect_limit.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -64,6 +65,12 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
     owner_ = std::move(owner);
     done_ = std::move(done);
     started_at_ = steady_clock::now();
+    memory_.further_requests = 0;
+    for (const DiscoveredMember& member : known()) {
+        if (member.silent_since && member.api) {
+            were_silent_.insert(*member.api);
+        }
+    }
     if (request_.listed) {
         operations_.push_back(
             http_.wait(std::chrono::milliseconds(0),
@@ -305,7 +312,7 @@ void MemberPoll::add_unlisted_seeds() {
         }
     }
     for (const Origin& seed : request_.seeds.endpoints) {
-        if (known.insert(seed).second) {
+        if (!memory_.seeds.is_alias(seed, known) && known.insert(seed).second) {
             discovery_.members.emplace_back().api = seed;
             std::erase_if(discovery_.problems, [&](const Problem& problem) {
                 return problem.kind == "seed_failed" && problem.where == seed.text();
@@ -340,12 +347,12 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
                 }));
             continue;
         }
-        operations_.push_back(
-            observe_member(http_, member.api, member.postgres, access(index, deadline),
-                           {.for_hang = needs_hang_check(member)},
-                           [this, owner = owner_.lock(), index](topology::Observation&& seen) {
-                               on_observation(index, std::move(seen));
-                           }));
+        operations_.push_back(observe_member(
+            http_, member.api, postgres_of(member), access(index, deadline),
+            {.for_hang = needs_hang_check(member), .after_failure = member.postgres.has_value()},
+            [this, owner = owner_.lock(), index](topology::Observation&& seen) {
+                on_observation(index, std::move(seen));
+            }));
     }
     if (next < count) {
         operations_.push_back(http_.wait(
@@ -355,27 +362,43 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
 }
 
 rest::MemberAccess MemberPoll::access(std::size_t index, transport::SteadyTime deadline) const {
+    transport::Deadlines deadlines{.total = deadline};
+    transport::extend_connect_limit(deadlines);  // A busy Patroni delays the TLS handshake.
     return {.origin = discovery_.members[index].api.value_or(Origin()),
             .tls = request_.member_tls,
-            .deadlines = {.total = deadline},
+            .deadlines = deadlines,
             .budget = budget_,
             .is_polling = true};
+}
+
+std::optional<HostPort> MemberPoll::postgres_of(const DiscoveredMember& member) const {
+    if (member.postgres || !member.api) {
+        return member.postgres;
+    }
+    const auto published = memory_.published.find(*member.api);
+    return published != memory_.published.end() ? published->second.postgres
+                                                : memory_.seeds.postgres(*member.api);
 }
 
 /// A single request to a member without a known problem needs no check. A program that is run again
 /// and again then blocks one thread at most, because `known` has the members that did not respond.
 bool MemberPoll::needs_hang_check(const DiscoveredMember& member) const {
-    const bool may_be_hung = member.silent_since || member.seen_at || discovery_.is_remembered;
-    return (request_.is_repeated || may_be_hung) && !memory_.unlimited.contains(member.api);
+    const bool may_be_hung = (member.api && were_silent_.contains(*member.api)) || member.seen_at ||
+                             discovery_.is_remembered;
+    return (request_.is_repeated || may_be_hung) && !memory_.unchecked.contains(member.api);
 }
 
 void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen) {
-    memory_.unlimited.note(discovery_.members[index].api, seen.answer);
+    memory_.unchecked.note(discovery_.members[index].api, seen.answer);
     auto& silent_since = discovery_.members[index].silent_since;
     silent_since = seen.answer ? std::nullopt : std::optional(silent_since.value_or(seen.at));
     observations_[index] = std::move(seen);
     has_ended_[index] = true;
     if (--pending_ == 0) {
+        if (discovery_.seed) {
+            memory_.further_requests +=
+                memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);
+        }
         const bool is_silent = std::ranges::none_of(
             observations_, [](const auto& one) { return one.answer.has_value(); });
         if (is_silent) {
@@ -386,8 +409,8 @@ void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen)
 }
 
 void MemberPoll::check_stalls() {
-    memory_.stall_requests = 0;
-    const auto behind = memory_.checks_stalls && !is_cancelled_
+    // A repeated poll has the results of the first one.
+    const auto behind = memory_.checks_stalls && !is_cancelled_ && earlier_.empty()
                             ? standbys_behind(discovery_.members, observations_)
                             : std::vector<std::size_t>();
     if (behind.empty()) {
@@ -397,7 +420,7 @@ void MemberPoll::check_stalls() {
         http_, access(behind.front(), part_of(request_.deadline, k_members_percent)),
         discovery_.members, observations_, behind,
         [this, owner = owner_.lock()](std::size_t requests) {
-            memory_.stall_requests = requests;
+            memory_.further_requests += requests;
             end(std::nullopt);
         }));
 }

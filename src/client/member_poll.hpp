@@ -1,6 +1,7 @@
 #pragma once
 
 #include "client/observe_member.hpp"
+#include "client/unlisted_seeds.hpp"
 #include "discovery/discover.hpp"
 #include "rest/member_access.hpp"
 #include "topology/grouping.hpp"
@@ -13,6 +14,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,9 +26,13 @@ transport::SteadyTime part_of(transport::SteadyTime deadline, int percent);
 
 /// What the polls of one client share.
 struct PollMemory {
-    UnlimitedMembers unlimited = {};
-    bool checks_stalls = false;      ///< For a report about the health of the cluster.
-    std::size_t stall_requests = 0;  ///< Of the last poll.
+    UncheckedMembers unchecked = {};
+    UnlistedSeeds seeds = {};
+    /// What Patroni has published about the members of a list or of registrator.
+    std::map<Origin, DiscoveredMember> published = {};
+    bool checks_stalls = false;  ///< For a report about the health of the cluster.
+    /// Of the last poll: the requests beside one for each server.
+    std::size_t further_requests = 0;
 };
 
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time
@@ -74,6 +80,7 @@ private:
 
     void query_members();
     void query_batch(std::size_t first, transport::SteadyTime deadline);
+    std::optional<HostPort> postgres_of(const DiscoveredMember& member) const;
     bool needs_hang_check(const DiscoveredMember& member) const;
     void on_observation(std::size_t index, topology::Observation&& seen);
     void check_stalls();
@@ -95,6 +102,7 @@ private:
     std::vector<bool> has_ended_;
     std::size_t pending_ = 0;
     std::map<Origin, topology::Observation> earlier_;  ///< From before `restart`.
+    std::set<Origin> were_silent_;                     ///< In the last poll, however long ago.
     bool is_cancelled_ = false;
     std::vector<Operation> operations_;
 };

@@ -198,13 +198,13 @@ void MemberProber::get_status(const TopologyMember& member, milliseconds connect
         http_, member.api, member.postgres,
         {.tls = tls_,
          .deadlines = {.total = started_at + k_response_timeout, .connect = connect_timeout}},
-        {.for_hang = !unlimited_.contains(member.api), .after_failure = false},
+        {.for_hang = !unchecked_.contains(member.api), .after_failure = false},
         [this, alive = std::weak_ptr(alive_), name = member.name, api = member.api,
          done = std::move(done)](topology::Observation seen) {
             if (alive.expired()) {
                 return;
             }
-            unlimited_.note(api, seen.answer);
+            unchecked_.note(api, seen.answer);
             cluster_.reject_other_member(name, seen.answer);
             const auto now = steady_clock::now();
             cluster_.on_probe(name, seen.answer, now - seen.round_trip, now);

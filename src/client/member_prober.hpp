@@ -79,7 +79,7 @@ private:
     std::map<std::string, Time> measured_at_;  ///< Start of the last measurement.
     std::map<std::string, std::unique_ptr<transport::RawConnection>> connections_;
     std::map<std::string, Time> connected_at_;  ///< Start of the last connection.
-    UnlimitedMembers unlimited_;
+    UncheckedMembers unchecked_;
     std::shared_ptr<char> alive_ = std::make_shared<char>();
 };
 

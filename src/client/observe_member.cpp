@@ -67,12 +67,14 @@ void query(transport::HttpClient& http, const std::optional<Origin>& api,
 
 }  // namespace
 
-void UnlimitedMembers::note(const std::optional<Origin>& api,
+void UncheckedMembers::note(const std::optional<Origin>& api,
                             const Result<MemberStatus>& response) {
     if (!api || !response || !response->version) {
         return;
     }
-    if (*response->version < Version{3, 3, 9}) {
+    constexpr std::int64_t k_postgres_12 = 120000;
+    if (*response->version < Version{3, 3, 9} ||
+        response->server_version.value_or(k_postgres_12) < k_postgres_12) {
         apis_.insert(*api);
     } else {
         apis_.erase(*api);
@@ -89,7 +91,9 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
         port->host = ip;
     }
     const auto later_port = checks.after_failure ? port : std::nullopt;
-    if (!checks.for_hang || !api || !port) {
+    // A member on another host that publishes localhost does not mean the server on this one.
+    if (!checks.for_hang || !api || !port ||
+        (is_local_host(port->host) && !is_local_host(api->address.host))) {
         query(http, api, later_port, std::move(access), step, std::move(done));
         return Operation([step] { step->cancel(); });
     }

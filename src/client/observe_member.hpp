@@ -22,9 +22,9 @@ struct PortChecks {
     bool after_failure = true;
 };
 
-/// The members whose Patroni starts a thread for each request. They need no check for a hang, which
-/// their PostgreSQL may log.
-class UnlimitedMembers {
+/// The members that get no check for a hang. Their Patroni starts a thread for each request, or
+/// their PostgreSQL is older than 12 and would log each check as an error.
+class UncheckedMembers {
 public:
     void note(const std::optional<Origin>& api, const Result<MemberStatus>& response);
     bool contains(const std::optional<Origin>& api) const { return api && apis_.contains(*api); }

@@ -17,8 +17,9 @@ void RequestBudget::spend(std::size_t requests, Time now) {
     tokens_ -= static_cast<double>(requests);
 }
 
-RequestBudget::Time RequestBudget::ready_at() const {
-    const std::chrono::duration<double> wait(std::max(0.0, 1 - tokens_) / rate());
+RequestBudget::Time RequestBudget::ready_at(std::size_t requests) const {
+    const double needed = is_urgent_ ? 1 : std::clamp(static_cast<double>(requests), 1.0, burst_);
+    const std::chrono::duration<double> wait(std::max(0.0, needed - tokens_) / rate());
     return counted_at_ + std::chrono::ceil<std::chrono::milliseconds>(wait);
 }
 

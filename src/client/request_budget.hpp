@@ -16,8 +16,8 @@ public:
     void spend(std::size_t requests, Time now);
     /// Allows a new burst, after an event that is rare and decides where writes go.
     void refill() { tokens_ = burst_; }
-    /// When the next request, or the next round of them, may be sent.
-    Time ready_at() const;
+    /// When this many requests may be sent. If it is urgent, a round may overdraw the budget.
+    Time ready_at(std::size_t requests = 1) const;
 
 private:
     static constexpr double k_min_burst = 6;

@@ -32,7 +32,7 @@ std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
                 member.error->kind != ErrorKind::timeout);
     });
     return std::max<std::size_t>(
-        static_cast<std::size_t>(reached) + further_requests + poll.stall_requests, 1);
+        static_cast<std::size_t>(reached) + further_requests + poll.further_requests, 1);
 }
 
 StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request,
@@ -153,7 +153,7 @@ void StatusRound::read_groups() {
 void StatusRound::find_names(const topology::Group& group) {
     const bool lacks_name = std::ranges::any_of(responses_of(group.members), [&](const auto& one) {
         return one.status != nullptr && !codec::has_cluster_route(*one.status) &&
-               !one.status->name && !memory_->published.contains(one.api);
+               !one.status->name && !memory_->poll.published.contains(one.api);
     });
     if (!uses_member_names_ || !lacks_name || seeds_.kind != Seeds::Kind::registrator ||
         seeds_.registry != Seeds::Registry::etcd2 || group.scope.empty()) {
@@ -166,7 +166,7 @@ void StatusRound::find_names(const topology::Group& group) {
     operations_.push_back(discovery::discover(
         http_, request, [self = shared_from_this()](const Result<Discovery>& stored) {
             if (stored) {
-                topology::add_published(self->memory_->published, self->members_.discovery(),
+                topology::add_published(self->memory_->poll.published, self->members_.discovery(),
                                         stored->members);
             }
             self->end_step();
@@ -273,18 +273,22 @@ void StatusRound::list_again(Result<OverviewRead> read) {
     });
 }
 
-/// The seeds are asked again if no member responds: only a tunnel to a seed may be open.
+/// The seeds are asked again if no member responds: only a tunnel to a seed may be open. That
+/// request has no check for a hang, so it is not made while a member's PostgreSQL is hung.
 void StatusRound::remember_list() {
     memory_->listed.reset();
     const Discovery& discovery = members_.discovery();
     auto responses = responses_of(all_members());
     std::erase_if(responses, [](const auto& one) { return one.status == nullptr; });
     const auto& read = schedule("").last();
-    if (discovery.seed_overview && read && !responses.empty()) {
+    const bool has_hung_member =
+        std::ranges::any_of(members_.observations(), &topology::Observation::is_hung);
+    const bool has_seed_responded = std::ranges::any_of(responses, [&](const auto& one) {
+        return std::ranges::count(seeds_.endpoints, one.api) > 0;
+    });
+    if (discovery.seed_overview && read && (!responses.empty() || has_hung_member)) {
         memory_->listed = discovery::members_of_overview(*discovery.seed, read->overview);
-    } else if (members_.source_error() && std::ranges::any_of(responses, [&](const auto& one) {
-                   return std::ranges::count(seeds_.endpoints, one.api) > 0;
-               })) {
+    } else if (members_.source_error() && (has_seed_responded || has_hung_member)) {
         memory_->listed = *members_.source_error();
     }
 }
@@ -337,7 +341,7 @@ std::optional<Discovery> StatusRound::complete_identities() {
     for (const auto& answer : overviews_) {
         if (answer.overview) {
             has_overview = true;
-            topology::add_published(memory_->published, members_.discovery(),
+            topology::add_published(memory_->poll.published, members_.discovery(),
                                     discovery::members_of_overview({}, *answer.overview).members);
         }
     }
@@ -345,7 +349,7 @@ std::optional<Discovery> StatusRound::complete_identities() {
         return std::nullopt;
     }
     return topology::with_identities(members_.discovery(), members_.observations(),
-                                     memory_->published, uses_member_names_);
+                                     memory_->poll.published, uses_member_names_);
 }
 
 /// A cancelled round has no report: members without a response would look unreachable.

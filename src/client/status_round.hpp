@@ -29,8 +29,6 @@ struct RoundMemory {
     /// For `api`: the members that a seed has listed, or why a seed that responds cannot list them.
     /// nullopt: the seeds must be asked.
     std::optional<Result<Discovery>> listed = {};
-    /// What Patroni has published about the members of a list or of registrator.
-    std::map<Origin, DiscoveredMember> published = {};
     /// Of the last round, for one cluster: the requests beside one `GET /patroni` for each member.
     std::size_t further_requests = 0;
     PollMemory poll = {};

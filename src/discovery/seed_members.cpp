@@ -8,6 +8,8 @@
 namespace patroni::discovery {
 namespace {
 
+constexpr std::chrono::milliseconds k_min_hang_time{500};
+
 /// Used if the member is too old for `GET /cluster`, or the request failed.
 Discovery from_status(const Origin& seed, const MemberStatus& status) {
     Discovery discovery;
@@ -128,7 +130,7 @@ private:
     void on_failed(Error error) {
         const bool is_last = index_ + 1 == request_.seeds.endpoints.size();
         // `GET /patroni` waits for a hung PostgreSQL, but `GET /cluster` does not need it.
-        const bool tries_hung_seed = is_last && hung_seed_ && !is_dcs_lost_;
+        const bool tries_hung_seed = is_last && hung_seed_ && !is_dcs_lost_ && !is_hasty_;
         if (error.kind == ErrorKind::cancelled || (is_last && !tries_hung_seed)) {
             return fail(std::move(error));
         }
@@ -159,6 +161,9 @@ private:
     transport::HttpClient& http_;
     Request request_;
     Callback<void(Result<Discovery>)> done_;
+    /// A seed that is only slow may have lost its DCS, and the next attempt has more time.
+    bool is_hasty_ = request_.is_repeated &&
+                     request_.deadline - std::chrono::steady_clock::now() < k_min_hang_time;
     std::size_t index_ = 0;
     std::optional<std::size_t>
         hung_seed_;  ///< The first one that did not respond to `GET /patroni`.

@@ -260,8 +260,8 @@ void Connector::on_deadline() {
             return;
         }
         case Phase::handshake:
-            fail(ErrorKind::timeout,
-                 "no TLS handshake" + in_ms(limit) + ": does the port speak https?");
+            fail(ErrorKind::timeout, "no TLS handshake" + in_ms(limit) +
+                                         ": the server is hung or busy, or does not use https");
             return;
         case Phase::proxy_negotiation:
             fail(ErrorKind::timeout, "no response" + in_ms(limit) +

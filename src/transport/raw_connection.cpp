@@ -66,7 +66,8 @@ public:
         if (!is_dropped() && stream_) {
             boost::system::error_code ignored;
             stream_->socket().cancel(ignored);
-            core_.unanswered().put_raw(origin_.address, std::move(stream_));
+            core_.unanswered().put_raw(origin_.address, std::move(stream_),
+                                       std::chrono::steady_clock::now());
         }
         close();
     }
@@ -247,7 +248,7 @@ void RawConnection::keep_unanswered() {
 }
 
 bool RawConnection::is_unanswered(HttpClient& http, const HostPort& address) {
-    return http.core_->unanswered().is_unanswered(address);
+    return http.core_->unanswered().is_unanswered(address, std::chrono::steady_clock::now());
 }
 
 void RawConnection::trace(std::string_view text) {

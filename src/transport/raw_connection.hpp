@@ -44,7 +44,8 @@ public:
 
     /// Ends the handlers, but leaves an open connection to `is_unanswered`. It needs no event loop.
     void keep_unanswered();
-    /// True while the server has neither responded on such a connection nor closed it.
+    /// True while the server has neither responded on such a connection nor closed it, for
+    /// about two minutes.
     static bool is_unanswered(HttpClient& http, const HostPort& address);
 
 private:

@@ -66,20 +66,23 @@ void UnansweredCalls::put(const Key& key, const Call& call, std::unique_ptr<Stre
     entry.tls = call.tls;
 }
 
-void UnansweredCalls::put_raw(const HostPort& address, std::unique_ptr<Stream> stream) {
-    std::erase_if(raw_, [](const auto& entry) { return !has_no_response_yet(*entry.second); });
+void UnansweredCalls::put_raw(const HostPort& address, std::unique_ptr<Stream> stream,
+                              SteadyTime now) {
+    std::erase_if(raw_, [&](const auto& entry) { return now >= entry.second.repeat_at; });
     if (raw_.size() < k_max_unanswered) {
         stream->enable_keepalive();
-        raw_.try_emplace(address, std::move(stream));
+        raw_.try_emplace(address, Entry{.stream = std::move(stream),
+                                        .tls = nullptr,
+                                        .repeat_at = now + with_jitter(k_repeat_delays[1])});
     }
 }
 
-bool UnansweredCalls::is_unanswered(const HostPort& address) {
+bool UnansweredCalls::is_unanswered(const HostPort& address, SteadyTime now) {
     const auto found = raw_.find(address);
     if (found == raw_.end()) {
         return false;
     }
-    if (has_no_response_yet(*found->second)) {
+    if (now < found->second.repeat_at && has_no_response_yet(*found->second.stream)) {
         return true;
     }
     raw_.erase(found);

@@ -28,9 +28,10 @@ public:
     void forget(const Key& key) { entries_.erase(key); }
 
     /// Keeps a connection of another protocol than HTTP, one for each address.
-    void put_raw(const HostPort& address, std::unique_ptr<Stream> stream);
-    /// True if that connection is still open and without a response.
-    bool is_unanswered(const HostPort& address);
+    void put_raw(const HostPort& address, std::unique_ptr<Stream> stream, SteadyTime now);
+    /// True if that connection is still open and without a response. It is closed after two
+    /// minutes.
+    bool is_unanswered(const HostPort& address, SteadyTime now);
 
 private:
     struct Entry {
@@ -41,7 +42,7 @@ private:
     };
 
     std::map<Key, Entry> entries_;
-    std::map<HostPort, std::unique_ptr<Stream>> raw_;
+    std::map<HostPort, Entry> raw_;
 };
 
 }  // namespace patroni::transport

@@ -2,6 +2,8 @@
 #include "base/wall_now.hpp"
 #include "client/known_members_writer.hpp"
 #include "config/known_members.hpp"
+#include "discovery/discover.hpp"
+#include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/test_with_folder.hpp"
 
@@ -10,6 +12,7 @@
 #include <patroni/operations.hpp>
 #include <patroni/simulator.hpp>
 
+#include <boost/asio/io_context.hpp>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -163,6 +166,39 @@ TEST_P(LoadWithoutDcsSource, StatusAsksForADelayAfterABurst) {
 INSTANTIATE_TEST_SUITE_P(Of, LoadWithoutDcsSource,
                          ::testing::Values(Seeds::Kind::api, Seeds::Kind::members),
                          [](const auto& tested) { return std::string(to_string(tested.param)); });
+
+TEST(LoadOfMemberUrls, AMemberWithTwoAddressesGetsOneRequest) {
+    Simulator sim;
+    sim.add_cluster({});
+    const std::string alias = "http://localhost:" + std::to_string(sim.api("pg2").port);
+    Client client(Seeds::api("http://" + sim.api("pg1").text() + "," + alias).value());
+    client.status(60s);
+    const auto before = sim.traffic("pg2").requests;
+    EXPECT_EQ(client.status(60s).clusters.at(0).members.size(), 3U);
+    EXPECT_EQ(sim.traffic("pg2").requests, before + 1);
+}
+
+TEST(LoadOfMemberUrls, AMonitorDoesNotTakeASlowSeedForAHungOne) {
+    LonePrimary member;
+    member.is_hung = true;
+    discovery::Request request{Seeds::api(member.url()).value(), nullptr,
+                               std::chrono::steady_clock::now() + 300ms};
+    request.is_repeated = true;
+    boost::asio::io_context context;
+    transport::HttpClient http(context);
+    discovery::read_seed_members(http, request,
+                                 [](const Result<Discovery>& found) { EXPECT_FALSE(found); });
+    context.run();
+    EXPECT_EQ(member.count("/cluster"), 0);
+}
+
+TEST(TimeLimitOfStatus, AlsoAppliesToTheHandshakeOfAMember) {
+    ScriptedServer busy([](const SeenRequest&) { return std::nullopt; });
+    Client client(Seeds::members("https://" + busy.text()).value());
+    const IdleClock clock;
+    const auto error = client.status(6s).clusters.at(0).members.at(0).error;
+    EXPECT_THAT(error.value().message, ::testing::ContainsRegex("no TLS handshake in 1[3-6].. ms"));
+}
 
 TEST(LoadWithALostDcs, MembersGetOnlyStatusRequests) {
     LonePrimary member;  // It still has its DCS, but the client cannot know that.

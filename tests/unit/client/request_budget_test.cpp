@@ -25,6 +25,16 @@ std::size_t requests_in_a_minute(bool is_urgent, std::size_t round) {
     return requests;
 }
 
+TEST(RequestBudget, LetsOnlyAnUrgentRoundOverdrawIt) {
+    RequestBudget budget;
+    budget.set(false, 3, k_budget_start);
+    budget.spend(5, k_budget_start);
+    EXPECT_EQ(budget.ready_at(1), k_budget_start);
+    EXPECT_EQ(budget.ready_at(3), k_budget_start + 5s);
+    budget.set(true, 3, k_budget_start);
+    EXPECT_EQ(budget.ready_at(3), k_budget_start);
+}
+
 TEST(RequestBudget, AllowsHalfARequestASecond) {
     EXPECT_EQ(requests_in_a_minute(false, 1), 29U);
     EXPECT_EQ(requests_in_a_minute(false, 3), 30U);

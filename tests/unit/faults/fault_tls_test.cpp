@@ -149,13 +149,12 @@ TEST_P(FaultTls, EndsEveryCallUnsent) {
 
 INSTANTIATE_TEST_SUITE_P(
     Certificates, FaultTls,
-    ::testing::Values(TlsRow{"plain_http", SimulatedTls::off, ErrorKind::timeout, milliseconds(400),
-                             "does the port speak https?"},
-                      TlsRow{"expired", SimulatedTls::expired, ErrorKind::tls, k_ample, "expired"},
-                      TlsRow{"wrong_name", SimulatedTls::wrong_name, ErrorKind::tls, k_ample,
-                             "not valid for 127.0.0.1"},
-                      TlsRow{"unknown_ca", SimulatedTls::unknown_ca, ErrorKind::tls, k_ample,
-                             "not trusted"}),
+    ::testing::Values(
+        TlsRow{"plain_http", SimulatedTls::off, ErrorKind::timeout, milliseconds(400), "https"},
+        TlsRow{"expired", SimulatedTls::expired, ErrorKind::tls, k_ample, "expired"},
+        TlsRow{"wrong_name", SimulatedTls::wrong_name, ErrorKind::tls, k_ample,
+               "not valid for 127.0.0.1"},
+        TlsRow{"unknown_ca", SimulatedTls::unknown_ca, ErrorKind::tls, k_ample, "not trusted"}),
     [](const auto& test) { return std::string(test.param.name); });
 
 /// A TLS port responds to plain HTTP with an alert, possibly after the request was sent.

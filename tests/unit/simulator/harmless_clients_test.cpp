@@ -84,7 +84,8 @@ TEST_F(ClientsInAnOutage, TwentyStartingMonitorsLeaveThePrimaryInPlace) {
     lose_dcs();
     std::deque<Monitor> monitors;
     for (int i = 0; i < 20; ++i) {
-        monitors.emplace_back(dcs(), MonitorOptions{.known = known_});
+        monitors.emplace_back(i % 2 == 0 ? dcs() : Seeds::api(url("pg2")).value(),
+                              MonitorOptions{.known = known_});
     }
     for (Monitor& monitor : monitors) {
         ASSERT_EQ(monitor.select({}, 60s).postgres, sim_.postgres("pg1"));
@@ -112,10 +113,7 @@ TEST_F(ClientsInAnOutage, ARepeatedStatusLeavesAHungReplicaAThread) {
             return;  // A busy machine can be too slow for every member.
         }
     };
-    until_requests("pg2", 1, status);
-    for (int round = 0; round < 8; ++round) {
-        status();
-    }
+    until_requests("pg1", 8, status);
     EXPECT_TRUE(primary_survives());
 }
 

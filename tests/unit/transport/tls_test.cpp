@@ -149,8 +149,9 @@ TEST_F(Tls, HandshakeTimeout) {
     LoopbackServer server([](Peer& peer) { peer.wait_for_close(); });
     Call call = tls_call_to(server, trusting());
     call.deadlines.connect = milliseconds(50);
-    EXPECT_EQ(text_of(fetch(std::move(call))),
-              "timeout: no TLS handshake in 50 ms: does the port speak https?");
+    EXPECT_EQ(
+        text_of(fetch(std::move(call))),
+        "timeout: no TLS handshake in 50 ms: the server is hung or busy, or does not use https");
 }
 
 TEST_F(Tls, ClientCertificateIsRequired) {
