@@ -1,5 +1,6 @@
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
+#include "topology/analysis/cluster_problems.hpp"
 
 #include <algorithm>
 
@@ -10,15 +11,11 @@ using patroni::ClusterStatus;
 using patroni::Role;
 
 std::string writes_part(const ClusterStatus& cluster) {
-    for (const patroni::ClusterProblem& problem : cluster.problems) {
-        if (problem.kind == "writes_wait") {
-            return ", but commits are blocked";
-        }
-        if (problem.kind == "not_synchronous" && !problem.member.empty()) {
-            return ", but commits may be blocked";
-        }
+    if (std::ranges::count(cluster.problems, "writes_wait", &patroni::ClusterProblem::kind) > 0) {
+        return ", but commits are blocked";
     }
-    return " accepts writes";
+    return patroni::topology::may_block_commits(cluster) ? ", but commits may be blocked"
+                                                         : " accepts writes";
 }
 
 /// A split brain comes first.

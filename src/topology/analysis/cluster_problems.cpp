@@ -119,9 +119,9 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
                  "connection recovers, PostgreSQL closes it after wal_sender_timeout"}};
     }
     if (standbys.working.size() < needed) {
-        return {{"not_synchronous", standbys.unconfirmed.front(),
-                 "is a synchronous standby, but does not report streaming. If it is hung, commits "
-                 "are blocked"}};
+        return {{"not_synchronous", "",
+                 "the synchronous standby " + standbys.unconfirmed.front() +
+                     " does not respond or is not streaming. If it is hung, commits are blocked"}};
     }
     if (!standbys.working.empty()) {
         return {};
@@ -138,6 +138,13 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     return {{"not_synchronous", "",
              "synchronous_mode is on, but there is no synchronous standby: new commits may exist "
              "on the primary only"}};
+}
+
+bool may_block_commits(const ClusterStatus& cluster) {
+    const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
+    return primary != nullptr && cluster.sync && cluster.sync->commits_wait != false &&
+           std::ranges::count(cluster.problems, "not_synchronous", &ClusterProblem::kind) > 0 &&
+           !find_standbys(cluster, *primary).unconfirmed.empty();
 }
 
 Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published) {

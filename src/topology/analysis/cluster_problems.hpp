@@ -15,8 +15,10 @@ using Problems = std::vector<ClusterProblem>;
 /// `unfenced_leader`, `former_leader_unseen`: a former primary may still accept writes.
 Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView& published);
 Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedView& published);
-/// `writes_wait`, `not_synchronous`: there is no synchronous standby in synchronous mode.
+/// `writes_wait`, `not_synchronous`: in synchronous mode, too few standbys are known to work.
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published);
+/// True if `not_synchronous` is about a standby that commits still wait for.
+bool may_block_commits(const ClusterStatus& cluster);
 /// `switchover_overdue`, `switchover_waits`
 Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// `shared_address`: members publish the same address of PostgreSQL.
