@@ -67,6 +67,21 @@ constexpr std::array k_kinds = {
 /// While paused, Patroni repairs nothing, so only a late response is worth waiting for.
 constexpr seconds k_max_paused_hold{10};
 
+/// Of a possible primary whose Patroni does not respond. Replicas are no evidence: they report
+/// `streaming` for a minute after the host of their primary has failed. In maintenance mode,
+/// Patroni is often stopped on purpose, so a refused connection is enough.
+bool has_sign_of_life(const ClusterStatus& cluster) {
+    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        if (parse_role(member.role_reported) == Role::replica && !member.may_have_led &&
+            member.holds_lock != true) {
+            return false;
+        }
+        const bool has_refused = member.postgres_listens == false ||
+                                 (member.error && member.error->kind == ErrorKind::connect_refused);
+        return member.postgres_listens == true || (cluster.paused == true && has_refused);
+    });
+}
+
 }  // namespace
 
 std::string_view common_kind(std::string_view kind) {
@@ -93,10 +108,11 @@ void set_severity(ClusterProblem& problem, const ClusterStatus& cluster, bool ha
     }
     problem.severity = row->severity;
     problem.hold = row->hold + (row->adds_ttl ? cluster.ttl : seconds(0));
+    const bool is_primary_running = has_hidden_primary && has_sign_of_life(cluster);
     const bool is_harmless =
         problem.kind == "without_lock"
             ? !cluster.lock_holder  // It acquires the lock in its next HA loop, or is demoted.
-            : has_hidden_primary &&
+            : is_primary_running &&
                   (problem.kind == "leader_unseen" || problem.kind == "unfenced_leader");
     const bool affects_only_replicas =
         problem.kind == "shared_address" && !cluster.is_led_by(problem.member);

@@ -268,7 +268,7 @@ TEST(FencingProblems, PausedPrimaryWithoutPatroniIsAWarning) {
                 Error{.kind = ErrorKind::connect_refused});
     picture.observations[0].answer->replication_state.reset();
     picture.observations[0].answer->server_version.reset();  // Too old to report it.
-    const auto severity = [&](bool is_paused, bool listens) {
+    const auto severity = [&](bool is_paused, std::optional<bool> listens) {
         cluster_in(picture).paused = is_paused;
         picture.observations.back().postgres_listens = listens;
         const auto problems = picture.only().problems;
@@ -283,6 +283,8 @@ TEST(FencingProblems, PausedPrimaryWithoutPatroniIsAWarning) {
     EXPECT_EQ(severity(true, true), Severity::critical) << "nobody streams from it";
     picture.observations[0].answer->replication_state = "streaming";
     EXPECT_EQ(severity(true, false), Severity::warning);
+    picture.observations.back().answer = Error{.kind = ErrorKind::timeout};
+    EXPECT_EQ(severity(true, std::nullopt), Severity::critical) << "its host may have lost power";
 }
 
 TEST(ScheduleProblems, PendingRequestWithoutLeader) {

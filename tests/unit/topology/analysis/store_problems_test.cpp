@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 namespace patroni::testing {
 namespace {
 
@@ -27,6 +29,21 @@ std::string store_problem(int primary, int replica, bool paused = false) {
     EXPECT_EQ(cluster.problems.size(), 1U);
     return cluster.problems.empty() ? ""
                                     : cluster.problems[0].kind + " " + cluster.problems[0].message;
+}
+
+TEST(StoreProblem, AStreamingReplicaDoesNotProveThatThePrimaryRuns) {
+    Picture picture;
+    picture.answers("r", replica_at(5, 5)).silent("p");
+    picture.discovery.source = "etcd3";
+    picture.discovery.is_remembered = true;
+    const auto severity = [&] {
+        const auto problems = picture.only().problems;
+        const auto found = std::ranges::find(problems, "leader_unseen", &ClusterProblem::kind);
+        return found != problems.end() ? std::optional(found->severity) : std::nullopt;
+    };
+    EXPECT_EQ(severity(), Severity::critical) << "its host may have failed with the DCS";
+    picture.observations[1].postgres_listens = true;
+    EXPECT_EQ(severity(), Severity::warning);
 }
 
 TEST(StoreProblem, LongTimeMeansAnotherClock) {
