@@ -23,7 +23,10 @@ void ProblemAges::update(StatusReport& report) {
 }
 
 void ProblemAges::begin(WallTime now) {
-    std::erase_if(seen_, [&](const auto& entry) { return now_ - entry.second.last > k_gap; });
+    // A problem of the previous report continues, however long ago that report was.
+    std::erase_if(seen_, [&](const auto& entry) {
+        return entry.second.last < now_ && now - entry.second.last > k_gap;
+    });
     now_ = now;
 }
 

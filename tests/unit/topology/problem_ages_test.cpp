@@ -25,6 +25,9 @@ TEST(ProblemAges, CountFromTheFirstReport) {
     lasted_at(15, false);
     lasted_at(20, false);
     EXPECT_EQ(lasted_at(22), 0) << "it was over, and is back";
+    EXPECT_EQ(lasted_at(52), 30) << "no report in between has ruled it out";
+    lasted_at(57, false);
+    EXPECT_EQ(lasted_at(87), 0) << "the last report did not have it";
 }
 
 }  // namespace
