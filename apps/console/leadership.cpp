@@ -17,6 +17,9 @@ using patroni::WallTime;
 constexpr std::chrono::seconds k_max_clock_skew{5};
 constexpr std::chrono::seconds k_max_switchover_time{20};
 constexpr std::chrono::minutes k_max_promotion_time{1};
+/// After this time, the cluster may have no candidate, so polls must keep the budget.
+constexpr std::chrono::seconds k_usual_promotion_time{5};
+constexpr std::chrono::seconds k_late_promotion_interval{2};
 constexpr std::size_t k_max_leader_changes = 50;
 
 /// Only a switchover names the old leader.
@@ -167,7 +170,10 @@ std::optional<WallTime> Leadership::next_leader_change(const Cluster& published,
     const std::optional<WallTime> changed_at =
         is_changing_ ? std::optional(changes_.back().at) : std::nullopt;
     if (const auto began = std::max({leaderless_since_, requested_at_, changed_at})) {
-        return now - *began < k_max_promotion_time ? std::optional(now) : std::nullopt;
+        if (now - *began >= k_max_promotion_time) {
+            return std::nullopt;
+        }
+        return now - *began < k_usual_promotion_time ? now : now + k_late_promotion_interval;
     }
     const auto& planned = published.scheduled_switchover;
     const auto at = planned ? patroni::Timestamp::parse(planned->at) : std::nullopt;

@@ -43,7 +43,7 @@ public:
     std::size_t recent_failovers(patroni::WallTime now);
     /// From Patroni's history.
     std::optional<patroni::WallTime> leader_since() const noexcept { return leader_since_; }
-    /// Now, or at a scheduled time. Frequent polls then measure the outage.
+    /// Now, soon, or at a scheduled time. Frequent polls then measure the outage.
     std::optional<patroni::WallTime> next_leader_change(const patroni::Cluster& published,
                                                         patroni::WallTime now) const;
 

@@ -341,6 +341,8 @@ TEST(WatchedCluster, IsPolledOftenDuringALeaderChange) {
         << "pg1 still accepted writes when its lock was free";
     script.remove("leader");
     script.advance(seconds(1));
+    script.advance(seconds(10));
+    EXPECT_EQ(next(script), seconds(2)) << "there may be no candidate";
     script.advance(seconds(120));
     EXPECT_EQ(next(script), std::nullopt) << "the leader change took too long";
 }
