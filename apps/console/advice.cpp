@@ -284,10 +284,7 @@ std::vector<Step> next_steps(const Row& row) {
     bool has_failover = false;
     for (std::string& command : next_commands(status, true, style)) {
         has_failover = has_failover || command.starts_with("patctl failover");
-        // That command changes the cache of patctl. The page has a button for the console.
-        if (!patroni::contains(command, " --forget ")) {
-            steps.push_back(step_of(std::move(command)));
-        }
+        steps.push_back(step_of(std::move(command)));
     }
     if (const MemberHealth* next = best_candidate(row); next != nullptr && !has_failover) {
         steps.push_back(step_of(command_text("failover", row.store->options, row.cluster->name()) +

@@ -100,13 +100,6 @@ private:
     }
 
     void add_member_commands() {
-        // Members without a key are listed because this host has seen them before.
-        for (const MemberHealth& gone : cluster_.members) {
-            if (gone.role == patroni::Role::gone && !gone.may_have_led &&
-                !gone.named_by.starts_with('/')) {
-                add("status", " --forget " + shell_word(gone.name));
-            }
-        }
         const auto stopped = std::ranges::find_if(
             cluster_.members, [&](const MemberHealth& member) { return needs_restart(member); });
         if (stopped != cluster_.members.end()) {
@@ -140,6 +133,21 @@ private:
     std::string target_;
     std::vector<std::string> commands_;
 };
+
+/// For members that are listed only because this host has seen them before. It is no next step,
+/// because it would hide a member that has failed.
+std::string removal_hints(const ClusterStatus& cluster, const StatusStyle& style) {
+    std::string hints;
+    for (const MemberHealth& gone : cluster.members) {
+        if (gone.role == patroni::Role::gone && !gone.may_have_led &&
+            !gone.named_by.starts_with('/')) {
+            hints += "Only if you have removed " + safe(gone.name) + " for good: patctl status" +
+                     safe(style.source) + " " + shell_word(cluster.scope) + " --forget " +
+                     shell_word(gone.name) + "\n";
+        }
+    }
+    return hints;
+}
 
 }  // namespace
 
@@ -193,7 +201,8 @@ std::string next_steps(const ClusterStatus& worst, bool is_only, const StatusSty
         one_line += (one_line.size() > 5 ? "    " : "  ") + step;
         several += (several.empty() ? "Next:  " : "       ") + step + "\n";
     }
-    return one_line.size() <= k_columns ? one_line + "\n" : several;
+    return (one_line.size() <= k_columns ? one_line + "\n" : several) +
+           (is_only ? removal_hints(worst, style) : "");
 }
 
 }  // namespace patctl::render

@@ -122,6 +122,7 @@ TEST_F(DeadStore, AMissingMemberIsReportedUntilItIsForgotten) {
         const auto printed = patctl(look, around_);
         EXPECT_EQ(printed.code, 1) << printed.out;
         EXPECT_THAT(printed.out, AllOf(HasSubstr("pg3  was in the DCS within the last day"),
+                                       HasSubstr("Only if you have removed pg3 for good: "),
                                        HasSubstr("--forget pg3")));
     }
     Words forget = look;
