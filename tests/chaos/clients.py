@@ -1,5 +1,6 @@
 """The clients on admin. Each has its own address, so that the members' logs show what it has sent."""
 
+import contextlib
 import json
 import re
 import subprocess
@@ -10,7 +11,7 @@ from typing import NamedTuple
 from hosts.cluster import programs_in
 from hosts.layout import CA, DCS_PORT, PASSWORD, PATRONICTL_FILE, REST_PORT, ROUTER_FILE
 from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN, LOGS, PROGRAMS, call
-from hosts.observer import History, Threads
+from hosts.observer import INTERVAL, History, Threads, moments
 from lab import parts
 from plan import FOLLOWERS
 
@@ -46,7 +47,8 @@ class Usage(NamedTuple):
 class Client:
     """A program that is started again a second after its end, as by systemd."""
 
-    rate = 2.0  # requests a second that docs/load.md allows it
+    burst = 6  # requests beyond the budget, at its start and after each change of the leader lock
+    overdraft = 0  # of a round with member URLs
     first_input = ""
 
     def __init__(self, clients, name, command):
@@ -56,7 +58,7 @@ class Client:
         self.starts = History()  # of the program or its Monitor
         self.crashes = History()
         self.last_line_at = 0
-        self._start_number, self._is_killed = 0, False
+        self._start_number, self._is_killed, self._input = 0, False, None
 
     def start(self):
         threading.Thread(target=self._supervise, daemon=True).start()
@@ -74,8 +76,8 @@ class Client:
         line = ""
         with subprocess.Popen(self.lab.command("admin", script, group=self.group), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, text=True, errors="replace", start_new_session=True) as process:
-            process.stdin.write(self.first_input)
-            process.stdin.flush()
+            self._input = process.stdin
+            self.send(self.first_input)
             for line in process.stdout:
                 self.last_line_at = time.time()
                 log.write(f"{self.last_line_at:.3f} {line}")
@@ -84,8 +86,20 @@ class Client:
             self.crashes.add(f"{self.name} ended with {process.returncode}: {line.strip()[:200]}")
         self._is_killed = False
 
+    def send(self, text):
+        self._input.write(text)
+        self._input.flush()
+
     def read(self, line):
         pass
+
+    def budget(self, begin, end):
+        """Returns the number of requests that docs/load.md allows in this time, without bursts."""
+        return 0.5 * (end - begin) + 1.5 * INTERVAL * sum(map(self.is_waiting, moments(begin, end))) + self.overdraft
+
+    def is_waiting(self, _at):
+        """Whether a caller may be waiting for a primary."""
+        return True
 
     def may_end(self, _code):
         return False
@@ -127,6 +141,18 @@ class Writer(Client):
         if found := re.fullmatch(r"(\d+) ([\w.]+)(:\d+)?\n", line):
             self.rows.add(Row(f"{self.name}_{self._start_number}.written", int(found[1]), host_named(found[2])))
 
+    def is_waiting(self, at):
+        return at - self.rows.last(at)[0] > 0.5
+
+
+class Router(Client):
+    def __init__(self, clients):
+        super().__init__(clients, "router", f"patroni-router -c {ROUTER_FILE}")
+        self._clients = clients.by_name
+
+    def is_waiting(self, at):
+        return self._clients["routed"].is_waiting(at)
+
 
 class ExamplePool(Writer):
     def may_end(self, code):
@@ -135,21 +161,34 @@ class ExamplePool(Writer):
 
 
 class Follower(Client):
-    """A worker that has asked for the primary once."""
+    """A worker that asks for the primary at its start, and after each round."""
 
-    rate = 0.5
     first_input = json.dumps({"id": 1, "ask": "select", "wait": 600}) + "\n"
 
     def __init__(self, clients, name, source):
         super().__init__(clients, name, f"patctl follow {source} {clients.lab.setup.scope}")
-        self.primary = History()
+        self.overdraft = 8 if source else 0
+        self.answers = History()
+        self._asked = History()
+
+    def ask(self):
+        self._asked.add(True)
+        with contextlib.suppress(OSError, ValueError):  # Its end is noticed elsewhere.
+            self.send(self.first_input)
 
     def read(self, line):
-        if line.startswith("{") and (cluster := json.loads(line).get("cluster")):
-            self.primary.add(cluster["writable"])
+        if line.startswith("{") and (event := json.loads(line))["event"] == "answer" and (answer := event["answer"]):
+            self.answers.add(host_named(answer["postgres"]["host"]))
+
+    def is_waiting(self, at):
+        return max(self._asked.last(at)[0], self.starts.last(at)[0]) > self.answers.last(at)[0]
 
 
 class Console(Client):
+    """It has the budget of a waiting caller."""
+
+    burst = 75  # five rounds a second for 5 s
+
     def __init__(self, clients):
         super().__init__(clients, "console", f"STATE_DIRECTORY=/var/lib/postgresql patctl serve --listen 127.0.0.1:{CONSOLE_PORT}")
         self.alerts = History()  # a list of (severity, problem)
@@ -181,7 +220,7 @@ class Clients(Threads):
         nodes = ",".join(f"{host}.{DOMAIN}:{DCS_PORT[setup.dcs]}" for host in DB_HOSTS)
         dcs = f"etcd3-tls://patroni:{PASSWORD['patroni']}@{nodes}" if setup.dcs == "etcd" else f"zookeeper://{nodes}"
         urls = f"--cacert {CA} --api " + ",".join(f"https://{host}.{DOMAIN}:{REST_PORT}" for host in DB_HOSTS)
-        self._add(Client(self, "router", f"patroni-router -c {ROUTER_FILE}"))
+        self._add(Router(self))
         self.console = self._add(Console(self))
         self.writers = [
             self._add(Writer(self, "routed", f"{python} 'host=127.0.0.1 port=5000 {{login}}'")),

@@ -1,6 +1,5 @@
 """The faults. They name hosts by the role that these have at the start of a round. `repair` ends all of them."""
 
-import contextlib
 import time
 from typing import NamedTuple
 
@@ -143,16 +142,11 @@ class ClientKilled(NamedTuple):
 
 
 def repair(lab):
-    """Ends all faults. The servers then have to recover."""
+    """Ends all faults, except that services which have ended must be started again."""
     lab.heal()
     for host in DB_HOSTS:
         if not lab.pid(host):
             lab.power_on(host)
         lab.must(host, f"rm -f {lab.setup.data_dir}/../{FILLER}")
         lab.signal_postgres(host, "CONT")
-        for service in ("dcs", "patroni"):
-            if lab.is_running(host, service):
-                with contextlib.suppress(RuntimeError):  # It may end in the meantime.
-                    lab.signal(host, service, "CONT")
-            else:
-                lab.start(host, service)
+        lab.run(host, "kill -CONT $(cat /run/lab/dcs.pid /run/lab/patroni.pid)")

@@ -13,8 +13,8 @@ TTL, LOOP_WAIT = 20, 4  # of the lab
 DETECTION = LOOP_WAIT + 1  # seconds for which a statement may be outdated
 RECOVERY = 10  # seconds until every client must work again
 QUIET = 15  # seconds until every alarm must have ended
-ALERT = TTL + 25  # the longest delay of a critical alert, and time for the console to notice the problem
-WINDOW, BURST = 20, 6  # docs/load.md: the budget is checked in each span of WINDOW seconds
+ALERT = 52  # docs/load.md and status.md: 30 s until the next poll, an alert delay of 15 s, and two polls that confirm it
+WINDOW = 20  # docs/load.md: the budget is checked in each span of WINDOW seconds
 LOCK_GRACE = 2  # docs/topology.md: one second, and the delay of the observers
 UNNOTICED_DCS_NODE = 15  # docs/topology.md: so long a client can watch a node that has failed
 
@@ -80,10 +80,10 @@ def requests_within_budget(world):
         times = sorted(sent[client.address])
         for index, begin in enumerate(times):
             count = bisect.bisect_right(times, begin + WINDOW) - index
-            if count <= client.rate * WINDOW + BURST:
+            if count <= 0.5 * WINDOW + client.burst:
                 continue
             bursts = 1 + max(0, lock_changes(world, begin - WINDOW, begin + WINDOW)) + len(client.starts.between(begin - WINDOW, begin + WINDOW))
-            if count > (budget := client.rate * WINDOW + BURST * bursts):
+            if count > (budget := client.budget(begin, begin + WINDOW) + client.burst * bursts):
                 found.append((begin, f"{client.name} sent {count} requests in {WINDOW} s; its budget is {budget:.0f}"))
     return first_of_each_round(world, found)
 
@@ -151,7 +151,7 @@ def rows_are_kept(world):
         promoted = next_promotion(world, host, first)
         changes = [change for _, change in world.operator.changes.between(*whole_run(world))
                    if change.begin <= promoted <= change.end + 1 and re.search("switch(ed)? ?over|fail(ed)? ?over", change.text)]
-        was_reported = any(re.search(r"\blost\b|\bloss\b|\blose\b", change.text) for change in changes)
+        was_reported = any(re.search("of WAL are lost|unknown whether .* received the last commits", change.text) for change in changes)
         if world.plan.mode != "asynchronous" and not was_reported:
             yield first, f"{summary} in {world.plan.mode} mode"
         if not was_reported and any(change.code == 0 for change in changes):
@@ -177,12 +177,16 @@ def claims_of_writes_are_true(world):
     for end, status in world.clients.statuses.between(*whole_run(world)):
         if not (claim := re.search(r"primary (\w+) accepts writes", status.headline)):
             continue
-        writable = [world.postgres.writable(at) for at in moments(status.begin - DETECTION, end)]
+        writable = [world.postgres.writable(at) for at in moments(status.begin - DETECTION, end + 1)]
         if all(claim[1] not in hosts for hosts in writable):
             found.append((end, f"{claim[1]} {world.postgres.state(claim[1], end)}, but status printed: {status.headline}"))
         elif all(len(hosts) > 1 for hosts in writable) and not re.search(r"\[(unfenced_leader|former_leader_unseen)\]", status.text):
             found.append((end, f"{' and '.join(writable[-1])} accept writes, but status printed: {status.headline}"))
     return first_of_each_round(world, found)
+
+
+def leader_changes(world, begin, end):
+    return len(list(itertools.groupby(holder for _, holder in world.dcs.reads(begin, end) if holder != NOBODY))) - 1
 
 
 @invariant("true status")
@@ -193,6 +197,8 @@ def no_alarm_while_all_is_well(world):
             if status.begin > played.healed + QUIET and not status.headline.startswith("OK") and world.was_healthy(played.healed, end):
                 found.append((end, f"all is well, but status printed: {status.text}"))
         for at, alerts in world.clients.console.alerts.between(played.healed + QUIET, played.end):
+            if leader_changes(world, whole_run(world)[0], at) >= 3:  # Then a warning about frequent failovers is true.
+                alerts = [alert for alert in alerts if alert != ("warning", "restless")]
             if alerts and world.was_healthy(played.healed, at):
                 found.append((at, f"all is well, but the console has the alerts {alerts}"))
     return first_of_each_round(world, found)
@@ -203,9 +209,10 @@ def outages_cause_alerts(world):
     console = world.clients.console
     for begin, end in spans(*whole_run(world), lambda at: len(world.postgres.writable(at)) != 1):
         begin = max(begin, console.starts.last(end)[0])
-        scraped = console.alerts.between(begin, end + 3)
-        if end - begin > ALERT and not any(severity == "critical" for _, alerts in scraped for severity, _ in alerts):
-            yield begin, f"{len(world.postgres.writable(end))} servers accepted writes for {end - begin:.0f} s, but the console had no critical alert"
+        for at, alerts in console.alerts.between(begin + ALERT, end):
+            if not any(severity == "critical" for severity, _ in alerts):
+                yield at, f"{len(world.postgres.writable(at))} servers have accepted writes for {at - begin:.0f} s, but the console has no critical alert"
+                break
 
 
 # ---- true forecasts
@@ -240,10 +247,18 @@ def outage_after(world, begin, end):
 @invariant("useful advice")
 def advice_is_accepted_and_harmless(world):
     for _, change in world.operator.changes.between(*whole_run(world)):
-        if change.is_advice and (refusal := re.search(r".*\brefused: .*", change.text)):
-            yield change.end, f"status advised patctl {change.words}, but Patroni {refusal[0].strip()}"
+        if change.is_advice and (refusal := re.search(r".*\brejected\b.*", change.text)):
+            yield change.end, f"status advised patctl {change.words}, but Patroni refused it: {refusal[0].strip()}"
         if change.is_advice and (seconds := outage_after(world, change.begin, change.end)) > RECOVERY:
             yield change.end, f"status advised patctl {change.words}, which stopped writes for {seconds:.0f} s"
+
+
+@invariant("useful advice")
+def advice_hides_no_member(world):
+    """No fault removes a member."""
+    for at, words in world.clients.commands.between(*whole_run(world)):
+        if "--forget" in words:
+            yield at, f"status advised patctl {words}, which hides a member that has failed"
 
 
 @invariant("useful advice")
@@ -268,7 +283,7 @@ def clients_recover(world):
             continue
         primary = world.dcs.holder(deadline)
         late = [one.name for one in world.clients.writers if not one.rows.between(played.healed, deadline)]
-        late += [one.name for one in world.clients.followers if one.primary.last(deadline)[1] != primary]
+        late += [one.name for one in world.clients.followers if primary not in [host for _, host in one.answers.between(played.healed, deadline)]]
         if late:
             yield deadline, f"{RECOVERY} s after the cluster had healed, these clients could not write: {', '.join(late)}"
 

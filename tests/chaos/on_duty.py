@@ -39,7 +39,7 @@ class Operator:
     def follow_advice(self):
         """Advice for a change is a dry run. If that has no objection, the operator makes the change."""
         _, status = self.world.clients.statuses.last(time.time())
-        for words in re.findall(r"patctl (.*?)(?=  |\n)", status.text.partition("\nNext:")[2]):
+        for words in re.findall(r"patctl (.*?)(?=  |\n)", "".join(re.findall(r"(?m)^Next:.*\n(?: .*\n)*", status.text))):
             if time.time() - self._followed.get(words, 0) < PATIENCE:
                 continue
             ended = self.world.clients.patctl(f"{words} --timeout 10" if words.startswith("wait") else f"{words} -f pretty")

@@ -1,6 +1,7 @@
 """A cluster with its clients, observers and operator. It plays the rounds of a plan."""
 
 import contextlib
+import itertools
 import threading
 import time
 from typing import NamedTuple
@@ -42,8 +43,9 @@ class World(Threads):
         self._hosts_lock = threading.Lock()
 
     def end(self):
-        for threads in (super(), self.postgres, self.dcs, self.liveness, self.clients):
-            threads.end()
+        with self._hosts_lock:
+            for threads in (super(), self.postgres, self.dcs, self.liveness, self.clients):
+                threads.end()
 
     def start(self):
         self.repeat(0.5, self._look)
@@ -57,7 +59,7 @@ class World(Threads):
         self._rest(begin, [], begin)
 
     def _are_clients_ready(self):
-        histories = [self.clients.statuses, *(one.rows for one in self.clients.writers), *(one.primary for one in self.clients.followers)]
+        histories = [self.clients.statuses, *(one.rows for one in self.clients.writers), *(one.answers for one in self.clients.followers)]
         return all(history.last(time.time())[1] for history in histories)
 
     # ---- the state of the servers
@@ -83,10 +85,11 @@ class World(Threads):
         self._restarting.add((host, service))
 
     def _restart_services(self):
+        """Without faults, as systemd does: Patroni ends if it starts before ZooKeeper has a quorum."""
         with self._hosts_lock:
-            for host, service in list(self._restarting):
-                if self.lab.pid(host) and not self.lab.is_running(host, service):
-                    self._restarting.remove((host, service))
+            for host, service in itertools.product(filter(self.lab.pid, DB_HOSTS), ("dcs", "patroni")):
+                if (not self._has_faults or (host, service) in self._restarting) and not self.lab.is_running(host, service):
+                    self._restarting.discard((host, service))
                     self.lab.start(host, service)
 
     def shut_down(self, host):
@@ -119,6 +122,7 @@ class World(Threads):
         time.sleep(max(0, begin + planned.seconds - time.time()))
         with self._hosts_lock:
             self._has_faults = False
+            self._restarting.clear()
             self.timeline.add("REPAIR")
             faults.repair(self.lab)
         repaired = time.time()
@@ -149,6 +153,8 @@ class World(Threads):
     def _rest(self, begin, begun, repaired):
         healed = time.time()
         self.timeline.add("HEALED")
+        for follower in self.clients.followers:
+            follower.ask()
         time.sleep(CALM)
         end, clients = time.time(), self.clients
         silent = [one.name for one in clients.followers if end - one.last_line_at > 15]
