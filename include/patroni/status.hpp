@@ -159,6 +159,8 @@ struct SyncSummary {
     /// nullopt if it is unknown. A local configuration, a role or a session can override that
     /// setting unseen.
     std::optional<bool> commits_wait = {};
+    /// True if commits wait for a standby that does not respond or does not report streaming.
+    bool may_block_commits = false;
 };
 
 /// The status of one cluster, identified by scope and system identifier. Two clusters with the same

@@ -310,6 +310,9 @@ private:
         add(find_schedule_problems);
         if (status_.leader() != nullptr) {
             add(find_sync_problems);
+            if (waits_for_unconfirmed_standby(status_)) {
+                status_.sync->may_block_commits = true;
+            }
             add(find_candidate_problems);
             add(find_config_problems);
             add(find_slot_problems);

@@ -1,6 +1,5 @@
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
-#include "topology/analysis/cluster_problems.hpp"
 
 #include <algorithm>
 
@@ -14,8 +13,8 @@ std::string writes_part(const ClusterStatus& cluster) {
     if (std::ranges::count(cluster.problems, "writes_wait", &patroni::ClusterProblem::kind) > 0) {
         return ", but commits are blocked";
     }
-    return patroni::topology::may_block_commits(cluster) ? ", but commits may be blocked"
-                                                         : " accepts writes";
+    return cluster.sync && cluster.sync->may_block_commits ? ", but commits may be blocked"
+                                                           : " accepts writes";
 }
 
 /// A split brain comes first.

@@ -140,7 +140,7 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
              "on the primary only"}};
 }
 
-bool may_block_commits(const ClusterStatus& cluster) {
+bool waits_for_unconfirmed_standby(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
     return primary != nullptr && cluster.sync && cluster.sync->commits_wait != false &&
            std::ranges::count(cluster.problems, "not_synchronous", &ClusterProblem::kind) > 0 &&
