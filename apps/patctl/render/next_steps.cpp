@@ -116,11 +116,11 @@ private:
 
     bool is_paused() const { return cluster_.paused == true; }
 
-    /// Patroni starts a stopped PostgreSQL itself, unless it has failed or the cluster is paused.
+    /// Unless the cluster is paused, Patroni tries a start in each HA loop, even after a failed
+    /// one. It refuses a restart in the meantime.
     bool needs_restart(const MemberHealth& member) const {
-        return member.has_reason("not_running") && !is_starting(member) &&
-               !starts_as_second_primary(cluster_, member) &&
-               (is_paused() || member.state.find("failed") != std::string::npos);
+        return is_paused() && member.has_reason("not_running") && !is_starting(member) &&
+               !starts_as_second_primary(cluster_, member);
     }
 
     bool has_former_leader() const {

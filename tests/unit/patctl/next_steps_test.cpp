@@ -32,13 +32,25 @@ TEST(NextSteps, FitTheProblem) {
     EXPECT_EQ(next_for({"not_running", "pg2", ""}), next + "doctor --etcd3 h batman\n")
         << "Patroni starts it again by itself";
     EXPECT_EQ(next_for({"not_running", "pg 2", ""}, true, "start failed"),
-              next + "restart --etcd3 h batman 'pg 2' --dry-run\n");
+              next + "doctor --etcd3 h batman\n")
+        << "Patroni tries again, and refuses a restart";
     EXPECT_EQ(next_for({"lagging", "pg2", ""}), next + "doctor --etcd3 h batman\n");
     EXPECT_EQ(next_for({"no_answer", "pg2", ""}, false),
               next + "status --etcd3 h -v    patctl discover --etcd3 h\n");
     EXPECT_EQ(next_for({"lagging", "pg2", ""}, true, "stopped", " --members a,b"),
               next + "doctor --members a,b batman\n");
     EXPECT_EQ(next_for({"store_silent", "", ""}), "Next:  patctl doctor --etcd3 h\n");
+}
+
+TEST(NextSteps, StartAStoppedMemberOfAPausedCluster) {
+    auto stopped = healthy("pg 2", 2, Role::replica);
+    stopped.state = "start failed";
+    stopped.reasons = {"not_running"};
+    auto status = cluster(Verdict::degraded, {healthy("pg1", 1, Role::primary), stopped});
+    status.problems = {{"not_running", "pg 2", ""}};
+    status.paused = true;
+    EXPECT_EQ(::patctl::render::next_steps(status, true, {}),
+              "Next:  patctl restart batman 'pg 2' --dry-run\n");
 }
 
 TEST(NextSteps, WaitForAnAutomaticFailover) {
