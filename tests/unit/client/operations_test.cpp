@@ -482,6 +482,7 @@ protected:
 
     Operations operations() const { return Operations{seeds_of(sim)}; }
 
+    IdleClock clock;
     Simulator sim;
 };
 
