@@ -69,16 +69,16 @@ constexpr seconds k_max_paused_hold{10};
 
 /// Of a possible primary whose Patroni does not respond. Replicas are no evidence: they report
 /// `streaming` for a minute after the host of their primary has failed. In maintenance mode,
-/// Patroni is often stopped on purpose, so a refused connection is enough.
+/// Patroni is often stopped on purpose, so a refused REST connection is enough, unless the port of
+/// PostgreSQL is known to be closed too.
 bool has_sign_of_life(const ClusterStatus& cluster) {
     return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
         if (parse_role(member.role_reported) == Role::replica && !member.may_have_led &&
             member.holds_lock != true) {
             return false;
         }
-        const bool has_refused = member.postgres_listens == false ||
-                                 (member.error && member.error->kind == ErrorKind::connect_refused);
-        return member.postgres_listens == true || (cluster.paused == true && has_refused);
+        const bool has_refused = member.error && member.error->kind == ErrorKind::connect_refused;
+        return member.postgres_listens.value_or(cluster.paused == true && has_refused);
     });
 }
 
