@@ -36,6 +36,11 @@ bool is_renamed(const MemberHealth& member, const ClusterStatus& cluster) {
     });
 }
 
+/// The primary, or the member that is being promoted.
+const std::optional<std::string>& successor(const ClusterStatus& cluster) {
+    return cluster.primary ? cluster.primary : cluster.lock_holder;
+}
+
 ClusterProblem make_problem(const MemberHealth& member, const ClusterStatus& cluster,
                             const std::string& other_server) {
     const std::string where = member.postgres         ? " at " + member.postgres->text()
@@ -43,7 +48,7 @@ ClusterProblem make_problem(const MemberHealth& member, const ClusterStatus& clu
                                                       : std::string();
     std::string message =
         "may have been the primary " +
-        (cluster.primary ? "before " + *cluster.primary : std::string("last")) +
+        (successor(cluster) ? "before " + *successor(cluster) : std::string("last")) +
         (member.postgres_listens == true
              ? ", and its PostgreSQL still accepts connections" + where
              : ", and this host cannot tell whether its PostgreSQL is running" + where) +
@@ -65,9 +70,7 @@ ClusterProblem make_problem(const MemberHealth& member, const ClusterStatus& clu
 /// A stopped server or a standby accepts no writes, even if it was the leader.
 Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView& /*published*/) {
     const bool has_primary = cluster.primary.has_value();
-    const bool has_no_leader = !has_primary && !cluster.standby_leader && !cluster.lock_holder &&
-                               cluster.primaries_seen.empty();
-    if (!has_primary && !has_no_leader) {
+    if (!has_primary && (cluster.standby_leader || !cluster.primaries_seen.empty())) {
         return {};
     }
     Problems problems;
@@ -76,9 +79,9 @@ Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView
         const bool was_published_as_primary = has_primary && member.role != Role::gone &&
                                               member.role_source == FactSource::dcs &&
                                               parse_role(member.role_reported) == Role::primary;
-        if (!(member.may_have_led || was_published_as_primary) || cluster.is_led_by(member.name) ||
-            member.postgres_listens == false || member.state == "stopped" ||
-            is_renamed(member, cluster)) {
+        if (!(member.may_have_led || was_published_as_primary) ||
+            successor(cluster) == member.name || member.postgres_listens == false ||
+            member.state == "stopped" || is_renamed(member, cluster)) {
             continue;
         }
         const NamedConnections connections = find_connections(member, cluster);

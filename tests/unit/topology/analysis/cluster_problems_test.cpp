@@ -251,6 +251,12 @@ TEST(FencingProblems, LastLeaderMayAcceptWritesWithoutLeader) {
     picture.answers("r", replica_at(1000, 1000)).store(cluster);
     EXPECT_THAT(message_of(picture.only(), "former_leader_unseen"),
                 HasSubstr("may have been the primary last"));
+
+    cluster_in(picture).leader = "r";
+    cluster_in(picture).gone.front().postgres_listens = true;
+    EXPECT_THAT(message_of(picture.only(), "unfenced_leader"),
+                HasSubstr("may have been the primary before r"))
+        << "the alert must not pause while r is being promoted";
 }
 
 TEST(FencingProblems, PausedPrimaryWithoutPatroniIsAWarning) {
@@ -282,7 +288,7 @@ TEST(FencingProblems, PausedPrimaryWithoutPatroniIsAWarning) {
     picture.observations[0].answer->server_version = 150000;
     EXPECT_EQ(severity(true, true), Severity::critical) << "nobody streams from it";
     picture.observations[0].answer->replication_state = "streaming";
-    EXPECT_EQ(severity(true, false), Severity::warning);
+    EXPECT_EQ(severity(true, false), Severity::critical) << "its host may have restarted";
     picture.observations.back().answer = Error{.kind = ErrorKind::timeout};
     EXPECT_EQ(severity(true, std::nullopt), Severity::critical) << "its host may have lost power";
 }
