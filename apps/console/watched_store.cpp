@@ -231,9 +231,12 @@ void WatchedStore::set_error(std::optional<Error> error) {
         outage_timer_.stop();
         publish_outage();
     } else if (!had_error) {
-        outage_since_ = patroni::wall_now();
+        const auto previous = std::exchange(outage_since_, patroni::wall_now());
         outage_timer_.start(k_outage_delay, [this] { publish_outage(); });
-        poll_all();  // The DCS may have failed together with the hosts of primaries.
+        // The DCS may have failed together with the hosts of primaries.
+        if (outage_since_ - previous >= k_problem_poll_interval) {
+            poll_all();
+        }
     }
 }
 

@@ -162,6 +162,17 @@ TEST_F(ConsoleFleet, ReportsAStoreOutageAsOneProblem) {
     EXPECT_TRUE(fleet_.events().all().front().ended);
 }
 
+TEST_F(ConsoleFleet, QueriesTheMembersAsSoonAsTheDcsFails) {
+    sim_.add_cluster({.scope = "one", .members = {"a1"}});
+    watch();
+    const WatchedStore& store = *fleet_.stores().front();
+    sim_.fault_etcd(patroni::Fault::refuse());
+    sim_.kill("a1");
+    sim_.cut_etcd_watches();
+    ASSERT_TRUE(run_until([&] { return store.counts().responses.contains("connect_refused"); }));
+    EXPECT_FALSE(store.outage()) << "the poll must not wait until the outage is reported";
+}
+
 TEST_F(ConsoleFleet, KeepsAClusterWithoutKeysWhileItsMembersRun) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
     sim_.add_cluster({.scope = "two", .members = {"b1"}});
