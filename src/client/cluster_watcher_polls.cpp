@@ -81,7 +81,7 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
         is_polling_ = false;
         return;
     }
-    source_budget_.spend(std::max<std::size_t>(poll_memory_->further_requests, 1), *polled_at_);
+    source_budget_.spend(std::max<std::size_t>(poll_memory_->overview_requests, 1), *polled_at_);
     if (report) {
         on_report(*report, started_at);
     } else if (!store_) {

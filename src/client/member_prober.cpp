@@ -156,7 +156,7 @@ void MemberProber::probe(const TopologyMember& member, ProbeReason reason) {
         }
         // Without the leader lock, an open port does not prove that the member is
         // writable.
-        if (!seen.answer && !seen.is_hung && reason != ProbeReason::lock_lost) {
+        if (!seen.answer && !seen.is_postgres_hung && reason != ProbeReason::lock_lost) {
             connect(member);
         }
     });
@@ -185,7 +185,7 @@ void MemberProber::measure(const TopologyMember& member) {
     last->second = now;
     budget_.spend(1, now);
     get_status(member, k_response_timeout, [this, member](const topology::Observation& seen) {
-        if (!seen.answer && !seen.is_hung) {
+        if (!seen.answer && !seen.is_postgres_hung) {
             connect(member);
         }
     });

@@ -98,16 +98,18 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
         return Operation([step] { step->cancel(); });
     }
     const auto deadline = access.deadlines.total;
-    *step = check_for_hang(
-        http, *port, port_timeout(deadline), deadline,
-        [&http, api, later_port, access = std::move(access), step,
-         done = std::move(done)](Result<void> checked) mutable {
-            if (checked) {
-                return query(http, api, later_port, std::move(access), step, std::move(done));
-            }
-            const bool is_hung = checked.error().kind == ErrorKind::timeout;
-            done({.answer = std::move(checked).error(), .at = wall_now(), .is_hung = is_hung});
-        });
+    *step = check_for_hang(http, *port, port_timeout(deadline), deadline,
+                           [&http, api, later_port, access = std::move(access), step,
+                            done = std::move(done)](Result<void> checked) mutable {
+                               if (checked) {
+                                   return query(http, api, later_port, std::move(access), step,
+                                                std::move(done));
+                               }
+                               const bool is_hung = checked.error().kind == ErrorKind::timeout;
+                               done({.answer = std::move(checked).error(),
+                                     .at = wall_now(),
+                                     .is_postgres_hung = is_hung});
+                           });
     return Operation([step] { step->cancel(); });
 }
 

@@ -32,7 +32,7 @@ std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
                 member.error->kind != ErrorKind::timeout);
     });
     return std::max<std::size_t>(
-        static_cast<std::size_t>(reached) + further_requests + poll.further_requests, 1);
+        static_cast<std::size_t>(reached) + overview_requests + poll.further_requests, 1);
 }
 
 StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request,
@@ -58,7 +58,7 @@ discovery::Request StatusRound::with_memory(discovery::Request request) const {
 }
 
 void StatusRound::start() {
-    memory_->further_requests = asks_seeds() ? k_seed_requests : 0;
+    memory_->overview_requests = asks_seeds() ? k_seed_requests : 0;
     members_.start(weak_from_this(), [this](std::optional<Error> error) {
         if (error) {
             memory_->listed.reset();
@@ -223,8 +223,8 @@ std::shared_ptr<OverviewQuery> StatusRound::make_query(const std::string& key,
         http_, std::move(chosen), std::move(earlier),
         [self = shared_from_this(), key, members](Result<OverviewRead> read, std::size_t requests) {
             const std::size_t of_seeds = self->asks_seeds() ? k_seed_requests : 0;
-            auto& further = self->memory_->further_requests;
-            further = std::max(further, of_seeds + requests);
+            auto& counted = self->memory_->overview_requests;
+            counted = std::max(counted, of_seeds + requests);
             if (!self->is_cancelled_) {
                 self->on_read(key, members, std::move(read));
             }
@@ -282,7 +282,7 @@ void StatusRound::remember_list() {
     std::erase_if(responses, [](const auto& one) { return one.status == nullptr; });
     const auto& read = schedule("").last();
     const bool has_hung_member =
-        std::ranges::any_of(members_.observations(), &topology::Observation::is_hung);
+        std::ranges::any_of(members_.observations(), &topology::Observation::is_postgres_hung);
     const bool has_seed_responded = std::ranges::any_of(responses, [&](const auto& one) {
         return std::ranges::count(seeds_.endpoints, one.api) > 0;
     });

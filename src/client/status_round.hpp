@@ -29,8 +29,8 @@ struct RoundMemory {
     /// For `api`: the members that a seed has listed, or why a seed that responds cannot list them.
     /// nullopt: the seeds must be asked.
     std::optional<Result<Discovery>> listed = {};
-    /// Of the last round, for one cluster: the requests beside one `GET /patroni` for each member.
-    std::size_t further_requests = 0;
+    /// Of the last round, for one cluster: the requests to the seeds and for `GET /cluster`.
+    std::size_t overview_requests = 0;
     PollMemory poll = {};
 
     /// The cost of the last round for a cluster of its report. A member without a response costs

@@ -130,7 +130,7 @@ private:
     void on_failed(Error error) {
         const bool is_last = index_ + 1 == request_.seeds.endpoints.size();
         // `GET /patroni` waits for a hung PostgreSQL, but `GET /cluster` does not need it.
-        const bool tries_hung_seed = is_last && hung_seed_ && !is_dcs_lost_ && !is_hasty_;
+        const bool tries_hung_seed = is_last && hung_seed_ && !is_dcs_lost_ && !has_short_deadline_;
         if (error.kind == ErrorKind::cancelled || (is_last && !tries_hung_seed)) {
             return fail(std::move(error));
         }
@@ -162,8 +162,9 @@ private:
     Request request_;
     Callback<void(Result<Discovery>)> done_;
     /// A seed that is only slow may have lost its DCS, and the next attempt has more time.
-    bool is_hasty_ = request_.is_repeated &&
-                     request_.deadline - std::chrono::steady_clock::now() < k_min_hang_time;
+    bool has_short_deadline_ =
+        request_.is_repeated &&
+        request_.deadline - std::chrono::steady_clock::now() < k_min_hang_time;
     std::size_t index_ = 0;
     std::optional<std::size_t>
         hung_seed_;  ///< The first one that did not respond to `GET /patroni`.

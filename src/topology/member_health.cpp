@@ -107,7 +107,7 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
     if (record != nullptr) {
         row.pod = record->pod;
     }
-    row.is_postgres_hung = observation.is_hung;
+    row.is_postgres_hung = observation.is_postgres_hung;
     row.postgres_listens = observation.postgres_listens;
     row.postgres_addresses = observation.postgres_addresses;
     if (observation.answer) {

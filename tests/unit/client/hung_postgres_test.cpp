@@ -7,9 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <deque>
 #include <string>
-#include <thread>
 #include <vector>
 
 namespace patroni::testing {
@@ -111,22 +109,13 @@ TEST_F(ClientsOfAHungPostgres, AMemberUrlIsNotQueriedWhenTheOtherMembersFail) {
     EXPECT_THAT(trace, Not(Contains(HasSubstr(url("pg1") + " GET /patroni"))));
 }
 
-TEST_F(ClientsOfAHungPostgres, TenMonitorsLeaveTheFormerPrimaryItsThreads) {
-    std::deque<Monitor> monitors;
-    for (int i = 0; i < 10; ++i) {
-        monitors.emplace_back(dcs()).select({}, 60s);
-    }
+TEST_F(ClientsOfAHungPostgres, AMonitorNeitherQueriesNorSelectsIt) {
     sim_.hang_postgres("pg1");
-    sim_.expire();  // Each of them wants to know whether it is still the primary.
-    for (Monitor& monitor : monitors) {
-        const auto deadline = std::chrono::steady_clock::now() + 60s;
-        while (monitor.topology()->find("pg1") != nullptr &&
-               monitor.topology()->find("pg1")->generation == 1) {
-            ASSERT_LT(std::chrono::steady_clock::now(), deadline);
-            std::this_thread::sleep_for(1ms);
-        }
-    }
-    EXPECT_NO_THROW(Member(url("pg1")).call(CheckLiveness{}, {.timeout = 20s}));
+    const auto before = sim_.traffic("pg1").requests;
+    Monitor monitor(dcs());
+    monitor.select({.target = Selector::Target::replica}, 60s);  // Now it knows the cluster.
+    EXPECT_THROW(monitor.select({}, 1500ms), Failure);
+    EXPECT_EQ(sim_.traffic("pg1").requests, before);
 }
 
 }  // namespace
