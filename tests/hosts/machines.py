@@ -84,7 +84,8 @@ class Machines:
             raise parts.Missing("no nft on PATH (scripts/install-dependencies full installs it)")
         self._make_empty_folder()
         self.state = {"pids": {}, "path": [PROGRAMS, *map(str, path), "/usr/sbin:/usr/bin:/sbin:/bin"]}
-        call("cp", "--recursive", *programs, self.folder / "bin")  # Copies, so that a build does not change a running test.
+        for program in programs:  # Copies, so that a build does not change a running test.
+            call("cp", "--recursive", program, self.folder / "bin")
         self._hold("switch", "unshare", "--net")
         self._on_switch(f"""
             ip link set lo up; ip link add br0 type bridge; ip address add {SWITCH_ADDRESS}/24 dev br0; ip link set br0 up
@@ -196,7 +197,7 @@ class Machines:
 
     def must(self, host, script, user="postgres", input=""):
         """Returns the output of a script that must succeed."""
-        return call(*self.command(host, "set -e\n" + script, user), input=input).strip()
+        return call(*self.command(host, "set -e\n" + script, user), input=input, timeout=400).strip()
 
     def write(self, host, path, text, mode="600"):
         self.must(host, f"cat > {path}; chown postgres: {path}; chmod {mode} {path}", "root", text)

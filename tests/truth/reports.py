@@ -107,7 +107,7 @@ class Reports(Threads):
         """`patctl dsn` ends with 1 if there is no primary. Its message mentions a member that did not respond or may still be the primary."""
         done = self._run("dsn", self.dcs, self.scope, "--cacert", CA)
         if done.returncode:
-            is_certain = done.returncode == 1 and not re.search(" may |status is unknown| no answer|does not answer|not responding|cannot be read", done.stderr)
+            is_certain = done.returncode == 1 and not re.search(" may |status is unknown| no answer|does not answer|not responding|not responded yet|cannot be read", done.stderr)
             return "no_leader" if is_certain else "unknown", [done.stderr.strip()]
         address = dict(word.split("=") for word in done.stdout.split())
         return "ok", [], [("routed to", address["host"].removesuffix(f".{DOMAIN}"), "")]

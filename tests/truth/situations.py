@@ -89,12 +89,8 @@ def host_is_patched(testbed):
 @situation()
 def patroni_hangs(testbed):
     """PostgreSQL continues, so two primaries accept writes for some time."""
-    lab = testbed.lab
-    leader = lab.primary()
-    with testbed.without_url(leader):
-        lab.signal(leader, "patroni", "STOP")
+    with testbed.hung_patroni(testbed.lab.primary()):
         time.sleep(50)
-        lab.signal(leader, "patroni", "CONT")
 
 
 @situation()
@@ -114,12 +110,10 @@ def machine_hangs(testbed):
     """All processes of the primary are stopped. Its ports accept connections and do not respond."""
     lab = testbed.lab
     leader = lab.primary()
-    with testbed.without_url(leader):
-        lab.signal(leader, "patroni", "STOP")
+    with testbed.hung_patroni(leader):
         lab.signal_postgres(leader, "STOP")
         time.sleep(50)
         lab.signal_postgres(leader, "CONT")
-        lab.signal(leader, "patroni", "CONT")
 
 
 @situation()

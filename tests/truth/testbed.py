@@ -49,7 +49,8 @@ class Testbed(contextlib.ExitStack):
         else:
             self.lab, self._timeline = SingleEtcdLab(folder, SingleEtcdSetup(postgres, version, dynamic=DYNAMIC)), Timeline
         self.upstream = self.lab.upstream if is_standby_cluster else None
-        self.excluded = None  # The programs do not get the URL of this member.
+        self.hung = None  # The programs do not get the URL of this member.
+        self.lock_expiry = (0, 0)  # (earliest, latest time) at which a hung leader has no lock and no successor
         # Without its upstream, a standby cluster is degraded. That needs no alert, but it must be reported.
         self.calm = {"ok"} if self.upstream else {"ok", "degraded"}
         self.observer = self.reports = None
@@ -67,14 +68,16 @@ class Testbed(contextlib.ExitStack):
 
     def usable_members(self):
         """Returns the members whose URL the programs may use."""
-        return [member for member in self.lab.members if self.lab.is_running(member, "patroni") and member != self.excluded]
+        return [member for member in self.lab.members if self.lab.is_running(member, "patroni") and member != self.hung]
 
     @contextlib.contextmanager
-    def without_url(self, member):
-        """Within the context the programs do not use the URL of this member."""
-        self.excluded = member
+    def hung_patroni(self, leader):
+        """Within the context its Patroni is stopped, and the programs do not use its URL."""
+        self.hung, self.lock_expiry = leader, (time.time() + TTL - LOOP_WAIT - 1, time.time() + ALERT)
+        self.lab.signal(leader, "patroni", "STOP")
         yield
-        self.excluded = None
+        self.lab.signal(leader, "patroni", "CONT")
+        self.hung = None
 
     def patch(self, **settings):
         """Changes the dynamic configuration, even if there is no primary."""
@@ -162,6 +165,8 @@ class Testbed(contextlib.ExitStack):
             for count, leaders in ({0: "no leader"} if sees_one else {0: "no leader", 2: "more than one leader"}).items():
                 if self.observer.had_leaders(count, since, until):
                     yield "missed", f"{leaders}, reported: {summary}"
+        elif self.lock_expiry[0] <= report.at <= self.lock_expiry[1]:
+            pass  # A primary without the leader lock deserves an alarm. Patroni 3.3 needs 4 s to promote another member.
         elif (report.critical or report.verdict != "degraded") and self.observer.had_constant_leader(long_ago, report.at + 3):
             yield "false alarm", f"one leader, reported: {summary}"
         for kind, member, detail in report.claims:
