@@ -106,6 +106,19 @@ std::optional<std::string> unless(bool holds) {
     return holds ? std::nullopt : std::optional<std::string>("");
 }
 
+/// A standby that this host cannot reach is no reason to wait, because that may never change.
+bool has_writable_primary(const ClusterStatus& cluster) {
+    const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
+    if (primary == nullptr || primary->has_reason("without_lock") ||
+        std::ranges::count(cluster.problems, "writes_wait", &patroni::ClusterProblem::kind) > 0) {
+        return false;
+    }
+    const bool is_standby_unreachable =
+        !primary->replication.empty() &&
+        std::ranges::any_of(cluster.members, [](const auto& one) { return one.error.has_value(); });
+    return !cluster.sync || !cluster.sync->may_block_commits || is_standby_unreachable;
+}
+
 Missing condition(const std::string& awaited, ClusterChanger& changer, const std::string& name) {
     if (awaited == "ok") {
         return [](const ClusterStatus& cluster) {
@@ -120,11 +133,7 @@ Missing condition(const std::string& awaited, ClusterChanger& changer, const std
             return missing_state(cluster, state);
         };
     }
-    return [](const ClusterStatus& cluster) {
-        return unless(cluster.primary.has_value() &&
-                      std::ranges::count(cluster.problems, "writes_wait",
-                                         &patroni::ClusterProblem::kind) == 0);
-    };
+    return [](const ClusterStatus& cluster) { return unless(has_writable_primary(cluster)); };
 }
 
 }  // namespace

@@ -109,8 +109,9 @@ struct MemberHealth {
     /// standby with all WAL, and commits wait for it (`SyncSummary::commits_wait`).
     bool takes_over_without_loss = false;
     /// True if this synchronous standby reports `streaming`, but has received nothing for a second
-    /// although the primary has more WAL. Its connection is probably broken.
-    bool is_stalled = false;
+    /// although the primary has more WAL. Its connection is probably broken. nullopt if it lacks
+    /// WAL, and the check could not be completed in time.
+    std::optional<bool> is_stalled = false;
     /// True if its PostgreSQL accepts connections but does not respond. Patroni was not queried
     /// then, because the request would block its REST API. False if that was not checked.
     bool is_postgres_hung = false;
@@ -159,7 +160,7 @@ struct SyncSummary {
     /// nullopt if it is unknown. A local configuration, a role or a session can override that
     /// setting unseen.
     std::optional<bool> commits_wait = {};
-    /// True if commits wait for a standby that does not respond or does not report streaming.
+    /// True if commits wait for a standby that is not known to receive WAL.
     bool may_block_commits = false;
 };
 

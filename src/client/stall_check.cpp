@@ -14,9 +14,10 @@
 namespace patroni {
 namespace {
 
+using std::chrono::milliseconds;
 using topology::Observation;
 
-constexpr std::chrono::seconds k_stall_time{1};
+constexpr milliseconds k_stall_time{1000};
 
 bool waits_for(const MemberStatus& primary, const std::string& standby) {
     return std::ranges::any_of(primary.replication, [&](const ReplicationConnection& connection) {
@@ -61,23 +62,28 @@ public:
 private:
     void on_response(std::size_t index, const Result<MemberStatus>& response) {
         Observation& first = observations_[index];
-        if (response && response->received_location == first.answer->received_location) {
-            first.is_stalled = has_waited_;
+        first.is_stalled = std::nullopt;
+        if (response && response->received_location != first.answer->received_location) {
+            first.is_stalled = false;
+        } else if (response && waited_ >= k_stall_time) {
+            first.is_stalled = true;
+        } else if (response) {
             unchanged_.push_back(index);
         }
         if (--pending_ > 0) {
             return;
         }
-        const bool has_time =
-            std::chrono::steady_clock::now() + k_stall_time < access_.deadlines.total;
-        if (unchanged_.empty() || has_waited_ || is_cancelled_ || !has_time) {
+        // With less time, a working standby can still show its progress.
+        const auto left = access_.deadlines.total - std::chrono::steady_clock::now();
+        const auto delay = std::min(k_stall_time, std::chrono::floor<milliseconds>(left * 3 / 4));
+        if (unchanged_.empty() || waited_.count() > 0 || is_cancelled_ || delay.count() <= 0) {
             return done_(requests_);
         }
-        operations_.push_back(http_.wait(k_stall_time, [self = shared_from_this()] {
+        operations_.push_back(http_.wait(delay, [self = shared_from_this(), delay] {
             if (self->is_cancelled_) {
                 return self->done_(self->requests_);
             }
-            self->has_waited_ = true;
+            self->waited_ = delay;
             self->query(std::exchange(self->unchanged_, {}));
         }));
     }
@@ -91,7 +97,7 @@ private:
     std::vector<std::size_t> unchanged_;
     std::size_t pending_ = 0;
     std::size_t requests_ = 0;
-    bool has_waited_ = false;
+    milliseconds waited_{0};
     bool is_cancelled_ = false;
 };
 

@@ -23,7 +23,7 @@ std::vector<std::size_t> standbys_behind(const std::vector<DiscoveredMember>& me
 ///
 /// Queries each of `behind`, which is not empty, again, and once more a second later if it has
 /// received nothing. Then sets `Observation::is_stalled`, and calls `done` with the number of
-/// requests. The deadline of `access` can end the check without a result. Both vectors must live
+/// requests. The deadline of `access` can leave the result unknown. Both vectors must live
 /// until then.
 Operation check_for_stalls(transport::HttpClient& http, rest::MemberAccess access,
                            const std::vector<DiscoveredMember>& members,

@@ -23,8 +23,8 @@ struct Observation {
     std::vector<std::string> postgres_addresses = {};
     /// Set by `assign_responses` if another member responded at its address.
     std::optional<Error> mismatch = {};
-    bool is_postgres_hung = false;  ///< Then Patroni was not queried.
-    bool is_stalled = false;        ///< See `MemberHealth::is_stalled`.
+    bool is_postgres_hung = false;           ///< Then Patroni was not queried.
+    std::optional<bool> is_stalled = false;  ///< See `MemberHealth::is_stalled`.
 };
 
 /// The members of one cluster. Two clusters can have the same scope by mistake; their system

@@ -39,6 +39,10 @@ WallTime ProblemAges::update(ClusterProblem& problem, const std::string& cluster
     // The longest delay of all its kinds: a failover waits until the leader lock expires.
     sighting.hold = problem.hold = std::max(problem.hold, sighting.hold);
     problem.lasted = std::chrono::duration_cast<std::chrono::seconds>(now_ - sighting.first);
+    // Patroni would have acquired the lock or demoted the member by now.
+    if (problem.kind == "without_lock" && !problem.is_pending()) {
+        problem.severity = Severity::critical;
+    }
     return sighting.first;
 }
 

@@ -27,6 +27,8 @@ struct Standbys {
     /// PostgreSQL lists a hung standby as healthy until wal_sender_timeout. If the member itself
     /// does not stream, the connection belongs to a standby of the same name in another cluster.
     std::vector<std::string> unconfirmed;
+    /// Patroni has chosen them, but they are not connected. Commits wait until its next HA loop.
+    std::vector<std::string> disconnected;
 
     std::size_t count() const { return working.size() + stalled.size() + unconfirmed.size(); }
 };
@@ -41,14 +43,18 @@ Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary
                        equals_ignoring_case(name, standby.application_name);
             });
         if (!is_listed) {
+            if (cluster.sync->leader == primary.name) {
+                found.disconnected.push_back(name);
+            }
             continue;
         }
         const auto member = std::ranges::find_if(cluster.members, [&](const MemberHealth& one) {
             return one.role_source == FactSource::live && equals_ignoring_case(one.name, name);
         });
-        if (member != cluster.members.end() && member->is_stalled) {
+        if (member != cluster.members.end() && member->is_stalled == true) {
             found.stalled.push_back(member->name);
-        } else if (member != cluster.members.end() && !member->has_reason("not_streaming")) {
+        } else if (member != cluster.members.end() && member->is_stalled == false &&
+                   !member->has_reason("not_streaming")) {
             found.working.push_back(member->name);
         } else {
             found.unconfirmed.push_back(name);
@@ -121,7 +127,7 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     if (standbys.working.size() < needed) {
         return {{"not_synchronous", "",
                  "the synchronous standby " + standbys.unconfirmed.front() +
-                     " does not respond or is not streaming. If it is hung, commits are blocked"}};
+                     " is not known to receive WAL. If it is hung, commits are blocked"}};
     }
     if (!standbys.working.empty()) {
         return {};
@@ -131,6 +137,12 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
         return {{"writes_wait", "",
                  "commits are blocked: synchronous_mode_strict is on, but there is no synchronous "
                  "standby"}};
+    }
+    if (commits_wait && !standbys.disconnected.empty()) {
+        return {{"not_synchronous", "",
+                 "the synchronous standby " + standbys.disconnected.front() +
+                     " is not connected to the primary. Commits are blocked until Patroni replaces "
+                     "it or turns synchronous replication off"}};
     }
     if (cluster.members.size() == 1) {
         return {};
@@ -142,9 +154,12 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
 
 bool waits_for_unconfirmed_standby(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
-    return primary != nullptr && cluster.sync && cluster.sync->commits_wait != false &&
-           std::ranges::count(cluster.problems, "not_synchronous", &ClusterProblem::kind) > 0 &&
-           !find_standbys(cluster, *primary).unconfirmed.empty();
+    if (primary == nullptr || !cluster.sync || cluster.sync->commits_wait == false ||
+        std::ranges::count(cluster.problems, "not_synchronous", &ClusterProblem::kind) == 0) {
+        return false;
+    }
+    const Standbys standbys = find_standbys(cluster, *primary);
+    return !standbys.unconfirmed.empty() || !standbys.disconnected.empty();
 }
 
 Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published) {

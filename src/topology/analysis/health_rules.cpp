@@ -114,8 +114,8 @@ private:
         if (member_.discovered.seen_at) {
             add_reason(
                 "gone",
-                "responds, but its member key has expired: its Patroni cannot reach the DCS, or "
-                "was given another name");
+                "responds, but its member key has expired: its Patroni cannot reach the DCS, "
+                "has a hung HA loop, or was given another name");
         }
         check_state();
         // Patroni 0.90 reports no role while PostgreSQL is stopped.
@@ -216,7 +216,7 @@ private:
             add_reason("not_streaming", member_.replication_state
                                             ? "is in archive recovery, not streaming"
                                             : "is not streaming");
-        } else if (member_.is_stalled) {
+        } else if (member_.is_stalled == true) {
             add_reason("not_streaming",
                        "reports streaming, but receives no WAL. Check its connection to the "
                        "primary, and its disk");

@@ -56,6 +56,16 @@ TEST_F(BlockedCommits, AreNotRuledOutIfTheSynchronousStandbyDoesNotRespond) {
     EXPECT_THAT(status(), HasSubstr("primary pg1, but commits may be blocked"));
 }
 
+TEST_F(BlockedCommits, AreNotRuledOutIfTheTimeIsTooShortForTheCheck) {
+    start(SimulatedSync::sync);
+    sim_.stall_replication("pg2");
+    sim_.write(100);
+    const std::string dcs = "etcd3://" + sim_.etcd().text();
+    EXPECT_THAT(patctl({"status", dcs, "-fpretty", "--timeout", "1"}).out,
+                Not(HasSubstr("pg1 accepts writes")));
+    EXPECT_NE(patctl({"wait", dcs, "--for", "primary", "--timeout", "3"}).code, 0);
+}
+
 TEST_F(BlockedCommits, CostNoRequestWhileTheStandbyHasAllWal) {
     start(SimulatedSync::sync);
     sim_.write(100);

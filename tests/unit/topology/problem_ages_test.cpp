@@ -5,6 +5,20 @@
 namespace patroni::testing {
 namespace {
 
+TEST(ProblemAges, APrimaryThatStaysWithoutTheLockIsCritical) {
+    topology::ProblemAges ages;
+    const auto severity_at = [&](int second) {
+        ClusterProblem problem{"without_lock", "pg1", "", Severity::warning,
+                               std::chrono::seconds(30)};
+        ages.begin(WallTime(std::chrono::seconds(second)));
+        ages.update(problem);
+        return problem.severity;
+    };
+    EXPECT_EQ(severity_at(1000), Severity::warning);
+    EXPECT_EQ(severity_at(1029), Severity::warning);
+    EXPECT_EQ(severity_at(1030), Severity::critical);
+}
+
 TEST(ProblemAges, CountFromTheFirstReport) {
     topology::ProblemAges ages;
     const auto lasted_at = [&](int second, bool is_there = true) {

@@ -84,6 +84,15 @@ TEST(SyncProblems, GetClusterShowsWhetherPatroniHasChosenTheStandby) {
     EXPECT_THAT(problems(Role::sync_standby), Not(Contains("not_synchronous")));
 }
 
+TEST(SyncProblems, CommitsWaitForAChosenStandbyThatIsNotConnected) {
+    auto picture = two_members(R"({"synchronous_mode": true})");
+    cluster_in(picture).sync = SyncState{"p", {}, {}};
+    EXPECT_FALSE(picture.only().sync->may_block_commits);
+    cluster_in(picture).sync = SyncState{"p", {"r"}, {}};
+    EXPECT_TRUE(picture.only().sync->may_block_commits);
+    EXPECT_THAT(message_of(picture.only(), "not_synchronous"), HasSubstr("r is not connected"));
+}
+
 TEST(SyncProblems, SingleNode) {
     auto cluster = stored({published("p", Role::primary)}, "p");
     cluster.config = codec::parse_json(R"({"synchronous_mode": true})").value();
