@@ -239,7 +239,7 @@ Texts demoted_primaries(const PlannedChange& change) {
 }
 
 Texts promotion(const PlannedChange& change) {
-    if (change.now.leader() != nullptr) {
+    if (change.now.leader() != nullptr || !change.now.primaries_seen.empty()) {
         return {};
     }
     const MemberHealth* next = change.now.heir();

@@ -387,7 +387,7 @@ std::string stopped_advice(const patroni::ClusterStatus& cluster,
 }
 
 std::string replication_advice(const patroni::MemberHealth& member) {
-    return member.replication_state == "streaming"
+    return member.replication_state == "streaming" && member.is_stalled != true
                ? "It is streaming and may catch up. If the lag grows, its network or disk is too "
                  "slow."
                : "The PostgreSQL log on that host shows the reason. Run patctl doctor there as "

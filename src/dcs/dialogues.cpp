@@ -54,6 +54,11 @@ Refusal conclude(std::vector<Refusal> refusals) {
     Refusal last = refusals.back();
     if (shows_lost_quorum(refusals)) {
         last.error.message += "; the DCS seems to have lost its quorum";
+        if (std::ranges::all_of(refusals, [](const Refusal& refusal) {
+                return refusal.error.kind == ErrorKind::timeout;
+            })) {
+            last.error.message += ", or is too slow for the timeout";
+        }
     }
     refusals.pop_back();
     if (!refusals.empty()) {

@@ -200,7 +200,8 @@ void add_commit_wait(const ClusterFacts& cluster, const ServerFacts& leader,
     findings.push_back(
         {.kind = "commits_wait",
          .cause = "has " + std::to_string(leader.commit_wait.sessions) +
-                  " sessions whose COMMIT waits for a synchronous standby",
+                  (leader.commit_wait.sessions == 1 ? " session" : " sessions") +
+                  " whose COMMIT waits for a synchronous standby",
          .severity = Severity::critical,
          .member = leader.member,
          .evidence = "synchronous_standby_names is " +

@@ -27,7 +27,7 @@ void add_pause(const ClusterFacts& cluster, std::vector<Finding>& findings) {
                                 "restart", render::shell_word(stopped->name) + " --dry-run")});
         return;
     }
-    const bool is_led = status.leader() != nullptr;
+    const bool is_led = status.leader() != nullptr || !status.primaries_seen.empty();
     findings.push_back({.kind = "paused",
                         .cause = "The cluster is paused: Patroni does not fail over",
                         .severity = is_led ? std::nullopt : std::optional(Severity::critical),

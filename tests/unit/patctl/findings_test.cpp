@@ -195,6 +195,9 @@ TEST_F(Findings, APauseIsCriticalWithoutALeader) {
     status.paused = true;
     EXPECT_FALSE(patroni_findings(cluster).at(0).severity);
     status.primary.reset();
+    status.primaries_seen = {"pg1", "pg2"};
+    EXPECT_FALSE(patroni_findings(cluster).at(0).severity) << "both accept writes";
+    status.primaries_seen.clear();
     status.members[0].role = patroni::Role::gone;
     EXPECT_EQ(patroni_findings(cluster).at(0).severity, patroni::Severity::critical);
 }
