@@ -4,7 +4,6 @@ add_library(patroni_serve STATIC ${serve_sources})
 target_include_directories(patroni_serve PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/src")
 target_link_libraries(patroni_serve PUBLIC patroni_whole PRIVATE patroni_compiler patroni_boost)
 
-add_subdirectory(postgres)
 add_subdirectory(patctl)
 add_subdirectory(compat)
 add_subdirectory(console)

@@ -37,6 +37,10 @@ patroni_layer(rest)
 patroni_layer(dcs patroni_boost)
 patroni_layer(discovery)
 patroni_layer(config)
+patroni_layer(postgres)
+# <linux/tcp.h> conflicts with the header of the C library.
+set_source_files_properties(postgres/connection.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+patroni_layer(advice)
 patroni_layer(change)
 patroni_layer(client patroni_boost)
 

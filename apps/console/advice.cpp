@@ -1,5 +1,7 @@
 #include "console/advice.hpp"
 
+#include "advice/cluster_state.hpp"
+#include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "codec/setting_value.hpp"
 #include "console/shapes.hpp"
@@ -27,7 +29,7 @@ bool has_open(const Row& row, std::string_view kind) {
 }
 
 bool has_lost_store(const Row& row) {
-    return std::ranges::any_of(row.cluster->problems(), &patctl::render::is_dcs_loss,
+    return std::ranges::any_of(row.cluster->problems(), &patroni::advice::is_dcs_loss,
                                &TimedProblem::what);
 }
 
@@ -87,7 +89,7 @@ std::string split_brain_advice(const ClusterStatus& status) {
 }
 
 void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member) {
-    using patctl::render::shell_word;
+    using patroni::shell_word;
     if (member.pod) {
         // Another context can have a pod of the same name, so the user must name the right one.
         steps.push_back({"Stop the pod of " + member.name +
@@ -145,7 +147,7 @@ std::string leader_text(const WatchedCluster& cluster) {
                (outage                ? " is running, but commits are blocked."
                 : has("without_lock") ? " is running without the leader lock."
                 : has("not_synchronous") || has("service_address") ||
-                        patctl::render::is_primary_misaddressed(status)
+                        patroni::advice::is_primary_misaddressed(status)
                     ? " is running."
                     : " accepts writes.");
     }
@@ -170,7 +172,7 @@ std::string candidate_text(const WatchedCluster& cluster) {
         return " " + candidate->name + " can take over" +
                (candidate->takes_over_without_loss && !candidate->replays_late()
                     ? " with no data loss."
-                    : "; it " + patctl::render::missing_wal_text(*candidate) + ".");
+                    : "; it " + patroni::advice::missing_wal_text(*candidate) + ".");
     }
     const bool is_unknown = std::ranges::all_of(status.members, [](const MemberHealth& member) {
         return !member.can_take_over.has_value() || patroni::topology::has_tls_error(member);
@@ -181,18 +183,18 @@ std::string candidate_text(const WatchedCluster& cluster) {
 }
 
 std::string critical_advice(const Row& row, const TimedProblem& problem) {
-    if (const MemberHealth* stopped = patctl::render::stopped_leader(row.cluster->status())) {
+    if (const MemberHealth* stopped = patroni::advice::stopped_leader(row.cluster->status())) {
         return "Start PostgreSQL on " + stopped->name +
                ": it has all WAL, and Patroni does not start it while the cluster is paused.";
     }
     if (const MemberHealth* next = best_candidate(row)) {
         return "You can fail over to " + next->name + " manually. It " +
-               patctl::render::missing_wal_text(*next) + ".";
+               patroni::advice::missing_wal_text(*next) + ".";
     }
     if (const MemberHealth* next = best_candidate(row, false)) {
         return next->name + " " + next->obstacle +
                ": Patroni promotes it only without that tag. It " +
-               patctl::render::missing_wal_text(*next) + ".";
+               patroni::advice::missing_wal_text(*next) + ".";
     }
     if (has_lost_store(row) || row.store->is_down()) {
         return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
@@ -252,7 +254,7 @@ std::string advice(const Row& row) {
         return problem->is_open() || is_manual ? critical_advice(row, *problem)
                                                : "Patroni usually recovers from this on its "
                                                  "own. If not, it needs attention in " +
-                                                     patctl::render::duration_text(left) + ".";
+                                                     patroni::duration_text(left) + ".";
     }
     if (status.paused == true) {
         return "The cluster is paused: there is no automatic failover.";
@@ -288,7 +290,7 @@ std::vector<Step> next_steps(const Row& row) {
     }
     if (const MemberHealth* next = best_candidate(row); next != nullptr && !has_failover) {
         steps.push_back(step_of(command_text("failover", row.store->options, row.cluster->name()) +
-                                " --candidate " + shell_word(next->name) + " --dry-run"));
+                                " --candidate " + patroni::shell_word(next->name) + " --dry-run"));
     }
     for (Step& step : steps) {
         if (const auto at = step.command.rfind(" --dry-run"); at != std::string::npos) {

@@ -1,3 +1,4 @@
+#include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "codec/fields.hpp"
@@ -59,7 +60,7 @@ Html member_choices(const Row& row, const ChangeKind& kind, const Change* change
         std::string about = patctl::render::role_text(*one) + ", ";
         about += kind.target == Target::candidate && !*one->can_take_over
                      ? one->obstacle
-                     : patctl::render::missing_wal_text(*one);
+                     : patroni::advice::missing_wal_text(*one);
         add_choice(html, one->name, member_query(one->name), about, is_chosen(one->name),
                    is_possible);
     }

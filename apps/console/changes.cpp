@@ -103,7 +103,7 @@ std::shared_ptr<Change> new_change(const Row& row, const ChangeKind& kind, std::
         announced && kind.can_be_announced && row.cluster->status().paused != true;
     change->leader = row.cluster->published().leader;
     change->planned_at = patroni::wall_now();
-    using patctl::render::shell_word;
+    using patroni::shell_word;
     change->command =
         patctl::render::command_text(kind.command, row.store->options + row.store->login_options,
                                      change->cluster) +
@@ -362,7 +362,7 @@ void Changes::end(Change& change, const PatctlResult& run) {
     change.result = result_text(change.steps);
     if (run.exit_code == patctl::exit_done) {
         const auto notices = notices_of(change.steps);
-        change.result = "after " + patctl::render::duration_text(*change.ended - *change.began) +
+        change.result = "after " + patroni::duration_text(*change.ended - *change.began) +
                         (notices.empty() ? "" : ". " + patroni::joined(notices, ". "));
     } else if (change.result.empty()) {
         change.result = run.last_message();

@@ -1,3 +1,4 @@
+#include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
 #include "console/advice.hpp"
@@ -80,7 +81,7 @@ void add_problem(Html& html, const Row& row, const TimedProblem& problem, bool i
          << "</summary><p>"_html << sentence(problem) << "<br>Since "_html
          << time_text(problem.since) << " UTC. Kind: <code>"_html << kind
          << "</code></p></details><span class=age>"_html
-         << patctl::render::duration_text(patroni::wall_now() - problem.since)
+         << patroni::duration_text(patroni::wall_now() - problem.since)
          << "</span><div class=note>"_html << problem_name(kind)
          << (may_recover(row.cluster->status(), problem) ? "; usually resolves on its own" : "");
     if (is_operator && kind == "gone" && row.cluster->can_forget(member)) {

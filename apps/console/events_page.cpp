@@ -1,3 +1,4 @@
+#include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
 #include "console/event_search.hpp"
@@ -35,8 +36,7 @@ std::string end_text(const Event& event) {
     if (event.kind == k_change) {
         return event.ended ? "" : "in progress";
     }
-    return event.ended ? "lasted " + patctl::render::duration_text(*event.ended - event.at)
-                       : "open";
+    return event.ended ? "lasted " + patroni::duration_text(*event.ended - event.at) : "open";
 }
 
 Html filter_link(const std::string& query, const Html& text) {

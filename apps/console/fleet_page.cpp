@@ -1,3 +1,4 @@
+#include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
 #include "console/fleet_view.hpp"
@@ -97,7 +98,7 @@ Html cluster_map(const StoreLine& store) {
          << (store.outage.empty()
                  ? "live"
                  : "unreachable for " +
-                       patctl::render::duration_text(patroni::wall_now() - store.outage_since))
+                       patroni::duration_text(patroni::wall_now() - store.outage_since))
          << "</span></figcaption><svg viewBox=\"-2 -2 "_html << width << " "_html
          << std::min(i, rows) * k_pitch + 3 << "\" width="_html << width * scale
          << " aria-hidden=true><path class=f-cell d=\""_html << healthy << "\"/>"_html << others
@@ -113,8 +114,7 @@ void add_name(Html& html, const ClusterLine& line, bool has_stores) {
 }
 
 std::string age_text(const ProblemLine* problem) {
-    return problem == nullptr ? ""
-                              : patctl::render::duration_text(patroni::wall_now() - problem->since);
+    return problem == nullptr ? "" : patroni::duration_text(patroni::wall_now() - problem->since);
 }
 
 std::string summary_of(const ProblemLine* problem) {

@@ -1,5 +1,6 @@
 #include "console/fleet_screen.hpp"
 
+#include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
 #include "console/fleet_view.hpp"
@@ -65,8 +66,7 @@ std::string line_of(const ClusterLine& line, std::size_t columns) {
            cell(problem != nullptr ? safe(problem->text) : "",
                 columns > k_others + 20 ? columns - k_others : 20) +
            " " + cell(safe(line.leader_text()), 15) + cell(patctl::render::size_text(line.lag), 9) +
-           (problem != nullptr ? patctl::render::duration_text(patroni::wall_now() - problem->since)
-                               : "");
+           (problem != nullptr ? patroni::duration_text(patroni::wall_now() - problem->since) : "");
 }
 
 /// Overwrites each line instead of clearing the screen, which would flicker.

@@ -1,5 +1,6 @@
 #include "console/lag_history.hpp"
 
+#include "base/text.hpp"
 #include "patctl/render/words.hpp"
 
 #include <algorithm>
@@ -81,7 +82,7 @@ std::string LagHistory::forecast(std::string_view problem) const {
     const double now = samples_.back().*lag;
     const std::chrono::seconds left(static_cast<std::int64_t>(now / -*speed));
     const patroni::WallTime end{std::chrono::seconds(samples_.back().at) + left};
-    return "caught up in " + patctl::render::duration_text(left) +
+    return "caught up in " + patroni::duration_text(left) +
            (left < std::chrono::hours(24) ? ", at " + patroni::to_iso(end).substr(11, 5) + " UTC"
                                           : "");
 }

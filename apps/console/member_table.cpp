@@ -1,3 +1,4 @@
+#include "advice/state_text.hpp"
 #include "base/postgres_version.hpp"
 #include "base/url_encoding.hpp"
 #include "codec/json.hpp"
@@ -21,7 +22,7 @@ void add_chips(Html& html, const MemberHealth& one) {
              << "</span> "_html;
     }
     if (one.pending_restart == true) {
-        html << "<span class=\"chip w\">"_html << patctl::render::pending_restart_text(one)
+        html << "<span class=\"chip w\">"_html << patroni::advice::pending_restart_text(one)
              << "</span> "_html;
     }
     const auto* tags = one.tags.if_object();

@@ -50,7 +50,7 @@ void write_log(const std::string& line) {
 }
 
 std::string api_login_options(const Options& options) {
-    using patctl::render::shell_word;
+    using patroni::shell_word;
     return options.api_user && options.api_password_file
                ? " --api-user " + shell_word(*options.api_user) + " --api-password-file " +
                      shell_word(*options.api_password_file)

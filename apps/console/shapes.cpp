@@ -202,7 +202,7 @@ std::string summary(std::string_view kind, const std::string& member, const std:
         return sentence;
     }
     const std::string message = sentence.substr(member.size() + 2);
-    const std::string time = patctl::render::duration_text(patroni::wall_now() - since);
+    const std::string time = patroni::duration_text(patroni::wall_now() - since);
     const std::string work =
         message.substr(std::min(message.rfind(" (planned work"), message.size()));
     if (kind == "gone" && !message.starts_with("responds")) {

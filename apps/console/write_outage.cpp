@@ -1,5 +1,6 @@
 #include "console/write_outage.hpp"
 
+#include "advice/cluster_state.hpp"
 #include "codec/dynamic_config.hpp"
 #include "console/shapes.hpp"
 #include "patctl/render/next_steps.hpp"
@@ -19,7 +20,7 @@ std::optional<WriteOutage> write_outage(const WatchedCluster& cluster) {
     const patroni::WallTime latest =
         outage.since + loop_wait +
         (status.starting_leader() != nullptr ? status.primary_start_timeout : status.ttl);
-    if (patctl::render::awaits_failover(status) && latest > cluster.checked_at() &&
+    if (patroni::advice::awaits_failover(status) && latest > cluster.checked_at() &&
         std::ranges::count(status.problems, "store_unseen", &patroni::ClusterProblem::kind) == 0) {
         outage.failover_by = latest;
     }

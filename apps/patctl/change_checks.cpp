@@ -1,7 +1,9 @@
 #include "patctl/change_checks.hpp"
 
+#include "advice/candidate_choice.hpp"
+#include "advice/cluster_state.hpp"
+#include "advice/state_text.hpp"
 #include "base/text.hpp"
-#include "patctl/candidate_choice.hpp"
 #include "patctl/render/change.hpp"
 #include "patctl/render/words.hpp"
 
@@ -33,7 +35,8 @@ struct MemberCheck {
 };
 
 std::string unresponsive_member(const PlannedChange&, const MemberHealth& member) {
-    return is_responding(member) ? "" : in_quotes(member.name) + " is not responding";
+    return patroni::advice::is_responding(member) ? ""
+                                                  : in_quotes(member.name) + " is not responding";
 }
 
 std::string late_reinit(const PlannedChange& change, const MemberHealth& member) {
@@ -70,7 +73,7 @@ std::string reinit_without_stream(const PlannedChange&, const MemberHealth& memb
 }
 
 std::string second_primary(const PlannedChange& change, const MemberHealth& member) {
-    return !render::starts_as_second_primary(change.now, member)
+    return !patroni::advice::starts_as_second_primary(change.now, member)
                ? ""
                : in_quotes(member.name) +
                      " was the primary, and would start as a second primary while the cluster is "
@@ -101,7 +104,8 @@ Texts slow_shutdown(const PlannedChange& change) {
     const bool is_leader_restarted = std::ranges::any_of(
         change.plan.requests,
         [&](const auto& request) { return change.now.is_led_by(request.member); });
-    if (!is_leader_restarted || std::ranges::all_of(change.now.members, &is_responding)) {
+    if (!is_leader_restarted ||
+        std::ranges::all_of(change.now.members, &patroni::advice::is_responding)) {
         return {};
     }
     return {
@@ -128,7 +132,7 @@ const MemberHealth* candidate_of(const PlannedChange& change) {
 }
 
 Texts unreachable_dcs(const PlannedChange& change) {
-    return std::ranges::any_of(change.now.problems, &render::is_dcs_loss)
+    return std::ranges::any_of(change.now.problems, &patroni::advice::is_dcs_loss)
                ? Texts{render::safe(change.now.succession)}
                : Texts();
 }
@@ -138,14 +142,14 @@ Texts unreachable_dcs(const PlannedChange& change) {
 bool is_out_of_reach(const ClusterStatus& now) {
     const MemberHealth* holder = now.lock_holder ? now.find(*now.lock_holder) : nullptr;
     return holder != nullptr && holder->pod && holder->pod->state == "Running" &&
-           std::ranges::none_of(now.members, &is_responding);
+           std::ranges::none_of(now.members, &patroni::advice::is_responding);
 }
 
 Texts missing_leader(const PlannedChange& change) {
     if (is_out_of_reach(change.now)) {
         return {};
     }
-    const auto leader = check_leader(change.now);
+    const auto leader = patroni::advice::check_leader(change.now);
     return leader || !is_immediate_switchover(change) ? Texts() : Texts{leader.error().message};
 }
 
@@ -164,12 +168,12 @@ Texts candidate_without_stream(const PlannedChange& change) {
         change.await_streaming(candidate)) {
         return {};
     }
-    const auto other = choose_candidate(change.now, &is_eligible);
+    const auto other = patroni::advice::choose_candidate(change.now, &is_eligible);
     return {in_quotes(next->name) +
             " is not streaming from the leader, so a switchover could lose data: it " +
-            render::missing_wal_text(*next) +
+            patroni::advice::missing_wal_text(*next) +
             (other ? ". Use another candidate:  " + change.command_line("switchover") +
-                         " --candidate " + render::shell_word(other->name)
+                         " --candidate " + patroni::shell_word(other->name)
                    : ". Find the cause first:  " + change.command_line("doctor"))};
 }
 
@@ -179,7 +183,7 @@ Texts ineligible_candidate(const PlannedChange& change) {
     if (candidate != nullptr && candidate->pod && candidate->pod->state == "Terminating") {
         return {"the pod of " + in_quotes(candidate->name) + " is being deleted"};
     }
-    if (candidate != nullptr && !is_responding(*candidate)) {
+    if (candidate != nullptr && !patroni::advice::is_responding(*candidate)) {
         return {in_quotes(candidate->name) +
                 " does not respond to this host; Patroni may still reach it"};
     }
@@ -193,28 +197,29 @@ Texts ineligible_candidate(const PlannedChange& change) {
                             : candidate != nullptr ? !candidate->takes_switchover
                                                    : !now.takes_switchover;
     return now.leader() != nullptr && !change.plan.leader_request->scheduled_at && is_refused
-               ? Texts{"Patroni will refuse it: " + render::ineligible_reasons(now, candidate)}
+               ? Texts{"Patroni will refuse it: " +
+                       patroni::advice::ineligible_reasons(now, candidate)}
                : Texts();
 }
 
 /// Prefers the candidate of the failover.
 Texts possible_switchover(const PlannedChange& change) {
     const ClusterStatus& now = change.now;
-    if (now.leader() == nullptr || !check_leader(now)) {
+    if (now.leader() == nullptr || !patroni::advice::check_leader(now)) {
         return {};
     }
-    auto next = choose_candidate(now, [&](const MemberHealth& member) {
+    auto next = patroni::advice::choose_candidate(now, [&](const MemberHealth& member) {
         return member.name == change.plan.leader_request->candidate && is_eligible(member);
     });
-    next = next ? next : choose_candidate(now, is_eligible);
+    next = next ? next : patroni::advice::choose_candidate(now, is_eligible);
     return next ? Texts{in_quotes(now.leader()->name) + " is running. A switchover to " +
                         in_quotes(next->name) + " is the safer way to replace it"}
                 : Texts();
 }
 
 Texts old_primaries(const PlannedChange& change) {
-    Texts texts = render::fencing_lines(change.now);
-    if (std::string line = render::starting_line(change.now); !line.empty()) {
+    Texts texts = patroni::advice::fencing_lines(change.now);
+    if (std::string line = patroni::advice::starting_line(change.now); !line.empty()) {
         texts.insert(texts.begin(), std::move(line));
     }
     if (change.now.primaries_seen.size() > 1) {
@@ -254,7 +259,7 @@ Texts unmanaged_primaries(const PlannedChange& change) {
     Texts texts;
     for (const MemberHealth& member : change.now.members) {
         if (change.now.leader() == nullptr && member.postgres_listens == true &&
-            !is_responding(member)) {
+            !patroni::advice::is_responding(member)) {
             texts.push_back(in_quotes(member.name) +
                             " may still accept writes while its Patroni is stopped. Patroni will "
                             "promote another member, and these writes are lost. Start its Patroni "
@@ -266,7 +271,7 @@ Texts unmanaged_primaries(const PlannedChange& change) {
 
 /// Pods keep the keys of stopped members, so only a response shows that the cluster is running.
 Texts running_members(const PlannedChange& change) {
-    const auto member = std::ranges::find_if(change.now.members, &is_responding);
+    const auto member = std::ranges::find_if(change.now.members, &patroni::advice::is_responding);
     return member != change.now.members.end()
                ? Texts{"the cluster is running: " + in_quotes(member->name) +
                        " responds. Stop Patroni on its members first, or delete the keys anyway: "
@@ -350,7 +355,7 @@ void add_replay_risks(const OperationPlan& plan, const ClusterStatus& now,
         const bool is_eligible =
             candidate ? member.name == *candidate : member.can_take_over == true;
         if (is_eligible && member.replays_late()) {
-            risks.push_back(render::late_replay_line(member));
+            risks.push_back(patroni::advice::late_replay_line(member));
         }
     }
 }
@@ -362,7 +367,7 @@ void add_clock_risk(const MemberHealth* member, const std::string& what,
                                        : std::chrono::seconds(0);
     if (lag.count() != 0) {
         risks.push_back("the clock of " + in_quotes(member->name) + " is " +
-                        render::duration_text(std::chrono::abs(lag)) +
+                        patroni::duration_text(std::chrono::abs(lag)) +
                         (lag.count() > 0 ? " behind" : " ahead of") + " this host: the " + what +
                         " will start that much " +
                         (lag.count() > 0 ? "later" : "earlier, or Patroni refuses the time"));

@@ -1,5 +1,8 @@
 #include "patctl/change_run.hpp"
 
+#include "advice/candidate_choice.hpp"
+#include "advice/cluster_state.hpp"
+#include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "change/plan_match.hpp"
 #include "patctl/change_checks.hpp"
@@ -11,7 +14,7 @@
 #include "patctl/render/change.hpp"
 #include "patctl/render/next_steps.hpp"
 #include "patctl/render/words.hpp"
-#include "patctl/server_settings.hpp"
+#include "postgres/server_settings.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -233,12 +236,12 @@ private:
             return "";
         }
         if (now->verdict == patroni::Verdict::split) {
-            return check_leader(*now).error().message;
+            return patroni::advice::check_leader(*now).error().message;
         }
         const auto& former = report_.plan.seen.leader;
         const auto* member = former ? now->find(*former) : nullptr;
-        if (former && (member == nullptr || !is_responding(*member))) {
-            print_warning(terminal_, render::fencing_line(*former));
+        if (former && (member == nullptr || !patroni::advice::is_responding(*member))) {
+            print_warning(terminal_, patroni::advice::fencing_line(*former));
         }
         return "";
     }
@@ -251,7 +254,7 @@ private:
         // A dead member can still hold the leader lock.
         const auto now =
             access_.status(cluster_, ClusterAccess::k_status_timeout, &report_.plan.seen);
-        return now && check_leader(*now);
+        return now && patroni::advice::check_leader(*now);
     }
 
     /// Which option skips the refusal; empty: none.
@@ -275,7 +278,7 @@ private:
         if (report_.outcome->kind == OutcomeKind::unknown) {
             terminal_.out("Check the cluster before you repeat it:  patctl status" +
                           access_.source().described + " " +
-                          render::shell_word(report_.plan.scope) + "\n");
+                          patroni::shell_word(report_.plan.scope) + "\n");
         }
         if (report_.outcome->reason == patroni::Reason::busy &&
             std::holds_alternative<patroni::ReinitializeMembers>(report_.plan.action)) {
@@ -297,7 +300,7 @@ private:
         if (report_.advice.empty() &&
             std::ranges::count(now->members, std::optional(true),
                                &patroni::MemberHealth::pending_restart) > 0) {
-            terminal_.out("Next:  " + (render::are_all_running(*now)
+            terminal_.out("Next:  " + (patroni::advice::are_all_running(*now)
                                            ? access_.command_line("restart", cluster_) +
                                                  " --pending --rolling\n"
                                            : access_.command_line("doctor", cluster_) + "\n"));
@@ -316,7 +319,8 @@ private:
             if (member.error || (member.pending_restart == true && pending.is_null())) {
                 continue;
             }
-            const auto settings = server_settings(member.postgres, terminal_.environment);
+            const auto settings =
+                patroni::postgres::server_settings(member.postgres, terminal_.environment);
             if (!settings) {
                 return print_warning(terminal_, settings.error().message);  // Do not wait again.
             }
@@ -388,7 +392,7 @@ std::string pending_restarts(ClusterAccess& access, const std::string& cluster,
            (is_leader_pending
                 ? "To lower limits such as max_connections, restart the leader first:  " +
                       access.command_line("restart", cluster) + " " +
-                      render::shell_word(leader->name)
+                      patroni::shell_word(leader->name)
                 : "Try again:  " + access.command_line("restart", cluster) + " --pending");
 }
 

@@ -1,5 +1,6 @@
 #include "patctl/checkup.hpp"
 
+#include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "patctl/checkup_advice.hpp"
 #include "patctl/doctor/examination.hpp"
@@ -238,7 +239,7 @@ void check_clusters(const patroni::StatusReport& report, Checkup& checkup) {
     }
     for (const auto& cluster : report.clusters) {
         for (const auto& problem : cluster.problems) {
-            const bool is_without_store = render::is_dcs_loss(problem);
+            const bool is_without_store = patroni::advice::is_dcs_loss(problem);
             if (is_without_store || problem.kind == "bad_value" ||
                 problem.kind == "shared_address" ||
                 problem.severity == patroni::Severity::critical) {

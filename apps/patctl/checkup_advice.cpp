@@ -1,5 +1,6 @@
 #include "patctl/checkup_advice.hpp"
 
+#include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/change.hpp"
@@ -62,12 +63,12 @@ std::string role_commands(const Seeds& seeds, const Error& error, const std::str
     const bool is_everywhere = name_space == "*";
     const std::string kubectl = is_everywhere
                                     ? "kubectl create cluster"
-                                    : "kubectl -n " + render::shell_word(name_space) + " create ";
+                                    : "kubectl -n " + patroni::shell_word(name_space) + " create ";
     const std::string name = resources.starts_with("pods/") ? "patctl-proxy" : "patctl";
     return "Ask an administrator to run: " + kubectl + "role " + name + " " + verbs +
            " --resource=" + resources + " && " + kubectl + "rolebinding " + name + " --" +
            (is_everywhere ? "cluster" : "") + "role=" + name +
-           " --user=" + render::shell_word(user);
+           " --user=" + patroni::shell_word(user);
 }
 
 /// Returns " (/etc/patroni.yml:3)", or an empty text.
@@ -381,8 +382,9 @@ std::string stopped_advice(const patroni::ClusterStatus& cluster,
         return "The PostgreSQL log on that host shows the reason.";
     }
     return "Patroni does not start it while the cluster is paused. Run " +
-           std::string(render::starts_as_second_primary(cluster, member) ? ""
-                                                                         : "patctl restart or ") +
+           std::string(patroni::advice::starts_as_second_primary(cluster, member)
+                           ? ""
+                           : "patctl restart or ") +
            "patctl resume.";
 }
 

@@ -1,5 +1,6 @@
 #include "patctl/cluster_access.hpp"
 
+#include "advice/candidate_choice.hpp"
 #include "base/text.hpp"
 #include "config/known_members.hpp"
 #include "patctl/failure.hpp"
@@ -274,7 +275,7 @@ Result<ClusterStatus> ClusterAccess::await(const std::string& cluster, const Mis
         }
         limit = is_late(now) ? std::min(2 * limit, k_max_status_timeout) : limit;
         const bool is_first_error = !now && !read_error;
-        last = now ? render::headline(*now) + (what->empty() ? "" : "; " + *what) : last;
+        last = now ? to_line(*now) + (what->empty() ? "" : "; " + *what) : last;
         if (!now && (!read_error || now.error().kind != ErrorKind::cancelled)) {
             read_error = now.error();
         }
@@ -305,26 +306,27 @@ Result<ClusterStatus> ClusterAccess::settle(const std::string& cluster, const Mi
     });
 }
 
-Result<patroni::MemberHealth> ClusterAccess::await_candidate(const std::string& cluster,
-                                                             const MemberFilter& filter) {
+Result<patroni::MemberHealth> ClusterAccess::await_candidate(
+    const std::string& cluster, const patroni::advice::MemberFilter& filter) {
     const auto now = settle(cluster, [&](const ClusterStatus& seen) {
-        const auto candidate = choose_candidate(seen, filter);
+        const auto candidate = patroni::advice::choose_candidate(seen, filter);
         const bool is_expected = std::ranges::any_of(seen.members, [&](const auto& member) {
             return member.can_take_over.value_or(false) && (!filter || filter(member));
         });
         return !candidate && is_expected ? std::optional(candidate.error().message) : std::nullopt;
     });
-    return now ? choose_candidate(*now, filter) : Result<patroni::MemberHealth>(now.error());
+    return now ? patroni::advice::choose_candidate(*now, filter)
+               : Result<patroni::MemberHealth>(now.error());
 }
 
 std::string ClusterAccess::command_line(std::string_view command,
                                         const std::string& cluster) const {
     std::string line = render::command_text(command, source_.described, cluster);
     if (options_.api_user) {
-        line += " --api-user " + render::shell_word(*options_.api_user);
+        line += " --api-user " + patroni::shell_word(*options_.api_user);
     }
     if (options_.api_password_file) {
-        line += " --api-password-file " + render::shell_word(*options_.api_password_file);
+        line += " --api-password-file " + patroni::shell_word(*options_.api_password_file);
     }
     return line;
 }

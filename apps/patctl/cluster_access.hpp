@@ -1,6 +1,6 @@
 #pragma once
 
-#include "patctl/candidate_choice.hpp"
+#include "advice/candidate_choice.hpp"
 #include "patctl/operation_loop.hpp"
 #include "patctl/options.hpp"
 #include "patctl/reporter.hpp"
@@ -69,8 +69,8 @@ public:
     patroni::Result<patroni::ClusterStatus> settle(const std::string& cluster,
                                                    const Missing& missing);
     /// `choose_candidate`, after `settle`.
-    patroni::Result<patroni::MemberHealth> await_candidate(const std::string& cluster,
-                                                           const MemberFilter& filter = nullptr);
+    patroni::Result<patroni::MemberHealth> await_candidate(
+        const std::string& cluster, const patroni::advice::MemberFilter& filter = nullptr);
 
     /// "patctl COMMAND ..." for this cluster, with the options for the source and its credentials.
     std::string command_line(std::string_view command, const std::string& cluster) const;

@@ -1,5 +1,6 @@
 #include "patctl/cluster_changer.hpp"
 
+#include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "change/plan_match.hpp"
 #include "patctl/change_checks.hpp"
@@ -261,7 +262,8 @@ patroni::Operation ClusterChanger::start_watch(const OperationPlan& plan) {
         return {};
     }
     return operations_->start_watch(plan, [this](std::shared_ptr<const patroni::Cluster> now) {
-        const std::string changes = last_seen_ ? render::state_changes(*last_seen_, *now) : "";
+        const std::string changes =
+            last_seen_ ? patroni::advice::state_changes(*last_seen_, *now) : "";
         last_seen_ = std::move(now);
         if (loss_check_) {
             loss_check_->on_cluster(*last_seen_);

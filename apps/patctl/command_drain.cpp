@@ -1,5 +1,7 @@
 // `drain`: moves the leaders away from a host before its maintenance, and prints which members
 // remain while the host is down.
+#include "advice/candidate_choice.hpp"
+#include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "patctl/change_checks.hpp"
 #include "patctl/cluster_changer.hpp"
@@ -315,7 +317,7 @@ private:
         if (!now) {
             return now.error();
         }
-        if (const auto leader = check_leader(*now); !leader) {
+        if (const auto leader = patroni::advice::check_leader(*now); !leader) {
             if (!local.is_leader && is_led_elsewhere(local.cluster, *now)) {
                 reporter_.warn(local.cluster, "its leader " + render::safe(*now->lock_holder) +
                                                   " is on another host and does not respond, so "
@@ -417,7 +419,7 @@ private:
         if (candidate == nullptr) {
             return {};
         }
-        const auto stopping = standby_with_lower_limits(now, *candidate);
+        const auto stopping = patroni::advice::standby_with_lower_limits(now, *candidate);
         if (!stopping.empty()) {
             reporter_.warn(local.cluster, render::safe(stopping) +
                                               " needs a restart to raise its limits to those of " +
@@ -441,19 +443,19 @@ private:
         const MemberHealth* holder = cluster.find(cluster.lock_holder.value_or(""));
         return holder != nullptr && !is_local(name, *holder) &&
                cluster.verdict == patroni::Verdict::unknown &&
-               std::ranges::none_of(cluster.members, &is_responding);
+               std::ranges::none_of(cluster.members, &patroni::advice::is_responding);
     }
 
     int replace(const LocalMember& old) {
         // Another switchover may be in progress.
         const auto now = access_.settle(old.cluster, [](const ClusterStatus& seen) {
-            const auto leader = check_leader(seen);
+            const auto leader = patroni::advice::check_leader(seen);
             return leader ? std::nullopt : std::optional(leader.error().message);
         });
         if (!now) {
             return fail(old, to_line(now.error()));
         }
-        if (const auto leader = check_leader(*now); !leader) {
+        if (const auto leader = patroni::advice::check_leader(*now); !leader) {
             return fail(old, leader.error().message);
         }
         if (!now->is_led_by(old.member)) {
@@ -462,7 +464,7 @@ private:
             moved_.push_back(old);
             return await_replica(old);
         }
-        auto candidate = choose_candidate(
+        auto candidate = patroni::advice::choose_candidate(
             *now, [&](const MemberHealth& member) { return member.name == old.candidate; });
         candidate = candidate ? candidate : await_other_candidate(old.cluster);
         if (!candidate) {
@@ -509,7 +511,7 @@ private:
     int await_replica(const LocalMember& old) {
         const auto now = access_.await(old.cluster, [&](const ClusterStatus& cluster) {
             const MemberHealth* member = cluster.find(old.member);
-            return member != nullptr && is_responding(*member) &&
+            return member != nullptr && patroni::advice::is_responding(*member) &&
                            (member->state == "running" || has_failed(*member))
                        ? std::nullopt
                        : std::optional(render::safe(old.member) + " is not a replica yet");
@@ -562,7 +564,7 @@ private:
             ":\n");
         for (const LocalMember& old : moved_) {
             reporter_.say("  " + access_.command_line("switchover", old.cluster) + " --candidate " +
-                          render::shell_word(old.member) +
+                          patroni::shell_word(old.member) +
                           (options_.announced ? " --announce" : "") + "\n");
         }
     }

@@ -1,4 +1,7 @@
 // `restart`: all members at once, or one after the other with --rolling.
+#include "advice/candidate_choice.hpp"
+#include "advice/cluster_state.hpp"
+#include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/setting_value.hpp"
@@ -130,8 +133,9 @@ private:
         // After a switchover, the former leader is down for some seconds.
         auto before = access_.settle(cluster_, [](const ClusterStatus& seen) {
             const auto member = std::ranges::find_if(seen.members, [](const MemberHealth& one) {
-                return is_responding(one) && (one.state == "stopping" || one.state == "stopped" ||
-                                              one.state == "starting");
+                return patroni::advice::is_responding(one) &&
+                       (one.state == "stopping" || one.state == "stopped" ||
+                        one.state == "starting");
             });
             return member == seen.members.end() || seen.paused == true
                        ? std::nullopt
@@ -146,7 +150,8 @@ private:
     }
 
     Result<void> check_responses() {
-        const auto member = std::ranges::find_if_not(before_.members, &is_responding);
+        const auto member =
+            std::ranges::find_if_not(before_.members, &patroni::advice::is_responding);
         return member == before_.members.end()
                    ? Result<void>()
                    : refused(render::safe(member->name) +
@@ -158,34 +163,34 @@ private:
     /// The reason why a member is down could stop the others as well.
     Result<void> check_running() {
         const auto down = std::ranges::find_if(before_.members, [](const MemberHealth& member) {
-            return is_responding(member) && member.state != "running";
+            return patroni::advice::is_responding(member) && member.state != "running";
         });
         if (down == before_.members.end() ||
             options_.members_named == std::vector<std::string>{down->name}) {
             return {};
         }
-        if (render::is_starting(*down)) {
+        if (patroni::advice::is_starting(*down)) {
             return refused(
                 "PostgreSQL on " + render::safe(down->name) +
                 " is restarting. Wait for it:  " + access_.command_line("wait", cluster_) +
-                " --for " + render::shell_word("member=" + down->name + ":running"));
+                " --for " + patroni::shell_word("member=" + down->name + ":running"));
         }
         const std::string remedy =
-            render::starts_as_second_primary(before_, *down)
+            patroni::advice::starts_as_second_primary(before_, *down)
                 ? "While the cluster is paused, Patroni does not make it a replica:  " +
                       access_.command_line("resume", cluster_)
                 : (before_.paused == true
                        ? "While the cluster is paused, Patroni does not start it. Start it:  "
                        : "Check its log, then start it:  ") +
                       access_.command_line("restart", cluster_) + " " +
-                      render::shell_word(down->name);
+                      patroni::shell_word(down->name);
         return refused("PostgreSQL on " + render::safe(down->name) + " is \"" +
                        render::safe(down->state) +
                        "\", and a restart would stop a second member. " + remedy);
     }
 
     Result<void> check_running_leader() {
-        auto leader = check_leader(before_);
+        auto leader = patroni::advice::check_leader(before_);
         leader_ = leader ? before_.leader()->name : "";
         return leader;
     }
@@ -431,7 +436,7 @@ private:
         return candidate_.empty() ? ""
                                   : "Another member is the leader now. To switch back:  " +
                                         access_.command_line("switchover", cluster_) +
-                                        " --candidate " + render::shell_word(leader_) +
+                                        " --candidate " + patroni::shell_word(leader_) +
                                         (options_.announced ? " --announce" : "") + "\n";
     }
 
@@ -440,13 +445,13 @@ private:
                               (options_.announced ? " --announce" : "") +
                               (options_.pending ? " --pending" : "");
         if (options_.postgres_version) {
-            command += " --pg-version " + render::shell_word(*options_.postgres_version);
+            command += " --pg-version " + patroni::shell_word(*options_.postgres_version);
         }
         if (options_.restart_timeout) {
             command += " --restart-timeout " + std::to_string(options_.restart_timeout->count());
         }
         for (const std::string& name : names_) {
-            command += " --member " + render::shell_word(name);
+            command += " --member " + patroni::shell_word(name);
         }
         return command;
     }
@@ -455,7 +460,7 @@ private:
     std::string undo_command(const MemberHealth& before) const {
         std::string command = access_.command_line("edit-config", cluster_);
         for (const auto& [setting, change] : *before.pending_restart_reason.if_object()) {
-            command += " -p " + render::shell_word(setting + "=null");
+            command += " -p " + patroni::shell_word(setting + "=null");
         }
         return command;
     }
@@ -474,7 +479,8 @@ private:
         } else if (const MemberHealth* before = before_.find(last);
                    member != nullptr && member->has_reason("not_running") && before != nullptr &&
                    before->pending_restart_reason.if_object() != nullptr) {
-            text += "; " + render::safe(last) + " had a " + render::pending_restart_text(*before) +
+            text += "; " + render::safe(last) + " had a " +
+                    patroni::advice::pending_restart_text(*before) +
                     ". If that value is wrong, undo it:  " + undo_command(*before);
         }
         const MemberHealth* leader = now ? now->leader() : nullptr;

@@ -122,7 +122,8 @@ private:
     }
 
     /// Adds values that wait for a restart, if the files are unreadable.
-    void add_pending(const ServerSetting& server, const std::vector<SettingSource>& reported,
+    void add_pending(const patroni::postgres::ServerSetting& server,
+                     const std::vector<SettingSource>& reported,
                      std::vector<SettingSource>& sources) {
         if (server.lines) {
             const bool is_without_effect =
@@ -151,8 +152,8 @@ private:
     }
 
     /// Returns nullopt without PGUSER, or after an error, which becomes a note.
-    std::optional<ServerSettings> query_settings(const patroni::MemberHealth& member,
-                                                 const std::string& parameter) {
+    std::optional<patroni::postgres::ServerSettings> query_settings(
+        const patroni::MemberHealth& member, const std::string& parameter) {
         constexpr std::chrono::milliseconds k_limit{10'000};
         if (!terminal_.environment.set("PGUSER")) {
             notes_.insert(
@@ -165,7 +166,8 @@ private:
                           " was not queried, because the others took too long");
             return std::nullopt;
         }
-        auto settings = server_settings(member.postgres, terminal_.environment, parameter);
+        auto settings =
+            patroni::postgres::server_settings(member.postgres, terminal_.environment, parameter);
         if (!settings) {
             notes_.insert(settings.error().message);
             return std::nullopt;

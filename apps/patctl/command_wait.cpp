@@ -1,3 +1,4 @@
+#include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "patctl/cluster_changer.hpp"
 #include "patctl/commands.hpp"
@@ -106,19 +107,6 @@ std::optional<std::string> unless(bool holds) {
     return holds ? std::nullopt : std::optional<std::string>("");
 }
 
-/// A standby that this host cannot reach is no reason to wait, because that may never change.
-bool has_writable_primary(const ClusterStatus& cluster) {
-    const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
-    if (primary == nullptr || primary->has_reason("without_lock") ||
-        std::ranges::count(cluster.problems, "writes_wait", &patroni::ClusterProblem::kind) > 0) {
-        return false;
-    }
-    const bool is_standby_unreachable =
-        !primary->replication.empty() &&
-        std::ranges::any_of(cluster.members, [](const auto& one) { return one.error.has_value(); });
-    return !cluster.sync || !cluster.sync->may_block_commits || is_standby_unreachable;
-}
-
 Missing condition(const std::string& awaited, ClusterChanger& changer, const std::string& name) {
     if (awaited == "ok") {
         return [](const ClusterStatus& cluster) {
@@ -133,7 +121,9 @@ Missing condition(const std::string& awaited, ClusterChanger& changer, const std
             return missing_state(cluster, state);
         };
     }
-    return [](const ClusterStatus& cluster) { return unless(has_writable_primary(cluster)); };
+    return [](const ClusterStatus& cluster) {
+        return unless(patroni::advice::has_writable_primary(cluster));
+    };
 }
 
 }  // namespace
@@ -153,7 +143,7 @@ int run_wait(const Options& options, Terminal& terminal) {
     if (!cluster) {
         return report_failure(cluster.error(), terminal, access.source().tls_advice());
     }
-    terminal.out(render::headline(*cluster) + "\n");
+    terminal.out(to_line(*cluster) + "\n");
     return exit_done;
 }
 

@@ -7,7 +7,7 @@
 #include "codec/yaml.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/reporter.hpp"
-#include "patctl/server_settings.hpp"
+#include "postgres/server_settings.hpp"
 
 #include <patroni/operations.hpp>
 
@@ -130,7 +130,8 @@ Result<void> check_with_server(const patroni::Cluster& seen, const ChangeConfig&
     if (change.anyway || leader == nullptr || parameters.if_object()->empty()) {
         return {};
     }
-    const auto settings = server_settings(leader->postgres, terminal.environment);
+    const auto settings =
+        patroni::postgres::server_settings(leader->postgres, terminal.environment);
     if (!settings) {
         print_warning(terminal, settings.error().message);
         return {};

@@ -12,10 +12,6 @@ patroni::Error misuse(std::string message) {
     return patroni::Error{.kind = patroni::ErrorKind::config, .message = std::move(message)};
 }
 
-patroni::Error refused(std::string message) {
-    return patroni::Error{.kind = patroni::ErrorKind::conflict, .message = std::move(message)};
-}
-
 /// The messages of src/transport tell the reasons apart.
 TlsFault tls_fault(const patroni::Error& error) {
     const auto contains = [&](std::string_view words) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/refused.hpp"
 #include "patctl/terminal.hpp"
 
 #include <patroni/cluster.hpp>
@@ -16,8 +17,7 @@ struct Options;
 /// Returns an Error of kind `config`, for exit code 2.
 patroni::Error misuse(std::string message);
 
-/// Returns an Error about the state of the cluster, for exit code 1.
-patroni::Error refused(std::string message);
+using patroni::refused;
 
 enum class TlsFault {
     no_tls,

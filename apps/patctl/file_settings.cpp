@@ -17,13 +17,14 @@ using patroni::ClusterStatus;
 using patroni::escape_untrusted;
 using patroni::MemberHealth;
 
-const ServerSetting* running_setting(const ServerFiles& files, std::string_view name) {
+const patroni::postgres::ServerSetting* running_setting(const patroni::postgres::ServerFiles& files,
+                                                        std::string_view name) {
     const auto found = files.settings.find(name);
     return found == files.settings.end() ? nullptr : &found->second;
 }
 
-std::int64_t running_version(const ServerFiles& files) {
-    const ServerSetting* version = running_setting(files, "server_version_num");
+std::int64_t running_version(const patroni::postgres::ServerFiles& files) {
+    const patroni::postgres::ServerSetting* version = running_setting(files, "server_version_num");
     return version != nullptr ? patroni::parse_integer<std::int64_t>(version->value).value_or(0)
                               : 0;
 }
@@ -44,8 +45,9 @@ bool has_harmless_errors(std::string_view name) {
 }
 
 /// The value is not shown unless a rule names it: it can be a command with a password.
-std::string line_fault(const ServerFiles& files, const FileSetting& row) {
-    const ServerSetting* setting = running_setting(files, row.name);
+std::string line_fault(const patroni::postgres::ServerFiles& files,
+                       const patroni::postgres::FileSetting& row) {
+    const patroni::postgres::ServerSetting* setting = running_setting(files, row.name);
     // A valid value that waits for a restart has the same error as an invalid one.
     const bool is_inconclusive =
         has_harmless_errors(row.name) || (setting != nullptr && setting->is_pending);
@@ -67,10 +69,10 @@ std::string line_fault(const ServerFiles& files, const FileSetting& row) {
 
 /// The last line of each parameter. Patroni repeats its command line in postgresql.conf, and that
 /// takes precedence over ALTER SYSTEM.
-patroni::codec::Parameters next_parameters(const ServerFiles& files) {
+patroni::codec::Parameters next_parameters(const patroni::postgres::ServerFiles& files) {
     patroni::codec::Parameters parameters;
-    for (const FileSetting& row : files.lines) {
-        const ServerSetting* setting = running_setting(files, row.name);
+    for (const patroni::postgres::FileSetting& row : files.lines) {
+        const patroni::postgres::ServerSetting* setting = running_setting(files, row.name);
         if (setting == nullptr || setting->source != "command line" ||
             !patroni::contains(row.line.place, "postgresql.auto.conf")) {
             parameters[row.name] = row.line.value;
@@ -101,7 +103,7 @@ FileCheck check_members(const ClusterStatus& now, const std::vector<std::string>
             member.error || member.server_version.value_or(90500) < 90500) {
             continue;
         }
-        const auto files = server_files(member.postgres, environment);
+        const auto files = patroni::postgres::server_files(member.postgres, environment);
         if (!files) {
             unchecked.push_back(patroni::shown_word(member.name));
             error = files.error().message;
@@ -144,17 +146,17 @@ std::vector<std::string> restarted_members(const patroni::OperationPlan& plan,
 
 }  // namespace
 
-std::vector<std::string> start_faults(const ServerFiles& files) {
+std::vector<std::string> start_faults(const patroni::postgres::ServerFiles& files) {
     constexpr std::size_t k_max_faults = 5;
     if (files.lines.empty()) {
         return {};
     }
     std::vector<std::string> faults;
-    std::map<std::string_view, const FileSetting*> last_lines;
-    for (const FileSetting& row : files.lines) {
+    std::map<std::string_view, const patroni::postgres::FileSetting*> last_lines;
+    for (const patroni::postgres::FileSetting& row : files.lines) {
         last_lines[row.name] = &row;
     }
-    for (const FileSetting& row : files.lines) {
+    for (const patroni::postgres::FileSetting& row : files.lines) {
         // A row without a place is a setting that was removed, and waits for a restart.
         const bool is_removed = row.line.place.empty();
         const bool is_overridden = row.error.empty() && last_lines[row.name] != &row;

@@ -3,8 +3,8 @@
 
 #include "config/environment.hpp"
 #include "patctl/cluster_access.hpp"
-#include "patctl/server_settings.hpp"
 #include "patctl/terminal.hpp"
+#include "postgres/server_settings.hpp"
 
 #include <patroni/operation_plan.hpp>
 #include <patroni/result.hpp>
@@ -16,7 +16,7 @@
 namespace patctl {
 
 /// Returns the reasons why this server would not start, escaped.
-std::vector<std::string> start_faults(const ServerFiles& files);
+std::vector<std::string> start_faults(const patroni::postgres::ServerFiles& files);
 
 /// Queries all running members after a change of the configuration. Returns which of them would not
 /// start, and why; empty: none. Without PGUSER it sends nothing.

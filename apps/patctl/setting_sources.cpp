@@ -55,8 +55,9 @@ std::string file_of(const std::string& place) {
 }
 
 /// Returns the source of a value in a file.
-std::string writer_of(const ServerSetting& server, const std::string& place, const Value& value,
-                      const SettingSource& configured, std::string_view own_file) {
+std::string writer_of(const patroni::postgres::ServerSetting& server, const std::string& place,
+                      const Value& value, const SettingSource& configured,
+                      std::string_view own_file) {
     const std::string file = file_of(place);
     return file.ends_with("/postgresql.auto.conf")    ? "alter_system"
            : own_file.empty() || file != own_file     ? "file"
@@ -139,8 +140,8 @@ std::vector<SettingSource> sources_in(const patroni::MemberHealth& member, const
          .state = will_change ? State::after_restart : State::overruled}};
 }
 
-std::vector<SettingSource> sources_in(const ServerSetting& server, const SettingSource& configured,
-                                      std::string_view own_file) {
+std::vector<SettingSource> sources_in(const patroni::postgres::ServerSetting& server,
+                                      const SettingSource& configured, std::string_view own_file) {
     const auto source = [&](std::string word, const Value& value, std::string place, State state) {
         return SettingSource{.setting = configured.setting,
                              .source = std::move(word),
@@ -164,7 +165,7 @@ std::vector<SettingSource> sources_in(const ServerSetting& server, const Setting
     // PostgreSQL uses the last line. A parameter that Patroni passes as an option is read from
     // Patroni's own file.
     const auto lines = *server.lines | std::views::reverse;
-    const auto next = std::ranges::find_if(lines, [&](const SettingLine& line) {
+    const auto next = std::ranges::find_if(lines, [&](const patroni::postgres::SettingLine& line) {
         return !is_option || file_of(line.place) == own_file;
     });
     const State later = server.is_of_login   ? State::not_known

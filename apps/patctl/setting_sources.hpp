@@ -1,7 +1,7 @@
 #pragma once
 
 #include "codec/documents.hpp"
-#include "patctl/server_settings.hpp"
+#include "postgres/server_settings.hpp"
 
 #include <patroni/status.hpp>
 #include <patroni/value.hpp>
@@ -31,7 +31,7 @@ std::vector<SettingSource> sources_in(const patroni::MemberHealth& member,
                                       const patroni::Value& config, const std::string& parameter);
 
 /// Returns what PostgreSQL reports. `own_file` is the configuration file that Patroni writes.
-std::vector<SettingSource> sources_in(const ServerSetting& server, const SettingSource& configured,
-                                      std::string_view own_file);
+std::vector<SettingSource> sources_in(const patroni::postgres::ServerSetting& server,
+                                      const SettingSource& configured, std::string_view own_file);
 
 }  // namespace patctl

@@ -2,6 +2,7 @@
 
 #include "base/named_file.hpp"
 #include "base/pem.hpp"
+#include "base/text.hpp"
 #include "codec/seeds_url.hpp"
 #include "config/known_members.hpp"
 #include "config/kubernetes_login.hpp"
@@ -85,7 +86,7 @@ std::string without_password(const std::string& argument, bool has_password, Ter
                       "a password in an argument can be read by every user of this host; use "
                       "--user and --password-file");
     }
-    return has_password ? "..." : render::shell_word(argument);
+    return has_password ? "..." : patroni::shell_word(argument);
 }
 
 Result<Seeds> seeds_of(const SourceOption& option, const std::string& value, const Options& options,
@@ -149,7 +150,7 @@ Result<ResolvedSource> from_configuration(const Options& options, Terminal& term
     source.client.member_tls = settings->members->tls;
     source.configured = *std::move(settings);
     if (options.config_file) {
-        source.described = " -c " + render::shell_word(*options.config_file);
+        source.described = " -c " + patroni::shell_word(*options.config_file);
     }
     if (const auto& url = options.dcs_url) {
         source.described +=
@@ -293,7 +294,7 @@ std::string connection_words(const ConnectionOptions& options) {
     std::string words;
     const auto add = [&](const char* option, const std::string& value) {
         if (!value.empty() && value != "-") {
-            words += " " + std::string(option) + " " + render::shell_word(value);
+            words += " " + std::string(option) + " " + patroni::shell_word(value);
         }
     };
     add("--user", options.user.value_or(""));
@@ -335,13 +336,13 @@ Result<void> apply_options(const Options& options, Terminal& terminal, ResolvedS
     Seeds& seeds = source.seeds;
     if (options.name_space) {
         seeds.name_space = *options.name_space;
-        source.described += " --namespace " + render::shell_word(*options.name_space);
+        source.described += " --namespace " + patroni::shell_word(*options.name_space);
     }
     if (options.context) {
-        source.described += " --context " + render::shell_word(*options.context);
+        source.described += " --context " + patroni::shell_word(*options.context);
     }
     if (options.kubeconfig) {
-        source.described += " --kubeconfig " + render::shell_word(*options.kubeconfig);
+        source.described += " --kubeconfig " + patroni::shell_word(*options.kubeconfig);
     }
     if (options.through_api_server) {
         seeds.kubernetes.through_api_server = true;

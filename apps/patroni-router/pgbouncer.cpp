@@ -31,16 +31,16 @@ std::string password_from_systemd() {
     return password;
 }
 
-Result<postgres::Connection> connect(const std::string& address) {
-    postgres::Parameters parameters{{"dbname", "pgbouncer"},
-                                    {"fallback_application_name", "patroni-router"},
-                                    {"password", password_from_systemd()}};
+Result<patroni::postgres::Connection> connect(const std::string& address) {
+    patroni::postgres::Parameters parameters{{"dbname", "pgbouncer"},
+                                             {"fallback_application_name", "patroni-router"},
+                                             {"password", password_from_systemd()}};
     for (const std::string_view part : split(address, ' ')) {
         if (const auto equals = part.find('='); equals != part.npos) {
             parameters.emplace_back(part.substr(0, equals), part.substr(equals + 1));
         }
     }
-    return postgres::Connection::open(parameters, k_console_limit);
+    return patroni::postgres::Connection::open(parameters, k_console_limit);
 }
 
 std::string failure_text(const std::string& attempt, const std::string& text) {
@@ -48,7 +48,7 @@ std::string failure_text(const std::string& attempt, const std::string& text) {
 }
 
 /// Returns the error, unless it contains one of the `harmless` texts.
-std::optional<std::string> run(postgres::Connection& console, const std::string& command,
+std::optional<std::string> run(patroni::postgres::Connection& console, const std::string& command,
                                std::initializer_list<std::string_view> harmless) {
     const auto failure = console.query(command).failure;
     const bool is_harmless = failure && std::ranges::any_of(harmless, [&](auto text) {
@@ -59,9 +59,9 @@ std::optional<std::string> run(postgres::Connection& console, const std::string&
 }
 
 /// Returns a value of the row that begins with `key`. Some columns are new in later versions.
-std::optional<std::string> value_of(const postgres::QueryResult& table, std::string_view key,
-                                    std::string_view column) {
-    using Column = postgres::QueryResult::Column;
+std::optional<std::string> value_of(const patroni::postgres::QueryResult& table,
+                                    std::string_view key, std::string_view column) {
+    using Column = patroni::postgres::QueryResult::Column;
     const auto found = std::ranges::find(table.columns, column, &Column::name);
     const auto row = std::ranges::find_if(
         table.rows, [&](const auto& values) { return !values.empty() && values.front() == key; });
@@ -116,7 +116,7 @@ std::string Pgbouncer::command(const std::string& word) const {
     return word + " \"" + settings_.database + "\"";
 }
 
-std::optional<std::string> Pgbouncer::pause(postgres::Connection& console) {
+std::optional<std::string> Pgbouncer::pause(patroni::postgres::Connection& console) {
     const auto databases = console.query("SHOW DATABASES");
     if (databases.failure) {
         return failure_text("SHOW DATABASES", databases.failure->text);
@@ -146,7 +146,7 @@ std::optional<std::string> Pgbouncer::pause(postgres::Connection& console) {
                : std::nullopt;
 }
 
-std::optional<std::string> Pgbouncer::resume(postgres::Connection& console) {
+std::optional<std::string> Pgbouncer::resume(patroni::postgres::Connection& console) {
     if (pause_ == Pause::in_effect) {
         if (auto failure = run(console, command("RESUME"), {"not paused", "no such database"})) {
             return *failure + "; " + settings_.database + " is still paused, and its clients wait";
@@ -158,14 +158,14 @@ std::optional<std::string> Pgbouncer::resume(postgres::Connection& console) {
     return std::nullopt;
 }
 
-std::optional<std::string> Pgbouncer::reconnect(postgres::Connection& console) {
+std::optional<std::string> Pgbouncer::reconnect(patroni::postgres::Connection& console) {
     // Before version 1.9 there is no such command.
     auto failure = run(console, command("RECONNECT"), {"invalid command"});
     needs_reconnect_ = failure.has_value();
     return failure;
 }
 
-std::optional<std::string> Pgbouncer::check(postgres::Connection& console) {
+std::optional<std::string> Pgbouncer::check(patroni::postgres::Connection& console) {
     const auto databases = console.query("SHOW DATABASES");
     if (databases.failure) {
         return failure_text("SHOW DATABASES", databases.failure->text);

@@ -29,10 +29,10 @@ private:
     /// The router's own pause. After `ended_by_others`, clients wait at the port instead.
     enum class Pause { none, in_effect, ended_by_others };
 
-    std::optional<std::string> pause(postgres::Connection& console);
-    std::optional<std::string> resume(postgres::Connection& console);
-    std::optional<std::string> reconnect(postgres::Connection& console);
-    std::optional<std::string> check(postgres::Connection& console);
+    std::optional<std::string> pause(patroni::postgres::Connection& console);
+    std::optional<std::string> resume(patroni::postgres::Connection& console);
+    std::optional<std::string> reconnect(patroni::postgres::Connection& console);
+    std::optional<std::string> check(patroni::postgres::Connection& console);
     std::string command(const std::string& word) const;
 
     const DriverSettings& settings_;

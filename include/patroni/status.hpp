@@ -201,6 +201,7 @@ struct ClusterStatus {
 
     /// nullptr if there is no such member.
     const MemberHealth* find(std::string_view member) const noexcept;
+    bool has_problem(std::string_view kind) const noexcept;
 
     /// The primary, or the standby leader. nullptr if there is none.
     const MemberHealth* leader() const noexcept;
@@ -217,6 +218,10 @@ struct ClusterStatus {
     /// The best failover candidate; nullptr if no member is eligible.
     const MemberHealth* heir() const;
 };
+
+/// One line for people, as `patctl status` prints first: the verdict, the cluster, its primary and
+/// the number of healthy replicas. Untrusted text is escaped.
+std::string to_line(const ClusterStatus& cluster);
 
 /// The result of `Client::status`: the status of every cluster at one moment (`observed_at`).
 /// docs/status.md explains each term.

@@ -202,4 +202,30 @@ std::string_view trim(std::string_view text) noexcept {
     return text.substr(first, text.find_last_not_of(blanks) - first + 1);
 }
 
+std::string duration_text(std::chrono::microseconds time) {
+    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(time).count();
+    return seconds < 120       ? std::to_string(seconds) + " s"
+           : seconds < 7200    ? std::to_string(seconds / 60) + " min"
+           : seconds < 172'800 ? std::to_string(seconds / 3600) + " h"
+                               : std::to_string(seconds / 86'400) + " d";
+}
+
+std::string shell_word(std::string_view name) {
+    constexpr std::string_view k_plain = "_@%+=:,./-";
+    const bool is_plain = !name.empty() && std::ranges::all_of(name, [&](char c) {
+        return is_letter(c) || is_digit(c) || k_plain.find(c) != std::string_view::npos;
+    });
+    if (name.starts_with('-')) {
+        return "'?'";
+    }
+    if (is_plain) {
+        return std::string(name);
+    }
+    std::string quoted = "'";
+    for (const char c : escape_untrusted(name)) {
+        quoted += c == '\'' ? "'\\''" : std::string(1, c);
+    }
+    return quoted + "'";
+}
+
 }  // namespace patroni

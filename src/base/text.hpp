@@ -1,6 +1,7 @@
 #pragma once
 
 #include <charconv>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -29,6 +30,12 @@ std::string without_userinfo(std::string_view text);
 
 /// An untrusted name for a sentence: escaped, in quotes, and cut if it is very long.
 std::string in_quotes(std::string_view name);
+
+/// Returns the time in one unit: "41 s", "3 min", "2 h", "9 d".
+std::string duration_text(std::chrono::microseconds time);
+
+/// Quotes a name for a shell. A name that begins like an option becomes "?".
+std::string shell_word(std::string_view name);
 
 /// Formats text for a man page, line by line.
 std::string verbatim_troff(std::string_view text);

@@ -75,6 +75,10 @@ const MemberHealth* ClusterStatus::starting_leader() const noexcept {
                : nullptr;
 }
 
+bool ClusterStatus::has_problem(std::string_view kind) const noexcept {
+    return std::ranges::count(problems, kind, &ClusterProblem::kind) > 0;
+}
+
 bool ClusterStatus::is_led_by(std::string_view member) const noexcept {
     return primary == member || standby_leader == member;
 }

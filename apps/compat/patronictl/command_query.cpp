@@ -22,11 +22,11 @@
 namespace patronictl {
 namespace {
 
-using postgres::Connection;
-using postgres::Parameters;
-using postgres::QueryAnswer;
-using postgres::QueryFailure;
-using postgres::QueryResult;
+using patroni::postgres::Connection;
+using patroni::postgres::Parameters;
+using patroni::postgres::QueryAnswer;
+using patroni::postgres::QueryFailure;
+using patroni::postgres::QueryResult;
 
 struct Query {
     std::optional<int> group;

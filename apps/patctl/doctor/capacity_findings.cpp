@@ -31,7 +31,7 @@ std::string disk_text(const ClusterFacts& cluster, const ServerFacts& leader) {
     return seconds >= k_max_seconds
                ? free
                : free + ". At the present rate it is full in about " +
-                     render::duration_text(std::chrono::seconds(std::llround(seconds)));
+                     patroni::duration_text(std::chrono::seconds(std::llround(seconds)));
 }
 
 std::string slot_effect(const ClusterFacts& cluster, const ServerFacts& leader) {
@@ -152,7 +152,7 @@ void add_lock_waits(const ClusterFacts& cluster, const ServerFacts& leader,
         Finding finding = harmful_transaction(cluster, leader, wait.holder,
                                               "that blocks " + sessions + " by a lock");
         if (wait.longest.count() > 0) {
-            finding.effect = "The longest wait so far is " + render::duration_text(wait.longest);
+            finding.effect = "The longest wait so far is " + patroni::duration_text(wait.longest);
         }
         findings.push_back(std::move(finding));
     }
@@ -207,7 +207,7 @@ void add_commit_wait(const ClusterFacts& cluster, const ServerFacts& leader,
          .evidence = "synchronous_standby_names is " +
                      render::safe(leader.setting("synchronous_standby_names")),
          .effect =
-             "The longest wait so far is " + render::duration_text(leader.commit_wait.longest),
+             "The longest wait so far is " + patroni::duration_text(leader.commit_wait.longest),
          .remedy = "Bring that standby back, or correct synchronous_standby_names. Patroni sets it "
                    "if synchronous_mode is on"});
 }

@@ -5,7 +5,7 @@
 #include "patctl/doctor/findings.hpp"
 #include "patctl/doctor/server_reader.hpp"
 #include "patctl/render/words.hpp"
-#include "patctl/server_settings.hpp"
+#include "postgres/server_settings.hpp"
 
 #include <algorithm>
 #include <array>
@@ -34,12 +34,12 @@ constexpr std::array<std::pair<const char*, const char*>, 8> k_login_keys = {{
 }};
 
 /// Returns the credentials; nullopt: there are none.
-std::optional<postgres::Parameters> login(const ResolvedSource& source,
-                                          const patroni::config::Environment& environment) {
+std::optional<patroni::postgres::Parameters> login(
+    const ResolvedSource& source, const patroni::config::Environment& environment) {
     if (environment.set("PGUSER") || environment.set("PGSERVICE")) {
-        return postgres::Parameters();  // libpq reads them.
+        return patroni::postgres::Parameters();  // libpq reads them.
     }
-    postgres::Parameters parameters;
+    patroni::postgres::Parameters parameters;
     for (const auto& [key, name] : k_login_keys) {
         const std::string value =
             source.configured ? text_at(source.configured->configuration,
@@ -53,7 +53,7 @@ std::optional<postgres::Parameters> login(const ResolvedSource& source,
 }
 
 std::vector<std::future<ServerFacts>> start_reading(const patroni::ClusterStatus& status,
-                                                    const postgres::Parameters& login,
+                                                    const patroni::postgres::Parameters& login,
                                                     const patroni::config::Environment& environment,
                                                     std::chrono::milliseconds limit) {
     std::vector<std::future<ServerFacts>> answers;
@@ -61,7 +61,7 @@ std::vector<std::future<ServerFacts>> start_reading(const patroni::ClusterStatus
         if (!member.postgres) {
             continue;
         }
-        postgres::Parameters parameters = login;
+        patroni::postgres::Parameters parameters = login;
         parameters.emplace_back("host", member.postgres->host);
         if (auto ip = patroni::ip_of(member.discovered.api, *member.postgres); !ip.empty()) {
             parameters.emplace_back("hostaddr", std::move(ip));
@@ -78,8 +78,8 @@ std::vector<std::future<ServerFacts>> start_reading(const patroni::ClusterStatus
 }
 
 /// The first line of an error of libpq, without the password.
-std::string reason_of(const postgres::QueryFailure& failure, const std::string& password) {
-    const std::string text = without_password(failure.text, password);
+std::string reason_of(const patroni::postgres::QueryFailure& failure, const std::string& password) {
+    const std::string text = patroni::postgres::without_password(failure.text, password);
     return patroni::escape_untrusted(patroni::trim(text.substr(0, text.find('\n'))), 300);
 }
 

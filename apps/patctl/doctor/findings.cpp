@@ -115,9 +115,9 @@ std::string ClusterFacts::psql(const ServerFacts& server, const std::string& sta
     if (member == nullptr || !member->postgres) {
         return {};
     }
-    return "psql -h " + render::shell_word(member->postgres->host) + " -p " +
+    return "psql -h " + patroni::shell_word(member->postgres->host) + " -p " +
            std::to_string(member->postgres->port) + " -U " +
-           (server.is_superuser ? render::shell_word(server.user) : "postgres") +
+           (server.is_superuser ? patroni::shell_word(server.user) : "postgres") +
            " -d postgres -c '" + statement + "'";
 }
 
@@ -133,7 +133,8 @@ std::string description_of(const Transaction& transaction) {
                 ? ""
                 : ", application " + render::safe(transaction.application)) +
            ", database " + render::safe(transaction.database) + ", " +
-           render::safe(transaction.state) + ", open for " + render::duration_text(transaction.age);
+           render::safe(transaction.state) + ", open for " +
+           patroni::duration_text(transaction.age);
 }
 
 namespace {
@@ -188,7 +189,7 @@ Finding finding_of(const LogError& error, std::string_view member, const Cluster
     if (std::string reason = reason_against_reinit(member, cluster.status); !reason.empty()) {
         finding.remedy = std::move(reason);
     } else {
-        finding.command = cluster.command("reinit", render::shell_word(member) + " --dry-run");
+        finding.command = cluster.command("reinit", patroni::shell_word(member) + " --dry-run");
     }
     return finding;
 }

@@ -1,4 +1,6 @@
+#include "advice/cluster_state.hpp"
 #include "base/certificate_expiry.hpp"
+#include "base/text.hpp"
 #include "patctl/doctor/findings.hpp"
 #include "patctl/render/change.hpp"
 #include "patctl/render/words.hpp"
@@ -15,7 +17,7 @@ void add_pause(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     if (status.paused != true) {
         return;
     }
-    if (const patroni::MemberHealth* stopped = render::stopped_leader(status)) {
+    if (const patroni::MemberHealth* stopped = patroni::advice::stopped_leader(status)) {
         findings.push_back({.kind = "paused",
                             .cause = "is the leader, and its PostgreSQL is stopped. Patroni does "
                                      "not start it, because the cluster is paused",
@@ -24,7 +26,7 @@ void add_pause(const ClusterFacts& cluster, std::vector<Finding>& findings) {
                             .effect = "The cluster accepts no writes",
                             .remedy = "Start it",
                             .command = cluster.command(
-                                "restart", render::shell_word(stopped->name) + " --dry-run")});
+                                "restart", patroni::shell_word(stopped->name) + " --dry-run")});
         return;
     }
     const bool is_led = status.leader() != nullptr || !status.primaries_seen.empty();
@@ -91,7 +93,7 @@ void add_clocks(const ClusterFacts& cluster, std::vector<Finding>& findings) {
         if (std::chrono::abs(lag) > k_max_difference) {
             findings.push_back(
                 {.kind = "clock_differs",
-                 .cause = "has a clock that is " + render::duration_text(std::chrono::abs(lag)) +
+                 .cause = "has a clock that is " + patroni::duration_text(std::chrono::abs(lag)) +
                           (lag.count() > 0 ? " behind" : " ahead of") + " the clock of this host",
                  .member = member.name,
                  .effect = "Scheduled changes happen at another time, and "

@@ -46,7 +46,7 @@ void add_delay(const ClusterFacts& cluster, std::vector<Finding>& findings) {
         return;
     }
     const bool is_each = std::ssize(delayed) + 1 == std::ssize(cluster.status.members);
-    const std::string time = render::duration_text(shortest);
+    const std::string time = patroni::duration_text(shortest);
     findings.push_back(
         {.kind = "replay_delayed",
          .cause = patroni::joined(delayed) + (delayed.size() == 1 ? " replays" : " replay") +

@@ -86,7 +86,7 @@ struct Replay {
 struct ServerFacts {
     std::string member;
     /// Why there is no connection. Then the other fields are empty.
-    std::optional<postgres::QueryFailure> failure = {};
+    std::optional<patroni::postgres::QueryFailure> failure = {};
 
     std::string user = {};
     bool is_superuser = false;

@@ -10,7 +10,7 @@
 namespace patctl::doctor {
 namespace {
 
-using Rows = std::vector<postgres::QueryResult::Row>;
+using Rows = std::vector<patroni::postgres::QueryResult::Row>;
 
 std::string text_of(const std::optional<std::string>& cell) {
     return cell.value_or("");
@@ -27,7 +27,7 @@ bool is_true(const std::optional<std::string>& cell) {
 }
 
 /// The first columns of each query for transactions.
-Transaction transaction_of(const postgres::QueryResult::Row& row) {
+Transaction transaction_of(const patroni::postgres::QueryResult::Row& row) {
     return {.pid = integer_of(row[0]),
             .user = text_of(row[1]),
             .database = text_of(row[2]),
@@ -39,7 +39,7 @@ Transaction transaction_of(const postgres::QueryResult::Row& row) {
 
 class Reader {
 public:
-    Reader(postgres::Connection connection, ServerFacts& facts)
+    Reader(patroni::postgres::Connection connection, ServerFacts& facts)
         : connection_(std::move(connection)), facts_(facts) {}
 
     void read() {
@@ -273,13 +273,13 @@ private:
         }
     }
 
-    postgres::Connection connection_;
+    patroni::postgres::Connection connection_;
     ServerFacts& facts_;
 };
 
 }  // namespace
 
-ServerFacts read_server(std::string member, postgres::Parameters login,
+ServerFacts read_server(std::string member, patroni::postgres::Parameters login,
                         std::chrono::milliseconds limit) {
     ServerFacts facts{.member = std::move(member)};
     // With SET they would stay in a connection of PgBouncer, which other clients then use. An
@@ -287,7 +287,7 @@ ServerFacts read_server(std::string member, postgres::Parameters login,
     login.emplace_back("options",
                        "-c search_path=pg_catalog -c default_transaction_read_only=on "
                        "-c statement_timeout=1500 -c lock_timeout=500");
-    auto connection = postgres::Connection::open_warily(login, limit);
+    auto connection = patroni::postgres::Connection::open_warily(login, limit);
     if (!connection) {
         facts.failure = {{}, connection.error().message};
     } else if (!connection->is_open()) {

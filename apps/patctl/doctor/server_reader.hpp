@@ -9,7 +9,7 @@ namespace patctl::doctor {
 
 /// Reads what a PostgreSQL reports about itself: read-only, through one connection, for `limit` at
 /// most. `login` has the host, the port and the credentials.
-ServerFacts read_server(std::string member, postgres::Parameters login,
+ServerFacts read_server(std::string member, patroni::postgres::Parameters login,
                         std::chrono::milliseconds limit);
 
 }  // namespace patctl::doctor

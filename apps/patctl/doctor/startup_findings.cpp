@@ -37,7 +37,7 @@ std::vector<Finding> starting_leader(const ClusterFacts& cluster) {
     if (leader == nullptr) {
         return {};
     }
-    const std::string limit = render::duration_text(cluster.status.primary_start_timeout);
+    const std::string limit = patroni::duration_text(cluster.status.primary_start_timeout);
     return {{.kind = "crash_recovery",
              .cause = "is the leader, and its PostgreSQL is starting. After a crash it first "
                       "replays its WAL (crash recovery)",
@@ -86,8 +86,8 @@ Finding missing_library(const ClusterFacts& cluster) {
             place_of(host, k_setting));
     if (!host.parameters.contains(k_setting) && !is_loaded_elsewhere(cluster, library)) {
         finding.command = cluster.command(
-            "edit-config", render::shell_word("postgresql.parameters." + std::string(k_setting) +
-                                              "=" + host.start.other_libraries) +
+            "edit-config", patroni::shell_word("postgresql.parameters." + std::string(k_setting) +
+                                               "=" + host.start.other_libraries) +
                                " --dry-run");
     }
     return finding;
@@ -103,7 +103,7 @@ std::optional<Finding> failed_start(const ClusterFacts& cluster) {
                               "its data directory " + host.data_directory +
                                   " has invalid permissions: other users may read it",
                               "On the host of " + name + ", run: chmod 700 " +
-                                  render::shell_word(host.data_directory));
+                                  patroni::shell_word(host.data_directory));
     }
     if (!start.errors.empty()) {
         return finding_of(start.errors.front(), host.member, cluster);

@@ -1,5 +1,6 @@
 #include "patctl/render/change.hpp"
 
+#include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "codec/json.hpp"
 #include "codec/setting_value.hpp"
@@ -69,124 +70,11 @@ std::string candidate_lines(const patroni::ClusterStatus& cluster) {
     }
     for (const auto* member : cluster.successors()) {
         table.add_row({safe(member->name), role_text(*member),
-                       *member->can_take_over ? "eligible, " + missing_wal_text(*member)
-                                              : "not eligible: " + safe(member->obstacle)});
+                       *member->can_take_over
+                           ? "eligible, " + patroni::advice::missing_wal_text(*member)
+                           : "not eligible: " + safe(member->obstacle)});
     }
     return table.rows_text("  ");
-}
-
-std::string ineligible_reasons(const patroni::ClusterStatus& cluster,
-                               const patroni::MemberHealth* candidate) {
-    std::vector<std::string> reasons;
-    for (const auto* member : cluster.successors()) {
-        if (!member->obstacle.empty() && (candidate == nullptr || candidate == member)) {
-            reasons.push_back(safe(member->name) + " " + safe(member->obstacle));
-        }
-    }
-    if (reasons.empty() && candidate != nullptr && candidate->has_reason("lagging")) {
-        return safe(candidate->name) + " " + missing_wal_text(*candidate);
-    }
-    return reasons.empty() ? "there is no synchronous standby" : patroni::joined(reasons, "; ");
-}
-
-std::string late_replay_line(const patroni::MemberHealth& member) {
-    return safe(member.name) + " must replay " + size_text(member.bytes_to_replay()) +
-           " of WAL before it accepts writes. Long queries there can block that";
-}
-
-bool is_starting(const patroni::MemberHealth& member) {
-    return member.state == "starting" || member.state == "restarting";
-}
-
-std::string starting_line(const patroni::ClusterStatus& cluster) {
-    const auto* leader = cluster.starting_leader();
-    if (leader == nullptr) {
-        return {};
-    }
-    if (cluster.paused == true) {
-        return is_starting(*leader) ? "Wait for " + safe(leader->name) : "";
-    }
-    const auto patience = cluster.primary_start_timeout.count();
-    return patience == 0 && std::ranges::any_of(cluster.members, &patroni::MemberHealth::takes_over)
-               ? "Wait for the automatic failover"
-               : "Wait for " + safe(leader->name) +
-                     (patience > 0 ? ", up to " + std::to_string(patience) + " s" : "") +
-                     ". A manual failover now would also wait for this start";
-}
-
-const patroni::MemberHealth* last_resort(const patroni::ClusterStatus& cluster) {
-    const auto successors = cluster.successors();
-    const auto alive = std::ranges::find_if(successors, [](const patroni::MemberHealth* member) {
-        return member->role_source == patroni::FactSource::live && member->state == "running" &&
-               patroni::codec::allows_promotion(member->tags);
-    });
-    const bool has_no_successor =
-        cluster.verdict == patroni::Verdict::no_leader && !cluster.lock_holder &&
-        cluster.paused != true &&
-        std::ranges::none_of(cluster.members, &patroni::MemberHealth::takes_over);
-    return has_no_successor && alive != successors.end() ? *alive : nullptr;
-}
-
-std::string fencing_line(const std::string& member) {
-    return safe(member) +
-           " does not report its state, and its PostgreSQL may still accept writes, which are "
-           "lost. "
-           "Make sure it is stopped";
-}
-
-bool starts_as_second_primary(const patroni::ClusterStatus& cluster,
-                              const patroni::MemberHealth& member) {
-    // After a restart, Patroni reports it as "demoted".
-    const bool has_led =
-        member.role == patroni::Role::primary || member.role == patroni::Role::demoted;
-    return cluster.paused == true && has_led && member.state != "running" &&
-           cluster.leader() != nullptr && !cluster.is_led_by(member.name);
-}
-
-const patroni::MemberHealth* stopped_leader(const patroni::ClusterStatus& cluster) {
-    const auto found =
-        std::ranges::find_if(cluster.members, [](const patroni::MemberHealth& member) {
-            return member.role == patroni::Role::primary && member.has_reason("not_running") &&
-                   !is_starting(member);
-        });
-    return cluster.paused == true && cluster.leader() == nullptr && found != cluster.members.end()
-               ? &*found
-               : nullptr;
-}
-
-std::vector<std::string> fencing_lines(const patroni::ClusterStatus& cluster) {
-    std::vector<std::string> lines;
-    for (const auto& problem : cluster.problems) {
-        if (problem.kind == "unfenced_leader") {
-            lines.push_back(safe(problem.member) + " " + safe(problem.message));
-        } else if (problem.kind == "leader_unseen" && problem.member.empty()) {
-            lines.push_back(safe(problem.message));  // The paused cluster has no lock holder.
-        } else if (const auto* member = cluster.find(problem.member);
-                   (problem.kind == "leader_unseen" || problem.kind == "tls_failed") &&
-                   member != nullptr && member->postgres_listens != false) {
-            lines.push_back(
-                safe(problem.member) +
-                " does not report its state, and its PostgreSQL may still accept writes. They "
-                "are lost when another member becomes leader");
-        }
-    }
-    return lines;
-}
-
-bool is_dcs_loss(const patroni::ClusterProblem& problem) {
-    return problem.kind == "store_unseen" || problem.kind == "failsafe";
-}
-
-std::string lock_mismatch(const patroni::ClusterStatus& cluster) {
-    const patroni::MemberHealth* leader = cluster.leader();
-    if (leader == nullptr || cluster.lock_source == patroni::FactSource::none ||
-        cluster.lock_holder == leader->name) {
-        return {};
-    }
-    return safe(leader->name) + " is running as " +
-           (cluster.standby_leader ? "standby leader" : "primary") +
-           (cluster.lock_holder ? ", but " + safe(*cluster.lock_holder) + " has the leader lock"
-                                : " without the leader lock");
 }
 
 std::string config_lines(const patroni::ClusterStatus& cluster) {
@@ -194,8 +82,10 @@ std::string config_lines(const patroni::ClusterStatus& cluster) {
     for (const auto& member : cluster.members) {
         const bool is_silent = member.error || member.role == patroni::Role::gone;
         if (member.pending_restart == true || is_silent) {
-            text += "  " + safe(member.name) + "  " +
-                    (is_silent ? "is not responding" : pending_restart_text(member)) + "\n";
+            text +=
+                "  " + safe(member.name) + "  " +
+                (is_silent ? "is not responding" : patroni::advice::pending_restart_text(member)) +
+                "\n";
         }
     }
     return text;
@@ -241,23 +131,6 @@ std::string plan_text(const OperationReport& report, bool has_dcs) {
         text += "! " + warning + "\n";
     }
     return text;
-}
-
-std::string state_changes(const Cluster& before, const Cluster& now) {
-    std::vector<std::string> words;
-    if (before.leader != now.leader) {
-        words.push_back(now.leader ? safe(*now.leader) + " holds the leader lock"
-                                   : safe(*before.leader) + " no longer holds the leader lock");
-    }
-    for (const PublishedMember& member : now.members) {
-        const PublishedMember* old = before.find(member.name);
-        if (old != nullptr &&
-            (old->role_reported != member.role_reported || old->state != member.state)) {
-            words.push_back(safe(member.name) + " " + safe(member.role_reported) + ", " +
-                            safe(member.state));
-        }
-    }
-    return patroni::joined(words, "; ");
 }
 
 std::string seconds_text(std::chrono::steady_clock::duration time) {

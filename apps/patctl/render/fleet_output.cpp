@@ -1,3 +1,4 @@
+#include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "codec/documents.hpp"
 #include "patctl/render/command_output.hpp"
@@ -26,7 +27,7 @@ std::string pretty(const patroni::Fleet& fleet) {
         if (cluster.paused.value_or(false)) {
             reasons += reasons.empty() ? "(paused)" : " (paused)";
         }
-        table.add_row({verdict_text(cluster.verdict), safe(cluster.name()),
+        table.add_row({patroni::advice::verdict_text(cluster.verdict), safe(cluster.name()),
                        cluster.leader ? safe(*cluster.leader) : "-",
                        std::to_string(cluster.running) + "/" + std::to_string(cluster.members),
                        cluster.lag_bytes ? size_text(cluster.lag_bytes) : "-",

@@ -18,10 +18,4 @@ std::vector<std::string> next_commands(const patroni::ClusterStatus& worst, bool
 /// The same as text: "Next:  patctl ...".
 std::string next_steps(const patroni::ClusterStatus& worst, bool is_only, const StatusStyle& style);
 
-/// True if Patroni will promote a replica on its own.
-bool awaits_failover(const patroni::ClusterStatus& cluster);
-
-/// True if all members respond and their PostgreSQL is running, as `restart --rolling` requires.
-bool are_all_running(const patroni::ClusterStatus& cluster);
-
 }  // namespace patctl::render

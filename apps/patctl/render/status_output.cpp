@@ -1,5 +1,6 @@
 #include "patctl/render/status_output.hpp"
 
+#include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
@@ -163,7 +164,7 @@ std::string duration(std::chrono::seconds time) {
     if (time < std::chrono::seconds(5)) {
         return {};
     }
-    return " (for " + duration_text(time) + ")";
+    return " (for " + patroni::duration_text(time) + ")";
 }
 
 int rank(Verdict verdict) {
@@ -184,7 +185,7 @@ int rank(Verdict verdict) {
 
 std::string cluster_block(const ClusterStatus& cluster, const StatusStyle& style,
                           const std::string& store) {
-    std::string text = headline(cluster) + "\n";
+    std::string text = to_line(cluster) + "\n";
     if (!cluster.members.empty()) {
         text += member_table(cluster, style, store);
     }
@@ -197,7 +198,8 @@ std::string cluster_block(const ClusterStatus& cluster, const StatusStyle& style
     }
     for (const auto& member : cluster.members) {
         if (member.pending_restart == true) {
-            text += "- " + safe(member.name) + "  " + pending_restart_text(member) + "\n";
+            text += "- " + safe(member.name) + "  " +
+                    patroni::advice::pending_restart_text(member) + "\n";
         }
         const auto* at = member.scheduled_restart.find("schedule");
         if (at != nullptr && at->if_string() != nullptr) {
@@ -233,7 +235,7 @@ std::string pretty(const StatusReport& report, const StatusStyle& style) {
     bool bad = false;
     for (const auto* cluster : clusters) {
         text += tables ? cluster_block(*cluster, style, store_name(report.source))
-                       : headline(*cluster) + "\n";
+                       : to_line(*cluster) + "\n";
         text += tables && clusters.size() > 1 ? "\n" : "";
         bad = bad || cluster->verdict != Verdict::ok;
     }
@@ -275,22 +277,6 @@ std::string tsv(const StatusReport& report) {
 
 }  // namespace
 
-std::string pending_restart_text(const MemberHealth& member) {
-    std::string text = "restart pending";
-    const auto* settings = member.pending_restart_reason.if_object();
-    for (std::size_t i = 0; settings != nullptr && i < settings->size(); ++i) {
-        const auto& [name, change] = (*settings)[i];
-        const auto value = [&values = change](std::string_view key) {
-            const auto* found = values.find(key);
-            const auto* word = found != nullptr ? found->if_string() : nullptr;
-            return word == nullptr ? "?" : word->empty() ? "''" : safe(*word);
-        };
-        text += (i == 0 ? ": " : ", ") + safe(name) + " " + value("old_value") + " -> " +
-                value("new_value");
-    }
-    return text;
-}
-
 /// Colours the verdicts at the beginning of lines. All other control characters are escaped.
 std::string with_colors(std::string_view text) {
     constexpr std::pair<Verdict, std::string_view> k_colors[] = {{Verdict::ok, "32"},
@@ -300,9 +286,9 @@ std::string with_colors(std::string_view text) {
                                                                  {Verdict::unknown, "31"}};
     std::string colored = "\n" + patroni::escape_lines(text);
     for (const auto& [verdict, color] : k_colors) {
-        const std::string plain = "\n" + verdict_text(verdict);
-        const std::string bright =
-            "\n\x1b[1;" + std::string(color) + "m" + verdict_text(verdict) + "\x1b[0m";
+        const std::string plain = "\n" + patroni::advice::verdict_text(verdict);
+        const std::string bright = "\n\x1b[1;" + std::string(color) + "m" +
+                                   patroni::advice::verdict_text(verdict) + "\x1b[0m";
         for (auto at = colored.find(plain + "  "); at != std::string::npos;
              at = colored.find(plain + "  ", at + bright.size())) {
             colored.replace(at, plain.size(), bright);

@@ -26,13 +26,4 @@ std::string status_text(const patroni::StatusReport& report, const StatusStyle& 
 /// Returns the pretty text with coloured verdicts, escaped otherwise.
 std::string with_colors(std::string_view text);
 
-/// Returns "restart pending: max_connections 100 -> 200".
-std::string pending_restart_text(const patroni::MemberHealth& member);
-
-/// Returns the first line: verdict, cluster, primary and number of healthy replicas.
-std::string headline(const patroni::ClusterStatus& cluster);
-
-/// True if the address that the primary publishes can be that of another member.
-bool is_primary_misaddressed(const patroni::ClusterStatus& cluster);
-
 }  // namespace patctl::render

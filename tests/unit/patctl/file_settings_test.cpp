@@ -12,8 +12,8 @@ using ::testing::IsEmpty;
 
 constexpr const char* k_not_applied = "setting could not be applied";
 
-ServerFiles files_with(std::vector<FileSetting> lines) {
-    ServerFiles files{.lines = std::move(lines), .settings = {}};
+patroni::postgres::ServerFiles files_with(std::vector<patroni::postgres::FileSetting> lines) {
+    patroni::postgres::ServerFiles files{.lines = std::move(lines), .settings = {}};
     files.settings["server_version_num"].value = "180001";
     files.settings["wal_segment_size"].text = "64MB";
     files.settings["min_wal_size"] = {};
@@ -32,7 +32,8 @@ std::vector<std::string> faults_of_line(const char* name, const char* value,
 }
 
 TEST(StartFaults, IncludeInvalidLinesOfPgHba) {
-    ServerFiles files = files_with({{"work_mem", {"postgresql.conf:1", "4MB"}, ""}});
+    patroni::postgres::ServerFiles files =
+        files_with({{"work_mem", {"postgresql.conf:1", "4MB"}, ""}});
     files.invalid_hba_lines = {"7"};
     EXPECT_THAT(start_faults(files),
                 ::testing::ElementsAre(::testing::StartsWith("line 7 of pg_hba.conf")));

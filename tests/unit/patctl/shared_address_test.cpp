@@ -12,7 +12,7 @@ TEST(SharedAddress, IsNamedByStatusAndDoctor) {
     auto status = cluster(Verdict::degraded,
                           {healthy("pg1", 1, Role::primary), healthy("pg2", 2, Role::replica)});
     status.problems.push_back({"shared_address", "pg1", "", Severity::critical});
-    EXPECT_THAT(::patctl::render::headline(status),
+    EXPECT_THAT(to_line(status),
                 ::testing::HasSubstr("primary pg1, but writes may go to another member"));
     const auto findings = ::patctl::doctor::patroni_findings(
         {.status = status, .servers = {}, .host = {}, .source = ""});

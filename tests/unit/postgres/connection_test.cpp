@@ -6,7 +6,7 @@
 
 #include <string>
 
-namespace postgres {
+namespace patroni::postgres {
 namespace {
 
 TEST(Connection, ReturnsTheReasonOfAFailure) {
@@ -72,4 +72,4 @@ TEST(Connection, SendsAClearTextPasswordOnlyToAServerThatTheUserHasNamed) {
 }
 
 }  // namespace
-}  // namespace postgres
+}  // namespace patroni::postgres

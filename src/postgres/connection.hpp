@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace postgres {
+namespace patroni::postgres {
 
 /// Keywords of libpq and their values, such as "host" and "port".
 using Parameters = std::vector<std::pair<std::string, std::string>>;
@@ -48,14 +48,12 @@ public:
     /// Connects. If that fails, it still returns an object: `is_open()` is false, and `failure()`
     /// has the reason. With a `limit`, the connection is closed after that time or 16 MB. Error:
     /// unsupported if libpq is not installed.
-    static patroni::Result<Connection> open(
-        const Parameters& parameters,
-        std::optional<std::chrono::milliseconds> limit = std::nullopt);
+    static Result<Connection> open(const Parameters& parameters,
+                                   std::optional<std::chrono::milliseconds> limit = std::nullopt);
 
     /// For an address that the user has not named. libpq 16 and later then send no password in
     /// clear text, unless PGREQUIREAUTH allows it.
-    static patroni::Result<Connection> open_warily(Parameters parameters,
-                                                   std::chrono::milliseconds limit);
+    static Result<Connection> open_warily(Parameters parameters, std::chrono::milliseconds limit);
 
     bool is_open() const noexcept { return handle_ != nullptr; }
     const QueryFailure& failure() const noexcept { return failure_; }
@@ -94,4 +92,4 @@ private:
     std::string abort_reason_;  ///< Set when a limit has closed the connection.
 };
 
-}  // namespace postgres
+}  // namespace patroni::postgres

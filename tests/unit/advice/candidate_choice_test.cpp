@@ -1,4 +1,4 @@
-#include "patctl/candidate_choice.hpp"
+#include "advice/candidate_choice.hpp"
 
 #include <gmock/gmock.h>
 
@@ -22,15 +22,15 @@ MemberHealth successor(std::string name, bool waits_for_more_connections) {
 TEST(ChooseCandidate, PrefersAMemberThatStopsNoStandby) {
     ClusterStatus cluster;
     cluster.members = {successor("pg1", false), successor("pg2", true)};
-    EXPECT_EQ(patctl::choose_candidate(cluster).value().name, "pg2");
-    EXPECT_EQ(patctl::standby_with_lower_limits(cluster, cluster.members[0]), "pg2");
+    EXPECT_EQ(advice::choose_candidate(cluster).value().name, "pg2");
+    EXPECT_EQ(advice::standby_with_lower_limits(cluster, cluster.members[0]), "pg2");
 }
 
 TEST(ChooseCandidate, NeedsAStreamingMember) {
     ClusterStatus cluster;
     cluster.members = {successor("pg1", false), successor("pg2", true)};
     cluster.members[1].reasons = {"not_streaming"};
-    EXPECT_EQ(patctl::choose_candidate(cluster).value().name, "pg1");
+    EXPECT_EQ(advice::choose_candidate(cluster).value().name, "pg1");
 }
 
 TEST(ChooseCandidate, PrefersLowReplayLag) {
@@ -41,10 +41,10 @@ TEST(ChooseCandidate, PrefersLowReplayLag) {
     cluster.members[1].received_lsn = Lsn(1U << 30U);
     cluster.members[1].replayed_lsn = Lsn(1U << 29U);
     cluster.members[1].takes_over = true;
-    EXPECT_EQ(patctl::choose_candidate(cluster).value().name, "pg3");
+    EXPECT_EQ(advice::choose_candidate(cluster).value().name, "pg3");
     EXPECT_EQ(cluster.heir()->name, "pg3");
     cluster.members[2].reasons = {"not_streaming"};
-    EXPECT_EQ(patctl::choose_candidate(cluster).value().name, "pg2") << "it loses nothing";
+    EXPECT_EQ(advice::choose_candidate(cluster).value().name, "pg2") << "it loses nothing";
     // Without a leader, the receive lag is more important than the replay lag.
     cluster.members[2].reasons.clear();
     cluster.primary.reset();
@@ -70,15 +70,15 @@ TEST(CheckLeader, NeedsAPrimaryWithTheLeaderLock) {
     cluster.members = {successor("pg1", false), successor("pg2", false)};
     cluster.primary = "pg1";
     cluster.primaries_seen = {"pg1"};
-    EXPECT_TRUE(patctl::check_leader(cluster)) << "nobody tells who has the lock";
+    EXPECT_TRUE(advice::check_leader(cluster)) << "nobody tells who has the lock";
     cluster.lock_source = FactSource::dcs;
-    EXPECT_THAT(patctl::check_leader(cluster).error().message,
+    EXPECT_THAT(advice::check_leader(cluster).error().message,
                 HasSubstr("pg1 is running as primary without the leader lock"));
     cluster.lock_holder = "pg2";
-    EXPECT_THAT(patctl::check_leader(cluster).error().message,
+    EXPECT_THAT(advice::check_leader(cluster).error().message,
                 HasSubstr("but pg2 has the leader lock"));
     cluster.lock_holder = "pg1";
-    EXPECT_TRUE(patctl::check_leader(cluster));
+    EXPECT_TRUE(advice::check_leader(cluster));
 }
 
 }  // namespace

@@ -1,9 +1,9 @@
-#include "patctl/server_settings.hpp"
+#include "postgres/server_settings.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patctl {
+namespace patroni::postgres {
 namespace {
 
 using ::testing::HasSubstr;
@@ -89,4 +89,4 @@ TEST(ServerSettings, NeedPguser) {
 }
 
 }  // namespace
-}  // namespace patctl
+}  // namespace patroni::postgres

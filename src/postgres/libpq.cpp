@@ -4,7 +4,7 @@
 #include <string>
 #include <sys/auxv.h>
 
-namespace postgres {
+namespace patroni::postgres {
 namespace {
 
 /// Finds functions by name, and remembers the first missing one.
@@ -56,26 +56,26 @@ std::string find_all(void* library, Libpq& libpq) {
     return lookup.missing();
 }
 
-patroni::Result<const Libpq*> load() {
+Result<const Libpq*> load() {
     static Libpq libpq{};
     // The ABI version is 5 since PostgreSQL 8.2.
     void* library = dlopen("libpq.so.5", RTLD_NOW | RTLD_LOCAL);
     if (library == nullptr && getauxval(AT_BASE) == 0) {
-        return patroni::Error{.kind = patroni::ErrorKind::unsupported,
-                              .message =
-                                  "a static program cannot load PostgreSQL's client library. "
-                                  "Use the Debian package, or the archive without \"static\""};
+        return Error{.kind = ErrorKind::unsupported,
+                     .message =
+                         "a static program cannot load PostgreSQL's client library. "
+                         "Use the Debian package, or the archive without \"static\""};
     }
     if (library == nullptr) {
-        return patroni::Error{
-            .kind = patroni::ErrorKind::unsupported,
+        return Error{
+            .kind = ErrorKind::unsupported,
             .message =
                 "PostgreSQL's client library libpq.so.5 is not installed. Run "
                 "apt-get install libpq5 (Debian, Ubuntu) or dnf install libpq (Fedora, RHEL)"};
     }
     if (const std::string missing = find_all(library, libpq); !missing.empty()) {
-        return patroni::Error{
-            .kind = patroni::ErrorKind::unsupported,
+        return Error{
+            .kind = ErrorKind::unsupported,
             .message = "libpq.so.5 on this system is incomplete: it has no function " + missing};
     }
     return &libpq;
@@ -83,9 +83,9 @@ patroni::Result<const Libpq*> load() {
 
 }  // namespace
 
-patroni::Result<const Libpq*> load_libpq() {
-    static const patroni::Result<const Libpq*> loaded = load();
+Result<const Libpq*> load_libpq() {
+    static const Result<const Libpq*> loaded = load();
     return loaded;
 }
 
-}  // namespace postgres
+}  // namespace patroni::postgres

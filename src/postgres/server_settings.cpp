@@ -1,4 +1,4 @@
-#include "patctl/server_settings.hpp"
+#include "postgres/server_settings.hpp"
 
 #include "base/text.hpp"
 #include "codec/quantity.hpp"
@@ -10,20 +10,14 @@
 #include <cmath>
 #include <string_view>
 
-namespace patctl {
+namespace patroni::postgres {
 namespace {
 
-using patroni::Error;
-using patroni::Result;
-using patroni::to_lower;
-using patroni::trim;
-using patroni::Value;
-using patroni::codec::number_in;
-using patroni::codec::postgres_boolean;
+using codec::number_in;
+using codec::postgres_boolean;
 
 /// Returns nullopt if this user may not read them, or the server is older than 9.5.
-std::optional<std::vector<SettingLine>> read_lines(postgres::Connection& connection,
-                                                   std::string_view name) {
+std::optional<std::vector<SettingLine>> read_lines(Connection& connection, std::string_view name) {
     // `name` comes from the server, so it needs no quoting.
     const auto answer = connection.query(
         "SELECT sourcefile || ':' || sourceline, setting FROM pg_catalog.pg_file_settings WHERE "
@@ -54,29 +48,27 @@ std::string without_password(std::string text, std::string_view password) {
 namespace {
 
 /// Without PGUSER there is no login attempt.
-bool has_login(const std::optional<patroni::HostPort>& postgres,
-               const patroni::config::Environment& environment) {
+bool has_login(const std::optional<HostPort>& postgres, const config::Environment& environment) {
     return postgres && environment.set("PGUSER");
 }
 
-Error query_error(const patroni::HostPort& postgres, std::string_view text,
-                  const patroni::config::Environment& environment) {
+Error query_error(const HostPort& postgres, std::string_view text,
+                  const config::Environment& environment) {
     const std::string why =
         without_password(std::string(text), environment.set("PGPASSWORD").value_or(""));
-    return Error{.kind = patroni::ErrorKind::unreachable,
+    return Error{.kind = ErrorKind::unreachable,
                  .message = "the PostgreSQL at " + postgres.text() + " was not queried for its " +
-                            "settings: " + patroni::escape_untrusted(trim(why), 300)};
+                            "settings: " + escape_untrusted(trim(why), 300)};
 }
 
-Result<postgres::Connection> connect_to(const patroni::HostPort& postgres,
-                                        const patroni::config::Environment& environment) {
-    postgres::Parameters parameters = {{"host", postgres.host},
-                                       {"port", std::to_string(postgres.port)},
-                                       {"fallback_application_name", "patctl"}};
+Result<Connection> connect_to(const HostPort& postgres, const config::Environment& environment) {
+    Parameters parameters = {{"host", postgres.host},
+                             {"port", std::to_string(postgres.port)},
+                             {"fallback_application_name", "libpatroni"}};
     if (!environment.set("PGDATABASE")) {
         parameters.emplace_back("dbname", "postgres");
     }
-    auto connection = postgres::Connection::open_warily(parameters, std::chrono::seconds(2));
+    auto connection = Connection::open_warily(parameters, std::chrono::seconds(2));
     if (!connection) {
         return query_error(postgres, connection.error().message, environment);
     }
@@ -105,9 +97,8 @@ ServerSetting setting_of(const std::vector<std::optional<std::string>>& row) {
             .context = text(14)};
 }
 
-Result<ServerSettings> read_settings(postgres::Connection& connection,
-                                     const patroni::HostPort& postgres,
-                                     const patroni::config::Environment& environment) {
+Result<ServerSettings> read_settings(Connection& connection, const HostPort& postgres,
+                                     const config::Environment& environment) {
     // A value that is set for this user (ALTER ROLE) hides the server's.
     const auto answer = connection.query(
         "SELECT lower(name), setting, unit, vartype, min_val, max_val, "
@@ -132,17 +123,17 @@ Result<ServerSettings> read_settings(postgres::Connection& connection,
 }  // namespace
 
 std::string ServerSetting::fault_of(const Value& wanted) const {
-    const std::string given = patroni::codec::scalar_text(wanted);
-    const std::string shown = patroni::escape_untrusted(given, 60);
+    const std::string given = codec::scalar_text(wanted);
+    const std::string shown = escape_untrusted(given, 60);
     if (type == "enum") {
         const std::string words = to_lower(choices);
         const auto has = [&](std::string_view word) {
-            return std::ranges::count(patroni::split(words, ','), word) > 0;
+            return std::ranges::count(split(words, ','), word) > 0;
         };
         // `synchronous_commit: true` means on.
         return has(to_lower(given)) || (postgres_boolean(given) && has("on"))
                    ? std::string()
-                   : "expected one of " + patroni::escape_untrusted(words, 200) + ", not " + shown;
+                   : "expected one of " + escape_untrusted(words, 200) + ", not " + shown;
     }
     if (type != "integer" && type != "real") {
         return {};
@@ -151,7 +142,7 @@ std::string ServerSetting::fault_of(const Value& wanted) const {
     const auto lowest = number_in(least, {});
     const auto highest = number_in(most, {});
     if (!number) {
-        return shown + " is not valid: expected a number" + patroni::codec::valid_units(unit);
+        return shown + " is not valid: expected a number" + codec::valid_units(unit);
     }
     return lowest && highest && (*number < *lowest || *number > *highest)
                ? shown + " is not from " + least + " to " + most +
@@ -164,8 +155,8 @@ bool ServerSetting::differs_from(const Value& wanted) const {
 }
 
 bool ServerSetting::is_same(const Value& one, const Value& other) const {
-    const std::string left = patroni::codec::scalar_text(one);
-    const std::string right = patroni::codec::scalar_text(other);
+    const std::string left = codec::scalar_text(one);
+    const std::string right = codec::scalar_text(other);
     if (type == "integer" || type == "real") {
         const auto a = number_in(left, unit);
         const auto b = number_in(right, unit);
@@ -178,8 +169,8 @@ bool ServerSetting::is_same(const Value& one, const Value& other) const {
     return is_on ? is_on == postgres_boolean(right) : to_lower(left) == to_lower(right);
 }
 
-Result<ServerSettings> server_settings(const std::optional<patroni::HostPort>& postgres,
-                                       const patroni::config::Environment& environment,
+Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
+                                       const config::Environment& environment,
                                        std::string_view lines_of) {
     if (!has_login(postgres, environment)) {
         return ServerSettings();
@@ -198,8 +189,8 @@ Result<ServerSettings> server_settings(const std::optional<patroni::HostPort>& p
     return settings;
 }
 
-Result<ServerFiles> server_files(const std::optional<patroni::HostPort>& postgres,
-                                 const patroni::config::Environment& environment) {
+Result<ServerFiles> server_files(const std::optional<HostPort>& postgres,
+                                 const config::Environment& environment) {
     if (!has_login(postgres, environment)) {
         return ServerFiles();
     }
@@ -239,4 +230,4 @@ Result<ServerFiles> server_files(const std::optional<patroni::HostPort>& postgre
     return files;
 }
 
-}  // namespace patctl
+}  // namespace patroni::postgres

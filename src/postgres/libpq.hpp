@@ -2,7 +2,7 @@
 
 #include <patroni/result.hpp>
 
-namespace postgres {
+namespace patroni::postgres {
 
 /// Functions of libpq; libpq.cpp has their names there. The library is loaded at run time, because
 /// most commands work without it.
@@ -41,6 +41,6 @@ struct Libpq {
 
 /// Loads the library at the first call. Thread-safe. Error: unsupported, with the package to
 /// install.
-patroni::Result<const Libpq*> load_libpq();
+Result<const Libpq*> load_libpq();
 
-}  // namespace postgres
+}  // namespace patroni::postgres

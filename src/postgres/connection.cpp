@@ -11,7 +11,7 @@
 #include <sys/socket.h>
 #include <thread>
 
-namespace postgres {
+namespace patroni::postgres {
 namespace {
 
 // From libpq-fe.h and postgres_ext.h, which may be missing. They are part of libpq's ABI.
@@ -78,8 +78,8 @@ void drop_notice(void*, const char*) {}
 
 }  // namespace
 
-patroni::Result<Connection> Connection::open(const Parameters& parameters,
-                                             std::optional<std::chrono::milliseconds> limit) {
+Result<Connection> Connection::open(const Parameters& parameters,
+                                    std::optional<std::chrono::milliseconds> limit) {
     const auto libpq = load_libpq();
     if (!libpq) {
         return libpq.error();
@@ -92,8 +92,7 @@ patroni::Result<Connection> Connection::open(const Parameters& parameters,
     return connection;
 }
 
-patroni::Result<Connection> Connection::open_warily(Parameters parameters,
-                                                    std::chrono::milliseconds limit) {
+Result<Connection> Connection::open_warily(Parameters parameters, std::chrono::milliseconds limit) {
     const auto libpq = load_libpq();
     // LDAP over TLS, for example, needs the password in clear text.
     if (libpq && (*libpq)->version() >= 160000 && std::getenv("PGREQUIREAUTH") == nullptr) {
@@ -252,4 +251,4 @@ QueryAnswer Connection::query(const std::string& statements) {
     return out;
 }
 
-}  // namespace postgres
+}  // namespace patroni::postgres

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patctl {
+namespace patroni::postgres {
 
 /// A line of a configuration file that sets a parameter, even without effect.
 struct SettingLine {
@@ -41,10 +41,10 @@ struct ServerSetting {
     std::string context = {};  ///< When a new value is applied: "sighup", "backend".
 
     /// Returns what is wrong with a value, escaped; empty if nothing is.
-    std::string fault_of(const patroni::Value& wanted) const;
+    std::string fault_of(const Value& wanted) const;
     /// Compares by meaning: 64MB is 65536 kB.
-    bool differs_from(const patroni::Value& wanted) const;
-    bool is_same(const patroni::Value& one, const patroni::Value& other) const;
+    bool differs_from(const Value& wanted) const;
+    bool is_same(const Value& one, const Value& other) const;
 };
 
 /// Replaces the password in a text of a server.
@@ -55,9 +55,9 @@ using ServerSettings = std::map<std::string, ServerSetting, std::less<>>;
 
 /// Queries a server with the credentials of libpq, for 2 s at most. Returns an empty map without
 /// PGUSER. `lines_of`: the parameter, in lower case, whose `lines` are needed.
-patroni::Result<ServerSettings> server_settings(const std::optional<patroni::HostPort>& postgres,
-                                                const patroni::config::Environment& environment,
-                                                std::string_view lines_of = {});
+Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
+                                       const config::Environment& environment,
+                                       std::string_view lines_of = {});
 
 /// A row of `pg_file_settings`. All texts come from the server.
 struct FileSetting {
@@ -76,7 +76,7 @@ struct ServerFiles {
 
 /// Queries a server like `server_settings`. Both parts are empty without PGUSER. It is an Error if
 /// the user may not read `pg_file_settings`.
-patroni::Result<ServerFiles> server_files(const std::optional<patroni::HostPort>& postgres,
-                                          const patroni::config::Environment& environment);
+Result<ServerFiles> server_files(const std::optional<HostPort>& postgres,
+                                 const config::Environment& environment);
 
-}  // namespace patctl
+}  // namespace patroni::postgres

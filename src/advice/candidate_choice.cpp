@@ -1,0 +1,87 @@
+#include "advice/candidate_choice.hpp"
+
+#include "advice/cluster_state.hpp"
+#include "advice/state_text.hpp"
+#include "base/refused.hpp"
+#include "base/text.hpp"
+#include "codec/setting_value.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace patroni::advice {
+
+Result<void> check_leader(const ClusterStatus& cluster) {
+    if (const std::string mismatch = lock_mismatch(cluster); !mismatch.empty()) {
+        return refused(mismatch + ". Patroni can switch over only when one member has both roles");
+    }
+    if (cluster.failsafe == true) {
+        return refused("failsafe mode is active, and Patroni cannot switch over without its DCS");
+    }
+    if (cluster.leader() != nullptr) {
+        return {};
+    }
+    if (cluster.primaries_seen.size() > 1) {
+        return refused("split brain: several members are running as primary: " +
+                       escape_untrusted(joined(cluster.primaries_seen)));
+    }
+    if (cluster.lock_holder && cluster.find(*cluster.lock_holder) == nullptr) {
+        return refused("the source does not list the leader " +
+                       escape_untrusted(*cluster.lock_holder));
+    }
+    // The old primary may still accept writes, which a failover would lose.
+    if (const auto lines = fencing_lines(cluster); !lines.empty()) {
+        return refused("no leader responds, and a switchover needs a running leader: " +
+                       lines.front());
+    }
+    const auto* candidate = cluster.lock_holder ? nullptr : cluster.heir();
+    const auto reason = std::ranges::find(cluster.problems, cluster.lock_holder.value_or(""),
+                                          &ClusterProblem::member);
+    return refused(
+        "no leader responds, and a switchover needs a running leader" +
+        (candidate != nullptr ? ". For a failover, " + escape_untrusted(candidate->name) + " " +
+                                    missing_wal_text(*candidate)
+         : reason != cluster.problems.end()
+             ? ": " + escape_untrusted(reason->member.empty() ? "" : reason->member + " ") +
+                   escape_untrusted(reason->message)
+             : std::string()));
+}
+
+std::string standby_with_lower_limits(const ClusterStatus& cluster, const MemberHealth& leader) {
+    const auto raised = codec::raised_limits(leader.pending_restart_reason);
+    const auto found = std::ranges::find_if(cluster.members, [&](const auto& member) {
+        const auto pending = codec::raised_limits(member.pending_restart_reason);
+        return !cluster.is_led_by(member.name) && std::ranges::any_of(pending, [&](auto limit) {
+            return std::ranges::count(raised, limit) == 0;
+        });
+    });
+    return found == cluster.members.end() ? "" : found->name;
+}
+
+Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const MemberFilter& filter) {
+    auto members = cluster.successors();
+    std::ranges::stable_sort(members, {}, [&](const MemberHealth* member) {
+        return std::tuple(member->has_reason("not_streaming"), member->replays_late(),
+                          !standby_with_lower_limits(cluster, *member).empty());
+    });
+    const auto found = std::ranges::find_if(members, [&](const MemberHealth* member) {
+        return *member->can_take_over && (!filter || filter(*member));
+    });
+    if (found == members.end()) {
+        return refused(cluster.heir() != nullptr
+                           ? "all failover candidates are there, too"
+                           : "no failover candidate: " +
+                                 joined(members, "; ", [](const MemberHealth* member) {
+                                     return escape_untrusted(member->name + " " + member->obstacle);
+                                 }));
+    }
+    if ((*found)->has_reason("not_streaming")) {
+        return refused(
+            "no failover candidate is streaming from the leader, so a switchover could lose "
+            "data: " +
+            escape_untrusted((*found)->name) + " " + missing_wal_text(**found));
+    }
+    return **found;
+}
+
+}  // namespace patroni::advice

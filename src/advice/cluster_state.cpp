@@ -1,0 +1,84 @@
+#include "advice/cluster_state.hpp"
+
+#include "codec/setting_value.hpp"
+
+#include <algorithm>
+
+namespace patroni::advice {
+
+bool is_responding(const MemberHealth& member) {
+    return member.role_source == FactSource::live;
+}
+
+bool is_starting(const MemberHealth& member) {
+    return member.state == "starting" || member.state == "restarting";
+}
+
+const MemberHealth* last_resort(const ClusterStatus& cluster) {
+    const auto successors = cluster.successors();
+    const auto alive = std::ranges::find_if(successors, [](const MemberHealth* member) {
+        return member->role_source == FactSource::live && member->state == "running" &&
+               codec::allows_promotion(member->tags);
+    });
+    const bool has_no_successor = cluster.verdict == Verdict::no_leader && !cluster.lock_holder &&
+                                  cluster.paused != true &&
+                                  std::ranges::none_of(cluster.members, &MemberHealth::takes_over);
+    return has_no_successor && alive != successors.end() ? *alive : nullptr;
+}
+
+bool starts_as_second_primary(const ClusterStatus& cluster, const MemberHealth& member) {
+    // After a restart, Patroni reports it as "demoted".
+    const bool has_led = member.role == Role::primary || member.role == Role::demoted;
+    return cluster.paused == true && has_led && member.state != "running" &&
+           cluster.leader() != nullptr && !cluster.is_led_by(member.name);
+}
+
+const MemberHealth* stopped_leader(const ClusterStatus& cluster) {
+    const auto found = std::ranges::find_if(cluster.members, [](const MemberHealth& member) {
+        return member.role == Role::primary && member.has_reason("not_running") &&
+               !is_starting(member);
+    });
+    return cluster.paused == true && cluster.leader() == nullptr && found != cluster.members.end()
+               ? &*found
+               : nullptr;
+}
+
+bool is_dcs_loss(const ClusterProblem& problem) {
+    return problem.kind == "store_unseen" || problem.kind == "failsafe";
+}
+
+bool awaits_failover(const ClusterStatus& cluster) {
+    return cluster.paused != true && cluster.primaries_seen.empty() &&
+           std::ranges::any_of(cluster.members, &MemberHealth::takes_over);
+}
+
+bool are_all_running(const ClusterStatus& cluster) {
+    return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
+        return member.role_source == FactSource::live && member.state == "running";
+    });
+}
+
+bool is_primary_misaddressed(const ClusterStatus& cluster) {
+    return std::ranges::any_of(cluster.problems, [&](const ClusterProblem& problem) {
+        return problem.kind == "shared_address" && problem.member == cluster.primary;
+    });
+}
+
+/// A standby that this host cannot reach is no reason to wait, because that may never change.
+bool has_writable_primary(const ClusterStatus& cluster) {
+    const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
+    if (primary == nullptr || primary->has_reason("without_lock") ||
+        std::ranges::count(cluster.problems, "writes_wait", &ClusterProblem::kind) > 0) {
+        return false;
+    }
+    const bool is_standby_unreachable =
+        !primary->replication.empty() &&
+        std::ranges::any_of(cluster.members, [](const auto& one) { return one.error.has_value(); });
+    return !cluster.sync || !cluster.sync->may_block_commits || is_standby_unreachable;
+}
+
+bool has_dcs_problem(const ClusterStatus& cluster) {
+    return cluster.has_problem("store_silent") || cluster.has_problem("store_unseen");
+}
+
+}  // namespace patroni::advice

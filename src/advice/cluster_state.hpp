@@ -1,0 +1,43 @@
+// Questions about the status of a cluster, on which advice and changes depend.
+#pragma once
+
+#include <patroni/status.hpp>
+
+namespace patroni::advice {
+
+/// True if the state of the member comes from itself, not from the DCS or another member.
+bool is_responding(const MemberHealth& member);
+
+/// True if its PostgreSQL is starting, for example in crash recovery.
+bool is_starting(const MemberHealth& member);
+
+/// The best member for a manual failover if there will be no automatic one. nullptr: there is none.
+const MemberHealth* last_resort(const ClusterStatus& cluster);
+
+/// True if a start would make this member a second primary. While a cluster is paused, Patroni
+/// starts PostgreSQL in its last role.
+bool starts_as_second_primary(const ClusterStatus& cluster, const MemberHealth& member);
+
+/// The stopped leader of a paused cluster, which Patroni does not start again. It has all data.
+/// nullptr: there is none, or there is another leader.
+const MemberHealth* stopped_leader(const ClusterStatus& cluster);
+
+/// True if Patroni cannot reach its DCS: then no leader change is possible.
+bool is_dcs_loss(const ClusterProblem& problem);
+
+/// True if Patroni will promote a replica on its own.
+bool awaits_failover(const ClusterStatus& cluster);
+
+/// True if all members respond and their PostgreSQL is running, as `restart --rolling` requires.
+bool are_all_running(const ClusterStatus& cluster);
+
+/// True if the address that the primary publishes can be that of another member.
+bool is_primary_misaddressed(const ClusterStatus& cluster);
+
+/// True if the primary has the leader lock, and nothing is known to block its commits.
+bool has_writable_primary(const ClusterStatus& cluster);
+
+/// True if this host or the members cannot reach the DCS.
+bool has_dcs_problem(const ClusterStatus& cluster);
+
+}  // namespace patroni::advice

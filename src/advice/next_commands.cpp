@@ -1,0 +1,201 @@
+#include "advice/next_commands.hpp"
+
+#include "advice/cluster_state.hpp"
+#include "advice/state_text.hpp"
+#include "base/text.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
+
+namespace patroni::advice {
+namespace {
+
+/// A command for one kind of problem: `patctl COMMAND ARGUMENTS`.
+struct Remedy {
+    std::string_view problem;
+    std::string_view command;
+    std::string_view arguments = {};
+};
+constexpr std::array k_remedies = {
+    Remedy{"no_answer", "doctor"},
+    Remedy{"gone", "doctor"},
+    Remedy{"leader_unseen", "doctor"},
+    Remedy{"tls_failed", "doctor"},
+    Remedy{"not_streaming", "doctor"},
+    Remedy{"replay_lag", "doctor"},
+    Remedy{"no_candidate", "explain"},
+    Remedy{"writes_wait", "edit-config", "synchronous_mode_strict=false --dry-run"},
+    Remedy{"switchover_overdue", "flush", "switchover --dry-run"},
+    Remedy{"switchover_waits", "flush", "switchover --dry-run"},
+    // Doctor knows whether a reinit helps, which deletes the data.
+    Remedy{"other_timeline", "doctor"},
+};
+
+constexpr std::size_t k_max_steps = 4;
+
+class CommandList {
+public:
+    explicit CommandList(const ClusterStatus& cluster) : cluster_(cluster) {}
+
+    std::vector<std::string> commands() {
+        add_leader_commands();
+        add_remedies();
+        add_member_commands();
+        return std::move(commands_);
+    }
+
+private:
+    void add(std::string_view command, const std::string& arguments) {
+        std::string line = std::string(command) + arguments;
+        if (std::ranges::count(commands_, line) == 0) {
+            commands_.push_back(std::move(line));
+        }
+    }
+    void add_for(std::string_view command, const MemberHealth& member) {
+        const std::string option = command == "failover" ? " --candidate " : " ";
+        add(command, option + shell_word(member.name) + " --dry-run");
+    }
+
+    void add_leader_commands() {
+        const bool has_no_leader = cluster_.verdict == Verdict::no_leader;
+        if (const auto* stopped = stopped_leader(cluster_)) {
+            add_for("restart", *stopped);
+        } else if (cluster_.leader() == nullptr && awaits_failover(cluster_)) {
+            add("wait", " --for primary");
+        }
+        if (is_paused() &&
+            (has_no_leader || cluster_.verdict == Verdict::split || has_former_leader())) {
+            add("resume", " --dry-run");
+        }
+        if (const auto* member = last_resort(cluster_)) {
+            add_for("failover", *member);
+        }
+        if (is_paused() && has_no_leader && cluster_.heir() != nullptr) {
+            add_for("failover", *cluster_.heir());
+        }
+    }
+
+    void add_remedies() {
+        for (const Remedy& remedy : k_remedies) {
+            // A requested switchover may only be in progress. Strict mode is not the cause if
+            // commits wait for a certain member.
+            if (std::ranges::any_of(cluster_.problems, [&](const ClusterProblem& problem) {
+                    return problem.kind == remedy.problem &&
+                           (remedy.command != "flush" || !problem.is_pending()) &&
+                           (problem.kind != "writes_wait" || problem.member.empty());
+                })) {
+                add(remedy.command,
+                    (remedy.arguments.empty() ? "" : " ") + std::string(remedy.arguments));
+            }
+        }
+    }
+
+    void add_member_commands() {
+        const auto stopped = std::ranges::find_if(
+            cluster_.members, [&](const MemberHealth& member) { return needs_restart(member); });
+        if (stopped != cluster_.members.end()) {
+            add_for("restart", *stopped);
+        }
+        // A rolling restart needs a candidate for its switchover.
+        const bool can_restart = cluster_.members.size() == 1 || cluster_.takes_switchover;
+        if (can_restart && are_all_running(cluster_) &&
+            std::ranges::count(cluster_.members, std::optional(true),
+                               &MemberHealth::pending_restart) > 0) {
+            add("restart", " --pending --rolling --dry-run");
+        }
+    }
+
+    bool is_paused() const { return cluster_.paused == true; }
+
+    /// Unless the cluster is paused, Patroni tries a start in each HA loop, even after a failed
+    /// one. It refuses a restart in the meantime.
+    bool needs_restart(const MemberHealth& member) const {
+        return is_paused() && member.has_reason("not_running") && !is_starting(member) &&
+               !starts_as_second_primary(cluster_, member);
+    }
+
+    bool has_former_leader() const {
+        return std::ranges::any_of(cluster_.members, [&](const MemberHealth& member) {
+            return starts_as_second_primary(cluster_, member);
+        });
+    }
+
+    const ClusterStatus& cluster_;
+    std::vector<std::string> commands_;
+};
+
+/// A switchover or failover to `next`, or why it would fail.
+Advice change_to(const ClusterStatus& cluster, const MemberHealth& next) {
+    const MemberHealth* leader = cluster.leader();
+    const std::string name = escape_untrusted(next.name);
+    if (leader != nullptr && next.has_reason("not_streaming")) {
+        return {"A switchover could lose data: " + name + " is not streaming from " +
+                escape_untrusted(leader->name)};
+    }
+    // Some versions refuse a named candidate, and need several eligible members.
+    const bool is_named = leader == nullptr || next.takes_switchover;
+    if (!is_named && !cluster.takes_switchover) {
+        return {"Patroni refuses a switchover: " + ineligible_reasons(cluster, nullptr)};
+    }
+    const std::string arguments =
+        (is_named ? " --candidate " + shell_word(next.name) : "") + " --dry-run";
+    if (leader != nullptr) {
+        // One status cannot tell a usual lag from a connection that carries nothing.
+        return {name + " " + missing_wal_text(next) +
+                    ". A switchover first checks that it receives the WAL of " +
+                    escape_untrusted(leader->name) + ", then closes all connections there",
+                "switchover" + arguments};
+    }
+    const std::string wait =
+        awaits_failover(cluster) ? "Wait for the automatic failover. If it does not happen: " : "";
+    return {wait + "A failover loses everything that the candidate has not received",
+            "failover" + arguments};
+}
+
+}  // namespace
+
+std::vector<std::string> next_commands(const ClusterStatus& cluster) {
+    auto commands = CommandList(cluster).commands();
+    commands.resize(std::min(commands.size(), k_max_steps));
+    if (commands.empty()) {
+        commands.emplace_back("doctor");
+    }
+    return commands;
+}
+
+std::optional<Advice> leader_change_advice(const ClusterStatus& cluster) {
+    if (const std::string mismatch = lock_mismatch(cluster); !mismatch.empty()) {
+        return Advice{"A switchover is not possible: " + mismatch};
+    }
+    if (const MemberHealth* stopped = stopped_leader(cluster)) {
+        return Advice{
+            "Start PostgreSQL on " + escape_untrusted(stopped->name) + " again; it has all data",
+            "restart --member " + shell_word(stopped->name) + " --dry-run"};
+    }
+    // A failover beside a running primary causes a split brain.
+    const bool may_cause_split = cluster.primaries_seen.size() > 1 ||
+                                 (cluster.leader() == nullptr && !fencing_lines(cluster).empty());
+    const bool has_dcs = !has_dcs_problem(cluster) && !cluster.has_problem("failsafe");
+    const MemberHealth* next = cluster.heir() != nullptr ? cluster.heir() : last_resort(cluster);
+    if (next == nullptr || !has_dcs || may_cause_split || !starting_line(cluster).empty()) {
+        return std::nullopt;
+    }
+    return change_to(cluster, *next);
+}
+
+std::vector<std::string> leader_change_warnings(const ClusterStatus& cluster) {
+    std::vector<std::string> warnings;
+    for (const MemberHealth* member : cluster.successors()) {
+        if (*member->can_take_over && member->replays_late()) {
+            warnings.push_back(late_replay_line(*member));
+        }
+    }
+    if (std::string line = starting_line(cluster); !line.empty()) {
+        warnings.push_back(std::move(line));
+    }
+    return warnings;
+}
+
+}  // namespace patroni::advice
