@@ -365,10 +365,13 @@ bool RouteRules::is_key_newest(const Member& member) const {
 }
 
 /// R7. While the DCS does not respond, an open port proves nothing: Patroni demotes the leader, and
-/// a standby accepts connections too.
+/// a standby accepts connections too. Without a DCS, the lock may have moved unnoticed, so a member
+/// whose REST API is reachable must report its role.
 bool RouteRules::is_judged_by_port(const Member& leader) const {
-    return source_ != Source::store_lost && !has_wrong_address(leader.probe_error) &&
-           leader.connected_at && *leader.connected_at >= leader.evidence_valid_from;
+    const bool is_lock_uncertain = source_ == Source::store_lost ||
+                                   (source_ == Source::members && leader.report && !config_.paused);
+    return !is_lock_uncertain && !has_wrong_address(leader.probe_error) && leader.connected_at &&
+           *leader.connected_at >= leader.evidence_valid_from;
 }
 
 bool RouteRules::has_rival(std::string_view name) const {
