@@ -104,24 +104,26 @@ Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedVi
 }
 
 std::string describe_failover(const ClusterStatus& cluster) {
-    const auto has_problem = [&](std::string_view kind) {
-        return std::ranges::count(cluster.problems, kind, &ClusterProblem::kind) > 0;
-    };
-    if (has_problem("cluster_unread") && cluster.members.size() == 1) {
+    if (cluster.has_problem("cluster_unread") && cluster.members.size() == 1) {
         return "the next leader is unknown, because the other members are not listed";
     }
     // If this host reads the DCS, only the primary may be cut off from it.
-    if (has_problem("failsafe") && cluster.lock_source != FactSource::none) {
+    if (cluster.has_problem("failsafe") && cluster.lock_source != FactSource::none) {
         return "a replica that reaches the DCS can be promoted when the primary no longer contacts "
                "it";
     }
-    if (has_problem("store_unseen") || has_problem("failsafe")) {
+    if (cluster.has_problem("store_unseen") || cluster.has_problem("failsafe")) {
         return "no failover until Patroni reaches the DCS again";
     }
     const auto next =
         names_of(cluster, [](const MemberHealth& member) { return member.takes_over; });
     if (next.empty()) {
         return why_no_failover(cluster);
+    }
+    // No time is known: the DCS may be down for the members too.
+    if (cluster.has_problem("store_silent")) {
+        return "Patroni can promote " + joined(next, " or ") +
+               " only if it reaches the DCS, and the leader lock has expired";
     }
     const std::string promotion = "Patroni will promote " + joined(next, " or ");
     if (cluster.starting_leader() != nullptr) {
@@ -131,12 +133,10 @@ std::string describe_failover(const ClusterStatus& cluster) {
                                 : " if the leader does not start within " +
                                       std::to_string(timeout) + " s (primary_start_timeout)");
     }
-    return promotion +
-           (cluster.lock_holder || cluster.lock_source == FactSource::none
-                ? " when the leader lock expires (within " + std::to_string(cluster.ttl.count()) +
-                      " s)"
-                : " in its next HA loop") +
-           (has_problem("store_silent") ? ", if it can reach the DCS" : "");
+    return promotion + (cluster.lock_holder || cluster.lock_source == FactSource::none
+                            ? " when the leader lock expires (within " +
+                                  std::to_string(cluster.ttl.count()) + " s)"
+                            : " in its next HA loop");
 }
 
 }  // namespace patroni::topology

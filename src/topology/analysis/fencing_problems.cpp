@@ -41,6 +41,20 @@ const std::optional<std::string>& successor(const ClusterStatus& cluster) {
     return cluster.primary ? cluster.primary : cluster.lock_holder;
 }
 
+bool may_have_led(const MemberHealth& member, const ClusterStatus& cluster) {
+    if (member.may_have_led || !cluster.primary) {
+        return member.may_have_led;
+    }
+    // In Kubernetes, a pod keeps its last annotation, and member keys do not expire.
+    const bool is_published_as_primary = member.role != Role::gone &&
+                                         member.role_source == FactSource::dcs &&
+                                         parse_role(member.role_reported) == Role::primary;
+    // Without the DCS, only the members that were remembered from it are known.
+    const bool is_remembered_as_leader = member.error && cluster.lock_source == FactSource::none &&
+                                         member.discovered.led_by == member.name;
+    return is_published_as_primary || is_remembered_as_leader;
+}
+
 ClusterProblem make_problem(const MemberHealth& member, const ClusterStatus& cluster,
                             const std::string& other_server) {
     const std::string where = member.postgres         ? " at " + member.postgres->text()
@@ -69,19 +83,14 @@ ClusterProblem make_problem(const MemberHealth& member, const ClusterStatus& clu
 
 /// A stopped server or a standby accepts no writes, even if it was the leader.
 Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView& /*published*/) {
-    const bool has_primary = cluster.primary.has_value();
-    if (!has_primary && (cluster.standby_leader || !cluster.primaries_seen.empty())) {
+    if (!cluster.primary && (cluster.standby_leader || !cluster.primaries_seen.empty())) {
         return {};
     }
     Problems problems;
     for (const MemberHealth& member : cluster.members) {
-        // In Kubernetes, a pod keeps its last annotation, and member keys do not expire.
-        const bool was_published_as_primary = has_primary && member.role != Role::gone &&
-                                              member.role_source == FactSource::dcs &&
-                                              parse_role(member.role_reported) == Role::primary;
-        if (!(member.may_have_led || was_published_as_primary) ||
-            successor(cluster) == member.name || member.postgres_listens == false ||
-            member.state == "stopped" || is_renamed(member, cluster)) {
+        if (!may_have_led(member, cluster) || successor(cluster) == member.name ||
+            member.postgres_listens == false || member.state == "stopped" ||
+            is_renamed(member, cluster)) {
             continue;
         }
         const NamedConnections connections = find_connections(member, cluster);

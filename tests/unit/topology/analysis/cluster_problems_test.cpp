@@ -268,6 +268,25 @@ TEST(FencingProblems, LastLeaderMayAcceptWritesWithoutLeader) {
         << "the alert must not pause while r is being promoted";
 }
 
+TEST(FencingProblems, RememberedLeaderMayAcceptWritesWhileTheDcsIsDown) {
+    Picture picture;
+    picture.answers("p", primary_at(5)).silent("old");
+    picture.discovery.is_remembered = true;
+    picture.observations[1].postgres_listens = true;
+    picture.discovery.members[1].led_by = "p";
+    EXPECT_FALSE(picture.only().has_problem("unfenced_leader"));
+    picture.discovery.members[1].led_by = "old";
+    EXPECT_TRUE(picture.only().has_problem("unfenced_leader"));
+}
+
+TEST(CandidateProblems, NoTimeIsPromisedWhileTheDcsIsDown) {
+    Picture picture;
+    picture.answers("r", replica_at(1000, 1000));
+    picture.discovery.source = "etcd3";
+    picture.discovery.is_remembered = true;
+    EXPECT_THAT(picture.only().succession, HasSubstr("can promote r only if it reaches the DCS"));
+}
+
 TEST(FencingProblems, PausedPrimaryWithoutPatroniIsAWarning) {
     auto cluster = stored({published("r", Role::replica, 0)}, "");
     cluster.leader.reset();
