@@ -17,6 +17,10 @@
 #include <thread>
 #include <vector>
 
+// Without the TCP settings, a statement waits for up to two minutes after a network outage.
+constexpr const char* k_timeouts =
+    " connect_timeout=2 tcp_user_timeout=10000 keepalives_idle=5 keepalives_interval=1 ";
+
 class Pool {
 public:
     struct Lent {
@@ -54,7 +58,7 @@ public:
         try {
             lent.connection = std::make_unique<pqxx::connection>(
                 "host=" + lent.endpoint.host + " port=" + std::to_string(lent.endpoint.port) +
-                " connect_timeout=2 " + options_);
+                k_timeouts + options_);
         } catch (const pqxx::broken_connection&) {
             guard_.report_error(lent.endpoint, 0, "");
             throw;

@@ -14,6 +14,7 @@ from libpatroni import Monitor
 from libpatroni.psycopg_pool import ConnectionPool
 
 ROWS = itertools.count(1)
+TCP = {"tcp_user_timeout": 10000, "keepalives_idle": 5, "keepalives_interval": 1}  # docs/topology.md
 
 
 def write_row(connection):
@@ -48,7 +49,7 @@ def main(login, patroni_file=None):
     logging.getLogger("psycopg").setLevel(logging.WARNING)
     if not patroni_file:
         repeat(lambda: through_router(login))
-    with Monitor(patroni_file) as monitor, ConnectionPool(monitor, login, kwargs={"autocommit": True}, min_size=2, open=True) as pool:
+    with Monitor(patroni_file) as monitor, ConnectionPool(monitor, login, kwargs={"autocommit": True, **TCP}, min_size=2, open=True) as pool:
         repeat(lambda: through_pool(pool))
 
 
