@@ -1,5 +1,7 @@
 #include "simulator/simulator_impl.hpp"
 
+#include "base/start_thread.hpp"
+
 #include <stdexcept>
 #include <utility>
 
@@ -29,7 +31,7 @@ Simulator::Impl::Impl()
     listen_to(SimulatedStore::etcd3);
     clock_.when_time_passes([this] { pass(); });
     beat();
-    thread_ = std::thread([this] { context_.run(); });
+    thread_ = start_thread([this] { context_.run(); });
 }
 
 Simulator::Impl::~Impl() {

@@ -20,6 +20,7 @@
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 
+#include <csignal>
 #include <cstddef>
 #include <deque>
 #include <exception>
@@ -36,7 +37,20 @@ namespace asio_detail {
 /// A Runtime and its thread, shared by an AsioLoop and the objects that use it.
 class Thread {
 public:
-    Thread() : thread_([this] { run(); }) {}
+    /// The thread blocks signals from its start, so that they reach the program's own threads.
+    Thread() {
+        struct Mask {
+            sigset_t before = {};
+            ~Mask() { pthread_sigmask(SIG_SETMASK, &before, nullptr); }
+        } mask;
+        sigset_t blocked;
+        sigfillset(&blocked);
+        for (const int fault : {SIGSEGV, SIGBUS, SIGFPE, SIGILL}) {
+            sigdelset(&blocked, fault);
+        }
+        pthread_sigmask(SIG_BLOCK, &blocked, &mask.before);
+        thread_ = std::thread([this] { run(); });
+    }
     Thread(const Thread&) = delete;
     Thread& operator=(const Thread&) = delete;
     ~Thread() {

@@ -8,7 +8,7 @@ namespace [[gnu::visibility("default")]] patroni {
 
 /// The type of all callbacks, such as those of `Client::start_status` and `Store::start_watch`.
 ///
-/// It accepts any function object, even a move-only one such as a lambda that holds a
+/// It accepts a function or any function object, even a move-only one such as a lambda that holds a
 /// `std::unique_ptr`. A Callback can be moved but not copied, like `std::move_only_function` of
 /// C++23. Calling an empty one is undefined behavior.
 ///
@@ -25,9 +25,9 @@ public:
 
     template <class F>
         requires(!std::is_same_v<std::remove_cvref_t<F>, Callback> &&
-                 std::is_invocable_r_v<R, std::remove_cvref_t<F>&, Args...>)
+                 std::is_invocable_r_v<R, std::decay_t<F>&, Args...>)
     Callback(F&& function)
-        : target_(std::make_unique<Target<std::remove_cvref_t<F>>>(std::forward<F>(function))) {}
+        : target_(std::make_unique<Target<std::decay_t<F>>>(std::forward<F>(function))) {}
 
     explicit operator bool() const noexcept { return target_ != nullptr; }
     R operator()(Args... args) { return target_->call(std::forward<Args>(args)...); }
@@ -40,7 +40,13 @@ private:
     template <class F>
     struct Target final : Base {
         explicit Target(F function_in) : function(std::move(function_in)) {}
-        R call(Args... args) override { return function(std::forward<Args>(args)...); }
+        R call(Args... args) override {
+            if constexpr (std::is_void_v<R>) {
+                static_cast<void>(function(std::forward<Args>(args)...));
+            } else {
+                return function(std::forward<Args>(args)...);
+            }
+        }
         F function;
     };
     std::unique_ptr<Base> target_;

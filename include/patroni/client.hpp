@@ -21,14 +21,14 @@ namespace [[gnu::visibility("default")]] patroni {
 /// Options of a Client. Clusters without TLS need none.
 struct ClientOptions {
     /// For members that use HTTPS.
-    TlsSettings member_tls;
+    TlsSettings member_tls = {};
     /// The limit for all members together. Each member gets at most one connection at a time.
     std::size_t max_connections = 256;
     /// Called with one line for each step of each request. Lines never contain a secret.
-    std::function<void(std::string_view)> trace;
+    std::function<void(std::string_view)> trace = {};
     /// Called once if a response takes longer than `waiting_after`. The argument has the names of
     /// the members that have not responded, or the endpoint of the source.
-    std::function<void(const std::vector<std::string>&)> on_waiting;
+    std::function<void(const std::vector<std::string>&)> on_waiting = {};
     std::chrono::milliseconds waiting_after{300};
     /// Members found earlier, for example by the last run of the program. `status` queries them if
     /// the source does not respond. The client itself remembers the members that it finds.

@@ -50,7 +50,8 @@ public:
     void run_for(std::chrono::milliseconds limit);
     /// Runs until `stop()` is called, even without pending operations.
     void run_until_stopped();
-    /// Makes `run()` return soon. Pending operations continue when it runs again.
+    /// Makes `run()` return soon. If the loop is not running, its next run returns immediately.
+    /// Pending operations continue in the run after that.
     void stop();
     /// Calls `work` on the thread that runs the loop, never from within this function.
     void post(Callback<void()> work);

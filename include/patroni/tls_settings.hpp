@@ -20,17 +20,17 @@ namespace [[gnu::visibility("default")]] patroni {
 struct TlsSettings {
     /// The trusted CA certificates as PEM, or a directory like ca_directory. If both are empty, the
     /// system's CAs are used.
-    std::string ca_file;
+    std::string ca_file = {};
     /// A directory with one file for each CA, prepared with `openssl rehash`. Can be combined with
     /// ca_file.
-    std::string ca_directory;
-    std::string certificate_file;  ///< PEM chain; empty: no client certificate.
-    std::string key_file;          ///< PEM; empty: the key is in certificate_file.
+    std::string ca_directory = {};
+    std::string certificate_file = {};  ///< PEM chain; empty: no client certificate.
+    std::string key_file = {};          ///< PEM; empty: the key is in certificate_file.
     /// The password of an encrypted key. Without it, an encrypted key is an error; there is no
     /// prompt.
-    Secret key_password;
+    Secret key_password = {};
     /// The expected name in the certificate, also sent as SNI. Empty: the host name.
-    std::string server_name;
+    std::string server_name = {};
     /// Verifies the certificate. Disable it only if the user asks for it, because any server could
     /// then impersonate the real one.
     bool verify = true;

@@ -1,3 +1,4 @@
+#include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "client/call_loop.hpp"
 #include "client/primary_search.hpp"
@@ -149,7 +150,7 @@ private:
     template <class T, class Start>
     Operation start(std::chrono::milliseconds timeout, Callback<void(Result<T>)> done,
                     const Start& start_request) {
-        discovery::Request request{seeds_, member_tls_, std::chrono::steady_clock::now() + timeout};
+        discovery::Request request{seeds_, member_tls_, deadline_after(timeout)};
         return loop_.begin<T>(std::move(done), [this, request = std::move(request), start_request](
                                                    Callback<void(Result<T>)> next) mutable {
             const auto begun = std::chrono::steady_clock::now();

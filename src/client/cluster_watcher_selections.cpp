@@ -1,4 +1,5 @@
 // The part of ClusterWatcher that selects members.
+#include "base/deadline_after.hpp"
 #include "base/random_engine.hpp"
 #include "base/text.hpp"
 #include "client/cluster_watcher.hpp"
@@ -15,8 +16,6 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
-/// Longer timeouts would overflow the clock of the event loop.
-constexpr std::chrono::hours k_max_timeout{24 * 365};
 /// Round trips are measured again when they are older than this and a selection needs them.
 constexpr std::chrono::seconds k_round_trip_lifetime{30};
 /// Interval between attempts of a pending selection, and between connections to a member that
@@ -27,12 +26,10 @@ constexpr std::chrono::seconds k_retry_interval{2};
 
 int ClusterWatcher::add(Selector selector, milliseconds timeout, SelectionCallback done) {
     const int number = ++last_number_;
-    selections_.emplace(
-        number,
-        PendingSelection{std::move(selector), std::move(done),
-                         std::make_unique<transport::LoopTimer>(http_.context()),
-                         steady_clock::now() +
-                             std::clamp<milliseconds>(timeout, milliseconds(0), k_max_timeout)});
+    selections_.emplace(number,
+                        PendingSelection{std::move(selector), std::move(done),
+                                         std::make_unique<transport::LoopTimer>(http_.context()),
+                                         deadline_after(timeout)});
     try_selection(number);
     if (selections_.size() == 1 && selections_.contains(number)) {
         schedule_poll();  // No cluster may be known yet.

@@ -1,3 +1,4 @@
+#include "base/deadline_after.hpp"
 #include "client/call_loop.hpp"
 #include "client/make_member_access.hpp"
 #include "client/runtime_impl.hpp"
@@ -41,7 +42,7 @@ public:
     Operation start(const rest::AnyRequest& request, CallOptions options, Done done) {
         const auto timeout =
             options.timeout.count() > 0 ? options.timeout : request.default_timeout();
-        const auto deadline = std::chrono::steady_clock::now() + timeout;
+        const auto deadline = deadline_after(timeout);
         const int more_attempts = request.may_change() ? 0 : options.attempts - 1;
         return loop_.begin<rest::AnyReply>(
             std::move(done), [this, request, deadline, more_attempts](Done next) {

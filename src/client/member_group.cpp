@@ -1,3 +1,4 @@
+#include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "client/call_loop.hpp"
 #include "client/hedged_request.hpp"
@@ -56,7 +57,7 @@ public:
         }
         const auto timeout =
             options.timeout.count() > 0 ? options.timeout : request.default_timeout();
-        const auto deadline = std::chrono::steady_clock::now() + timeout;
+        const auto deadline = deadline_after(timeout);
         return loop_.begin<Hedge::Answer>(
             std::move(done),
             [this, request, deadline, hedge_after = options.hedge_after](Done next) {

@@ -1,5 +1,6 @@
 #include "client/member_reader.hpp"
 
+#include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "change/member_view.hpp"
 #include "change/plan.hpp"
@@ -157,8 +158,7 @@ Operation read_from_members(transport::HttpClient& http, const Seeds& seeds,
 Cluster read_from_members(const Seeds& seeds, const MemberOptions& options,
                           const std::string& scope, std::chrono::milliseconds timeout) {
     using Clusters = std::vector<Cluster>;
-    const auto access =
-        make_member_access({}, options).to({}, std::chrono::steady_clock::now() + timeout);
+    const auto access = make_member_access({}, options).to({}, deadline_after(timeout));
     CallLoop loop(nullptr, {.trace = options.trace});
     auto clusters = loop.block<Clusters>([&](Callback<void(Result<Clusters>)> done) {
         loop.begin<Clusters>(std::move(done), [&](Callback<void(Result<Clusters>)> next) {

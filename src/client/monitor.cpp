@@ -1,9 +1,9 @@
+#include "base/start_thread.hpp"
 #include "client/monitor_impl.hpp"
 #include "client/shared_store.hpp"
 #include "dcs/find_endpoints.hpp"
 
 #include <future>
-#include <system_error>
 
 namespace patroni {
 namespace {
@@ -37,21 +37,13 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
                 is_tracing = false;
             }
         };
-        try {
-            thread_ = std::thread([this] { runtime_.run_until_stopped(); });
-        } catch (const std::system_error& reason) {
-            throw Failure(Error{.kind = ErrorKind::limit,
-                                .code = reason.code(),
-                                .message =
-                                    "cannot start a thread, because this process or system has "
-                                    "reached a limit"});
-        }
+        thread_ = start_thread([this] { runtime_.run_until_stopped(); });
     }
 }
 
 Monitor::Impl::~Impl() {
     if (thread_.joinable()) {
-        // Posted, because a stop before the thread runs the loop would have no effect.
+        // Posted, so that the selections that were started before are ended too.
         runtime_.post([this] { runtime_.stop(); });
         thread_.join();
     }

@@ -1,5 +1,6 @@
 #include "client/primary_search.hpp"
 
+#include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 
@@ -105,7 +106,7 @@ public:
                   Callback<void(Result<WritablePrimary>)> done)
         : steps_(std::move(steps)),
           scope_(std::move(scope)),
-          deadline_(steady_clock::now() + timeout),
+          deadline_(deadline_after(timeout)),
           done_(std::move(done)) {}
 
     void start(const std::optional<Error>& last_error = std::nullopt) {

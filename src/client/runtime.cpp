@@ -1,3 +1,4 @@
+#include "base/deadline_after.hpp"
 #include "client/inherited.hpp"
 #include "client/runtime_impl.hpp"
 
@@ -16,12 +17,34 @@ template <class Run>
 void run_loop(Runtime::Impl& runtime, Run run) {
     refuse_if_inherited(runtime.owner());
     runtime.rethrow_exception();  // Several callbacks of one step may have thrown.
-    runtime.context.restart();    // A stopped io_context does nothing.
-    run();
+    struct Running {
+        Runtime::Impl& runtime;
+        ~Running() { runtime.forget_stop(); }
+    } const running{runtime};
+    if (runtime.restart_unless_stopped()) {
+        run();
+    }
     runtime.rethrow_exception();
 }
 
 }  // namespace
+
+void Runtime::Impl::stop() {
+    const std::lock_guard lock(stop_mutex_);
+    is_stopped_ = true;
+    context.stop();
+}
+
+bool Runtime::Impl::restart_unless_stopped() {
+    const std::lock_guard lock(stop_mutex_);
+    context.restart();  // A stopped io_context does nothing.
+    return !is_stopped_;
+}
+
+void Runtime::Impl::forget_stop() noexcept {
+    const std::lock_guard lock(stop_mutex_);
+    is_stopped_ = false;
+}
 
 void Runtime::Impl::on_callback_exception(std::exception_ptr exception) {
     if (on_discarded_exception) {
@@ -51,7 +74,7 @@ void Runtime::run() {
 }
 
 void Runtime::run_for(std::chrono::milliseconds limit) {
-    run_loop(*impl_, [this, limit] { impl_->context.run_for(limit); });
+    run_loop(*impl_, [this, limit] { impl_->context.run_until(deadline_after(limit)); });
 }
 
 void Runtime::run_until_stopped() {
@@ -63,7 +86,7 @@ void Runtime::run_until_stopped() {
 
 void Runtime::stop() {
     if (!is_inherited()) {
-        impl_->context.stop();
+        impl_->stop();
     }
 }
 

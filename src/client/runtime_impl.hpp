@@ -10,6 +10,7 @@
 #include <exception>
 #include <list>
 #include <memory>
+#include <mutex>
 #include <vector>
 
 namespace patroni {
@@ -20,6 +21,11 @@ struct SharedStore;
 class [[gnu::visibility("hidden")]] Runtime::Impl {
 public:
     const OwningProcess& owner() const noexcept { return owner_; }
+
+    /// The request ends the present run of the loop, or else the next one.
+    void stop();
+    bool restart_unless_stopped();
+    void forget_stop() noexcept;
 
     /// Keeps the exception for `rethrow_exception`, and stops the loop after the current step.
     void on_callback_exception(std::exception_ptr exception);
@@ -37,6 +43,8 @@ public:
 private:
     OwningProcess owner_;
     std::list<std::exception_ptr> exceptions_;
+    std::mutex stop_mutex_;
+    bool is_stopped_ = false;
 };
 
 }  // namespace patroni

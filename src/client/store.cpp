@@ -1,3 +1,4 @@
+#include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "client/call_loop.hpp"
 #include "client/runtime_impl.hpp"
@@ -88,7 +89,7 @@ public:
 
     Operation read(std::string prefix, std::chrono::milliseconds timeout,
                    Callback<void(Result<dcs::Snapshot>)> done) {
-        const auto deadline = std::chrono::steady_clock::now() + timeout;
+        const auto deadline = deadline_after(timeout);
         return loop_.begin<dcs::Snapshot>(
             std::move(done), [this, prefix = std::move(prefix),
                               deadline](Callback<void(Result<dcs::Snapshot>)> next) {
@@ -103,7 +104,7 @@ public:
             Fleet fleet;
             discovery::FleetReader::Found add;
         };
-        const auto deadline = std::chrono::steady_clock::now() + timeout;
+        const auto deadline = deadline_after(timeout);
         return loop_.begin<Fleet>(
             std::move(done), [this, deadline](Callback<void(Result<Fleet>)> next) {
                 auto all = std::make_shared<Collected>(
@@ -136,7 +137,7 @@ public:
         if (!is_writable_) {
             refuse("this Store is read-only: set StoreOptions::writable");
         }
-        const auto deadline = std::chrono::steady_clock::now() + timeout;
+        const auto deadline = deadline_after(timeout);
         return loop_.begin<StoreOutcome>(
             std::move(done), [this, write = std::move(write),
                               deadline](Callback<void(Result<StoreOutcome>)> next) mutable {

@@ -169,9 +169,6 @@ void ClientCore::on_call_ended(HttpCall& call, std::unique_ptr<Stream> reusable)
         }
     }
     start_ready_calls();
-    if (active_ == 0) {
-        kept_.stop_unused_timer();
-    }
 }
 
 void ClientCore::add(std::weak_ptr<HttpClient::Companion> companion) {
@@ -199,7 +196,6 @@ void ClientCore::close() {
     }
     ready_.clear();
     kept_.clear();
-    kept_.stop_unused_timer();
     options_.resolver.reset();
 }
 

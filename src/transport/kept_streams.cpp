@@ -43,12 +43,6 @@ void KeptStreams::shrink_to(std::size_t count) {
     }
 }
 
-void KeptStreams::stop_unused_timer() {
-    if (entries_.empty()) {
-        timer_.stop();
-    }
-}
-
 void KeptStreams::close_first() {
     entries_.front().stream->send_close_notify();
     by_address_.erase(entries_.front().origin.address);

@@ -17,7 +17,7 @@ class KeptStreams {
 public:
     /// `limit`: how long a connection is kept.
     KeptStreams(boost::asio::io_context& context, std::chrono::milliseconds limit)
-        : timer_(context), limit_(limit) {}
+        : timer_(context, LoopTimer::Kind::background), limit_(limit) {}
     ~KeptStreams() { clear(); }
     KeptStreams(const KeptStreams&) = delete;
     KeptStreams& operator=(const KeptStreams&) = delete;
@@ -29,9 +29,6 @@ public:
     /// Closes the oldest connections until only `count` are left.
     void shrink_to(std::size_t count);
     void clear() { shrink_to(0); }
-    /// Stops the timer if no connection is kept, so that io_context::run() can return. Called when
-    /// no call is running; stopping it after each `take` would set it again for each exchange.
-    void stop_unused_timer();
 
 private:
     struct Entry {

@@ -17,17 +17,24 @@ void post(boost::asio::io_context& context, Callback<void()> work) {
 }
 
 struct LoopTimer::State : std::enable_shared_from_this<State> {
-    explicit State(boost::asio::io_context& context) : timer(context) {}
+    State(boost::asio::io_context& context, Kind kind)
+        : timer(context), loop(context.get_executor()), is_background(kind == Kind::background) {}
 
     void set() {
         rings_at = due;
         timer.expires_at(due);
         timer.async_wait(
             [state = shared_from_this(), number = ++setting](const boost::system::error_code&) {
+                if (state->is_background) {
+                    state->loop.on_work_started();  // Asio counts the end of this handler.
+                }
                 if (number == state->setting) {
                     state->ring();
                 }
             });
+        if (is_background) {
+            loop.on_work_finished();
+        }
     }
 
     void ring() {
@@ -39,6 +46,8 @@ struct LoopTimer::State : std::enable_shared_from_this<State> {
     }
 
     boost::asio::steady_timer timer;
+    boost::asio::io_context::executor_type loop;
+    bool is_background;
     Callback<void()> work;
     Time due = Time::max();
     /// May be earlier than `due`: postponed work does not set the timer again.
@@ -47,7 +56,8 @@ struct LoopTimer::State : std::enable_shared_from_this<State> {
     std::uint64_t setting = 0;
 };
 
-LoopTimer::LoopTimer(boost::asio::io_context& context) : state_(std::make_shared<State>(context)) {}
+LoopTimer::LoopTimer(boost::asio::io_context& context, Kind kind)
+    : state_(std::make_shared<State>(context, kind)) {}
 
 LoopTimer::~LoopTimer() {
     stop();

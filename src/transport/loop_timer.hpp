@@ -18,7 +18,10 @@ void post(boost::asio::io_context& context, Callback<void()> work);
 /// must outlive it.
 class LoopTimer {
 public:
-    explicit LoopTimer(boost::asio::io_context& context);
+    /// A `background` timer is no pending work: the loop can end before it rings.
+    enum class Kind { foreground, background };
+
+    explicit LoopTimer(boost::asio::io_context& context, Kind kind = Kind::foreground);
     ~LoopTimer();
     LoopTimer(const LoopTimer&) = delete;
     LoopTimer& operator=(const LoopTimer&) = delete;

@@ -34,9 +34,12 @@ TEST_F(HttpClientKeepAlive, ReusesTheConnection) {
     EXPECT_EQ(server.connections(), 1);
 }
 
-TEST_F(HttpClientKeepAlive, ClosesAnIdleConnectionSoThatTheLoopEnds) {
+TEST_F(HttpClientKeepAlive, ClosesAnIdleConnectionWhileTheLoopRuns) {
+    make_keeping_client(milliseconds(50));
     LoopbackServer& server = serve(answer_until_closed);
     EXPECT_EQ(text_of(fetch(kept_call_to(server.port()))), "200 ok");
+    client_->wait(milliseconds(100), [] {});
+    run();
     server.join();  // Ends when the client closes.
 }
 

@@ -1,0 +1,63 @@
+// What a program needs to start and end cleanly around the library.
+#include <patroni/client.hpp>
+#include <patroni/member.hpp>
+#include <patroni/monitor.hpp>
+#include <patroni/runtime.hpp>
+#include <patroni/simulator.hpp>
+#include <patroni/store.hpp>
+
+#include <gtest/gtest.h>
+
+#include <csignal>
+#include <future>
+
+namespace patroni::testing {
+namespace {
+
+TEST(StopOfARuntime, EndsTheNextRunOnly) {
+    Runtime runtime;
+    runtime.stop();
+    runtime.run_until_stopped();
+    bool has_run = false;
+    runtime.post([&] { return has_run = true; });  // Its result is ignored.
+    runtime.run();
+    EXPECT_TRUE(has_run);
+}
+
+TEST(RunOfARuntime, DoesNotWaitForAnIdleConnection) {
+    Simulator sim;
+    sim.add_cluster({});
+    Runtime runtime;
+    Client client(runtime, Seeds::etcd3(sim.etcd().text()).value());
+    for (int round = 0; round < 2; ++round) {
+        client.start_discover(std::chrono::seconds(60),
+                              [](const Result<Discovery>& found) { EXPECT_TRUE(found); });
+        runtime.run();
+    }
+    EXPECT_EQ(sim.etcd_traffic().connections, 1U) << "it was still open after the first run";
+}
+
+TEST(ThreadOfAMonitor, BlocksSignals) {
+    Monitor monitor("etcd3://127.0.0.1:1");
+    std::promise<sigset_t> mask;
+    monitor.start_select({}, std::chrono::milliseconds(0), [&](const Result<Selection>&) {
+        sigset_t blocked;
+        pthread_sigmask(SIG_BLOCK, nullptr, &blocked);
+        mask.set_value(blocked);
+    });
+    const sigset_t blocked = mask.get_future().get();
+    EXPECT_EQ(sigismember(&blocked, SIGTERM), 1);
+}
+
+TEST(LongestTimeout, MeansNoLimit) {
+    constexpr auto k_limit = std::chrono::milliseconds::max();
+    Simulator sim;
+    sim.add_cluster({});
+    const Seeds seeds = Seeds::etcd3(sim.etcd().text(), "batman").value();
+    EXPECT_EQ(Client(seeds).status(k_limit).clusters.at(0).verdict, Verdict::ok);
+    EXPECT_EQ(Store(seeds).clusters("batman", k_limit).size(), 1U);
+    EXPECT_EQ(Member(sim.api("pg1").text()).call(GetStatus{}, {.timeout = k_limit}).status, 200);
+}
+
+}  // namespace
+}  // namespace patroni::testing
