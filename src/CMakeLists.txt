@@ -43,6 +43,7 @@ set_source_files_properties(postgres/connection.cpp PROPERTIES SKIP_UNITY_BUILD_
 patroni_layer(advice)
 patroni_layer(change)
 patroni_layer(client patroni_boost)
+patroni_layer(maintenance patroni_boost)
 
 # include/patroni/asio.hpp: for programs whose own loop is Boost.Asio's. Only this needs Boost.
 add_library(patroni_asio INTERFACE)

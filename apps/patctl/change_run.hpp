@@ -25,11 +25,6 @@ using ActionMaker = std::function<patroni::Result<patroni::Action>(const patroni
 int run_change(std::string_view command, patroni::Action action, const Options& options,
                Terminal& terminal, const ActionMaker& make_action = {});
 
-/// Returns which of the restarted members still need a restart: a server can start without a new
-/// setting. Empty: none.
-std::string pending_restarts(ClusterAccess& access, const std::string& cluster,
-                             const std::vector<std::string>& restarted);
-
 /// The members that the options select.
 patroni::WhichMembers selected_members(const Options& options);
 

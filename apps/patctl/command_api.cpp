@@ -1,6 +1,7 @@
 #include "base/named_file.hpp"
 #include "base/text.hpp"
 #include "codec/member_decoder.hpp"
+#include "maintenance/session.hpp"
 #include "patctl/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
@@ -120,7 +121,7 @@ public:
         }
         // Any of these members may be chosen later.
         for (const auto& member : members_) {
-            if (auto trusted = check_trust(source_, how_, member.api);
+            if (auto trusted = patroni::maintenance::check_trust(source_.seeds, how_, member.api);
                 !trusted && !call_.request.is_read()) {
                 return trusted;
             }

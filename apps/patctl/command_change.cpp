@@ -1,4 +1,5 @@
-// Each command here makes an Action from its options.
+// Each command here makes an Action from its options. It accepts a loss of data, because the user
+// sees the warning before the confirmation.
 #include "patctl/change_run.hpp"
 #include "patctl/commands.hpp"
 #include "patctl/config_edit.hpp"
@@ -19,19 +20,21 @@ int run_switchover(const Options& options, Terminal& terminal) {
         options, terminal);
 }
 
-/// Asynchronous candidates are accepted, because the confirmation shows what would be lost.
 int run_failover(const Options& options, Terminal& terminal) {
-    return run_change(
-        "failover",
-        patroni::FailOver{.candidate = options.candidate.value_or(""), .accept_asynchronous = true},
-        options, terminal);
+    return run_change("failover",
+                      patroni::FailOver{.candidate = options.candidate.value_or(""),
+                                        .accept_asynchronous = true,
+                                        .accept_data_loss = true,
+                                        .requires_catch_up = !options.anyway},
+                      options, terminal);
 }
 
 int run_reinit(const Options& options, Terminal& terminal) {
     return run_change("reinit",
                       patroni::ReinitializeMembers{
                           .which = selected_members(options),
-                          .how = {.force = options.anyway, .from_leader = options.from_leader}},
+                          .how = {.force = options.anyway, .from_leader = options.from_leader},
+                          .accept_data_loss = true},
                       options, terminal);
 }
 
@@ -45,7 +48,8 @@ int run_pause(const Options& options, Terminal& terminal) {
 }
 
 int run_resume(const Options& options, Terminal& terminal) {
-    return run_change("resume", patroni::SetPause{.on = false}, options, terminal);
+    return run_change("resume", patroni::SetPause{.on = false, .accept_data_loss = true}, options,
+                      terminal);
 }
 
 int run_edit_config(const Options& options, Terminal& terminal) {

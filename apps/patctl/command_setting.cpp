@@ -1,7 +1,7 @@
 #include "base/text.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/postgres_settings.hpp"
-#include "patctl/cluster_changer.hpp"
+#include "patctl/change_dialog.hpp"
 #include "patctl/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
@@ -23,21 +23,18 @@ using State = SettingSource::State;
 class Explanation {
 public:
     Explanation(const Options& options, Terminal& terminal)
-        : options_(options),
-          terminal_(terminal),
-          access_(options, terminal),
-          changer_(options, terminal, access_) {}
+        : options_(options), terminal_(terminal), dialog_(options, terminal) {}
 
     int run() {
         if (auto read = read_cluster(); !read) {
-            return changer_.fail("", "edit-config", read.error());
+            return dialog_.fail("", "edit-config", read.error());
         }
         const auto& config = plan_.seen.config;
         for (const std::string& name : options_.explained) {
             const auto parameter = parameter_of(name, config);
             if (parameter) {
                 if (auto found = explain(patroni::to_lower(*parameter)); !found) {
-                    return changer_.fail("", "edit-config", found.error());
+                    return dialog_.fail("", "edit-config", found.error());
                 }
                 continue;
             }
@@ -66,7 +63,7 @@ private:
             return name.error();
         }
         auto planned =
-            changer_.plan(*name, patroni::ChangeConfig{.patch = patroni::Value::object()});
+            dialog_.changer().plan(*name, patroni::ChangeConfig{.patch = patroni::Value::object()});
         if (!planned) {
             return std::move(planned).error();
         }
@@ -74,7 +71,7 @@ private:
         if (plan_.refusal && plan_.refusal->reason != patroni::Reason::nothing_to_do) {
             return refused(plan_.refusal->message);
         }
-        auto seen = access_.status(*name);
+        auto seen = access_.session().status(*name);
         if (!seen) {
             return std::move(seen).error();
         }
@@ -186,8 +183,8 @@ private:
 
     const Options& options_;
     Terminal& terminal_;
-    ClusterAccess access_;
-    ClusterChanger changer_;
+    ChangeDialog dialog_;
+    ClusterAccess& access_ = dialog_.access();
     patroni::OperationPlan plan_;
     patroni::ClusterStatus cluster_;
     std::vector<SettingSource> sources_;

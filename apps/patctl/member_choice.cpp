@@ -135,18 +135,4 @@ Result<patroni::MemberOptions> member_options(const ResolvedSource& source, cons
     return result;
 }
 
-Result<void> check_trust(const ResolvedSource& source, const patroni::MemberOptions& how,
-                         const patroni::Origin& api) {
-    const bool is_trusted = how.user.empty() || api.tls ||
-                            source.seeds.kind != patroni::Seeds::Kind::api ||
-                            std::ranges::none_of(source.seeds.endpoints, &patroni::Origin::tls);
-    if (!is_trusted) {
-        return misuse(
-            api.text() +
-            " uses http, but was listed by a host with https, so the password is not sent "
-            "there. To send it, name the member with --api");
-    }
-    return {};
-}
-
 }  // namespace patctl

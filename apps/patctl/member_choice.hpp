@@ -42,9 +42,4 @@ std::string names_of(const std::vector<ChosenMember>& members);
 patroni::Result<patroni::MemberOptions> member_options(const ResolvedSource& source,
                                                        const Options& options, Terminal& terminal);
 
-/// Error `config` if a password would be sent to a member with http that was listed by one with
-/// https.
-patroni::Result<void> check_trust(const ResolvedSource& source, const patroni::MemberOptions& how,
-                                  const patroni::Origin& api);
-
 }  // namespace patctl

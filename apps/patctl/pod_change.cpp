@@ -171,6 +171,19 @@ std::optional<Words> pod_command(const patroni::OperationPlan& plan, const patro
     return words;
 }
 
+bool needs_pod(const patroni::OperationPlan& plan, const patroni::OperationResult& result,
+               const patroni::Seeds& seeds) {
+    using patroni::Reason;
+    const Reason reason = result.outcome.reason;
+    const bool lacks_password =
+        reason == Reason::not_authenticated && seeds.kubernetes.through_api_server;
+    // A Role can allow pods/exec, but neither pods/proxy nor writes to the DCS.
+    const bool lacks_permission = reason == Reason::access_denied &&
+                                  seeds.kind == patroni::Seeds::Kind::kubernetes &&
+                                  plan.leader_request && result.store;
+    return lacks_password || lacks_permission || reason == Reason::certificate_required;
+}
+
 bool is_scheduled(const patroni::Action& action) {
     const auto* switchover = std::get_if<patroni::SwitchLeader>(&action);
     const auto* restart = std::get_if<patroni::RestartMembers>(&action);

@@ -16,6 +16,10 @@ namespace patctl {
 // Other members may require a password, which the API server of Kubernetes removes. So patronictl
 // makes the change in a pod. kubectl starts it there.
 
+/// True if the change was refused for lack of credentials that a pod may have.
+bool needs_pod(const patroni::OperationPlan& plan, const patroni::OperationResult& result,
+               const patroni::Seeds& seeds);
+
 /// Returns the command for a pod of the cluster: "kubectl", "exec", ... nullopt: there is no
 /// running pod, patronictl has no such change, or it is for one group of a Citus cluster.
 std::optional<std::vector<std::string>> pod_command(const patroni::OperationPlan& plan,

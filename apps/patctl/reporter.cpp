@@ -30,17 +30,15 @@ void Reporter::warn(const std::string& cluster, const std::string& text) {
     }
 }
 
-void Reporter::warn(const std::string& cluster, const std::vector<std::string>& texts) {
-    for (const std::string& text : texts) {
-        warn(cluster, text);
-    }
-}
-
 void Reporter::progress(std::chrono::steady_clock::time_point begun,
                         const std::string& text) const {
+    progress(std::chrono::steady_clock::now() - begun, text);
+}
+
+void Reporter::progress(std::chrono::steady_clock::duration elapsed,
+                        const std::string& text) const {
     if (shows_progress()) {
-        terminal_.err(render::seconds_text(std::chrono::steady_clock::now() - begun) + "  " + text +
-                      "\n");
+        terminal_.err(render::seconds_text(elapsed) + "  " + text + "\n");
     }
 }
 

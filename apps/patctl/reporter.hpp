@@ -29,9 +29,9 @@ public:
     void say(const std::string& text) const;
     /// Prints a warning once, in all formats. `cluster` can be empty.
     void warn(const std::string& cluster, const std::string& text);
-    void warn(const std::string& cluster, const std::vector<std::string>& texts);
     /// Prints the time since `begun` and a text, on a terminal or with -v.
     void progress(std::chrono::steady_clock::time_point begun, const std::string& text) const;
+    void progress(std::chrono::steady_clock::duration elapsed, const std::string& text) const;
     bool shows_progress() const { return terminal_.err_is_terminal || options_.verbosity > 0; }
 
 private:

@@ -1,7 +1,7 @@
 #pragma once
 
-// Boost.Asio completion tokens for Client, Monitor, Member and Store. This is the only public
-// header that needs Boost (1.81 or newer). Link the CMake target patroni::asio.
+// Boost.Asio completion tokens for Client, Monitor, Member, Store and Maintenance. This is the only
+// public header that needs Boost (1.81 or newer). Link the CMake target patroni::asio.
 //
 //     boost::asio::awaitable<void> watch(patroni::AsioMember& member) {
 //         auto reply = co_await member.async_call(patroni::GetStatus{}, {},
@@ -31,7 +31,8 @@
 //
 // Threads and lifetime
 // - Operations may be started from any thread.
-// - Constructors and destructors wait for the loop's thread, which never blocks.
+// - Constructors and destructors wait for the loop's thread. That blocks only while an
+//   AsioMaintenance with a running task is destroyed.
 // - Destroying an object ends its operations with an Error of kind `cancelled` and delivery
 //   `may_have_been_sent`.
 // - Their handlers are posted, so the executor's context must live until they have run.
@@ -62,6 +63,7 @@
 
 #include <patroni/asio_detail.hpp>
 #include <patroni/client.hpp>
+#include <patroni/maintenance.hpp>
 #include <patroni/member.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/pool_guard.hpp>
@@ -89,6 +91,7 @@ private:
     friend class AsioClient;
     friend class AsioMonitor;
     friend class AsioStore;
+    friend class AsioMaintenance;
 
     std::shared_ptr<asio_detail::Thread> thread_;
 };
@@ -278,6 +281,36 @@ public:
 
 private:
     asio_detail::Hosted<Store> hosted_;
+};
+
+/// A Maintenance with completion tokens. `on_progress` is called on the loop's thread.
+class AsioMaintenance {
+public:
+    using executor_type = boost::asio::any_io_executor;
+
+    /// `executor` calls the handlers that have no executor of their own.
+    AsioMaintenance(executor_type executor, const AsioLoop& loop, Seeds seeds,
+                    MaintenanceOptions options = {})
+        : hosted_(std::move(executor), loop.thread_, std::move(seeds), std::move(options)) {}
+
+    executor_type get_executor() const noexcept { return hosted_.get_executor(); }
+
+    /// `Maintenance::start`: void(Result<typename Task::Report>). In a coroutine, give the task and
+    /// the options names: GCC 12 would destroy a temporary twice.
+    template <class Task, class Token>
+    auto async_run(const Task& task, const RunOptions& options, Token&& token) {
+        using Report = typename Task::Report;
+        return hosted_.template launch<Report>(
+            true,
+            [task = Task(task), options = RunOptions(options)](
+                Maintenance& maintenance, Callback<void(Result<Report>)> done) mutable {
+                return maintenance.start(std::move(task), std::move(options), std::move(done));
+            },
+            std::forward<Token>(token));
+    }
+
+private:
+    asio_detail::Hosted<Maintenance> hosted_;
 };
 
 }  // namespace patroni

@@ -1,9 +1,11 @@
 #pragma once
 
+#include <patroni/finding.hpp>
 #include <patroni/leader_change.hpp>
 #include <patroni/member_commands.hpp>
 #include <patroni/member_status.hpp>
 #include <patroni/result.hpp>
+#include <patroni/status.hpp>
 
 #include <cstdint>
 #include <functional>
@@ -30,6 +32,12 @@ struct FailOver {
     std::string candidate = {};
     /// Also allows an asynchronous member in synchronous mode.
     bool accept_asynchronous = false;
+    /// Without this, the failover is refused if the candidate is known to lack WAL, or if another
+    /// server is known to accept writes.
+    bool accept_data_loss = false;
+    /// Even with `accept_data_loss`, a primary that still responds is replaced only after the
+    /// candidate has caught up.
+    bool requires_catch_up = false;
 };
 
 struct CancelScheduledSwitchover {};
@@ -54,6 +62,8 @@ struct CancelRestarts {
 struct ReinitializeMembers {
     WhichMembers which = {};
     Reinitialize how = {};
+    /// Without this, a former primary and a member on a newer timeline are refused.
+    bool accept_data_loss = false;
 };
 /// The members reread their configuration files.
 struct ReloadMembers {
@@ -64,6 +74,8 @@ struct ReloadMembers {
 /// automatic failover.
 struct SetPause {
     bool on = true;
+    /// Without this, a resume is refused if Patroni would then discard the writes of a primary.
+    bool accept_data_loss = false;
 };
 
 /// Changes the dynamic configuration of all members (`PATCH /config`).
@@ -71,7 +83,7 @@ struct ChangeConfig {
     /// The changes as an object. null removes a setting. Objects are merged, so this keeps the
     /// other parameters:
     ///
-    ///     {"postgresql": {"parameters": {"work_mem": "8MB"}}}
+    ///     Value::parse(R"({"postgresql": {"parameters": {"work_mem": "8MB"}}})").value()
     Value patch = {};
     /// Also accepts values that Patroni or PostgreSQL would ignore.
     bool anyway = false;
@@ -134,6 +146,11 @@ struct OperationPlan {
     std::optional<Outcome> refusal;
     /// The effect of the action in one line.
     std::string summary;
+    /// The results of the checks against the members' own reports, up to the first refusal. Their
+    /// messages are also in `warnings`, or in a `refusal` with Reason::check_failed.
+    std::vector<Finding> findings = {};
+    /// The status on which the checks are based. nullopt if the action needs none.
+    std::optional<ClusterStatus> status = {};
 };
 
 /// The result of `Operations::execute`. `outcome` is the overall result, `steps` are those of the

@@ -17,10 +17,6 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
-namespace change {
-struct ClusterIo;
-}
-
 struct OperationsOptions {
     /// Credentials and TLS of the REST API. `trace` also gets the steps of the DCS.
     MemberOptions member = {};
@@ -40,7 +36,7 @@ struct OperationsOptions {
 /// Changes to a cluster, like those of `patronictl`: switchover, restart, pause and others. There
 /// are three steps, and a program may stop after each of them:
 ///
-/// - `prepare` reads the cluster and plans the action, or explains why it is not possible;
+/// - `prepare` reads the cluster, plans the action, and checks it against the members' reports;
 /// - `execute` sends the requests to the members, or writes to the DCS if no member responds;
 /// - `verify` waits until the cluster has the expected state.
 ///
@@ -49,6 +45,9 @@ struct OperationsOptions {
 ///     auto result = operations.execute(plan);
 ///     if (result.outcome.kind != patroni::OutcomeKind::rejected)
 ///         result.outcome = operations.verify(plan, result, std::chrono::seconds(30));
+///
+/// Maintenance runs all three steps in one call, reports lost WAL afterwards, and has changes with
+/// several steps.
 ///
 /// A request that may have been carried out is never repeated. A switchover or failover without a
 /// response is written to the DCS only if nothing has changed since, with compare-and-set.
@@ -73,16 +72,22 @@ public:
     /// `refusal`. Changes nothing. An empty scope means `Seeds::scope`. If that is empty as well,
     /// it means the only cluster of the members, and throws Failure (config) if the source is a
     /// DCS. Throws Failure like `Store::clusters` if the DCS cannot be read.
+    ///
+    /// The checks are those of `patctl`, and their results are in `OperationPlan::findings`. For a
+    /// leader change they wait up to 15 s for a streaming candidate, and 10 s until it has caught
+    /// up.
     OperationPlan prepare(std::string_view scope, Action action,
                           std::optional<int> group = std::nullopt);
 
-    /// Like `prepare`, for a cluster that was already read. Sends no requests.
+    /// Like `prepare`, for a cluster that was already read. Sends no requests, so it has no
+    /// findings.
     static OperationPlan plan(const Cluster& seen, Action action);
 
     /// Reads the cluster again, and executes the plan if the cluster still matches it. Otherwise
     /// the outcome is `rejected`: with another leader, after a pause or resume, or if the action
     /// would affect other members or settings. Throws Failure only if nothing was sent, for example
-    /// if the cluster cannot be read.
+    /// if the cluster cannot be read. A leader change first waits again until the candidate has
+    /// caught up.
     OperationResult execute(const OperationPlan& plan);
 
     /// Reads the cluster, at most once per second, until the plan has succeeded or become
@@ -95,11 +100,13 @@ public:
     /// Sends one switchover or failover without a plan. `timeout` is the limit for the whole call:
     /// three quarters for the member, the rest for the DCS. 0: the limits in the options apply to
     /// each part.
+    [[deprecated("prepare and execute check a leader change first")]]
     LeaderResult change_leader(LeaderRequest request,
                                std::chrono::milliseconds timeout = std::chrono::milliseconds(0));
 
     /// Sends one request to one member. An HTTP error status is not an Error. Throws Failure; its
     /// `delivery` shows if the request may have arrived. `timeout` 0: the limit in the options.
+    [[deprecated("use Member::call")]]
     Reply<RawRequest::Data> ask(const Origin& member, const RawRequest& request,
                                 std::chrono::milliseconds timeout = std::chrono::milliseconds(0));
 
@@ -118,12 +125,11 @@ public:
     /// DCS.
     Operation start_watch(const OperationPlan& plan,
                           Callback<void(std::shared_ptr<const Cluster>)> on_change);
+    [[deprecated("start_prepare and start_execute check a leader change first")]]
     Operation start_change_leader(LeaderRequest request, Callback<void(Result<LeaderResult>)> done);
+    [[deprecated("use Member::start")]]
     Operation start_ask(const Origin& member, const RawRequest& request,
                         Callback<void(Result<Reply<RawRequest::Data>>)> done);
-
-    /// Only for the programs of this project.
-    const change::ClusterIo& io() const noexcept;
 
 private:
     class Impl;

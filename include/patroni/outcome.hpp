@@ -77,6 +77,8 @@ enum class Reason {
     // replication during a switchover or failover
     candidate_behind,  ///< The candidate has not received the primary's WAL in time.
     data_lost,         ///< Done, but the new leader had not received all WAL of the old one.
+
+    check_failed,  ///< A check has refused the plan; see `OperationPlan::findings`.
 };
 
 /// The name of the enumerator, such as "other_member_won".

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <patroni/result.hpp>
+
 #include <cstdint>
 #include <initializer_list>
 #include <string>
@@ -37,6 +39,8 @@ public:
     Value(int value) : data_(std::int64_t{value}) {}
     Value(std::int64_t value) : data_(value) {}
     Value(std::uint64_t value);
+    /// Infinity and NaN, which JSON does not have, become null.
+    Value(double value);
     Value(Number value) : data_(std::move(value)) {}
     Value(std::string value) : data_(std::move(value)) {}
     Value(std::string_view value) : data_(std::in_place_type<std::string>, value) {}
@@ -47,6 +51,12 @@ public:
     static Value array() { return Value(Array{}); }
     static Value object() { return Value(Object{}); }
     static Value object(std::initializer_list<Field> fields);
+
+    /// Parses one JSON document in UTF-8. The Error is `decode` with the byte offset, or `limit`
+    /// for more than 32 levels or four million values.
+    static Result<Value> parse(std::string_view json);
+    /// Returns JSON on one line.
+    std::string to_json() const;
 
     bool is_null() const noexcept { return data_.index() == 0; }
     const bool* if_bool() const noexcept { return std::get_if<bool>(&data_); }

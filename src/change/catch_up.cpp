@@ -292,6 +292,11 @@ private:
     Operation step_;
 };
 
+bool accepts_candidate_behind(const OperationPlan& plan) {
+    const auto* failover = std::get_if<FailOver>(&plan.action);
+    return failover != nullptr && failover->accept_data_loss && !failover->requires_catch_up;
+}
+
 }  // namespace
 
 const PublishedMember* replaced_primary(const Cluster& seen) {
@@ -309,6 +314,38 @@ Operation await_catch_up(const ClusterIo& io, const OperationPlan& plan, millise
     const auto wait = std::make_shared<CatchUpWait>(io, plan, timeout, std::move(done));
     wait->start();
     return operation_of(wait);
+}
+
+std::chrono::milliseconds catch_up_timeout(const OperationPlan& plan,
+                                           std::chrono::milliseconds timeout) {
+    // Then the positions are needed only for a warning, and for the report of a loss.
+    constexpr std::chrono::milliseconds k_accepted_timeout{1000};
+    return accepts_candidate_behind(plan) ? std::min(timeout, k_accepted_timeout) : timeout;
+}
+
+void apply_catch_up(const CatchUp& result, OperationPlan& plan) {
+    const auto add = [&](Finding::Severity severity, const std::string& message, bool loses_data) {
+        if (std::ranges::count(plan.warnings, message) > 0) {
+            return;
+        }
+        plan.findings.push_back({.kind = Finding::Kind::candidate_behind,
+                                 .severity = severity,
+                                 .member = plan.leader_request->candidate.value_or(""),
+                                 .message = message,
+                                 .loses_data = loses_data});
+        if (severity == Finding::Severity::warning) {
+            plan.warnings.push_back(message);
+        }
+    };
+    for (const std::string& warning : result.warnings) {
+        add(Finding::Severity::warning, warning, false);
+    }
+    if (result.refusal && accepts_candidate_behind(plan)) {
+        add(Finding::Severity::warning, result.refusal->message, true);
+    } else if (result.refusal) {
+        add(Finding::Severity::refusal, result.refusal->message, true);
+        plan.refusal = result.refusal;
+    }
 }
 
 }  // namespace patroni::change

@@ -45,4 +45,11 @@ const PublishedMember* replaced_primary(const Cluster& seen);
 Operation await_catch_up(const ClusterIo& io, const OperationPlan& plan,
                          std::chrono::milliseconds timeout, Callback<void(Result<CatchUp>)> done);
 
+/// Returns how long `await_catch_up` may take for this plan, if `timeout` is available.
+std::chrono::milliseconds catch_up_timeout(const OperationPlan& plan,
+                                           std::chrono::milliseconds timeout);
+
+/// Adds the warnings to the plan, and the refusal unless its action accepts the loss.
+void apply_catch_up(const CatchUp& result, OperationPlan& plan);
+
 }  // namespace patroni::change

@@ -4,6 +4,7 @@
 #include "change/plan_parts.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/setting_value.hpp"
+#include "rest/command_outcome.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -59,10 +60,7 @@ std::string names_of(const std::vector<const PublishedMember*>& members) {
 
 void refuse(OperationPlan& plan, Reason reason, std::string message) {
     plan.requests.clear();
-    plan.refusal.emplace();
-    plan.refusal->kind = OutcomeKind::rejected;
-    plan.refusal->reason = reason;
-    plan.refusal->message = std::move(message);
+    plan.refusal = rest::rejected_outcome(reason, std::move(message));
 }
 
 void warn(OperationPlan& plan, std::string text) {

@@ -215,6 +215,10 @@ void plan_action(OperationPlan& plan, const ChangeConfig& action) {
         (action.patch.if_object() == nullptr || action.patch.if_object()->empty())) {
         return refuse(plan, Reason::bad_request, "the new configuration has no settings");
     }
+    if (!action.patch.is_null() && action.patch.if_object() == nullptr) {
+        return refuse(plan, Reason::bad_request,
+                      "the patch is not an object. For JSON text, use Value::parse");
+    }
     const Value before = unknown.empty() ? plan.seen.config : Value::object();
     Value config = action.replaces ? Value::object() : before;
     if (action.patch.if_object() == nullptr || !codec::patch_config(config, action.patch) ||

@@ -47,8 +47,4 @@ void CallLoop::refuse(const char* message) {
     throw Failure(Error{.kind = ErrorKind::config, .message = message});
 }
 
-Error CallLoop::cancelled_early() {
-    return Error{.kind = ErrorKind::cancelled, .message = "cancelled before anything was sent"};
-}
-
 }  // namespace patroni

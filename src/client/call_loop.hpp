@@ -19,6 +19,10 @@
 
 namespace patroni {
 
+inline Error cancelled_early() {
+    return Error{.kind = ErrorKind::cancelled, .message = "cancelled before anything was sent"};
+}
+
 /// The event loop and the HttpClient of a public class (Client, Member, Store, ...). Without a
 /// Runtime of the user, `block` runs an own loop on the calling thread, one thread at a time. With
 /// one, only the functions with a callback (`begin`) are available.
@@ -63,7 +67,6 @@ public:
 private:
     boost::asio::io_context& context() const;
     [[noreturn]] static void refuse(const char* message);
-    static Error cancelled_early();
 
     OwningProcess owner_;
     std::unique_ptr<Runtime> own_;

@@ -1,78 +1,45 @@
-#include "base/operation_of.hpp"
-#include "base/text.hpp"
-#include "change/change_leader.hpp"
-#include "change/execution.hpp"
-#include "change/member_view.hpp"
+#include "base/deadline_after.hpp"
+#include "change/catch_up.hpp"
 #include "change/plan.hpp"
-#include "change/server_versions.hpp"
-#include "change/verification.hpp"
-#include "client/call_loop.hpp"
-#include "client/member_reader.hpp"
-#include "client/runtime_impl.hpp"
-#include "codec/dcs_values.hpp"
-#include "rest/member_api.hpp"
-#include "rest/send.hpp"
+#include "change/plan_match.hpp"
+#include "client/change_client.hpp"
+#include "client/plan_check.hpp"
 
-#include <patroni/capability.hpp>
 #include <patroni/operations.hpp>
-#include <patroni/store.hpp>
 
-#include <algorithm>
 #include <optional>
+#include <utility>
 
 namespace patroni {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 
-constexpr milliseconds k_default_timeout{30'000};
+template <class T>
+using OnResult = Callback<void(Result<T>)>;
 
-std::string groups_of(const std::vector<Cluster>& clusters) {
-    std::vector<std::string> groups;
-    for (const Cluster& cluster : clusters) {
-        if (cluster.group) {
-            groups.push_back(std::to_string(*cluster.group));
+/// Calls `second(plan, done)` with the result of `first(on_plan)`. Both return an Operation.
+template <class T, class First, class Second>
+Operation with_plan(First first, Second second, OnResult<T> done) {
+    struct Steps {
+        Operation present;
+        bool is_cancelled = false;
+    };
+    const auto steps = std::make_shared<Steps>();
+    steps->present = first([steps, second = std::move(second),
+                            done = std::move(done)](Result<OperationPlan> plan) mutable {
+        if (!plan) {
+            return done(std::move(plan).error());
         }
-    }
-    return joined(groups);
-}
-
-/// `groups` has the groups of a Citus cluster if none was chosen.
-OperationPlan make_plan(const std::string& scope, const std::string& groups, const Cluster& seen,
-                        Action action) {
-    auto plan = change::make_plan(seen, std::move(action));
-    // A Citus cluster can also have keys of its own beside its groups.
-    const bool needs_group = std::holds_alternative<RemoveCluster>(plan.action) ||
-                             (plan.refusal && plan.refusal->reason == Reason::no_cluster);
-    if (needs_group && !groups.empty()) {
-        plan.refusal.emplace();
-        plan.refusal->kind = OutcomeKind::rejected;
-        plan.refusal->reason = Reason::no_cluster;
-        plan.refusal->message =
-            in_quotes(scope) + " is a Citus cluster: choose one of its groups (" + groups + ")";
-    }
-    if (!scope.empty()) {
-        plan.scope = scope;
-    }
-    return plan;
-}
-
-/// True for a change of PostgreSQL parameters. Without a patch, the change is still to be written.
-bool needs_versions(const Action& action) {
-    const auto* change = std::get_if<ChangeConfig>(&action);
-    return change != nullptr &&
-           (change->patch.is_null() || change->patch.find("postgresql") != nullptr);
-}
-
-Error without_store() {
-    return {.kind = ErrorKind::unsupported,
-            .message = "this change needs access to the DCS: use the DCS as the source"};
-}
-
-milliseconds timeout_of(std::string_view method, std::string_view target) {
-    const Capability* row = find_capability(method, target.substr(0, target.find('?')));
-    return row ? row->timeout : k_default_timeout;
+        if (steps->is_cancelled) {
+            return done(cancelled_early());
+        }
+        steps->present = second(*std::move(plan), std::move(done));
+    });
+    return Operation([steps] {
+        steps->is_cancelled = true;
+        steps->present.cancel();
+    });
 }
 
 }  // namespace
@@ -80,290 +47,100 @@ milliseconds timeout_of(std::string_view method, std::string_view target) {
 class [[gnu::visibility("hidden")]] Operations::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, OperationsOptions options)
-        : loop_(runtime, {.trace = options.member.trace}),
+        : client(runtime, seeds, options),
           seeds_(std::move(seeds)),
-          options_(std::move(options)) {
-        access_.tls = std::make_shared<const TlsSettings>(options_.member.tls);
-        access_.deadlines.connect = options_.connect_timeout;
-        access_.credentials = {options_.member.user, options_.member.password,
-                               options_.member.authenticate_reads};
-        access_.retry = {.more_attempts = options_.more_attempts,
-                         .follow_redirects = options_.follow_redirects,
-                         .user_agent = options_.user_agent};
-        if (is_store(seeds_.kind)) {
-            make_store();
-        }
-        make_io();
+          reading_{.client = {.member_tls = std::move(options.member.tls),
+                              .trace = std::move(options.member.trace),
+                              .uses_member_names = true}} {
+        make_reader();
     }
 
-    CallLoop& loop() noexcept { return loop_; }
-    const change::ClusterIo& io() const noexcept { return io_; }
-    const OwningProcess& owner() const noexcept { return loop_.owner(); }
+    const OwningProcess& owner() const noexcept { return client.owner(); }
 
     Operation prepare(std::string scope, Action action, std::optional<int> group,
-                      Callback<void(Result<OperationPlan>)> done) {
-        use_scope_of_seeds(scope);
-        if (store_) {
-            store_->path(scope, group);  // Throws if the name is not valid.
-        }
-        return loop_.begin<OperationPlan>(
-            std::move(done), [this, scope = std::move(scope), action = std::move(action),
-                              group](Callback<void(Result<OperationPlan>)> next) mutable {
-                const auto steps = std::make_shared<Operation>();
-                *steps = io_.read(
-                    scope, [this, scope, action = std::move(action), group, steps,
-                            next = std::move(next)](Result<std::vector<Cluster>> clusters) mutable {
-                        if (!clusters) {
-                            return next(std::move(clusters).error());
-                        }
-                        const std::string groups = group ? "" : groups_of(*clusters);
-                        Cluster seen = change::pick_cluster(*std::move(clusters), scope, group);
-                        const bool reads_versions = store_ && needs_versions(action);
-                        auto plan = [steps, scope, groups, action = std::move(action),
-                                     next = std::move(next)](Result<Cluster> cluster) mutable {
-                            next(cluster ? Result<OperationPlan>(make_plan(scope, groups, *cluster,
-                                                                           std::move(action)))
-                                         : std::move(cluster).error());
-                        };
-                        if (!reads_versions) {
-                            return plan(std::move(seen));
-                        }
-                        *steps = change::add_server_versions(io_, std::move(seen), std::move(plan));
-                    });
-                return operation_of(steps);
-            });
+                      OnResult<OperationPlan> done) {
+        const auto read = [&](OnResult<OperationPlan> next) {
+            return client.read_plan(std::move(scope), std::move(action), group, std::move(next));
+        };
+        const auto check = [this](OperationPlan plan, OnResult<OperationPlan> next) {
+            return check_plan(client, *reader_, std::move(plan), {}, std::move(next));
+        };
+        return only_for(owner(), with_plan<OperationPlan>(
+                                     [&](OnResult<OperationPlan> next) {
+                                         return with_plan<OperationPlan>(read, check,
+                                                                         std::move(next));
+                                     },
+                                     [this](OperationPlan plan, OnResult<OperationPlan> next) {
+                                         return catch_up(std::move(plan), std::move(next));
+                                     },
+                                     std::move(done)));
     }
 
-    Operation execute(OperationPlan plan, Callback<void(Result<OperationResult>)> done) {
-        return loop_.begin<OperationResult>(
-            std::move(done),
-            [this, plan = std::move(plan)](Callback<void(Result<OperationResult>)> next) mutable {
-                return change::execute_plan(loop_.http(), access_, io_, std::move(plan),
-                                            options_.member_timeout, std::move(next));
-            });
-    }
-
-    Operation verify(OperationPlan plan, OperationResult result, milliseconds timeout,
-                     Callback<void(Result<Outcome>)> done) {
-        const auto deadline = steady_clock::now() + timeout;
-        return loop_.begin<Outcome>(
-            std::move(done), [this, plan = std::move(plan), result = std::move(result),
-                              deadline](Callback<void(Result<Outcome>)> next) mutable {
-                return change::verify_plan(io_, std::move(plan), result, deadline, std::move(next));
-            });
-    }
-
-    Operation watch(const OperationPlan& plan,
-                    Callback<void(std::shared_ptr<const Cluster>)> on_change) {
-        if (!store_) {
-            return Operation();
-        }
-        on_change = user_callback(loop_.runtime(), std::move(on_change));
-        watch_ = std::make_shared<SharedWatch>();
-        return watch_store(plan.scope, plan.group,
-                           [watch = watch_, on_change = std::move(on_change)](
-                               const std::shared_ptr<const Cluster>& now) mutable {
-                               watch->now = now;
-                               if (now) {
-                                   on_change(now);
-                               }
-                               if (watch->on_verify) {
-                                   watch->on_verify(now);
-                               }
-                           });
-    }
-
-    /// The member gets three quarters of the time. The rest is for the DCS, which is needed if the
-    /// member does not respond.
-    Operation change_leader(LeaderRequest request, milliseconds timeout,
-                            Callback<void(Result<LeaderResult>)> done) {
-        use_scope_of_seeds(request.scope);
-        leader_change_deadline_ =
-            timeout.count() > 0 ? steady_clock::now() + timeout : steady_clock::time_point::max();
-        const auto deadline =
-            deadline_of("POST", "/" + std::string(to_string(request.kind)), timeout * 3 / 4);
-        return loop_.begin<LeaderResult>(
-            std::move(done), [this, request = std::move(request),
-                              deadline](Callback<void(Result<LeaderResult>)> next) mutable {
-                return change::change_leader(loop_.http(), access_, io_, std::move(request),
-                                             deadline, std::move(next));
-            });
-    }
-
-    /// Returns Patroni's response unchanged, for programs such as the drop-in for patronictl.
-    Operation ask(Origin member, const RawRequest& request, milliseconds timeout,
-                  Callback<void(Result<Reply<RawRequest::Data>>)> done) {
-        using Data = Reply<RawRequest::Data>;
-        protocol::Request http;
-        http.method = request.method;
-        http.target = request.target;
-        http.body = request.body;
-        const auto deadline = deadline_of(request.method, request.target, timeout);
-        return loop_.begin<Data>(
-            std::move(done), [this, member = std::move(member), http = std::move(http),
-                              deadline](Callback<void(Result<Data>)> next) mutable {
-                const auto start = steady_clock::now();
-                return rest::send(
-                    loop_.http(), access_.to(std::move(member), deadline), std::move(http),
-                    [start, next = std::move(next)](Result<protocol::Response> response) mutable {
-                        if (!response) {
-                            return next(std::move(response).error());
-                        }
-                        Data reply;
-                        auto clean = protocol::without_secrets(*std::move(response));
-                        reply.status = clean.status;
-                        reply.headers = std::move(clean.headers);
-                        reply.body = std::move(clean.body);
-                        reply.elapsed = std::chrono::duration_cast<std::chrono::microseconds>(
-                            steady_clock::now() - start);
-                        next(std::move(reply));
-                    });
-            });
+    Operation execute(OperationPlan plan, OnResult<OperationResult> done) {
+        const auto wait = [&](OnResult<OperationPlan> next) {
+            return catch_up(std::move(plan), std::move(next));
+        };
+        auto send = [this, was_refused = plan.refusal.has_value()](OperationPlan checked,
+                                                                   OnResult<OperationResult> next) {
+            if (checked.refusal && !was_refused) {
+                return explain_refusal(std::move(checked), std::move(next));
+            }
+            return client.send(std::move(checked), std::move(next));
+        };
+        return only_for(owner(), with_plan<OperationResult>(wait, send, std::move(done)));
     }
 
     template <class T, class Start>
-    T block(Start start_operation) {
-        leader_change_deadline_ = steady_clock::time_point::max();
-        return loop_.block<T>(std::move(start_operation), [this] {
-            if (store_) {
-                make_store();
-            }
-        });
+    T block(Start start) {
+        return client.block<T>(std::move(start), [this] { make_reader(); });
     }
+
+    ChangeClient client;
 
 private:
-    /// A watch of the caller, which a verification uses as well.
-    struct SharedWatch {
-        std::shared_ptr<const Cluster> now;  ///< nullptr before the first state, and at the end.
-        change::ClusterIo::OnClusterChanged on_verify;
-    };
+    void make_reader() { reader_.emplace(client.loop().runtime(), seeds_, reading_); }
 
-    void use_scope_of_seeds(std::string& scope) const {
-        if (scope.empty()) {
-            scope = seeds_.scope;
-        }
-    }
-
-    /// Order of precedence: `timeout`, the options, the default of the request.
-    transport::SteadyTime deadline_of(std::string_view method, std::string_view target,
-                                      milliseconds timeout) const {
-        if (timeout.count() <= 0) {
-            timeout = options_.member_timeout;
-        }
-        return steady_clock::now() + (timeout.count() > 0 ? timeout : timeout_of(method, target));
-    }
-
-    /// At least 1 ms, so that the error is that of the DCS.
-    milliseconds store_timeout() const {
-        const auto left =
-            std::chrono::ceil<milliseconds>(leader_change_deadline_ - steady_clock::now());
-        return std::clamp(left, milliseconds(1), options_.store_timeout);
-    }
-
-    void make_store() {
-        store_.emplace(loop_.runtime(), seeds_,
-                       StoreOptions{.writable = true, .trace = options_.member.trace});
-    }
-
-    void make_io() {
-        io_.read = [this](const std::string& scope, change::ClusterIo::OnClusters done) {
-            if (!store_) {
-                const auto timeout = std::min(k_members_timeout, store_timeout());
-                return read_from_members(loop_.http(), seeds_,
-                                         access_.to({}, steady_clock::now() + timeout), scope,
-                                         std::move(done));
-            }
-            try {
-                store_->path(scope, std::nullopt);  // Throws if the name is not valid.
-            } catch (const Failure& failure) {
-                return fail(failure.error(), std::move(done));
-            }
-            return store_->start_clusters(scope, store_timeout(), std::move(done));
-        };
-        if (store_) {
-            io_.watch = [this](const std::string& scope, std::optional<int> group,
-                               change::ClusterIo::OnClusterChanged changed) {
-                return verification_watch(scope, group, std::move(changed));
-            };
-        }
-        io_.write = [this](StoreWrite write, change::ClusterIo::OnWritten done) {
-            return store_ ? store_->start_write(std::move(write), store_timeout(), std::move(done))
-                          : fail(without_store(), std::move(done));
-        };
-        io_.remove = [this](const std::string& scope, std::optional<int> group,
-                            change::ClusterIo::OnWritten done) {
-            return store_ ? store_->start_remove_cluster(scope, group, store_timeout(),
-                                                         std::move(done))
-                          : fail(without_store(), std::move(done));
-        };
-        io_.get_status = [this](const Origin& member, milliseconds timeout,
-                                Callback<void(Result<MemberStatus>)> done) {
-            rest::MemberAccess access = access_.to(member, steady_clock::now() + timeout);
-            access.is_polling = true;
-            return rest::get_status(loop_.http(), access, std::move(done));
-        };
-        io_.get_history = [this](const Origin& member, Callback<void(Result<History>)> done) {
-            protocol::Request request;
-            request.method = "GET";
-            request.target = "/history";
-            return rest::send(
-                loop_.http(), access_.to(member, steady_clock::now() + k_members_timeout),
-                std::move(request),
-                [done = std::move(done)](Result<protocol::Response> response) mutable {
-                    done(response ? codec::decode_history(response->body)
-                                  : std::move(response).error());
-                });
-        };
-        io_.wait = [this](milliseconds pause, Callback<void()> done) {
-            return loop_.http().wait(pause, std::move(done));
-        };
-    }
-
-    /// Uses the watch of the caller if there is one for this cluster.
-    Operation verification_watch(const std::string& scope, std::optional<int> group,
-                                 change::ClusterIo::OnClusterChanged changed) {
-        if (!watch_ || !watch_->now || watch_->now->path != store_->path(scope, group)) {
-            return watch_store(scope, group, std::move(changed));
-        }
-        watch_->on_verify = std::move(changed);
-        loop_.runtime().post([watch = watch_] {
-            if (watch->on_verify) {
-                watch->on_verify(watch->now);
-            }
-        });
-        return Operation([watch = watch_] { watch->on_verify = nullptr; });
-    }
-
-    Operation watch_store(const std::string& scope, std::optional<int> group,
-                          Callback<void(std::shared_ptr<const Cluster>)> changed) {
-        return store_->start_watch(
-            scope, {}, [group, changed = std::move(changed)](const StoreEvent& event) mutable {
-                if (event.kind == StoreEvent::Kind::ended) {
-                    changed(nullptr);
-                } else if (event.cluster && event.group == group) {
-                    changed(event.cluster);
+    Operation catch_up(OperationPlan plan, OnResult<OperationPlan> done) {
+        return client.loop().begin<OperationPlan>(
+            std::move(done), [this, plan = std::move(plan)](OnResult<OperationPlan> next) mutable {
+                if (plan.refusal || !plan.leader_request) {
+                    next(std::move(plan));
+                    return Operation();
                 }
+                return change::await_catch_up(
+                    client.io(), plan, change::catch_up_timeout(plan, k_longest_timeout),
+                    [checked = plan,
+                     next = std::move(next)](Result<change::CatchUp> result) mutable {
+                        if (!result) {
+                            return next(std::move(result).error());
+                        }
+                        change::apply_catch_up(*result, checked);
+                        next(std::move(checked));
+                    });
             });
     }
 
-    /// Calls `done` after this function has returned.
-    template <class T>
-    Operation fail(Error error, Callback<void(Result<T>)> done) {
-        return loop_.http().wait(milliseconds(0),
-                                 [error = std::move(error), done = std::move(done)]() mutable {
-                                     done(std::move(error));
-                                 });
+    /// A candidate cannot catch up if the leader has changed, which is then the better reason.
+    Operation explain_refusal(OperationPlan plan, OnResult<OperationResult> done) {
+        const std::string scope = plan.scope;
+        done = user_callback(client.loop().runtime(), std::move(done));
+        return client.io().read(scope, [plan = std::move(plan), done = std::move(done)](
+                                           Result<std::vector<Cluster>> clusters) mutable {
+            OperationResult result;
+            result.outcome = *plan.refusal;
+            if (clusters) {
+                plan.refusal.reset();
+                Cluster now = change::pick_cluster(*std::move(clusters), plan.scope, plan.group);
+                result.outcome =
+                    change::find_mismatch(plan, std::move(now)).value_or(result.outcome);
+            }
+            done(std::move(result));
+        });
     }
 
-    CallLoop loop_;
     Seeds seeds_;
-    OperationsOptions options_;
-    rest::MemberAccess access_;
-    /// The deadline of a leader change, including the writes to the DCS.
-    steady_clock::time_point leader_change_deadline_ = steady_clock::time_point::max();
-    change::ClusterIo io_;
-    std::shared_ptr<SharedWatch> watch_;  ///< nullptr if there is none.
-    std::optional<Store> store_;          ///< nullopt if the seeds name members.
+    ClusterReader::Options reading_;
+    std::optional<ClusterReader> reader_;  ///< Always set.
 };
 
 Operations::Operations(Seeds seeds, OperationsOptions options)
@@ -380,10 +157,6 @@ Operations& Operations::operator=(Operations&& other) noexcept {
     abandon_if_inherited(impl_);
     impl_ = std::move(other.impl_);
     return *this;
-}
-
-const change::ClusterIo& Operations::io() const noexcept {
-    return impl_->io();
 }
 
 OperationPlan Operations::plan(const Cluster& seen, Action action) {
@@ -405,13 +178,13 @@ OperationResult Operations::execute(const OperationPlan& plan) {
 Outcome Operations::verify(const OperationPlan& plan, const OperationResult& result,
                            milliseconds timeout) {
     return impl_->block<Outcome>([&](Callback<void(Result<Outcome>)> done) {
-        impl_->verify(plan, result, timeout, std::move(done));
+        impl_->client.verify(plan, result, timeout, std::move(done));
     });
 }
 
 LeaderResult Operations::change_leader(LeaderRequest request, milliseconds timeout) {
     return impl_->block<LeaderResult>([&](Callback<void(Result<LeaderResult>)> done) {
-        impl_->change_leader(std::move(request), timeout, std::move(done));
+        impl_->client.change_leader(std::move(request), timeout, std::move(done));
     });
 }
 
@@ -419,44 +192,44 @@ Reply<RawRequest::Data> Operations::ask(const Origin& member, const RawRequest& 
                                         milliseconds timeout) {
     using Data = Reply<RawRequest::Data>;
     return impl_->block<Data>([&](Callback<void(Result<Data>)> done) {
-        impl_->ask(member, request, timeout, std::move(done));
+        impl_->client.ask(member, request, timeout, std::move(done));
     });
 }
 
 Operation Operations::start_prepare(std::string_view scope, Action action, std::optional<int> group,
                                     Callback<void(Result<OperationPlan>)> done) {
-    impl_->loop().require_runtime();
+    impl_->client.loop().require_runtime();
     return impl_->prepare(std::string(scope), std::move(action), group, std::move(done));
 }
 
 Operation Operations::start_execute(const OperationPlan& plan,
                                     Callback<void(Result<OperationResult>)> done) {
-    impl_->loop().require_runtime();
+    impl_->client.loop().require_runtime();
     return impl_->execute(plan, std::move(done));
 }
 
 Operation Operations::start_verify(const OperationPlan& plan, const OperationResult& result,
                                    milliseconds timeout, Callback<void(Result<Outcome>)> done) {
-    impl_->loop().require_runtime();
-    return impl_->verify(plan, result, timeout, std::move(done));
+    impl_->client.loop().require_runtime();
+    return impl_->client.verify(plan, result, timeout, std::move(done));
 }
 
 Operation Operations::start_watch(const OperationPlan& plan,
                                   Callback<void(std::shared_ptr<const Cluster>)> on_change) {
-    impl_->loop().require_runtime();
-    return impl_->watch(plan, std::move(on_change));
+    impl_->client.loop().require_runtime();
+    return impl_->client.watch(plan, std::move(on_change));
 }
 
 Operation Operations::start_change_leader(LeaderRequest request,
                                           Callback<void(Result<LeaderResult>)> done) {
-    impl_->loop().require_runtime();
-    return impl_->change_leader(std::move(request), milliseconds(0), std::move(done));
+    impl_->client.loop().require_runtime();
+    return impl_->client.change_leader(std::move(request), milliseconds(0), std::move(done));
 }
 
 Operation Operations::start_ask(const Origin& member, const RawRequest& request,
                                 Callback<void(Result<Reply<RawRequest::Data>>)> done) {
-    impl_->loop().require_runtime();
-    return impl_->ask(member, request, milliseconds(0), std::move(done));
+    impl_->client.loop().require_runtime();
+    return impl_->client.ask(member, request, milliseconds(0), std::move(done));
 }
 
 }  // namespace patroni

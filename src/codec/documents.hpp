@@ -6,8 +6,8 @@
 #include <patroni/discovery.hpp>
 #include <patroni/fleet.hpp>
 #include <patroni/health_explanation.hpp>
+#include <patroni/maintenance_tasks.hpp>
 #include <patroni/member_queries.hpp>
-#include <patroni/operation_plan.hpp>
 #include <patroni/reply.hpp>
 #include <patroni/status.hpp>
 #include <patroni/store_watch.hpp>
@@ -49,23 +49,11 @@ struct HealthAnswer {
 };
 
 /// A change to a cluster, such as `patctl switchover`.
-struct OperationReport {
+struct OperationReport : ChangeReport {
     std::string action;
-    OperationPlan plan;
-    std::vector<OperationResult::Step> steps;
-    /// Observed in the cluster if `is_verified`, else reported by the members. nullopt if nothing
-    /// was sent.
-    std::optional<Outcome> outcome;
-    bool is_verified = false;
-    std::optional<Error> error;
-    std::chrono::milliseconds elapsed{0};
-    /// The cluster before a leader change, for the failover candidates.
-    std::optional<ClusterStatus> before;
     /// Warnings that are not in the plan: about the source, or about the result.
     std::vector<std::string> notices;
     std::string advice;  ///< What to do next; empty: nothing.
-    /// Identifies the plan for `--if-plan`. Empty if it was refused.
-    std::string fingerprint;
 };
 
 /// A source of a setting's value: `patctl edit-config --explain`.

@@ -1,6 +1,7 @@
 // These names are part of JSON documents, columns and options. Never change them.
 #include <patroni/capability.hpp>
 #include <patroni/diagnosis.hpp>
+#include <patroni/finding.hpp>
 #include <patroni/leader_change.hpp>
 #include <patroni/member_queries.hpp>
 #include <patroni/member_status.hpp>
@@ -96,7 +97,7 @@ std::string_view to_string(OutcomeKind kind) noexcept {
 }
 
 std::string_view to_string(Reason reason) noexcept {
-    return name_of<Reason::data_lost>(
+    return name_of<Reason::check_failed>(
         reason,
         {"none", "unrecognized",
          // Access.
@@ -115,7 +116,27 @@ std::string_view to_string(Reason reason) noexcept {
          // No response.
          "empty_reply", "connection_lost", "no_answer", "cancelled",
          // Replication.
-         "candidate_behind", "data_lost"});
+         "candidate_behind", "data_lost",
+         // The plan.
+         "check_failed"});
+}
+
+std::string_view to_string(Finding::Kind kind) noexcept {
+    return name_of<Finding::Kind::plan>(
+        kind, {// One member.
+               "not_responding", "not_running", "not_streaming", "unhealthy", "was_primary",
+               "newer_timeline", "second_primary", "replay_lag", "clock_skew", "lower_limits",
+               "server_files", "pending_restart", "restart_result",
+               // A leader change.
+               "no_leader", "leader_starting", "old_primary", "already_primary", "no_candidate",
+               "ineligible_candidate", "candidate_behind", "switchover_possible", "new_leader",
+               // The cluster.
+               "downtime", "no_standby", "paused", "cluster_running", "dcs_unreachable",
+               "dcs_quorum", "not_checked", "other_clusters", "plan"});
+}
+
+std::string_view to_string(Finding::Severity severity) noexcept {
+    return name_of<Finding::Severity::refusal>(severity, {"note", "warning", "doubt", "refusal"});
 }
 
 // Patroni 4.0 replaced `master` by `primary`. `GET /cluster` calls it `leader`.

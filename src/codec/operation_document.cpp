@@ -6,6 +6,11 @@ namespace patroni::codec {
 
 namespace {
 
+bool is_leader_change(const OperationPlan& plan) {
+    return std::holds_alternative<SwitchLeader>(plan.action) ||
+           std::holds_alternative<FailOver>(plan.action);
+}
+
 /// null if the change needs no new leader.
 Value candidates_of(const std::optional<ClusterStatus>& cluster) {
     if (!cluster) {
@@ -36,7 +41,7 @@ Value operation_document(const OperationReport& report) {
                                                          {"api_url", request.api.text()},
                                                          {"call", request.call}});
                                })},
-         {"candidates", candidates_of(report.before)},
+         {"candidates", candidates_of(is_leader_change(plan) ? plan.status : std::nullopt)},
          {"steps",
           array_of(report.steps,
                    [](const OperationResult::Step& step) {

@@ -1,9 +1,12 @@
 // Methods of the structs in the public headers.
 #include "base/text.hpp"
+#include "codec/float_text.hpp"
 #include "codec/gone_members.hpp"
+#include "codec/json.hpp"
 
 #include <patroni/cluster.hpp>
 #include <patroni/discovery.hpp>
+#include <patroni/finding.hpp>
 #include <patroni/health_explanation.hpp>
 #include <patroni/outcome.hpp>
 #include <patroni/status.hpp>
@@ -11,6 +14,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <functional>
 #include <iterator>
 #include <limits>
@@ -73,6 +77,25 @@ const MemberHealth* ClusterStatus::starting_leader() const noexcept {
     return is_starting && Version::parse(holder->patroni_version).value_or(k_waits) >= k_waits
                ? holder
                : nullptr;
+}
+
+Value::Value(double value) {
+    if (std::isfinite(value)) {
+        data_ = Number{codec::float_text(value)};
+    }
+}
+
+Result<Value> Value::parse(std::string_view json) {
+    return codec::parse_json(json);
+}
+
+std::string Value::to_json() const {
+    return codec::to_json(*this);
+}
+
+const Finding* find_refusal(const std::vector<Finding>& findings) noexcept {
+    const auto found = std::ranges::find(findings, Finding::Severity::refusal, &Finding::severity);
+    return found == findings.end() ? nullptr : &*found;
 }
 
 bool ClusterStatus::has_problem(std::string_view kind) const noexcept {

@@ -43,14 +43,6 @@ protocol::Response last_response(const protocol::Response& response) {
     return last;
 }
 
-Outcome rejected_outcome(Reason reason, std::string message) {
-    Outcome outcome;
-    outcome.kind = OutcomeKind::rejected;
-    outcome.reason = reason;
-    outcome.message = std::move(message);
-    return outcome;
-}
-
 /// It is unknown whether the command was executed.
 Outcome unknown_outcome(Reason reason, std::string message) {
     Outcome outcome;
@@ -215,6 +207,14 @@ Reason reason_of(const Error& error) {
 }
 
 }  // namespace
+
+Outcome rejected_outcome(Reason reason, std::string message) {
+    Outcome outcome;
+    outcome.kind = OutcomeKind::rejected;
+    outcome.reason = reason;
+    outcome.message = std::move(message);
+    return outcome;
+}
 
 Outcome outcome_of(const Capability& row, const protocol::Response& response) {
     const protocol::Response answer = last_response(response);

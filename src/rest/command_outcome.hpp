@@ -33,4 +33,6 @@ struct ParsedMessage {
 std::optional<ParsedMessage> parse_message(std::string_view path, int status,
                                            std::string_view text);
 
+Outcome rejected_outcome(Reason reason, std::string message);
+
 }  // namespace patroni::rest

@@ -4,6 +4,9 @@
 #include "codec/json.hpp"
 #include "patronictl/write_under_way.hpp"
 
+// The original checks nothing before it sends a request, and prints Patroni's own response.
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+
 namespace patronictl {
 namespace {
 

@@ -109,8 +109,7 @@ std::string step_line(const std::string& about, const OperationReport& report, F
                                     : outcome_line(about, outcome);
 }
 
-std::string plan_text(const OperationReport& report, bool has_dcs) {
-    const patroni::OperationPlan& plan = report.plan;
+std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs) {
     if (plan.refusal) {
         return {};
     }
@@ -124,8 +123,8 @@ std::string plan_text(const OperationReport& report, bool has_dcs) {
     if (plan.leader_request && has_dcs) {
         text += "  if it does not respond: the request is written to the DCS\n";
     }
-    if (report.before) {
-        text += "Failover candidates:\n" + candidate_lines(*report.before);
+    if (plan.leader_request && plan.status) {
+        text += "Failover candidates:\n" + candidate_lines(*plan.status);
     }
     for (const auto& warning : plan.warnings) {
         text += "! " + warning + "\n";

@@ -12,7 +12,7 @@ namespace patctl::render {
 /// The plan before the confirmation: a sentence, the requests, the failover candidates of a leader
 /// change, and the warnings. Empty if the plan is refused. `has_dcs`: a leader change can also be
 /// requested in the DCS.
-std::string plan_text(const patroni::codec::OperationReport& report, bool has_dcs);
+std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs);
 
 /// The result of a change: for people, as TSV with a line for each member, or as a document.
 std::string change_result(const patroni::codec::OperationReport& report, Format format);

@@ -78,7 +78,7 @@ std::string explanation(const ClusterStatus& cluster, const std::string& source,
     report.plan.scope = cluster.scope;
     report.plan.summary = to_line(cluster);
     report.plan.warnings = patroni::advice::leader_change_warnings(cluster);
-    report.before = cluster;
+    report.plan.status = cluster;
     return document_text(patroni::codec::operation_document(report), format);
 }
 

@@ -296,7 +296,7 @@ TEST_F(FrozenCluster, ReportsMembersThatWereNotReached) {
         });
     });
     std::thread user([&] {
-        while (sim.traffic("pg2").requests < 2) {  // GET /patroni and the restart.
+        while (sim.traffic("pg2").requests < 3) {  // Two GET /patroni, and the restart.
             std::this_thread::sleep_for(milliseconds(1));
         }
         runtime.post([&] { execution.cancel(); });
@@ -310,7 +310,7 @@ TEST_F(FrozenCluster, ReportsMembersThatWereNotReached) {
         ASSERT_FALSE((*end)->steps[step].outcome);
         EXPECT_EQ((*end)->steps[step].outcome.error().kind, ErrorKind::cancelled);
     }
-    EXPECT_EQ(sim.traffic("pg3").requests, 0U);
+    EXPECT_EQ(sim.traffic("pg3").requests, 1U) << "only the check of the plan";
 }
 
 TEST_F(FrozenCluster, StopsAfterAFailedRestart) {
@@ -320,6 +320,7 @@ TEST_F(FrozenCluster, StopsAfterAFailedRestart) {
         auto plan = operations().prepare("demo", action);
         ASSERT_FALSE(plan.refusal);
         ASSERT_GE(plan.requests.size(), 2U);
+        const auto before = sim.traffic("pg3").requests;
         for (const int status : {500, 503}) {
             ScriptedServer failing(
                 [&](const SeenRequest&) { return http_answer(status, "restart failed"); });
@@ -333,7 +334,7 @@ TEST_F(FrozenCluster, StopsAfterAFailedRestart) {
                 EXPECT_THAT(result.steps[i].outcome.error().message, HasSubstr("not sent"));
             }
         }
-        EXPECT_EQ(sim.traffic("pg3").requests, 0U);
+        EXPECT_EQ(sim.traffic("pg3").requests, before);
     }
 }
 
@@ -422,9 +423,9 @@ TEST_F(FrozenCluster, RefusesAPlanForAnotherLeader) {
 }
 
 TEST_F(FrozenCluster, KeepsAFailoverWhenTheLockExpires) {
-    sim.kill("pg1");
     Operations operations = this->operations();
     const auto switchover = operations.prepare("demo", SwitchLeader{});
+    sim.kill("pg1");
     const auto failover = operations.prepare("demo", FailOver{"pg2"});
     sim.expire();
     EXPECT_EQ(operations.execute(switchover).outcome.reason, Reason::no_leader);

@@ -110,7 +110,8 @@ TEST_F(StalledReplicas, NeedOneCandidateThatPatroniMayChoose) {
     EXPECT_EQ(printed.code, 0) << printed.out << printed.err;
     EXPECT_THAT(printed.out, HasSubstr("! \"pg2\" has not caught up"));
     sim.sync_mode(SimulatedSync::sync);  // pg2 becomes the synchronous standby.
-    expect_refusal({"switchover", "--dry-run"});
+    // The status or the wait for its WAL finds that, depending on the time that each of them has.
+    expect_refusal({"switchover", "--dry-run"}, "160 kB");
 }
 
 TEST_F(StalledReplicas, AreCheckedAgainAfterTheConfirmation) {

@@ -1,9 +1,9 @@
-#include "patctl/file_settings.hpp"
+#include "maintenance/server_files.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patctl {
+namespace patroni::maintenance {
 namespace {
 
 using ::testing::ElementsAre;
@@ -12,8 +12,8 @@ using ::testing::IsEmpty;
 
 constexpr const char* k_not_applied = "setting could not be applied";
 
-patroni::postgres::ServerFiles files_with(std::vector<patroni::postgres::FileSetting> lines) {
-    patroni::postgres::ServerFiles files{.lines = std::move(lines), .settings = {}};
+postgres::ServerFiles files_with(std::vector<postgres::FileSetting> lines) {
+    postgres::ServerFiles files{.lines = std::move(lines), .settings = {}};
     files.settings["server_version_num"].value = "180001";
     files.settings["wal_segment_size"].text = "64MB";
     files.settings["min_wal_size"] = {};
@@ -32,8 +32,7 @@ std::vector<std::string> faults_of_line(const char* name, const char* value,
 }
 
 TEST(StartFaults, IncludeInvalidLinesOfPgHba) {
-    patroni::postgres::ServerFiles files =
-        files_with({{"work_mem", {"postgresql.conf:1", "4MB"}, ""}});
+    postgres::ServerFiles files = files_with({{"work_mem", {"postgresql.conf:1", "4MB"}, ""}});
     files.invalid_hba_lines = {"7"};
     EXPECT_THAT(start_faults(files),
                 ::testing::ElementsAre(::testing::StartsWith("line 7 of pg_hba.conf")));
@@ -67,4 +66,4 @@ TEST(StartFaults, IncludeWhatTheViewDoesNotShow) {
 }
 
 }  // namespace
-}  // namespace patctl
+}  // namespace patroni::maintenance

@@ -1,32 +1,26 @@
-#include "patctl/file_settings.hpp"
+#include "maintenance/server_files.hpp"
 
 #include "base/text.hpp"
 #include "codec/parameter_conflicts.hpp"
 #include "codec/parameter_values.hpp"
-#include "patctl/failure.hpp"
 
 #include <algorithm>
 #include <array>
 #include <map>
 #include <utility>
 
-namespace patctl {
+namespace patroni::maintenance {
 namespace {
 
-using patroni::ClusterStatus;
-using patroni::escape_untrusted;
-using patroni::MemberHealth;
-
-const patroni::postgres::ServerSetting* running_setting(const patroni::postgres::ServerFiles& files,
-                                                        std::string_view name) {
+const postgres::ServerSetting* running_setting(const postgres::ServerFiles& files,
+                                               std::string_view name) {
     const auto found = files.settings.find(name);
     return found == files.settings.end() ? nullptr : &found->second;
 }
 
-std::int64_t running_version(const patroni::postgres::ServerFiles& files) {
-    const patroni::postgres::ServerSetting* version = running_setting(files, "server_version_num");
-    return version != nullptr ? patroni::parse_integer<std::int64_t>(version->value).value_or(0)
-                              : 0;
+std::int64_t running_version(const postgres::ServerFiles& files) {
+    const postgres::ServerSetting* version = running_setting(files, "server_version_num");
+    return version != nullptr ? parse_integer<std::int64_t>(version->value).value_or(0) : 0;
 }
 
 /// A session checks these against its database or transaction, which a starting server does not.
@@ -41,13 +35,12 @@ bool has_harmless_errors(std::string_view name) {
                                                                       "transaction_deferrable",
                                                                       "transaction_isolation",
                                                                       "transaction_read_only"};
-    return patroni::contains(name, ".") || std::ranges::count(k_checked_by_session, name) > 0;
+    return contains(name, ".") || std::ranges::count(k_checked_by_session, name) > 0;
 }
 
 /// The value is not shown unless a rule names it: it can be a command with a password.
-std::string line_fault(const patroni::postgres::ServerFiles& files,
-                       const patroni::postgres::FileSetting& row) {
-    const patroni::postgres::ServerSetting* setting = running_setting(files, row.name);
+std::string line_fault(const postgres::ServerFiles& files, const postgres::FileSetting& row) {
+    const postgres::ServerSetting* setting = running_setting(files, row.name);
     // A valid value that waits for a restart has the same error as an invalid one.
     const bool is_inconclusive =
         has_harmless_errors(row.name) || (setting != nullptr && setting->is_pending);
@@ -57,24 +50,24 @@ std::string line_fault(const patroni::postgres::ServerFiles& files,
         return {};
     }
     const std::int64_t version = running_version(files);
-    const auto rule = patroni::codec::postgres_setting_rule(row.name, version);
+    const auto rule = codec::postgres_setting_rule(row.name, version);
     std::string fault;
-    if (rule && rule->type == patroni::codec::SettingType::any) {
-        fault = patroni::codec::parameter_text_fault(row.name, row.line.value, version);
+    if (rule && rule->type == codec::SettingType::any) {
+        fault = codec::parameter_text_fault(row.name, row.line.value, version);
     } else if (rule && rule->max_value > rule->min_value) {
-        fault = patroni::codec::parameter_number_fault(row.name, *rule, row.line.value, version);
+        fault = codec::parameter_number_fault(row.name, *rule, row.line.value, version);
     }
     return fault.empty() && !is_inconclusive ? escape_untrusted(row.error, 200) : fault;
 }
 
 /// The last line of each parameter. Patroni repeats its command line in postgresql.conf, and that
 /// takes precedence over ALTER SYSTEM.
-patroni::codec::Parameters next_parameters(const patroni::postgres::ServerFiles& files) {
-    patroni::codec::Parameters parameters;
-    for (const patroni::postgres::FileSetting& row : files.lines) {
-        const patroni::postgres::ServerSetting* setting = running_setting(files, row.name);
+codec::Parameters next_parameters(const postgres::ServerFiles& files) {
+    codec::Parameters parameters;
+    for (const postgres::FileSetting& row : files.lines) {
+        const postgres::ServerSetting* setting = running_setting(files, row.name);
         if (setting == nullptr || setting->source != "command line" ||
-            !patroni::contains(row.line.place, "postgresql.auto.conf")) {
+            !contains(row.line.place, "postgresql.auto.conf")) {
             parameters[row.name] = row.line.value;
         }
     }
@@ -91,8 +84,8 @@ struct FileCheck {
     std::vector<std::string> warnings;  ///< About members that could not be queried.
 };
 
-FileCheck check_members(const ClusterStatus& now, const std::vector<std::string>& names,
-                        const patroni::config::Environment& environment) {
+FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& names,
+                     const config::Environment& environment) {
     FileCheck check;
     std::map<std::string, std::vector<std::string>> members_by_faults;
     std::vector<std::string> unchecked;
@@ -103,40 +96,37 @@ FileCheck check_members(const ClusterStatus& now, const std::vector<std::string>
             member.error || member.server_version.value_or(90500) < 90500) {
             continue;
         }
-        const auto files = patroni::postgres::server_files(member.postgres, environment);
+        const auto files = postgres::server_files(member.postgres, environment);
         if (!files) {
-            unchecked.push_back(patroni::shown_word(member.name));
+            unchecked.push_back(shown_word(member.name));
             error = files.error().message;
             continue;
         }
         // pg_hba_file_rules exists since 10.
         if (!files->hba_error.empty() && running_version(*files) >= 100000) {
-            check.warnings.push_back("pg_hba.conf of " + patroni::shown_word(member.name) +
+            check.warnings.push_back("pg_hba.conf of " + shown_word(member.name) +
                                      " was not checked: " + files->hba_error);
         }
         if (const auto faults = start_faults(*files); !faults.empty()) {
-            members_by_faults[patroni::joined(faults, "; ")].push_back(
-                patroni::shown_word(member.name));
+            members_by_faults[joined(faults, "; ")].push_back(shown_word(member.name));
         }
     }
-    check.fault = patroni::joined(members_by_faults, ". ", [](const auto& entry) {
-        return "PostgreSQL on " + patroni::joined(entry.second) +
-               " would not start again: " + entry.first;
+    check.fault = joined(members_by_faults, ". ", [](const auto& entry) {
+        return "PostgreSQL on " + joined(entry.second) + " would not start again: " + entry.first;
     });
     if (!unchecked.empty()) {
-        check.warnings.push_back("the configuration files of " + patroni::joined(unchecked) +
+        check.warnings.push_back("the configuration files of " + joined(unchecked) +
                                  " were not checked: " + error);
     }
     return check;
 }
 
-std::vector<std::string> restarted_members(const patroni::OperationPlan& plan,
-                                           const ClusterStatus& now) {
+std::vector<std::string> restarted_members(const OperationPlan& plan, const ClusterStatus& now) {
     std::vector<std::string> names;
     if (plan.leader_request && now.leader() != nullptr) {
         names.push_back(now.leader()->name);
     }
-    if (std::holds_alternative<patroni::RestartMembers>(plan.action)) {
+    if (std::holds_alternative<RestartMembers>(plan.action)) {
         for (const auto& request : plan.requests) {
             names.push_back(request.member);
         }
@@ -146,81 +136,80 @@ std::vector<std::string> restarted_members(const patroni::OperationPlan& plan,
 
 }  // namespace
 
-std::vector<std::string> start_faults(const patroni::postgres::ServerFiles& files) {
+std::vector<std::string> start_faults(const postgres::ServerFiles& files) {
     constexpr std::size_t k_max_faults = 5;
     if (files.lines.empty()) {
         return {};
     }
     std::vector<std::string> faults;
-    std::map<std::string_view, const patroni::postgres::FileSetting*> last_lines;
-    for (const patroni::postgres::FileSetting& row : files.lines) {
+    std::map<std::string_view, const postgres::FileSetting*> last_lines;
+    for (const postgres::FileSetting& row : files.lines) {
         last_lines[row.name] = &row;
     }
-    for (const patroni::postgres::FileSetting& row : files.lines) {
+    for (const postgres::FileSetting& row : files.lines) {
         // A row without a place is a setting that was removed, and waits for a restart.
         const bool is_removed = row.line.place.empty();
         const bool is_overridden = row.error.empty() && last_lines[row.name] != &row;
         const std::string fault = is_removed || is_overridden ? "" : line_fault(files, row);
         if (!fault.empty()) {
-            faults.push_back((row.name.empty() ? "" : patroni::shown_word(row.name) + " in ") +
+            faults.push_back((row.name.empty() ? "" : shown_word(row.name) + " in ") +
                              escape_untrusted(row.line.place, 200) + ": " + fault);
         }
     }
     for (const auto& [name, problem] :
-         patroni::codec::parameter_conflicts(next_parameters(files), running_version(files))) {
+         codec::parameter_conflicts(next_parameters(files), running_version(files))) {
         faults.push_back(name + ": " + problem);
     }
     for (const std::string& line : files.invalid_hba_lines) {
-        faults.push_back("line " + patroni::shown_word(line) +
+        faults.push_back("line " + shown_word(line) +
                          " of pg_hba.conf is invalid (see pg_hba_file_rules)");
     }
     faults.resize(std::min(faults.size(), k_max_faults));
     return faults;
 }
 
-std::string check_files_after(ClusterAccess& access, const std::string& cluster,
-                              Terminal& terminal) {
-    if (!terminal.environment.set("PGUSER")) {
-        return {};
+std::vector<Finding> check_files_of(const std::vector<std::string>& members,
+                                    const ClusterStatus& now,
+                                    const config::Environment& environment, bool anyway) {
+    FileCheck check = read_files(now, members, environment);
+    if (!check.fault.empty() && !anyway) {
+        return {{.kind = Finding::Kind::server_files,
+                 .severity = Finding::Severity::refusal,
+                 .message = check.fault + ". Correct the configuration first"}};
     }
-    const auto now = access.status(cluster);
-    if (!now) {
-        print_warning(terminal,
-                      "the configuration files were not checked: " + to_line(now.error()));
-        return {};
+    if (!check.fault.empty()) {
+        check.warnings.push_back(std::move(check.fault));
     }
+    std::vector<Finding> findings;
+    for (std::string& warning : check.warnings) {
+        findings.push_back({.kind = Finding::Kind::server_files, .message = std::move(warning)});
+    }
+    return findings;
+}
+
+std::vector<Finding> check_files_before(const OperationPlan& plan, const ClusterStatus& now,
+                                        const config::Environment& environment, bool anyway) {
+    return check_files_of(restarted_members(plan, now), now, environment,
+                          anyway || std::holds_alternative<FailOver>(plan.action));
+}
+
+void check_files_after(const ClusterStatus& now, const config::Environment& environment,
+                       ChangeReport& report) {
     std::vector<std::string> names;
-    for (const MemberHealth& member : now->members) {
+    for (const MemberHealth& member : now.members) {
         names.push_back(member.name);
     }
-    const FileCheck check = check_members(*now, names, terminal.environment);
-    access.reporter().warn("", check.warnings);
-    if (check.fault.empty()) {
-        return {};
+    FileCheck check = read_files(now, names, environment);
+    for (std::string& warning : check.warnings) {
+        report.warnings.push_back(
+            {.kind = Finding::Kind::server_files, .message = std::move(warning)});
     }
-    return check.fault +
-           ". The change was made. Correct the configuration before any restart or switchover";
+    if (!check.fault.empty()) {
+        report.problem = {.kind = Finding::Kind::server_files,
+                          .message = check.fault +
+                                     ". The change was made. Correct the configuration before any "
+                                     "restart or switchover"};
+    }
 }
 
-patroni::Result<std::vector<std::string>> check_files_of(
-    const std::vector<std::string>& members, const ClusterStatus& now,
-    const patroni::config::Environment& environment, bool anyway) {
-    FileCheck check = check_members(now, members, environment);
-    if (check.fault.empty()) {
-        return std::move(check.warnings);
-    }
-    if (!anyway) {
-        return refused(check.fault + ". Correct the configuration first, or use --anyway");
-    }
-    check.warnings.push_back(std::move(check.fault));
-    return std::move(check.warnings);
-}
-
-patroni::Result<std::vector<std::string>> check_files_before(
-    const patroni::OperationPlan& plan, const ClusterStatus& now,
-    const patroni::config::Environment& environment, bool anyway) {
-    return check_files_of(restarted_members(plan, now), now, environment,
-                          anyway || std::holds_alternative<patroni::FailOver>(plan.action));
-}
-
-}  // namespace patctl
+}  // namespace patroni::maintenance

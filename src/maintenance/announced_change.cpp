@@ -1,22 +1,14 @@
-// The part of ClusterChanger for --announce: a change that is in the DCS before it begins.
+#include "maintenance/announced_change.hpp"
+
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/dynamic_config.hpp"
-#include "patctl/cluster_changer.hpp"
+#include "rest/command_outcome.hpp"
 
 #include <algorithm>
 
-namespace patctl {
+namespace patroni::maintenance {
 namespace {
-
-using patroni::ClusterStatus;
-using patroni::MemberHealth;
-using patroni::OperationPlan;
-using patroni::OutcomeKind;
-using patroni::Reason;
-using patroni::RestartMembers;
-using patroni::SwitchLeader;
-using patroni::to_iso;
 
 /// The longest delay after the announced time.
 constexpr std::chrono::seconds k_max_delay{5};
@@ -30,10 +22,10 @@ public:
     const SwitchLeader* switchover() const { return std::get_if<SwitchLeader>(&plan_.action); }
     const RestartMembers* restart() const { return std::get_if<RestartMembers>(&plan_.action); }
 
-    patroni::WallTime at() const {
+    WallTime at() const {
         return switchover() != nullptr ? *switchover()->at : *restart()->how.schedule;
     }
-    std::chrono::seconds loop_wait() const { return patroni::codec::loop_wait(plan_.seen.config); }
+    std::chrono::seconds loop_wait() const { return codec::loop_wait(plan_.seen.config); }
 
     bool is_done(const ClusterStatus& seen) const {
         if (switchover() != nullptr) {
@@ -49,13 +41,14 @@ public:
     std::optional<std::string> missing(const ClusterStatus& seen) const {
         // In the last HA loop before the time, Patroni does not update its state. A synchronous
         // standby restarts up to two loops late, when the leader no longer needs it.
-        const auto left = at() - patroni::wall_now();
+        const auto left = at() - wall_now();
         const auto max_delay = k_max_delay + (switchover() != nullptr ? 0 : 2) * loop_wait();
         const bool is_over =
             is_done(seen) || (!is_planned(seen) && (left > loop_wait() || -left > max_delay));
-        return is_over              ? std::nullopt
-               : left > left.zero() ? std::optional("announced for " + to_iso(at()))
-                                    : std::optional<std::string>("due now");
+        if (is_over) {
+            return std::nullopt;
+        }
+        return left > left.zero() ? "announced for " + to_iso(at()) : "due now";
     }
 
 private:
@@ -74,8 +67,7 @@ private:
     const OperationPlan& plan_;
 };
 
-void set_cancelled(const AnnouncedChange& change, const OperationPlan& plan,
-                   patroni::Outcome& outcome) {
+void set_cancelled(const AnnouncedChange& change, const OperationPlan& plan, Outcome& outcome) {
     const auto* restart = change.restart();
     outcome.kind = OutcomeKind::rejected;
     outcome.reason = restart == nullptr ? Reason::switchover_failed
@@ -84,84 +76,93 @@ void set_cancelled(const AnnouncedChange& change, const OperationPlan& plan,
                          : Reason::restart_failed;
     outcome.message =
         "it was cancelled, or Patroni refused it. The reason is in the Patroni log on " +
-        patroni::in_quotes(restart == nullptr ? plan.seen.leader.value_or("")
-                                              : plan.requests.front().member);
+        in_quotes(restart == nullptr ? plan.seen.leader.value_or("")
+                                     : plan.requests.front().member);
 }
 
-void set_new_leader(const SwitchLeader& switchover, const std::string& leader,
-                    patroni::Outcome& outcome) {
+void set_new_leader(const SwitchLeader& switchover, const std::string& leader, Outcome& outcome) {
     outcome.new_leader = leader;
     if (switchover.candidate && leader != switchover.candidate) {
         outcome.reason = Reason::other_member_won;
-        outcome.message = patroni::in_quotes(leader) + " became leader instead of " +
-                          patroni::in_quotes(*switchover.candidate);
+        outcome.message =
+            in_quotes(leader) + " became leader instead of " + in_quotes(*switchover.candidate);
     }
+}
+
+/// Patroni checks for a scheduled restart once per HA loop, and then sleeps until its time.
+std::chrono::seconds notice_for(const OperationPlan& plan, std::chrono::seconds wanted) {
+    return std::holds_alternative<RestartMembers>(plan.action)
+               ? std::max(wanted, codec::loop_wait(plan.seen.config) + std::chrono::seconds(1))
+               : wanted;
+}
+
+void set_pending(const AnnouncedChange& change, ChangeReport& report) {
+    report.outcome->kind = OutcomeKind::unknown;
+    report.outcome->reason = Reason::no_answer;
+    const bool can_be_cancelled = change.at() - wall_now() > change.loop_wait();
+    const char* flush = change.switchover() != nullptr ? "flush switchover" : "flush restart";
+    report.problem = {
+        .message = "announced for " + to_iso(change.at()) +
+                   (can_be_cancelled ? ". To cancel it" : ", too late to cancel. Check the result"),
+        .command = can_be_cancelled ? flush : "status"};
+    report.outcome->message = report.problem->message;
 }
 
 }  // namespace
 
-/// Patroni checks for a scheduled restart once per HA loop, and then sleeps until its time.
-std::chrono::seconds ClusterChanger::notice_for(const OperationPlan& plan) const {
-    return std::holds_alternative<RestartMembers>(plan.action)
-               ? std::max(*options_.announced,
-                          patroni::codec::loop_wait(plan.seen.config) + std::chrono::seconds(1))
-               : *options_.announced;
+bool can_be_announced(const Action& action) {
+    if (const auto* restart = std::get_if<RestartMembers>(&action)) {
+        return !restart->how.schedule;
+    }
+    const auto* switchover = std::get_if<SwitchLeader>(&action);
+    return switchover != nullptr && !switchover->at;
 }
 
-void ClusterChanger::check_announcement(OperationPlan& plan) const {
-    plan.summary += ", announced " + std::to_string(notice_for(plan).count()) +
+void plan_announcement(OperationPlan& plan, std::chrono::seconds notice) {
+    plan.summary += ", announced " + std::to_string(notice_for(plan, notice).count()) +
                     " s in advance, so that patroni-router holds its clients";
-    if (std::holds_alternative<RestartMembers>(plan.action) && plan.requests.size() > 1 &&
-        !options_.rolling) {
-        plan.warnings.emplace_back(
-            "all members restart at the same time, so no reads or writes are possible. Use "
-            "--rolling to restart one after the other");
+    if (std::holds_alternative<RestartMembers>(plan.action) && plan.requests.size() > 1) {
+        plan.warnings.emplace_back(k_restarts_together);
     }
     if (plan.seen.paused == true) {
-        plan.refusal.emplace();
-        plan.refusal->kind = OutcomeKind::rejected;
-        plan.refusal->reason = Reason::paused;
-        plan.refusal->message = std::string(k_not_announced_when_paused);
+        plan.refusal =
+            rest::rejected_outcome(Reason::paused, std::string(k_not_announced_when_paused));
     }
 }
 
-/// Sets the time of the change, counted from the user's confirmation.
-void ClusterChanger::announce(OperationPlan& plan) {
-    access_.loop().set_notice(notice_for(plan));
-    const patroni::WallTime at = patroni::wall_now() + notice_for(plan);
+void announce(OperationPlan& plan, StepLoop& loop) {
+    const auto notice = notice_for(plan, *loop.options().announce);
+    loop.set_notice(notice);
+    const WallTime at = wall_now() + notice;
     if (auto* restart = std::get_if<RestartMembers>(&plan.action)) {
         restart->how.schedule = at;
     } else if (auto* switchover = std::get_if<SwitchLeader>(&plan.action)) {
         switchover->at = at;
         plan.leader_request->scheduled_at = to_iso(at);
     }
-    access_.reporter().progress(access_.loop().change_begun(), "announced for " + to_iso(at));
+    loop.report_state("announced for " + to_iso(at));
 }
 
-void ClusterChanger::await_announced(patroni::codec::OperationReport& report) {
-    const OperationPlan& plan = report.plan;
-    const AnnouncedChange change(plan);
-    const auto now = access_.await(plan.seen.scope,
+void await_announced(ChangeReport& report, Session& session) {
+    Outcome& outcome = *report.outcome;
+    if (outcome.kind == OutcomeKind::unknown && outcome.http_status != 0) {
+        outcome.reason = Reason::no_answer;
+        outcome.message = "the member accepted the request, but the DCS does not show it";
+    }
+    if (outcome.kind != OutcomeKind::scheduled) {
+        return;
+    }
+    const AnnouncedChange change(report.plan);
+    const auto now = session.await(report.plan.seen.scope,
                                    [&](const ClusterStatus& seen) { return change.missing(seen); });
-    patroni::Outcome& outcome = *report.outcome;
     outcome.server_text = {};
     outcome.http_status = 0;
     report.is_verified = now && change.is_done(*now);
     if (!now) {
-        const bool can_be_cancelled = change.at() - patroni::wall_now() > change.loop_wait();
-        outcome.kind = OutcomeKind::unknown;
-        outcome.reason = Reason::no_answer;
-        outcome.message =
-            "announced for " + to_iso(change.at()) +
-            (can_be_cancelled
-                 ? ". To cancel it:  " + access_.command_line("flush", plan.seen.scope) +
-                       (change.switchover() != nullptr ? " switchover" : " restart")
-                 : ", too late to cancel. Check the result:  " +
-                       access_.command_line("status", plan.seen.scope));
-        return;
+        return set_pending(change, report);
     }
     if (!report.is_verified) {
-        return set_cancelled(change, plan, outcome);
+        return set_cancelled(change, report.plan, outcome);
     }
     outcome.kind = OutcomeKind::done;
     outcome.message.clear();
@@ -173,4 +174,4 @@ void ClusterChanger::await_announced(patroni::codec::OperationReport& report) {
     }
 }
 
-}  // namespace patctl
+}  // namespace patroni::maintenance

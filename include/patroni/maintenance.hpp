@@ -1,0 +1,111 @@
+#pragma once
+
+#include <patroni/callback.hpp>
+#include <patroni/discovery.hpp>
+#include <patroni/maintenance_tasks.hpp>
+#include <patroni/member.hpp>
+#include <patroni/operation.hpp>
+#include <patroni/result.hpp>
+#include <patroni/runtime.hpp>
+#include <patroni/seeds.hpp>
+
+#include <chrono>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <stop_token>
+#include <string>
+#include <vector>
+
+namespace [[gnu::visibility("default")]] patroni {
+
+struct MaintenanceOptions {
+    /// Credentials and TLS of the REST API. `trace` also gets the steps of the DCS.
+    MemberOptions member = {};
+    /// Members found earlier; see `ClientOptions::known`.
+    Discovery known = {};
+    /// If true, PostgreSQL is asked before a restart whether it would start with its configuration
+    /// files. That needs libpq at run time, and PGUSER and a password in the environment.
+    bool checks_server_files = false;
+};
+
+/// Something that has happened during a task.
+struct Progress {
+    enum class Kind {
+        state,    ///< The task is waiting, or the cluster has changed.
+        skipped,  ///< A step is no longer needed.
+        step,     ///< A change of a rolling restart or drain has ended.
+        refused,  ///< Such a change is no longer possible; `step` has the error.
+    };
+    Kind kind = Kind::state;
+    std::string message = {};  ///< For people. Text from servers is escaped.
+    /// The time since the present change or wait began.
+    std::chrono::milliseconds elapsed{0};
+    /// The cluster and the member of a step.
+    std::string cluster = {};
+    std::string member = {};
+    std::optional<ChangeReport> step = {};
+};
+
+struct RunOptions {
+    /// The limit for the whole task. nullopt: five minutes for each change and each wait.
+    std::optional<std::chrono::milliseconds> timeout = std::nullopt;
+    /// Plans and checks everything, but changes nothing.
+    bool dry_run = false;
+    /// If false, a change ends with the response of the member, and is not verified.
+    bool waits = true;
+    /// Announces each switchover or restart in the DCS this long before it begins, so that routers
+    /// and pools hold their clients. It needs `waits`.
+    std::optional<std::chrono::seconds> announce = std::nullopt;
+    /// Continues although a server would not start again, or etcd would lose its quorum.
+    bool anyway = false;
+    /// Fingerprints from a dry run. If the list is not empty, any other plan is refused.
+    std::vector<std::string> approved_plans = {};
+    /// Cancels the task. A change that was already sent then has an `unknown` outcome.
+    std::stop_token stop = {};
+    std::function<void(const Progress&)> on_progress = {};
+};
+
+/// Changes clusters as `patctl` does, with the same checks: a switchover or another single action,
+/// a rolling restart, a drain. The tasks are the structs in maintenance_tasks.hpp.
+///
+///     patroni::Maintenance maintenance{patroni::Seeds::etcd3("10.0.0.1", "demo").value()};
+///     const auto report = maintenance.run(patroni::RollingRestart{});
+///     if (const auto* refusal = find_refusal(report.findings)) { log(refusal->message); }
+///
+/// A refused or failed change is a report, not an error. Errors mean that the source could not be
+/// read, or that the task is invalid.
+///
+/// `run` works on the calling thread, and several threads may call it at the same time. An
+/// exception from a callback ends the task and reaches the caller; a change may have been sent.
+///
+/// Runtime describes `fork`: a child process needs its own object.
+class Maintenance {
+public:
+    explicit Maintenance(Seeds seeds, MaintenanceOptions options = {});
+    /// For `start`. The Runtime must outlive this object.
+    Maintenance(Runtime& runtime, Seeds seeds, MaintenanceOptions options = {});
+    /// Cancels the tasks of `start`, and waits for their threads. That can take some seconds while
+    /// a drain reads the DCS.
+    ~Maintenance();
+    Maintenance(Maintenance&&) noexcept;
+    Maintenance& operator=(Maintenance&&) noexcept;
+
+    /// Runs a task to its end. Throws Failure.
+    template <class Task>
+    typename Task::Report run(Task task, RunOptions options = {});
+
+    /// Asynchronous version of `run`, for the Runtime's thread. The task gets a thread of its own.
+    /// `done`, `on_progress` and the trace are called on the Runtime's thread, never from within
+    /// this function. They are dropped if the object is destroyed first. Throws Failure: `config`
+    /// without a Runtime, `limit` if no thread can be started.
+    template <class Task>
+    Operation start(Task task, RunOptions options,
+                    Callback<void(Result<typename Task::Report>)> done);
+
+private:
+    class Impl;
+    std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace patroni

@@ -1,0 +1,158 @@
+// The tasks of `Maintenance::run`, and their reports.
+#pragma once
+
+#include <patroni/error.hpp>
+#include <patroni/finding.hpp>
+#include <patroni/operation_plan.hpp>
+#include <patroni/outcome.hpp>
+#include <patroni/status.hpp>
+
+#include <chrono>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace [[gnu::visibility("default")]] patroni {
+
+/// The result of one change.
+struct ChangeReport {
+    OperationPlan plan;
+    /// The responses of the members, in the order of the requests.
+    std::vector<OperationResult::Step> steps;
+    /// It was observed in the cluster if `is_verified`, and otherwise reported by the members. For
+    /// a refused plan it is the refusal. nullopt after a dry run, and with an `error`.
+    std::optional<Outcome> outcome;
+    bool is_verified = false;
+    /// Why a step of a rolling restart or drain was not sent.
+    std::optional<Error> error;
+    /// Warnings about the state after the change.
+    std::vector<Finding> warnings;
+    /// What is still wrong although the change was made, such as a second primary.
+    std::optional<Finding> problem;
+    std::chrono::milliseconds elapsed{0};
+    /// Identifies the plan for `RunOptions::approved_plans`. It is empty if the plan was refused.
+    std::string fingerprint;
+
+    /// True if the change was made or scheduled as requested, or if a dry run was not refused.
+    bool succeeded() const noexcept {
+        return !error && !problem && (!outcome || outcome->as_asked());
+    }
+};
+
+/// One action: it is planned, checked, carried out and verified.
+struct Change {
+    using Report = ChangeReport;
+
+    Action action = SwitchLeader{};
+    /// "demo", or "demo/0" for a group of a Citus cluster. Empty: `Seeds::scope`, or the cluster of
+    /// the members. The same applies to the other tasks.
+    std::string cluster = {};
+};
+
+/// The result of a task with several changes.
+struct StepsReport {
+    /// `done` if everything was done, or if a dry run was not refused. `unknown` if a change may
+    /// still happen. Otherwise `rejected`; earlier steps may have been made.
+    OutcomeKind outcome = OutcomeKind::done;
+    /// The results of the checks before the first change.
+    std::vector<Finding> findings;
+    std::vector<ChangeReport> steps;
+    /// What is wrong in the cluster after the steps.
+    std::vector<Finding> problems;
+
+    bool succeeded() const noexcept { return outcome == OutcomeKind::done; }
+};
+
+struct RollingRestartReport : StepsReport {
+    std::string cluster;
+    /// The plan in one sentence, or why there is nothing to do.
+    std::string summary;
+    /// The selected members, in the order of their restarts.
+    std::vector<std::string> members;
+    /// The members that were not restarted. Name them in another task to continue.
+    std::vector<std::string> remaining;
+    std::string old_leader;
+    /// The planned new leader. It is empty if there is no switchover.
+    std::string candidate;
+    /// True if a step has failed. `state` then describes where the cluster is.
+    bool has_stopped = false;
+    std::vector<Finding> state;
+};
+
+/// Restarts the replicas one after the other, and then replaces the leader by a switchover. Each
+/// member must be healthy before the next one stops. To lower limits such as `max_connections`, the
+/// leader is first, without a switchover. The task stops at the first failure.
+struct RollingRestart {
+    using Report = RollingRestartReport;
+
+    WhichMembers which = {};
+    Restart how = {};  ///< It must have no schedule.
+    /// Skips members that were started within the last hour and need no restart.
+    bool skips_recent = false;
+    std::string cluster = {};
+};
+
+/// A member on a drained host.
+struct DrainedMember {
+    std::string cluster;
+    std::string member;
+    bool is_leader = false;  ///< Before the drain.
+    /// The planned new leader. It is empty for a replica, or if there is no candidate.
+    std::string candidate = {};
+    /// The results of the checks of its cluster. A refusal does not stop the other clusters.
+    std::vector<Finding> findings = {};
+    /// Why its cluster could not be checked.
+    std::optional<Error> error = {};
+    bool was_replaced = false;  ///< It is no longer the leader.
+};
+
+struct DrainReport : StepsReport {
+    std::vector<DrainedMember> members;
+    bool has_paused_cluster = false;
+    /// True if a replaced leader can be switched back only once it is a synchronous standby.
+    bool has_synchronous_cluster = false;
+};
+
+/// Moves all leaders away from a host before its maintenance, and waits until they are running as
+/// replicas. It refuses if commits would be blocked or etcd would lose its quorum while the host is
+/// down.
+struct Drain {
+    using Report = DrainReport;
+
+    std::string host = {};  ///< A host, a member name or a node of Kubernetes.
+    /// Limits the task to one cluster. Empty: all clusters of the DCS, even with `Seeds::scope`.
+    std::string cluster = {};
+    std::optional<int> group = std::nullopt;  ///< Limits it to one group of Citus clusters.
+};
+
+/// Waits for a state of the cluster, and returns its status. If the time limit passes first, there
+/// is an Error of kind `conflict` with the last state.
+struct WaitFor {
+    using Report = ClusterStatus;
+
+    enum class State {
+        primary,         ///< A primary has the leader lock, and its commits are not blocked.
+        healthy,         ///< The verdict is `ok`.
+        config_applied,  ///< Every member has read the dynamic configuration and needs no restart.
+        member_state,    ///< `member` has `member_state`.
+    };
+    State state = State::primary;
+    std::string member = {};
+    /// The state of its PostgreSQL or of its replication: "running", "streaming".
+    std::string member_state = {};
+    std::string cluster = {};
+};
+
+/// Returns the best streaming candidate for a switchover. It waits up to 15 s for replicas that
+/// are reconnecting. Without a candidate, there is an Error of kind `conflict` with the reasons.
+struct ChooseCandidate {
+    using Report = MemberHealth;
+
+    /// Selects the acceptable members; not set: all. `Maintenance::start` calls it on another
+    /// thread.
+    std::function<bool(const MemberHealth&)> filter = {};
+    std::string cluster = {};
+};
+
+}  // namespace patroni

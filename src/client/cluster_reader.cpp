@@ -1,0 +1,87 @@
+#include "client/cluster_reader.hpp"
+
+#include "base/text.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+/// Returns the cluster of that name. If two have it, it is the one whose leader has the lock.
+Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const std::string& name) {
+    std::erase_if(clusters, [&](const ClusterStatus& one) {
+        return !name.empty() && one.scope != name && !one.scope.starts_with(name + "/");
+    });
+    const auto has_no_lock = [](const ClusterStatus& one) { return !one.lock_holder; };
+    const bool have_one_name = std::ranges::all_of(
+        clusters, [&](const ClusterStatus& one) { return one.scope == clusters.front().scope; });
+    if (have_one_name && std::ranges::count_if(clusters, has_no_lock) + 1 == std::ssize(clusters)) {
+        std::erase_if(clusters, has_no_lock);
+    }
+    if (clusters.size() > 1) {
+        return Error{.kind = ErrorKind::config,
+                     .message = "several clusters match; name one: " +
+                                joined(clusters, ", ", [](const ClusterStatus& one) {
+                                    return escape_untrusted(one.scope);
+                                })};
+    }
+    if (clusters.empty()) {
+        return Error{.kind = ErrorKind::not_found,
+                     .message = "there is no cluster " + escape_untrusted(name)};
+    }
+    return std::move(clusters.front());
+}
+
+}  // namespace
+
+Operation ClusterReader::status(const std::string& cluster, std::chrono::milliseconds limit,
+                                const Cluster* published,
+                                Callback<void(Result<ClusterStatus>)> done) {
+    auto on_report = [this, cluster, done = std::move(done)](Result<StatusReport> report) mutable {
+        if (!report) {
+            return done(std::move(report).error());
+        }
+        if (options_.on_report) {
+            options_.on_report(seeds_of(cluster), *report);
+        }
+        done(select_cluster(std::move(report->clusters), cluster));
+    };
+    // The other groups of a Citus cluster would seem to have vanished.
+    if (published != nullptr && is_store(seeds_.kind) && !published->group) {
+        return client_of(cluster).start_status(*published, limit, std::move(on_report));
+    }
+    return client_of(cluster).start_status(limit, std::move(on_report));
+}
+
+std::chrono::milliseconds ClusterReader::delay(const std::string& cluster) {
+    return std::max(std::chrono::milliseconds(1000), client_of(cluster).status_delay());
+}
+
+void ClusterReader::forget_overview() {
+    if (!is_store(seeds_.kind)) {
+        clients_.clear();
+    }
+}
+
+Seeds ClusterReader::seeds_of(const std::string& cluster) const {
+    Seeds seeds = seeds_;
+    seeds.scope = cluster.substr(0, cluster.find('/'));
+    return seeds;
+}
+
+Client& ClusterReader::client_of(const std::string& cluster) {
+    const Seeds seeds = seeds_of(cluster);
+    if (const auto found = clients_.find(seeds.scope); found != clients_.end()) {
+        return found->second;
+    }
+    ClientOptions options = options_.client;
+    if (options_.load_known) {
+        if (Discovery known = options_.load_known(seeds); !known.members.empty()) {
+            options.known = std::move(known);
+        }
+    }
+    return clients_.try_emplace(seeds.scope, runtime_, seeds, std::move(options)).first->second;
+}
+
+}  // namespace patroni

@@ -1,0 +1,32 @@
+// A switchover or restart that is in the DCS before it begins, so that clients can prepare for it.
+#pragma once
+
+#include "maintenance/session.hpp"
+
+#include <patroni/maintenance_tasks.hpp>
+
+#include <chrono>
+#include <string_view>
+
+namespace patroni::maintenance {
+
+constexpr std::string_view k_not_announced_when_paused =
+    "Patroni announces nothing while the cluster is paused: resume it, or leave out "
+    "--announce, which clients notice";
+constexpr std::string_view k_restarts_together =
+    "all members restart at the same time, so no reads or writes are possible. Use "
+    "--rolling to restart one after the other";
+
+/// True for a switchover or restart without a time of its own.
+bool can_be_announced(const Action& action);
+
+/// Adds the announcement to the summary of the plan, or refuses the plan.
+void plan_announcement(OperationPlan& plan, std::chrono::seconds notice);
+
+/// Sets the time of the change, counted from now.
+void announce(OperationPlan& plan, StepLoop& loop);
+
+/// After the request, waits until the change has happened or is no longer scheduled.
+void await_announced(ChangeReport& report, Session& session);
+
+}  // namespace patroni::maintenance

@@ -1,0 +1,98 @@
+#pragma once
+
+#include "change/loss_check.hpp"
+#include "client/change_client.hpp"
+#include "maintenance/session.hpp"
+
+#include <patroni/maintenance_tasks.hpp>
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::maintenance {
+
+/// Makes the changes of a task. A single change has these steps; a refusal ends it early:
+///
+///     report.plan = changer.plan(cluster, action).value();
+///     changer.check(report).value();
+///     changer.execute(report).value();
+///     changer.conclude(cluster, report);
+class Changer {
+public:
+    struct Options {
+        /// If true, changes in the DCS are reported as progress.
+        bool reports_cluster = false;
+        /// Called after the members have refused a request for lack of credentials. Returns true if
+        /// it has made the change in another way, and has replaced the outcome.
+        std::function<bool(const OperationPlan&, OperationResult&)> fallback = {};
+    };
+
+    Changer(Session& session, Options options) : session_(session), options_(std::move(options)) {}
+
+    Session& session() { return session_; }
+
+    /// Returns the plan without its checks.
+    Result<OperationPlan> plan(const std::string& cluster, Action action);
+    /// Runs all checks of `report.plan`, and sets the fingerprint.
+    Result<void> check(ChangeReport& report);
+    /// Call it if the user has taken time to confirm the plan.
+    void on_confirmed();
+    /// Carries out `report.plan` and waits for the result. An Error means that nothing was sent.
+    Result<void> execute(ChangeReport& report);
+    /// Completes the report of a single change: its refusal, or what is still wrong after it.
+    void conclude(const std::string& cluster, ChangeReport& report);
+
+    /// Refuses the first plan for a cluster unless it is approved. The later steps of a task belong
+    /// to that plan.
+    void check_approval(OperationPlan& plan);
+    /// Returns the costs and risks of a later step, or its refusal.
+    Result<std::vector<Finding>> preview_step(const std::string& cluster, const ClusterStatus& now,
+                                              Action action);
+    /// One of several changes: plans it, carries it out unless this is a dry run, and reports it.
+    ChangeReport run_step(const std::string& cluster, const std::string& member, Action action);
+    /// Reports a step that had no request, or that is refused if `step` has an error.
+    ChangeReport report_step(const std::string& cluster, const std::string& member,
+                             ChangeReport step);
+
+    /// Returns which of the restarted members still need a restart: a server can start without a
+    /// new setting.
+    std::optional<Finding> find_pending_restarts(const std::string& cluster,
+                                                 const std::vector<std::string>& restarted);
+
+private:
+    StepLoop& loop() { return session_.loop(); }
+    const RunOptions& run_options() { return session_.loop().options(); }
+    ChangeClient& client();
+    std::string fingerprint_for(const OperationPlan& plan) const;
+    Result<void> check_members(OperationPlan& plan);
+    Result<void> check_replication(OperationPlan& plan);
+    Result<void> send(ChangeReport& report);
+    void verify(ChangeReport& report, const OperationResult& result);
+    Operation start_watch(const OperationPlan& plan);
+
+    // change_result.cpp
+    void report_loss(ChangeReport& report);
+    bool is_already_done(const std::string& cluster, const OperationPlan& plan);
+    void check_former_leader(const std::string& cluster, ChangeReport& report);
+    void check_new_files(const std::string& cluster, ChangeReport& report);
+
+    Session& session_;
+    Options options_;
+    std::optional<ChangeClient> client_;
+    /// The cluster in the DCS at the end of a leader change. nullptr if it was not watched.
+    std::shared_ptr<const Cluster> last_seen_;
+    std::map<std::string, std::string> fingerprints_;  ///< By cluster.
+    std::optional<change::CatchUp> catch_up_;          ///< nullopt if there is no recent one.
+    std::shared_ptr<change::LossCheck> loss_check_;    ///< During a leader change.
+};
+
+/// True if the change was sent, and may or may not happen.
+inline bool is_unknown(const ChangeReport& report) {
+    return report.outcome && report.outcome->kind == OutcomeKind::unknown;
+}
+
+}  // namespace patroni::maintenance

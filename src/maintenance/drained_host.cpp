@@ -1,0 +1,147 @@
+#include "maintenance/drained_host.hpp"
+
+#include "base/refused.hpp"
+#include "base/text.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::maintenance {
+namespace {
+
+/// The groups of a Citus cluster belong to its scope.
+bool is_in_scope(const std::string& cluster, const std::string& scope) {
+    return cluster == scope || cluster.starts_with(scope + "/");
+}
+
+}  // namespace
+
+DrainedHost::DrainedHost(Session& session, Drain task, std::string named)
+    : task_(std::move(task)), named_(std::move(named)) {
+    session.use_member_names();
+    std::string node_error;
+    if (session.seeds().kind == Seeds::Kind::kubernetes) {
+        node_error = find_pods(session);
+        exists_ = node_error.empty();
+    }
+    Client client(session.seeds(), session.options().reading.client);
+    if (session.has_dcs()) {
+        add_published_members(client.discover(session.request_timeout()));
+    } else {
+        add_reported_members(client.status(session.request_timeout()));
+    }
+    if (!exists_) {
+        throw Failure(Error{.kind = ErrorKind::config,
+                            .message = "there is no member and no host " + name() + "; " +
+                                       (node_error.empty() ? "" : node_error + "; ") +
+                                       "the members are: " + escape_untrusted(joined(all_names_))});
+    }
+}
+
+std::string DrainedHost::name() const {
+    return escape_untrusted(task_.host);
+}
+
+bool DrainedHost::has_managed_neighbours() const {
+    return !std::ranges::includes(addresses_, managed_hosts_);
+}
+
+bool DrainedHost::is_named(const std::string& cluster) const {
+    return !named_.empty() && is_in_scope(cluster, named_);
+}
+
+/// Old members do not report their cluster.
+bool DrainedHost::is_selected(const std::string& cluster) const {
+    return (task_.cluster.empty() || cluster.empty() || is_in_scope(cluster, task_.cluster)) &&
+           (!task_.group || cluster.ends_with("/" + std::to_string(*task_.group)));
+}
+
+/// In Kubernetes, a host is a node, but members have the addresses of their pods. Returns why there
+/// is no such node; empty: there is one.
+std::string DrainedHost::find_pods(Session& session) {
+    Seeds seeds = session.seeds();
+    seeds.kubernetes.node = task_.host;
+    ClientOptions options = session.options().reading.client;
+    options.known = {};  // They can be on other nodes.
+    try {
+        const Discovery found = Client(seeds, options).discover(session.request_timeout());
+        for (const auto& member : found.members) {
+            if (member.api) {
+                pods_.insert(member.api->address);
+            }
+        }
+        return {};
+    } catch (const Failure& failure) {
+        if (failure.error().kind != ErrorKind::not_found &&
+            failure.error().kind != ErrorKind::unauthorized) {
+            throw;
+        }
+        return failure.error().message;
+    }
+}
+
+void DrainedHost::add_published_members(const Discovery& found) {
+    if (found.is_remembered) {
+        throw Failure(refused("the DCS does not respond, so the leaders on " + name() +
+                              " are unknown: " + found.problems.front().message));
+    }
+    for (const auto& [name, cluster] : found.clusters) {
+        const auto* member = is_named(name) ? cluster.find(task_.host) : nullptr;
+        if (member != nullptr && member->api) {
+            hosts_of_member_.insert(member->api->address.host);
+        }
+        if (member != nullptr && member->postgres) {
+            hosts_of_member_.insert(member->postgres->host);
+        }
+    }
+    for (const auto& [name, cluster] : found.clusters) {
+        for (const auto& member : cluster.members) {
+            all_names_.insert(member.name);
+            if (has(name, member, member.api)) {
+                add({name, member.name, cluster.leader == member.name}, member.api,
+                    member.postgres);
+            } else if (cluster.paused != true && member.api) {
+                managed_hosts_.insert(member.api->address.host);
+            }
+        }
+        for (const auto& member : cluster.gone) {
+            if (has(name, member, member.api) && is_selected(name)) {
+                add({name, member.name}, member.api, member.postgres);
+            }
+        }
+    }
+}
+
+/// Without a DCS, only the members of one cluster are known.
+void DrainedHost::add_reported_members(const StatusReport& report) {
+    for (const auto& cluster : report.clusters) {
+        for (const auto& member : cluster.members) {
+            all_names_.insert(member.name);
+            // A hung member can still hold the leader lock.
+            const bool is_leader =
+                cluster.is_led_by(member.name) || cluster.lock_holder == member.name;
+            if (has(cluster.scope, member)) {
+                add({cluster.scope, member.name, is_leader}, member.discovered.api,
+                    member.postgres);
+            }
+        }
+    }
+}
+
+void DrainedHost::add(DrainedMember member, const std::optional<Origin>& api,
+                      const std::optional<HostPort>& postgres) {
+    exists_ = true;
+    if (api) {
+        addresses_.insert(api->address.host);
+    }
+    if (postgres) {
+        addresses_.insert(postgres->host);
+    }
+    if (is_selected(member.cluster)) {
+        members_.push_back(std::move(member));
+    } else if (member.is_leader) {
+        skipped_.insert(member.cluster);
+    }
+}
+
+}  // namespace patroni::maintenance

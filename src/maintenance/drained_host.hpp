@@ -1,0 +1,69 @@
+#pragma once
+
+#include "maintenance/session.hpp"
+
+#include <patroni/maintenance_tasks.hpp>
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace patroni::maintenance {
+
+/// Finds the members on the host of a Drain, in all clusters of the source.
+class DrainedHost {
+public:
+    /// `named` is the cluster that the task or the configuration names; empty: none. If it has a
+    /// member with the name of the host, then in the other clusters that name means its host.
+    /// Throws Failure, `config` if there is no such host.
+    DrainedHost(Session& session, Drain task, std::string named);
+
+    /// The name for messages, escaped.
+    std::string name() const;
+    bool has(const std::string& cluster, const MemberHealth& member) const {
+        return has(cluster, member, member.discovered.api);
+    }
+
+    /// The members of the selected clusters.
+    const std::vector<DrainedMember>& members() const { return members_; }
+    /// Clusters that are not selected, and have their leader on this host.
+    const std::set<std::string>& skipped_clusters() const { return skipped_; }
+    /// The names and addresses of this host.
+    const std::set<std::string>& addresses() const { return addresses_; }
+    /// True if Patroni manages a member elsewhere, which would notice a lost DCS.
+    bool has_managed_neighbours() const;
+
+private:
+    template <class Member>
+    bool has(const std::string& cluster, const Member& member,
+             const std::optional<Origin>& api) const {
+        const bool is_other = !hosts_of_member_.empty() && !is_named(cluster);
+        const auto is_host = [&](const std::string& host) {
+            return host == task_.host || (is_other && hosts_of_member_.contains(host));
+        };
+        return (member.name == task_.host && !is_other) ||
+               (member.postgres && is_host(member.postgres->host)) ||
+               (api && (is_host(api->address.host) || pods_.contains(api->address)));
+    }
+    bool is_named(const std::string& cluster) const;
+    bool is_selected(const std::string& cluster) const;
+    std::string find_pods(Session& session);
+    void add_published_members(const Discovery& found);
+    void add_reported_members(const StatusReport& report);
+    void add(DrainedMember member, const std::optional<Origin>& api,
+             const std::optional<HostPort>& postgres);
+
+    Drain task_;
+    std::string named_;
+    std::set<std::string> hosts_of_member_;  ///< Of the member `task_.host` in the named cluster.
+    std::set<HostPort> pods_;                ///< REST APIs of the members on the node `task_.host`.
+    std::set<std::string> addresses_;
+    std::set<std::string> managed_hosts_;  ///< Of the other members, unless they are paused.
+    std::set<std::string> all_names_;
+    std::vector<DrainedMember> members_;
+    std::set<std::string> skipped_;
+    bool exists_ = false;
+};
+
+}  // namespace patroni::maintenance

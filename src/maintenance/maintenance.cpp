@@ -1,0 +1,271 @@
+#include "base/deadline_after.hpp"
+#include "base/start_thread.hpp"
+#include "client/inherited.hpp"
+#include "client/runtime_impl.hpp"
+#include "client/user_callback.hpp"
+#include "maintenance/announced_change.hpp"
+#include "maintenance/drain.hpp"
+#include "maintenance/rolling_restart.hpp"
+#include "maintenance/wait.hpp"
+#include "transport/loop_timer.hpp"
+
+#include <patroni/maintenance.hpp>
+
+#include <exception>
+#include <set>
+#include <thread>
+#include <utility>
+
+namespace patroni {
+namespace maintenance {
+namespace {
+
+[[noreturn]] void refuse_task(std::string message) {
+    throw Failure(Error{.kind = ErrorKind::config, .message = std::move(message)});
+}
+
+ChangeReport carry_out(Changer& changer, const Change& task, const Seeds& /*seeds*/) {
+    const RunOptions& options = changer.session().loop().options();
+    if (options.announce && !can_be_announced(task.action)) {
+        refuse_task("only a switchover or restart without a time of its own can be announced");
+    }
+    ChangeReport report;
+    report.plan = changer.plan(task.cluster, task.action).value();
+    changer.check(report).value();
+    if (!report.plan.refusal && !options.dry_run) {
+        changer.execute(report).value();
+    }
+    changer.conclude(task.cluster, report);
+    return report;
+}
+
+RollingRestartReport carry_out(Changer& changer, const RollingRestart& task,
+                               const Seeds& /*seeds*/) {
+    RollingRestarter restarter(changer, task);
+    restarter.plan().value();
+    restarter.execute();
+    return restarter.report();
+}
+
+DrainReport carry_out(Changer& changer, const Drain& task, const Seeds& seeds) {
+    Drainer drainer(changer, task, task.cluster.empty() ? seeds.scope : task.cluster);
+    drainer.plan().value();
+    drainer.execute();
+    return drainer.report();
+}
+
+ClusterStatus carry_out(Changer& changer, const WaitFor& task, const Seeds& /*seeds*/) {
+    return wait_for(changer, task).value();
+}
+
+MemberHealth carry_out(Changer& changer, const ChooseCandidate& task, const Seeds& /*seeds*/) {
+    changer.session().use_member_names();
+    return changer.session().await_candidate(task.cluster, task.filter).value();
+}
+
+/// Returns the seeds for a task, and completes its cluster.
+template <class Task>
+Seeds choose_scope(Seeds seeds, Task& task) {
+    if (task.cluster.empty()) {
+        task.cluster = seeds.scope;
+    }
+    return seeds;
+}
+
+/// A drain is about all clusters of a DCS.
+Seeds choose_scope(Seeds seeds, Drain& /*task*/) {
+    if (is_store(seeds.kind)) {
+        seeds.scope.clear();
+    }
+    return seeds;
+}
+
+/// Throws Failure.
+template <class Task>
+typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& options, Task task,
+                               RunOptions run_options) {
+    if (run_options.announce && !run_options.waits) {
+        refuse_task("an announced change must be awaited: set RunOptions::waits");
+    }
+    const Seeds read_seeds = choose_scope(seeds, task);
+    const bool reports_cluster = run_options.on_progress != nullptr;
+    StepLoop loop(std::move(run_options));
+    Session session(loop, read_seeds,
+                    {.reading = {.client = {.member_tls = options.member.tls,
+                                            .trace = options.member.trace,
+                                            .known = options.known}},
+                     .member = options.member,
+                     .environment = options.checks_server_files ? config::Environment::of_process()
+                                                                : config::Environment()});
+    Changer changer(session, {.reports_cluster = reports_cluster});
+    return carry_out(changer, task, seeds);
+}
+
+/// The thread of a task of `Maintenance::start`. Only the Runtime's thread uses this object.
+class TaskThread {
+public:
+    TaskThread(Runtime& runtime, const std::stop_token& stop)
+        : pending_(runtime.impl().context), on_stop_(stop, [this] { cancel(); }) {
+        pending_.start(k_longest_timeout, [] {});  // So that Runtime::run does not return.
+    }
+    ~TaskThread() {
+        cancel();
+        if (thread_.joinable()) {
+            thread_.join();
+        }
+    }
+    TaskThread(const TaskThread&) = delete;
+    TaskThread& operator=(const TaskThread&) = delete;
+
+    void start(Callback<void()> work) { thread_ = start_thread(std::move(work)); }
+    void cancel() { stop_.request_stop(); }
+    std::stop_token stop_token() const { return stop_.get_token(); }
+
+private:
+    transport::LoopTimer pending_;
+    std::stop_source stop_;
+    std::stop_callback<std::function<void()>> on_stop_;
+    std::thread thread_;
+};
+
+}  // namespace
+}  // namespace maintenance
+
+class [[gnu::visibility("hidden")]] Maintenance::Impl {
+public:
+    Impl(Runtime* runtime, Seeds seeds, MaintenanceOptions options)
+        : runtime_(runtime), seeds_(std::move(seeds)), options_(std::move(options)) {
+        if (runtime_ != nullptr) {
+            refuse_if_inherited(runtime_->impl().owner());
+        }
+    }
+
+    const OwningProcess& owner() const noexcept { return owner_; }
+
+    template <class Task>
+    typename Task::Report run(Task task, RunOptions options) const {
+        refuse_if_inherited(owner_);
+        return maintenance::run_task(seeds_, options_, std::move(task), std::move(options));
+    }
+
+    template <class Task, class Report = typename Task::Report>
+    Operation start(Task task, RunOptions options, Callback<void(Result<Report>)> done) {
+        refuse_if_inherited(owner_);
+        if (runtime_ == nullptr || !done) {
+            maintenance::refuse_task("start needs a callback, and an object on a Runtime");
+        }
+        struct State : maintenance::TaskThread {
+            using TaskThread::TaskThread;
+            Callback<void(Result<Report>)> done;
+        };
+        const auto state = std::make_shared<State>(*runtime_, options.stop);
+        const std::weak_ptr<State> weak = state;
+        state->done = user_callback(*runtime_, std::move(done));
+        options.stop = state->stop_token();
+        options.on_progress = on_runtime<Progress>(weak, std::move(options.on_progress));
+        MaintenanceOptions connection = options_;
+        connection.member.trace = on_runtime<std::string>(weak, options_.member.trace);
+        state->start([this, weak, connection = std::move(connection), task = std::move(task),
+                      options = std::move(options)]() mutable {
+            Result<Report> result = result_of<Report>([&] {
+                return maintenance::run_task(seeds_, connection, std::move(task),
+                                             std::move(options));
+            });
+            runtime_->post([this, weak, result = std::move(result)]() mutable {
+                if (const auto ended = weak.lock()) {
+                    tasks_.erase(ended);
+                    ended->done(std::move(result));
+                }
+            });
+        });
+        tasks_.insert(state);
+        return only_for(owner_, Operation([weak] {
+                            if (const auto running = weak.lock()) {
+                                running->cancel();
+                            }
+                        }));
+    }
+
+private:
+    /// Returns a function for the thread of a task. It posts a call with a copy of its argument.
+    template <class Copy, class Argument>
+    std::function<void(Argument)> on_runtime(std::weak_ptr<void> task,
+                                             std::function<void(Argument)> function) const {
+        if (!function) {
+            return nullptr;
+        }
+        const auto shared = std::make_shared<std::function<void(Argument)>>(
+            user_callback(*runtime_, std::move(function)));
+        return [runtime = runtime_, task = std::move(task), shared](Argument argument) {
+            runtime->post([task, shared, copy = Copy(argument)] {
+                if (!task.expired()) {
+                    (*shared)(copy);
+                }
+            });
+        };
+    }
+
+    /// No exception may leave the thread of a task.
+    template <class Report, class Run>
+    static Result<Report> result_of(Run run) {
+        try {
+            return run();
+        } catch (const Failure& failure) {
+            return failure.error();
+        } catch (...) {
+            return Error{.kind = ErrorKind::internal,
+                         .message = "the task has ended with an exception. Check the cluster",
+                         .delivery = Delivery::may_have_been_sent};
+        }
+    }
+
+    OwningProcess owner_;
+    Runtime* runtime_;
+    Seeds seeds_;
+    MaintenanceOptions options_;
+    /// The last member, so that the threads end before what they use.
+    std::set<std::shared_ptr<void>> tasks_;
+};
+
+Maintenance::Maintenance(Seeds seeds, MaintenanceOptions options)
+    : impl_(std::make_unique<Impl>(nullptr, std::move(seeds), std::move(options))) {}
+Maintenance::Maintenance(Runtime& runtime, Seeds seeds, MaintenanceOptions options)
+    : impl_(std::make_unique<Impl>(&runtime, std::move(seeds), std::move(options))) {}
+Maintenance::Maintenance(Maintenance&&) noexcept = default;
+
+Maintenance::~Maintenance() {
+    abandon_if_inherited(impl_);
+}
+
+Maintenance& Maintenance::operator=(Maintenance&& other) noexcept {
+    abandon_if_inherited(impl_);
+    impl_ = std::move(other.impl_);
+    return *this;
+}
+
+template <class Task>
+typename Task::Report Maintenance::run(Task task, RunOptions options) {
+    return impl_->run(std::move(task), std::move(options));
+}
+
+template <class Task>
+Operation Maintenance::start(Task task, RunOptions options,
+                             Callback<void(Result<typename Task::Report>)> done) {
+    return impl_->start(std::move(task), std::move(options), std::move(done));
+}
+
+template ChangeReport Maintenance::run(Change, RunOptions);
+template RollingRestartReport Maintenance::run(RollingRestart, RunOptions);
+template DrainReport Maintenance::run(Drain, RunOptions);
+template ClusterStatus Maintenance::run(WaitFor, RunOptions);
+template MemberHealth Maintenance::run(ChooseCandidate, RunOptions);
+
+template Operation Maintenance::start(Change, RunOptions, Callback<void(Result<ChangeReport>)>);
+template Operation Maintenance::start(RollingRestart, RunOptions,
+                                      Callback<void(Result<RollingRestartReport>)>);
+template Operation Maintenance::start(Drain, RunOptions, Callback<void(Result<DrainReport>)>);
+template Operation Maintenance::start(WaitFor, RunOptions, Callback<void(Result<ClusterStatus>)>);
+template Operation Maintenance::start(ChooseCandidate, RunOptions,
+                                      Callback<void(Result<MemberHealth>)>);
+
+}  // namespace patroni

@@ -1,0 +1,250 @@
+// The part of RollingRestarter that checks the cluster and orders the members.
+#include "advice/cluster_state.hpp"
+#include "base/text.hpp"
+#include "change/checks.hpp"
+#include "codec/dynamic_config.hpp"
+#include "codec/setting_value.hpp"
+#include "maintenance/announced_change.hpp"
+#include "maintenance/findings.hpp"
+#include "maintenance/rolling_restart.hpp"
+#include "maintenance/server_files.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+namespace patroni::maintenance {
+namespace {
+
+/// See `RollingRestart::skips_recent`.
+constexpr std::chrono::hours k_recent{1};
+
+constexpr const char* k_stops_second_member = ", and a restart would stop a second member. ";
+
+bool was_started_recently(const MemberHealth& member) {
+    return member.postmaster_start_time && member.postmaster_start_time->time &&
+           member.observed_at &&
+           *member.observed_at - *member.postmaster_start_time->time < k_recent;
+}
+
+bool is_in_transition(const MemberHealth& member) {
+    return advice::is_responding(member) &&
+           (member.state == "stopping" || member.state == "stopped" || member.state == "starting");
+}
+
+}  // namespace
+
+bool is_healthy(const ClusterStatus& cluster, const std::string& member) {
+    const MemberHealth* found = cluster.find(member);
+    return found != nullptr && found->healthy;
+}
+
+/// "pg2 is not streaming".
+std::string member_problem(const ClusterStatus& cluster, const std::string& member) {
+    const auto problem = std::ranges::find(cluster.problems, member, &ClusterProblem::member);
+    return escape_untrusted(member) + " " +
+           (problem != cluster.problems.end() ? escape_untrusted(problem->message) : "is missing");
+}
+
+Result<void> RollingRestarter::plan() {
+    if (task_.how.schedule) {
+        return Error{.kind = ErrorKind::config,
+                     .message = "a rolling restart starts immediately, so it can have no schedule"};
+    }
+    const auto run = [this](std::initializer_list<void (RollingRestarter::*)()> steps) {
+        for (const auto step : steps) {
+            if (find_refusal(report_.findings) == nullptr) {
+                (this->*step)();
+            }
+        }
+    };
+    try {
+        using Self = RollingRestarter;
+        run({&Self::read_cluster, &Self::check_responses, &Self::check_running, &Self::check_leader,
+             &Self::select_members});
+        if (!report_.members.empty()) {
+            run({&Self::check_other_replicas, &Self::order_members, &Self::choose_candidate,
+                 &Self::check_files, &Self::find_risks});
+        }
+    } catch (const Failure& failure) {
+        return failure.error();
+    }
+    report_.remaining = report_.members;
+    if (find_refusal(report_.findings) != nullptr) {
+        report_.outcome = OutcomeKind::rejected;
+    }
+    return {};
+}
+
+void RollingRestarter::read_cluster() {
+    session_.use_member_names();
+    // After a switchover, the former leader is down for some seconds.
+    const auto missing = [](const ClusterStatus& seen) -> std::optional<std::string> {
+        const auto member = std::ranges::find_if(seen.members, is_in_transition);
+        if (member == seen.members.end() || seen.paused == true) {
+            return std::nullopt;
+        }
+        return escape_untrusted(member->name) + " is " + member->state;
+    };
+    before_ = session_.settle(report_.cluster, missing).value();
+    if (report_.cluster.empty()) {
+        report_.cluster = before_.scope;
+    }
+}
+
+void RollingRestarter::check_responses() {
+    const auto member = std::ranges::find_if_not(before_.members, advice::is_responding);
+    if (member != before_.members.end()) {
+        report_.findings.push_back(make_refusal(Finding::Kind::not_responding, member->name,
+                                                escape_untrusted(member->name) +
+                                                    " is not responding" + k_stops_second_member +
+                                                    "Check it first",
+                                                "doctor"));
+    }
+}
+
+/// The reason why a member is down could stop the others as well.
+void RollingRestarter::check_running() {
+    const auto down = std::ranges::find_if(
+        before_.members, [](const MemberHealth& member) { return member.state != "running"; });
+    if (down == before_.members.end() ||
+        task_.which.names == std::vector<std::string>{down->name}) {
+        return;
+    }
+    Finding refusal = make_refusal(Finding::Kind::not_running, down->name,
+                                   "PostgreSQL on " + escape_untrusted(down->name) + " is ");
+    const std::string state = '"' + escape_untrusted(down->state) + '"' + k_stops_second_member;
+    if (advice::is_starting(*down)) {
+        refusal.message += "restarting. Wait for it";
+        refusal.command = "wait --for " + shell_word("member=" + down->name + ":running");
+    } else if (advice::starts_as_second_primary(before_, *down)) {
+        refusal.message +=
+            state + "While the cluster is paused, Patroni does not make it a replica";
+        refusal.command = "resume";
+    } else {
+        refusal.message +=
+            state + (before_.paused == true
+                         ? "While the cluster is paused, Patroni does not start it. Start it"
+                         : "Check its log, then start it");
+        refusal.command = "restart " + shell_word(down->name);
+    }
+    report_.findings.push_back(std::move(refusal));
+}
+
+void RollingRestarter::check_leader() {
+    if (const auto leader = advice::check_leader(before_); !leader) {
+        report_.findings.push_back(
+            make_refusal(Finding::Kind::no_leader, "", leader.error().message));
+        return;
+    }
+    report_.old_leader = before_.leader()->name;
+}
+
+void RollingRestarter::select_members() {
+    restart_ = changer_.plan(report_.cluster, RestartMembers{task_.which, task_.how}).value();
+    std::erase(restart_.warnings, k_restarts_together);
+    changer_.check_approval(restart_);
+    if (restart_.refusal && restart_.refusal->reason != Reason::nothing_to_do) {
+        report_.findings.push_back(
+            make_refusal(Finding::Kind::plan, "", restart_.refusal->message));
+        return;
+    }
+    for (const auto& request : restart_.requests) {
+        const MemberHealth* member = before_.find(request.member);
+        if (member == nullptr || !task_.skips_recent || member->pending_restart == true ||
+            !was_started_recently(*member)) {
+            report_.members.push_back(request.member);
+        }
+    }
+    if (report_.members.empty()) {
+        report_.summary =
+            restart_.refusal ? restart_.refusal->message : "there is no member to restart";
+    }
+}
+
+/// Replicas that are not restarted must be streaming. The others are checked after their restart.
+void RollingRestarter::check_other_replicas() {
+    if (!find_lost_replica(before_)) {
+        return;
+    }
+    const auto now = session_.settle(report_.cluster, [this](const ClusterStatus& seen) {
+        const auto lost = find_lost_replica(seen);
+        return lost ? std::optional(lost->message) : std::nullopt;
+    });
+    if (auto lost = find_lost_replica(now.value())) {
+        lost->message += std::string(k_stops_second_member) + "Repair it first";
+        report_.findings.push_back(*std::move(lost));
+    }
+}
+
+std::optional<Finding> RollingRestarter::find_lost_replica(const ClusterStatus& cluster) const {
+    for (const MemberHealth& member : cluster.members) {
+        if (member.has_reason("not_streaming") &&
+            std::ranges::count(report_.members, member.name) == 0) {
+            return make_refusal(Finding::Kind::not_streaming, member.name,
+                                member_problem(cluster, member.name));
+        }
+    }
+    return std::nullopt;
+}
+
+/// An unhealthy replica is first: if it does not start, the failover candidates are untouched.
+void RollingRestarter::order_members() {
+    const std::string& leader = report_.old_leader;
+    is_leader_first_ = std::ranges::count(report_.members, leader) > 0 &&
+                       codec::lowers_limits(codec::pending_changes(
+                           before_.find(leader)->pending_restart_reason, restart_.seen.config));
+    std::ranges::stable_partition(report_.members, [&](const std::string& name) {
+        return name == leader ? is_leader_first_ : !is_healthy(before_, name);
+    });
+}
+
+void RollingRestarter::choose_candidate() {
+    if (report_.members.back() != report_.old_leader || is_leader_first_) {
+        return;
+    }
+    if (const auto candidate = session_.await_candidate(report_.cluster)) {
+        report_.candidate = candidate->name;
+    } else {
+        report_.findings.push_back(make_refusal(Finding::Kind::no_candidate, report_.old_leader,
+                                                candidate.error().message));
+    }
+}
+
+void RollingRestarter::check_files() {
+    append(report_.findings, check_files_before(restart_, before_, session_.options().environment,
+                                                session_.loop().options().anyway));
+}
+
+void RollingRestarter::find_risks() {
+    report_.summary = "restart " + escape_untrusted(joined(report_.members, ", then "));
+    if (!report_.candidate.empty()) {
+        report_.summary += " after a switchover, which interrupts writes for a few seconds";
+    } else if (is_leader_first_) {
+        report_.summary +=
+            ". The leader comes first, because a replica cannot have lower limits. Writes are "
+            "interrupted until it is running again";
+    }
+    std::vector<Finding>& findings = report_.findings;
+    for (const std::string& warning : restart_.warnings) {
+        findings.push_back(make_warning(Finding::Kind::plan, "", warning));
+    }
+    append(findings,
+           change::timing_risks(restart_, before_, session_.loop().options().announce.has_value()));
+    for (const std::string& name : report_.members) {
+        const MemberHealth* member = before_.find(name);
+        if (member != nullptr && member->has_reason("not_streaming")) {
+            findings.push_back(make_warning(Finding::Kind::not_streaming, name,
+                                            escape_untrusted(name) +
+                                                " is not streaming. If its restart does not repair "
+                                                "that, the other members are not restarted"));
+        }
+    }
+    append(findings, change::maintenance_risks(before_, session_.has_dcs()));
+    if (!report_.candidate.empty()) {
+        append(findings,
+               changer_.preview_step(report_.cluster, before_, switchover_to(report_.candidate))
+                   .value());
+    }
+}
+
+}  // namespace patroni::maintenance

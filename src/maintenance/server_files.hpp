@@ -1,0 +1,33 @@
+// Finds configuration files with which a running PostgreSQL would not start again. Without PGUSER
+// in the environment, nothing is sent.
+#pragma once
+
+#include "config/environment.hpp"
+#include "postgres/server_settings.hpp"
+
+#include <patroni/maintenance_tasks.hpp>
+
+#include <string>
+#include <vector>
+
+namespace patroni::maintenance {
+
+/// Returns the reasons why this server would not start, escaped.
+std::vector<std::string> start_faults(const postgres::ServerFiles& files);
+
+/// Queries members before their PostgreSQL is restarted. Returns warnings, or a refusal if a member
+/// would not start. With `anyway`, that is a warning too.
+std::vector<Finding> check_files_of(const std::vector<std::string>& members,
+                                    const ClusterStatus& now,
+                                    const config::Environment& environment, bool anyway);
+
+/// The same for the members that a plan restarts, as a switchover does with the old leader. A
+/// failover is never refused.
+std::vector<Finding> check_files_before(const OperationPlan& plan, const ClusterStatus& now,
+                                        const config::Environment& environment, bool anyway);
+
+/// Queries all running members after a change of the configuration, and completes its report.
+void check_files_after(const ClusterStatus& now, const config::Environment& environment,
+                       ChangeReport& report);
+
+}  // namespace patroni::maintenance

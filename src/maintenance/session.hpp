@@ -1,0 +1,76 @@
+#pragma once
+
+#include "advice/candidate_choice.hpp"
+#include "client/cluster_reader.hpp"
+#include "config/environment.hpp"
+#include "maintenance/step_loop.hpp"
+
+#include <patroni/member.hpp>
+#include <patroni/result.hpp>
+
+#include <chrono>
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace patroni::maintenance {
+
+/// Returns what is missing until the cluster is as required: "pg2 needs a restart". Empty: the
+/// headline of the cluster says it. nullopt: nothing.
+using Missing = std::function<std::optional<std::string>(const ClusterStatus&)>;
+
+/// Reads the clusters of one source for a task. All functions block.
+class Session {
+public:
+    struct Options {
+        ClusterReader::Options reading = {};
+        MemberOptions member = {};
+        /// With PGUSER, the configuration files of servers are checked.
+        config::Environment environment = {};
+    };
+
+    Session(StepLoop& loop, const Seeds& seeds, Options options);
+
+    StepLoop& loop() { return loop_; }
+    ClusterReader& reader() { return *reader_; }
+    const Options& options() const { return options_; }
+    const Seeds& seeds() const { return seeds_; }
+    bool has_dcs() const { return is_store(seeds_.kind); }
+    /// The limit for a request outside the loop.
+    std::chrono::milliseconds request_timeout() const;
+
+    /// Must be called before a change. Members then have the same names as in a plan. If the source
+    /// is a member that is down, the REST APIs of the other members replace it.
+    void use_member_names();
+    /// Error `config` if the password must not go to this address.
+    Result<void> check_trust(const Origin& api) const;
+
+    /// See `ClusterReader::status`.
+    Result<ClusterStatus> status(const std::string& cluster,
+                                 std::chrono::milliseconds limit = k_status_timeout,
+                                 const Cluster* published = nullptr);
+    /// Shortens the limit of a status to what the task has left.
+    std::chrono::milliseconds status_limit(std::chrono::milliseconds limit) const;
+    /// Reads the status repeatedly until nothing is missing; `refused` at the time limit.
+    Result<ClusterStatus> await(const std::string& cluster, const Missing& missing);
+    /// The same for the time that replicas need to connect to a new leader. Returns the last status
+    /// even if something is missing.
+    Result<ClusterStatus> settle(const std::string& cluster, const Missing& missing);
+    /// `choose_candidate`, after `settle`.
+    Result<MemberHealth> await_candidate(const std::string& cluster,
+                                         const advice::MemberFilter& filter = nullptr);
+
+private:
+    void replace_dead_seed();
+
+    StepLoop& loop_;
+    const Seeds given_seeds_;
+    Seeds seeds_;
+    Options options_;
+    std::optional<ClusterReader> reader_;  ///< Always set.
+};
+
+/// Error `config` if a password would go to a member with http that a host with https has listed.
+Result<void> check_trust(const Seeds& seeds, const MemberOptions& options, const Origin& api);
+
+}  // namespace patroni::maintenance

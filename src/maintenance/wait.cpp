@@ -1,0 +1,121 @@
+#include "maintenance/wait.hpp"
+
+#include "advice/cluster_state.hpp"
+#include "base/text.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace patroni::maintenance {
+namespace {
+
+/// Every member has read the latest configuration and applied it. A member has read it if its last
+/// contact with the DCS was after the first status. Patroni applies nothing if it fails at a value.
+class ConfigApplied {
+public:
+    ConfigApplied(Changer& changer, std::string name) : changer_(changer), name_(std::move(name)) {}
+
+    std::optional<std::string> operator()(const ClusterStatus& cluster) {
+        if (cluster.has_problem("cluster_unread") || advice::has_dcs_problem(cluster)) {
+            return "the list of members is incomplete";
+        }
+        if (std::ranges::none_of(cluster.members, advice::is_responding)) {
+            return "no member is responding";
+        }
+        std::vector<std::string> late;
+        for (const MemberHealth& member : cluster.members) {
+            if (const std::string why = why_not_applied(member, cluster); !why.empty()) {
+                late.push_back(escape_untrusted(member.name) + why);
+            }
+        }
+        return late.empty() ? ignored_reason() : std::optional(joined(late, ", "));
+    }
+
+private:
+    std::string why_not_applied(const MemberHealth& member, const ClusterStatus& cluster) {
+        if (member.role == Role::gone) {
+            return "";
+        }
+        // PostgreSQL stays stopped while the cluster is paused. A member without data gets the
+        // configuration with the data.
+        if (!member.state.empty() && member.state != "running" && cluster.paused != true &&
+            member.role != Role::uninitialized) {
+            return " is \"" + escape_untrusted(member.state) + '"';
+        }
+        // Members report this since Patroni 2.1.2.
+        const bool has_read = !member.store_seen_at ||
+                              seen_.try_emplace(member.name, *member.store_seen_at).first->second !=
+                                  *member.store_seen_at;
+        if (member.error) {
+            return " is not responding";
+        }
+        if (member.pending_restart == true) {
+            return " needs a restart";
+        }
+        return has_read ? "" : " has not read it yet";
+    }
+
+    /// Reads the configuration from the DCS, or from a member.
+    std::optional<std::string> ignored_reason() {
+        const auto plan = changer_.plan(name_, ChangeConfig{});
+        if (!plan) {
+            return "the configuration cannot be read: " + plan.error().message;
+        }
+        const auto& problems = plan->seen.problems;
+        const auto ignored =
+            std::ranges::find(problems, plan->seen.path + "config", &Problem::where);
+        return ignored == problems.end() ? std::nullopt
+                                         : std::optional(escape_untrusted(ignored->message));
+    }
+
+    Changer& changer_;
+    std::string name_;
+    std::map<std::string, WallTime> seen_;
+};
+
+std::optional<std::string> missing_state(const ClusterStatus& cluster, const std::string& name,
+                                         const std::string& state) {
+    const MemberHealth* member = cluster.find(name);
+    if (member == nullptr) {
+        return "there is no member " + escape_untrusted(name);
+    }
+    if (member->role_source != FactSource::live) {
+        return escape_untrusted(name) + " is not responding";
+    }
+    if (member->state == state || member->replication_state == state) {
+        return std::nullopt;
+    }
+    return escape_untrusted(name) + " is \"" + escape_untrusted(member->state) + '"' +
+           (member->replication_state
+                ? ", and its replication \"" + escape_untrusted(*member->replication_state) + '"'
+                : "");
+}
+
+std::optional<std::string> unless(bool holds) {
+    return holds ? std::nullopt : std::optional<std::string>("");
+}
+
+Missing condition_of(const WaitFor& task, Changer& changer) {
+    switch (task.state) {
+        case WaitFor::State::healthy:
+            return [](const ClusterStatus& now) { return unless(now.verdict == Verdict::ok); };
+        case WaitFor::State::config_applied:
+            changer.session().use_member_names();
+            return ConfigApplied(changer, task.cluster);
+        case WaitFor::State::member_state:
+            return [&task](const ClusterStatus& now) {
+                return missing_state(now, task.member, task.member_state);
+            };
+        case WaitFor::State::primary:
+            break;
+    }
+    return [](const ClusterStatus& now) { return unless(advice::has_writable_primary(now)); };
+}
+
+}  // namespace
+
+Result<ClusterStatus> wait_for(Changer& changer, const WaitFor& task) {
+    return changer.session().await(task.cluster, condition_of(task, changer));
+}
+
+}  // namespace patroni::maintenance

@@ -1,0 +1,205 @@
+// The tasks of Maintenance and the checks of Operations, on a simulated cluster.
+#include <patroni/asio.hpp>
+#include <patroni/maintenance.hpp>
+#include <patroni/operations.hpp>
+#include <patroni/simulator.hpp>
+
+#include <boost/asio/io_context.hpp>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <thread>
+
+namespace patroni::testing {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::Contains;
+using ::testing::ElementsAre;
+using ::testing::Field;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+
+class MaintainedCluster : public ::testing::Test {
+protected:
+    MaintainedCluster() { sim_.add_cluster({.scope = "demo"}); }
+
+    Seeds dcs() const { return Seeds::etcd3(sim_.etcd().text(), "demo").value(); }
+    static Finding::Kind refusal_in(const std::vector<Finding>& findings) {
+        const Finding* refusal = find_refusal(findings);
+        return refusal != nullptr ? refusal->kind : throw std::logic_error("no refusal");
+    }
+
+    Simulator sim_{{.time = SimulatedTime::real, .time_scale = 20}};
+    Maintenance maintenance_{dcs()};
+};
+
+TEST_F(MaintainedCluster, IsRestartedMemberByMember) {
+    std::vector<std::string> steps;
+    const auto report =
+        maintenance_.run(RollingRestart{}, {.on_progress = [&](const Progress& now) {
+                             if (now.kind == Progress::Kind::step) {
+                                 steps.push_back(now.member);
+                             }
+                         }});
+    EXPECT_TRUE(report.succeeded());
+    EXPECT_THAT(steps, ElementsAre("pg2", "pg3", "pg1", "pg1")) << "a switchover, then its restart";
+    EXPECT_THAT(report.remaining, IsEmpty());
+    EXPECT_NE(sim_.leader(), "pg1");
+}
+
+TEST_F(MaintainedCluster, IsNotRestartedWhileAMemberIsDown) {
+    sim_.fault("pg3", Fault::refuse());
+    const auto report = maintenance_.run(RollingRestart{});
+    EXPECT_EQ(report.outcome, OutcomeKind::rejected);
+    EXPECT_EQ(refusal_in(report.findings), Finding::Kind::not_responding);
+    EXPECT_EQ(report.findings.back().member, "pg3");
+    EXPECT_THAT(report.steps, IsEmpty());
+}
+
+TEST_F(MaintainedCluster, IsDrainedOnlyWithTheApprovedPlan) {
+    const auto preview = maintenance_.run(Drain{.host = "pg1"}, {.dry_run = true});
+    ASSERT_TRUE(preview.succeeded());
+    EXPECT_FALSE(preview.members.at(0).was_replaced);
+    EXPECT_FALSE(maintenance_.run(Drain{.host = "pg1"}, {.approved_plans = {"other"}}).succeeded());
+    EXPECT_EQ(sim_.leader(), "pg1");
+
+    const auto report = maintenance_.run(Drain{.host = "pg1"},
+                                         {.approved_plans = {preview.steps.at(0).fingerprint}});
+    EXPECT_TRUE(report.succeeded());
+    EXPECT_TRUE(report.members.at(0).was_replaced);
+    EXPECT_EQ(sim_.leader(), report.members.at(0).candidate);
+}
+
+TEST_F(MaintainedCluster, SwitchesOverAtAnAnnouncedTime) {
+    sim_.run_real_time(1);
+    const auto report =
+        maintenance_.run(Change{SwitchLeader{.candidate = "pg3"}}, {.announce = 3s});
+    EXPECT_TRUE(report.succeeded()) << to_line(*report.outcome);
+    EXPECT_EQ(report.outcome->new_leader, "pg3");
+    EXPECT_THROW(maintenance_.run(Change{SetPause{}}, {.announce = 3s}), Failure);
+}
+
+TEST_F(MaintainedCluster, HasACandidateAndAState) {
+    const auto is_pg3 = [](const MemberHealth& member) { return member.name == "pg3"; };
+    EXPECT_EQ(maintenance_.run(ChooseCandidate{is_pg3}).name, "pg3");
+    EXPECT_EQ(maintenance_.run(WaitFor{}, {.timeout = std::chrono::milliseconds::max()}).primary,
+              "pg1");
+}
+
+const WaitFor k_never{.state = WaitFor::State::member_state, .member = "x", .member_state = "y"};
+
+TEST_F(MaintainedCluster, EndsAWaitWhenItIsStopped) {
+    std::stop_source stop;
+    const std::jthread stopper(
+        [&, before = sim_.traffic("pg1").requests](const std::stop_token& end) {
+            while (sim_.traffic("pg1").requests < before + 2 && !end.stop_requested()) {
+                std::this_thread::sleep_for(10ms);
+            }
+            stop.request_stop();
+        });
+    try {
+        maintenance_.run(k_never, {.timeout = 24h, .stop = stop.get_token()});
+        FAIL();
+    } catch (const Failure& failure) {
+        EXPECT_THAT(failure.error().message, HasSubstr("interrupted; now: "));
+    }
+}
+
+TEST_F(MaintainedCluster, GetsNoChangeAfterAStop) {
+    const std::stop_source stop;
+    stop.request_stop();
+    EXPECT_THROW(maintenance_.run(Change{SwitchLeader{}}, {.stop = stop.get_token()}), Failure);
+    EXPECT_EQ(sim_.leader(), "pg1");
+}
+
+TEST_F(MaintainedCluster, CallsBackOnTheRuntime) {
+    Runtime runtime;
+    Maintenance maintenance(runtime, dcs());
+    std::vector<bool> were_on_runtime;
+    std::optional<Result<DrainReport>> drained;
+    maintenance.start(
+        Drain{.host = "pg1"},
+        {.on_progress =
+             [&](const Progress&) { were_on_runtime.push_back(runtime.running_in_this_thread()); }},
+        [&](Result<DrainReport> report) { drained = std::move(report); });
+    std::optional<Result<ClusterStatus>> awaited;
+    maintenance
+        .start(k_never, {.timeout = 24h},
+               [&](Result<ClusterStatus> status) { awaited = std::move(status); })
+        .cancel();
+    runtime.run();
+    EXPECT_TRUE(drained.value().value().succeeded());
+    EXPECT_FALSE(awaited.value());
+    EXPECT_THAT(were_on_runtime, ::testing::AllOf(Contains(true), ::testing::Each(true)));
+}
+
+TEST_F(MaintainedCluster, DropsTheCallbackOfADestroyedObject) {
+    Runtime runtime;
+    Maintenance(runtime, dcs()).start(k_never, {.timeout = 24h}, [](const Result<ClusterStatus>&) {
+        ADD_FAILURE();
+    });
+    runtime.run();
+}
+
+TEST_F(MaintainedCluster, IsChangedWithAsio) {
+    boost::asio::io_context io;
+    const AsioLoop loop;
+    AsioMaintenance maintenance(io.get_executor(), loop, dcs());
+    Result<ChangeReport> result;
+    maintenance.async_run(Change{SwitchLeader{.candidate = "pg2"}}, {},
+                          [&](Result<ChangeReport> report) { result = std::move(report); });
+    io.run();
+    EXPECT_TRUE(result.value().succeeded());
+    EXPECT_EQ(sim_.leader(), "pg2");
+}
+
+TEST_F(MaintainedCluster, SendsNoReinitToAMemberThatDoesNotRespond) {
+    sim_.fault("pg2", Fault::refuse());
+    Operations operations(dcs());
+    const auto plan = operations.prepare("", ReinitializeMembers{.which = {.names = {"pg2"}}});
+    EXPECT_EQ(refusal_in(plan.findings), Finding::Kind::not_responding);
+    sim_.clear_fault("pg2");
+    const auto before = sim_.traffic("pg2").requests;
+    EXPECT_EQ(operations.execute(plan).outcome.reason, Reason::check_failed);
+    EXPECT_EQ(sim_.traffic("pg2").requests, before);
+}
+
+TEST_F(MaintainedCluster, LosesDataOnlyIfTheActionAcceptsIt) {
+    sim_.stop_time();
+    sim_.lag("pg3", 4096);
+    sim_.advance(30s);
+    sim_.kill("pg1");
+    Operations operations(dcs());
+    FailOver failover{.candidate = "pg3"};
+    const auto plan = operations.prepare("", failover);
+    EXPECT_EQ(refusal_in(plan.findings), Finding::Kind::candidate_behind);
+    EXPECT_THAT(plan.findings, Contains(Field(&Finding::loses_data, true)));
+    failover.accept_data_loss = true;
+    EXPECT_FALSE(operations.prepare("", failover).refusal);
+}
+
+TEST_F(MaintainedCluster, ChecksTheCandidateAgainBeforeASwitchover) {
+    sim_.stop_time();
+    Operations operations(dcs());
+    const auto plan = operations.prepare("", SwitchLeader{.candidate = "pg2"});
+    ASSERT_FALSE(plan.refusal);
+    sim_.stall_replication("pg2");
+    sim_.write(4096);
+    EXPECT_EQ(operations.execute(plan).outcome.reason, Reason::candidate_behind);
+    EXPECT_EQ(sim_.leader(), "pg1");
+}
+
+TEST_F(MaintainedCluster, TakesAPatchFromJsonButNotAsText) {
+    const char* json = R"({"postgresql":{"parameters":{"random_page_cost":1.5}}})";
+    Operations operations(dcs());
+    EXPECT_EQ(operations.prepare("", ChangeConfig{.patch = json}).refusal.value().reason,
+              Reason::bad_request);
+    const Value patch = Value::parse(json).value();
+    EXPECT_EQ(patch.to_json(), json);
+    EXPECT_EQ(*patch.find("postgresql")->find("parameters")->find("random_page_cost"), Value(1.5));
+    EXPECT_FALSE(operations.prepare("", ChangeConfig{.patch = patch}).refusal);
+}
+
+}  // namespace
+}  // namespace patroni::testing
