@@ -5,7 +5,7 @@ project(patroni_examples LANGUAGES CXX)
 
 find_package(patroni 0.1 REQUIRED OPTIONAL_COMPONENTS asio)
 
-foreach(example 01_status 02_callback 03_discover_registrator 06_switchover)
+foreach(example 01_status 02_callback 03_discover_registrator 06_switchover 11_maintenance)
     add_executable(${example} ${example}.cpp)
     target_link_libraries(${example} PRIVATE patroni::patroni)
 endforeach()

@@ -85,6 +85,18 @@ class LiveTopology(LabTestCase):
             frozen.signal(signal.SIGCONT)
         self.cluster.wait_until_healthy()
 
+    def test_2_restart_and_drain_with_the_library(self):
+        def start_times():
+            return {member.sql("SELECT pg_postmaster_start_time()") for member in self.cluster.members}
+
+        before, drained = start_times(), self.cluster.replicas()[0]
+        ended = subprocess.run([parts.built("11_maintenance"), f"etcd3://{self.etcd.address}", "demo", drained.name, "admin", "s3cret"],
+                               capture_output=True, text=True, timeout=300, check=False)
+        self.assertEqual(ended.returncode, 0, ended.stdout + ended.stderr)
+        self.cluster.wait_until_healthy()
+        self.assertEqual(before & start_times(), set())
+        self.assertFalse(drained.is_primary())
+
     def test_3_nothing_is_lost(self):
         for name, program in self.programs.items():
             self.assertIsNone(program.process.poll(), (name, program.errors[-3:]))
