@@ -17,7 +17,7 @@ bool is_starting(const MemberHealth& member) {
 const MemberHealth* last_resort(const ClusterStatus& cluster) {
     const auto successors = cluster.successors();
     const auto alive = std::ranges::find_if(successors, [](const MemberHealth* member) {
-        return member->role_source == FactSource::live && member->state == "running" &&
+        return is_responding(*member) && member->state == "running" &&
                codec::allows_promotion(member->tags);
     });
     const bool has_no_successor = cluster.verdict == Verdict::no_leader && !cluster.lock_holder &&
@@ -54,7 +54,7 @@ bool awaits_failover(const ClusterStatus& cluster) {
 
 bool are_all_running(const ClusterStatus& cluster) {
     return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
-        return member.role_source == FactSource::live && member.state == "running";
+        return is_responding(member) && member.state == "running";
     });
 }
 
@@ -68,7 +68,7 @@ bool is_primary_misaddressed(const ClusterStatus& cluster) {
 bool has_writable_primary(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
     if (primary == nullptr || primary->has_reason("without_lock") ||
-        std::ranges::count(cluster.problems, "writes_wait", &ClusterProblem::kind) > 0) {
+        cluster.has_problem("writes_wait")) {
         return false;
     }
     const bool is_standby_unreachable =

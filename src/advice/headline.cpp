@@ -9,7 +9,7 @@ namespace patroni {
 namespace {
 
 std::string writes_part(const ClusterStatus& cluster) {
-    if (std::ranges::count(cluster.problems, "writes_wait", &ClusterProblem::kind) > 0) {
+    if (cluster.has_problem("writes_wait")) {
         return ", but commits are blocked";
     }
     return cluster.sync && cluster.sync->may_block_commits ? ", but commits may be blocked"
@@ -71,9 +71,7 @@ std::string replicas_part(const ClusterStatus& cluster) {
     }
     const std::string what = leader != nullptr ? "replica" : "member";
     if (all == 0) {
-        const bool are_listed =
-            std::ranges::count(cluster.problems, std::string_view("cluster_unread"),
-                               &ClusterProblem::kind) == 0;
+        const bool are_listed = !cluster.has_problem("cluster_unread");
         return "no " + what + (are_listed ? "" : " known");
     }
     return std::to_string(healthy) + " of " + std::to_string(all) + " " + what +

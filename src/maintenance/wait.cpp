@@ -79,7 +79,7 @@ std::optional<std::string> missing_state(const ClusterStatus& cluster, const std
     if (member == nullptr) {
         return "there is no member " + escape_untrusted(name);
     }
-    if (member->role_source != FactSource::live) {
+    if (!advice::is_responding(*member)) {
         return escape_untrusted(name) + " is not responding";
     }
     if (member->state == state || member->replication_state == state) {
