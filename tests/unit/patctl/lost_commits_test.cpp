@@ -111,7 +111,11 @@ TEST_F(StalledReplicas, NeedOneCandidateThatPatroniMayChoose) {
     EXPECT_THAT(printed.out, HasSubstr("! \"pg2\" has not caught up"));
     sim.sync_mode(SimulatedSync::sync);  // pg2 becomes the synchronous standby.
     // The status or the wait for its WAL finds that, depending on the time that each of them has.
-    expect_refusal({"switchover", "--dry-run"}, "160 kB");
+    const auto refused = run({"switchover", "--dry-run", "--timeout", "8", "-fpretty"});
+    EXPECT_EQ(refused.code, 1);
+    EXPECT_THAT(refused.out + refused.err,
+                ::testing::AnyOf(HasSubstr("has not received 160 kB"),
+                                 HasSubstr("could lose data: it is 160 kB behind")));
 }
 
 TEST_F(StalledReplicas, AreCheckedAgainAfterTheConfirmation) {
