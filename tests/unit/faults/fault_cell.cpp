@@ -10,6 +10,13 @@ namespace {
 
 using ::testing::AnyOf;
 
+#ifdef __SANITIZE_THREAD__  // ThreadSanitizer makes a program ten times slower.
+constexpr std::chrono::milliseconds k_overrun(500);
+#else
+constexpr std::chrono::milliseconds k_overrun(50);
+#endif
+constexpr int k_max_runs = 4;
+
 class CellCount : public ::testing::Environment {
 public:
     void TearDown() override {
@@ -41,6 +48,15 @@ void expect_reason(const Outcome& outcome, const Error& error) {
 
 void count_cell() {
     ++k_count->cells;
+}
+
+void TimedCell::expect_within(std::chrono::milliseconds elapsed,
+                              std::chrono::milliseconds timeout) {
+    const bool is_late = elapsed > timeout + k_overrun;
+    needs_run_ = is_late && ++late_runs_ < k_max_runs;
+    if (!needs_run_) {
+        EXPECT_LE(elapsed, timeout + k_overrun) << "it was late in all runs";
+    }
 }
 
 void expect_error(const Error& error, const Expected& expected) {

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <optional>
+#include <utility>
 
 namespace patroni::testing {
 
@@ -32,12 +33,6 @@ constexpr Expected times_out(Delivery delivery) {
 inline constexpr Expected k_reset_at_once{
     .kind = ErrorKind::reset, .delivery = k_not_sent, .or_delivery = k_perhaps};
 
-#ifdef __SANITIZE_THREAD__  // ThreadSanitizer makes a program ten times slower.
-constexpr std::chrono::milliseconds k_overrun(500);
-#else
-constexpr std::chrono::milliseconds k_overrun(50);
-#endif
-
 inline std::chrono::milliseconds time_for(const Expected& expected) {
     return std::chrono::milliseconds(expected.by_deadline ? 120 : 10'000);
 }
@@ -56,5 +51,19 @@ void expect_end(const CallEnd& end, bool is_write, const Expected& expected);
 
 /// Adds a cell to the total, which is printed when the program ends.
 void count_cell();
+
+/// Counts a cell, and repeats it while it ends late. A pause of the whole machine delays one run. A
+/// call that ignores its timeout is late in every run, which fails the test.
+class TimedCell {
+public:
+    TimedCell() { count_cell(); }
+
+    bool needs_run() { return std::exchange(needs_run_, false); }
+    void expect_within(std::chrono::milliseconds elapsed, std::chrono::milliseconds timeout);
+
+private:
+    bool needs_run_ = true;
+    int late_runs_ = 0;
+};
 
 }  // namespace patroni::testing

@@ -29,20 +29,19 @@ protected:
     template <class Read>
     void cell(const std::string& path, const Seeds& seeds, const Expected& expected, Read read) {
         SCOPED_TRACE(path);
-        count_cell();
-        const std::size_t descriptors = open_descriptors();
         const milliseconds total = time_for(expected);
         std::optional<Error> error;
-        milliseconds elapsed{};
-        {
-            Client client(seeds);
-            const IdleClock watch;
-            error = read(client, total);
-            elapsed = watch.elapsed();
+        for (TimedCell timed; timed.needs_run();) {
+            const std::size_t descriptors = open_descriptors();
+            {
+                Client client(seeds);
+                const IdleClock watch;
+                error = read(client, total);
+                timed.expect_within(watch.elapsed(), total);
+            }
+            EXPECT_TRUE(lab_->all_connections_ended());
+            EXPECT_EQ(open_descriptors(), descriptors);
         }
-        EXPECT_LE(elapsed, total + k_overrun);
-        EXPECT_TRUE(lab_->all_connections_ended());
-        EXPECT_EQ(open_descriptors(), descriptors);
         lab_->heal();
         ASSERT_EQ(error.has_value(), expected.kind.has_value())
             << (error ? to_line(*error) : "no error");
