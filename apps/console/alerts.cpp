@@ -135,7 +135,7 @@ void Alerts::add_outage(const StoreState& store, WallTime now) {
     if (store.outage && store.outage->what.kind == k_store_lost) {
         store_lost_at_ = now;
     }
-    std::set<std::string> with_failure;  // Causes that cover a cluster with an open failure.
+    std::map<std::string, const WatchedCluster*> hidden;  // By cause: one with an open failure.
     for (const WatchedCluster* cluster : store.clusters) {
         // After a restart during the outage, the clusters are known only at its end.
         if (now < store_lost_at_ + k_recovery_time) {
@@ -146,17 +146,22 @@ void Alerts::add_outage(const StoreState& store, WallTime now) {
         }
         if (has_open_failure(cluster) && is_new_failure(*cluster) &&
             covers_.contains(cluster->name())) {
-            with_failure.insert(covers_.at(cluster->name()).cause);
+            hidden.try_emplace(covers_.at(cluster->name()).cause, cluster);
         }
     }
     if (store.outage) {
         const std::string& kind = store.outage->what.kind;
         add({"", kind}, {.problem = store.outage->what},
-            with_failure.contains(kind) || now - store.outage->since >= k_store_alert_delay);
+            hidden.contains(kind) || now - store.outage->since >= k_store_alert_delay);
     }
-    // The alert lasts while it hides a failure. Otherwise short outages in a row could hide one.
-    for (const std::string& cause : with_failure) {
-        add({"", cause}, {}, false);
+    // A cause has an alert while it hides a failure, even if the cause has ended without one.
+    for (const auto& [cause, cluster] : hidden) {
+        add({"", cause},
+            {.problem = {cause, "",
+                         cluster->name() + " has not recovered after an outage of " + store.name +
+                             ". " + sentence(find_failure(*cluster)->what),
+                         Severity::critical}},
+            true);
     }
 }
 

@@ -100,6 +100,22 @@ TEST_F(AlertRules, ShortDcsOutagesInARowDoNotHideAFailure) {
     EXPECT_EQ(sent_.size(), 1U);
 }
 
+// Found by tests/chaos, seeds 267 and 268.
+TEST_F(AlertRules, AFailureAfterAShortDcsOutageHasAnAlertAllTheTime) {
+    add_clusters(2);
+    lose_store();
+    pass(20);
+    store_.outage.reset();
+    std::ranges::for_each(scripts_, demote);
+    pass(20);
+    EXPECT_THAT(sent_, ElementsAre("critical / store_lost"));
+    for (int i = 0; i < 12; ++i) {
+        pass(5);
+        EXPECT_FALSE(firing_.empty());
+    }
+    EXPECT_THAT(firing_, ElementsAre("critical c0/ no_leader", "critical c1/ no_leader"));
+}
+
 TEST_F(AlertRules, ClustersThatDoNotRecoverWithTheDcsAreNamed) {
     add_clusters(8);
     lose_store();
