@@ -103,6 +103,13 @@ Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedVi
     return {{"no_candidate", "", "no failover candidate: " + list_obstacles(cluster)}};
 }
 
+bool has_streaming_replica(const ClusterStatus& cluster) {
+    return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
+        return member.role_source == FactSource::live && member.replication_state == "streaming" &&
+               !codec::is_truthy(member.tags.find("replicatefrom"));
+    });
+}
+
 std::string describe_failover(const ClusterStatus& cluster) {
     if (cluster.has_problem("cluster_unread") && cluster.members.size() == 1) {
         return "the next leader is unknown, because the other members are not listed";
@@ -133,10 +140,18 @@ std::string describe_failover(const ClusterStatus& cluster) {
                                 : " if the leader does not start within " +
                                       std::to_string(timeout) + " s (primary_start_timeout)");
     }
-    return promotion + (cluster.lock_holder || cluster.lock_source == FactSource::none
-                            ? " when the leader lock expires (within " +
-                                  std::to_string(cluster.ttl.count()) + " s)"
-                            : " in its next HA loop");
+    if (cluster.lock_holder || cluster.lock_source == FactSource::none) {
+        return promotion + " when the leader lock expires (within " +
+               std::to_string(cluster.ttl.count()) + " s)";
+    }
+    // A primary with a hung HA loop loses its lock and its member key. The replicas remember its
+    // address, and wait while its REST API responds.
+    if (cluster.leader() == nullptr && has_streaming_replica(cluster)) {
+        return "replicas are still streaming, so the last leader may accept writes. Patroni can "
+               "promote " +
+               joined(next, " or ") + " only if that leader no longer responds as primary";
+    }
+    return promotion + " in its next HA loop";
 }
 
 }  // namespace patroni::topology

@@ -14,6 +14,9 @@ namespace patroni::topology {
 void check_candidates(ClusterStatus& cluster, const PublishedView& published,
                       std::uint64_t max_lag);
 
+/// True if a replica streams, and not from another replica: the primary may be running.
+bool has_streaming_replica(const ClusterStatus& cluster);
+
 /// Returns what happens without a leader: "Patroni will promote pg2 in its next HA loop".
 std::string describe_failover(const ClusterStatus& cluster);
 

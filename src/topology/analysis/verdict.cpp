@@ -2,7 +2,6 @@
 
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
@@ -28,14 +27,6 @@ bool has_unknown_role(const MemberHealth& member) {
 bool may_be_primary(const MemberHealth& member) {
     return has_responded(member) ? has_unknown_role(member)
                                  : member.role != Role::gone && !has_no_patroni(member);
-}
-
-/// True if a replica streams, and not from another replica: the primary may be running.
-bool has_streaming_replica(const ClusterStatus& cluster) {
-    return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
-        return has_responded(member) && member.replication_state == "streaming" &&
-               !codec::is_truthy(member.tags.find("replicatefrom"));
-    });
 }
 
 /// PostgreSQL replays all received WAL before its promotion is complete.

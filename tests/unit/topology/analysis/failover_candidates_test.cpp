@@ -187,6 +187,17 @@ TEST(FailoverDescription, DescribesTheFailover) {
               "no failover until Patroni reaches the DCS again");
 }
 
+TEST(FailoverDescription, PromisesNothingWhileReplicasStreamFromAnUnlistedServer) {
+    ClusterStatus cluster;
+    cluster.lock_source = FactSource::dcs;
+    cluster.members = {standby("pg2")};
+    cluster.members[0].replication_state = "streaming";
+    topology::check_candidates(cluster, {}, 1048576);
+    EXPECT_EQ(topology::describe_failover(cluster),
+              "replicas are still streaming, so the last leader may accept writes. Patroni can "
+              "promote pg2 only if that leader no longer responds as primary");
+}
+
 TEST(FailoverDescription, WaitsForAStartingLeader) {
     ClusterStatus cluster;
     cluster.lock_source = FactSource::dcs;
