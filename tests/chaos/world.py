@@ -15,7 +15,7 @@ from on_duty import Operator
 from witnesses import DcsObserver, LivenessObserver
 
 CALM = 20  # seconds without faults after the servers have recovered
-RECOVERY_LIMIT = 60  # seconds after which the lab reinitializes replicas that are not streaming
+RECOVERY_LIMIT = 60  # seconds after which the lab repairs replicas that are not streaming
 
 
 class Played(NamedTuple):
@@ -141,14 +141,23 @@ class World(Threads):
                 self.operator.follow_advice()
 
     def _recover(self):
-        try:
-            self._wait_healed(RECOVERY_LIMIT)
-        except TimedOut:
+        """A replica can need a reboot: PostgreSQL hangs if a fast shutdown meets its restart after a crash."""
+        for verb, remedy in (("reboots", self._reboot), ("reinitializes", self._reinitialize)):
+            with contextlib.suppress(TimedOut):
+                return self._wait_healed(RECOVERY_LIMIT)
             for host in self.lab.replicas():
                 if self.postgres.state(host, time.time()) != STREAMING:
-                    self.timeline.add(f"the lab reinitializes {host}, which has not recovered")
-                    self.lab.request(host, "POST", "/reinitialize", {"force": True}, 60)
-            self._wait_healed(2 * RECOVERY_LIMIT)
+                    self.timeline.add(f"the lab {verb} {host}, which has not recovered")
+                    remedy(host)
+        return self._wait_healed(2 * RECOVERY_LIMIT)
+
+    def _reboot(self, host):
+        with self._hosts_lock:
+            self.lab.power_off(host)
+            self.lab.power_on(host)
+
+    def _reinitialize(self, host):
+        self.lab.request(host, "POST", "/reinitialize", {"force": True}, 60)
 
     def _rest(self, begin, begun, repaired):
         healed = time.time()
