@@ -33,17 +33,30 @@ struct Standbys {
     std::size_t count() const { return working.size() + stalled.size() + unconfirmed.size(); }
 };
 
+/// After a promotion the `sync` key still names the former leader. In quorum mode, the new primary
+/// then waits for the other members of that key.
+std::vector<std::string> chosen_standbys(const SyncSummary& sync, const std::string& primary) {
+    std::vector<std::string> names = sync.standbys;
+    if (sync.quorum_mode && sync.leader && sync.leader != primary) {
+        names.push_back(*sync.leader);
+        std::erase(names, primary);
+    }
+    return names;
+}
+
 Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary) {
     Standbys found;
-    for (const std::string& name :
-         cluster.sync ? cluster.sync->standbys : std::vector<std::string>()) {
+    if (!cluster.sync) {
+        return found;
+    }
+    for (const std::string& name : chosen_standbys(*cluster.sync, primary.name)) {
         const bool is_listed =
             std::ranges::any_of(primary.replication, [&](const ReplicationConnection& standby) {
                 return confirms_commits(standby) &&
                        equals_ignoring_case(name, standby.application_name);
             });
         if (!is_listed) {
-            if (cluster.sync->leader == primary.name) {
+            if (cluster.sync->leader == primary.name || cluster.sync->quorum_mode) {
                 found.disconnected.push_back(name);
             }
             continue;

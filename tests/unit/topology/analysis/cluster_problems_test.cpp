@@ -1,6 +1,7 @@
 #include "topology/analysis/cluster_problems.hpp"
 
 #include "codec/json.hpp"
+#include "codec/setting_value.hpp"
 #include "unit/topology/picture.hpp"
 
 #include <gmock/gmock.h>
@@ -91,6 +92,20 @@ TEST(SyncProblems, CommitsWaitForAChosenStandbyThatIsNotConnected) {
     cluster_in(picture).sync = SyncState{"p", {"r"}, {}};
     EXPECT_TRUE(picture.only().sync->may_block_commits);
     EXPECT_THAT(message_of(picture.only(), "not_synchronous"), HasSubstr("r is not connected"));
+}
+
+// Found by tests/chaos, seed 304.
+TEST(SyncProblems, ANewPrimaryWaitsForTheFormerQuorum) {
+    const auto after_promotion = [](const char* mode) {
+        auto picture = two_members(mode);
+        cluster_in(picture).quorum_mode = codec::is_quorum_mode(cluster_in(picture).config);
+        cluster_in(picture).sync = SyncState{"r", {"p"}, {}};
+        return picture.only();
+    };
+    EXPECT_FALSE(after_promotion(R"({"synchronous_mode": true})").sync->may_block_commits);
+    const auto quorum = after_promotion(R"({"synchronous_mode": "quorum"})");
+    EXPECT_TRUE(quorum.sync->may_block_commits);
+    EXPECT_THAT(message_of(quorum, "not_synchronous"), HasSubstr("r is not connected"));
 }
 
 TEST(SyncProblems, SingleNode) {
