@@ -144,9 +144,14 @@ void Alerts::add_outage(const StoreState& store, WallTime now) {
         } else if (store.outage && store.unreachable.contains(cluster)) {
             covers_[cluster->name()] = {now + k_recovery_time, store.outage->what.kind};
         }
-        if (has_open_failure(cluster) && is_new_failure(*cluster) &&
-            covers_.contains(cluster->name())) {
-            hidden.try_emplace(covers_.at(cluster->name()).cause, cluster);
+        const auto cover = covers_.find(cluster->name());
+        if (cover == covers_.end() || !is_new_failure(*cluster)) {
+            continue;
+        }
+        if (has_open_failure(cluster)) {
+            hidden.try_emplace(cover->second.cause, cluster);
+        } else if (cluster->has_pending_critical()) {
+            keep({"", cover->second.cause});
         }
     }
     if (store.outage) {
@@ -218,6 +223,11 @@ void Alerts::add_critical(const WatchedCluster& cluster, bool may_be_shared, Wal
             ? add({name, k_split_brain}, alert, true)
             : add({name, k_writes}, alert, !covers_.contains(name) && !has_split && !waits);
     }
+    // The next problem of the same incident has a delay of its own, which must not leave a gap.
+    if (!cluster.has_critical() && cluster.has_pending_critical()) {
+        keep({name, k_split_brain});
+        keep({name, k_writes});
+    }
 }
 
 void Alerts::add_warnings(const StoreState& store, const WatchedCluster& cluster,
@@ -242,6 +252,10 @@ void Alerts::add(const Cause& cause, const Alert& alert, bool may_begin) {
     } else if (may_begin) {
         firing_.try_emplace(cause, alert);
     }
+}
+
+void Alerts::keep(const Cause& cause) {
+    add(cause, {}, false);
 }
 
 /// False if the cluster has a critical alert of its own.

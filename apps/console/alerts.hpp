@@ -54,6 +54,8 @@ private:
     void add_warnings(const StoreState& store, const WatchedCluster& cluster,
                       bool shares_certificate, patroni::WallTime now);
     void add(const Cause& cause, const Alert& alert, bool may_begin);
+    /// Continues the alert if it was firing.
+    void keep(const Cause& cause);
     bool is_new_failure(const WatchedCluster& cluster) const;
 
     /// Until then the cluster is recovering from a shared cause, and has no alert of its own.

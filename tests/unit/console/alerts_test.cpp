@@ -231,6 +231,29 @@ TEST_F(AlertRules, AnAlertKeepsItsKindWhileTheProblemChanges) {
     EXPECT_THAT(firing_, IsEmpty());
 }
 
+// Found by tests/chaos, seed 305.
+TEST_F(AlertRules, AnAlertLastsThroughTheDelayOfTheNextProblem) {
+    add_clusters(1);
+    demote(scripts_[0]);
+    pass(30);
+    scripts_[0].member("pg1", "primary");
+    scripts_[0].key("leader", "pg2");
+    pass(5);
+    EXPECT_THAT(firing_, ElementsAre("critical c0/ no_leader"));
+    pass(60);
+    EXPECT_THAT(firing_, ElementsAre("critical c0/pg1 without_lock"));
+}
+
+TEST_F(AlertRules, AnAlertOfTheDcsLastsThroughTheDelayOfAFailure) {
+    add_clusters(1);
+    lose_store();
+    pass(100);
+    store_.outage.reset();
+    demote(scripts_[0]);
+    pass(5);
+    EXPECT_THAT(firing_, ElementsAre("critical / store_lost"));
+}
+
 TEST_F(AlertRules, ARebootOfThePrimaryIsNoAlertButItsLossIsOneWarning) {
     add_clusters(1);
     stop(scripts_[0], "pg1");
