@@ -52,6 +52,11 @@ class Cut(NamedTuple):
         return self.what in ("one direction", "both directions") or (self.source, self.what) == ("admin", "DCS")
 
     @property
+    def can_lose_confirmations(self):
+        """Whether a standby can still receive WAL, although the primary receives nothing from it."""
+        return self.what in ("one direction", "PostgreSQL") and "replica" in self.source
+
+    @property
     def hides_all_of_dcs(self):
         return self.hides_dcs and (self.source, self.target) == ("admin", "all members")
 

@@ -5,6 +5,7 @@ import collections
 import itertools
 import re
 
+from faults import Cut
 from hosts.machines import ADDRESS, DB_HOSTS
 from hosts.observer import BLOCKED, WRITABLE, moments
 from witnesses import NOBODY, requests_to
@@ -171,11 +172,18 @@ def time_to_notice(world, moment):
 # ---- true status
 
 
+def looks_idle(world, status, primary):
+    """Whether commits wait only for the lost confirmations of a standby that has all WAL. The REST API shows an idle cluster then."""
+    is_one_way = any(isinstance(fault, Cut) and fault.can_lose_confirmations for fault in faults_at(world, status.begin))
+    has_all_wal = re.search(r"(sync|quorum) standby .* streaming +\d+ +0 ", status.text)
+    return is_one_way and has_all_wal and world.postgres.state(primary, status.begin) == BLOCKED
+
+
 @invariant("true status")
 def claims_of_writes_are_true(world):
     found = []
     for end, status in world.clients.statuses.between(*whole_run(world)):
-        if not (claim := re.search(r"primary (\w+) accepts writes", status.headline)):
+        if not (claim := re.search(r"primary (\w+) accepts writes", status.headline)) or looks_idle(world, status, claim[1]):
             continue
         writable = [world.postgres.writable(at) for at in moments(status.begin - DETECTION, end + 1)]
         if all(claim[1] not in hosts for hosts in writable):
