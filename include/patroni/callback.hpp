@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <memory>
 #include <type_traits>
 #include <utility>
@@ -10,7 +11,8 @@ namespace [[gnu::visibility("default")]] patroni {
 ///
 /// It accepts a function or any function object, even a move-only one such as a lambda that holds a
 /// `std::unique_ptr`. A Callback can be moved but not copied, like `std::move_only_function` of
-/// C++23. Calling an empty one is undefined behavior.
+/// C++23. It is also empty if it was made from a null pointer or an empty `std::function`. Calling
+/// an empty one is undefined behavior, so each function that needs one throws Failure (config).
 ///
 /// A callback may throw. The library keeps working; Runtime and Monitor describe where the
 /// exception goes.
@@ -26,8 +28,17 @@ public:
     template <class F>
         requires(!std::is_same_v<std::remove_cvref_t<F>, Callback> &&
                  std::is_invocable_r_v<R, std::decay_t<F>&, Args...>)
-    Callback(F&& function)
-        : target_(std::make_unique<Target<std::decay_t<F>>>(std::forward<F>(function))) {}
+    Callback(F&& function) {
+        using Function = std::decay_t<F>;
+        auto target = std::make_unique<Target<Function>>(std::forward<F>(function));
+        if constexpr (std::is_constructible_v<Function, std::nullptr_t> &&
+                      std::is_constructible_v<bool, Function>) {
+            if (!target->function) {
+                return;
+            }
+        }
+        target_ = std::move(target);
+    }
 
     explicit operator bool() const noexcept { return target_ != nullptr; }
     R operator()(Args... args) { return target_->call(std::forward<Args>(args)...); }

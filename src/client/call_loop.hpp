@@ -43,9 +43,13 @@ public:
     const std::function<void(std::string_view)>& trace() const noexcept { return options_.trace; }
     transport::HttpClient& http() noexcept { return *http_; }
 
-    /// Throws Failure (config) without a Runtime of the user: no thread would run the loop. Also
-    /// throws in a child process.
-    void require_runtime() const;
+    /// For `start_` functions. Throws Failure (config) if the callback is empty, in a child
+    /// process, or without a Runtime of the user, because no thread would run the loop.
+    template <class Signature>
+    void check_start(const Callback<Signature>& callback) const {
+        require_runtime();
+        refuse_if_empty(callback);
+    }
 
     /// Expires when the pending operations are dropped.
     std::weak_ptr<const void> alive() const { return alive_; }
@@ -65,6 +69,7 @@ public:
     Operation begin(Callback<void(Result<T>)> done, Start start);
 
 private:
+    void require_runtime() const;
     boost::asio::io_context& context() const;
     [[noreturn]] static void refuse(const char* message);
 

@@ -243,25 +243,25 @@ WritablePrimary Client::writable_primary(std::chrono::milliseconds timeout,
 
 Operation Client::start_writable_primary(std::chrono::milliseconds timeout, std::string_view scope,
                                          Callback<void(Result<WritablePrimary>)> done) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(done);
     return impl_->writable_primary(timeout, scope, std::move(done));
 }
 
 Operation Client::start_discover(std::chrono::milliseconds timeout,
                                  Callback<void(Result<Discovery>)> done) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(done);
     return impl_->discover(timeout, std::move(done));
 }
 
 Operation Client::start_status(std::chrono::milliseconds timeout,
                                Callback<void(Result<StatusReport>)> done) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(done);
     return impl_->status(timeout, std::move(done));
 }
 
 Operation Client::start_status(const Cluster& published, std::chrono::milliseconds timeout,
                                Callback<void(Result<StatusReport>)> done) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(done);
     return impl_->status(timeout, std::move(done), std::make_shared<const Cluster>(published));
 }
 

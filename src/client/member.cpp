@@ -94,7 +94,7 @@ Reply<typename Request::Data> Member::call(Request request, CallOptions options)
 template <class Request>
 Operation Member::start(Request request, CallOptions options,
                         Callback<void(Result<Reply<typename Request::Data>>)> done) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(done);
     return impl_->start(std::move(request), options, rest::typed<Request>(std::move(done)));
 }
 

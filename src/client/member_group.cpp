@@ -120,7 +120,7 @@ template <class Request>
 Operation MemberGroup::start_first_good(
     Request request, GroupOptions options,
     Callback<void(Result<GroupReply<typename Request::Data>>)> done) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(done);
     return impl_->start(std::move(request), options,
                         [this_group = impl_.get(),
                          done = std::move(done)](Result<Impl::Hedge::Answer> answer) mutable {

@@ -123,11 +123,13 @@ Selection Monitor::select(Selector selector, std::chrono::milliseconds wait) {
 Operation Monitor::start_select(Selector selector, std::chrono::milliseconds wait,
                                 Callback<void(Result<Selection>)> done) {
     refuse_if_inherited(impl_->owner());
+    refuse_if_empty(done);
     return impl_->add(std::move(selector), wait, user_callback(impl_->runtime(), std::move(done)));
 }
 
 Operation Monitor::start_events(Callback<void(const TopologyEvent&)> listener) {
     refuse_if_inherited(impl_->owner());
+    refuse_if_empty(listener);
     return impl_->add(user_callback(impl_->runtime(), std::move(listener)));
 }
 

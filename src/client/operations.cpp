@@ -198,37 +198,37 @@ Reply<RawRequest::Data> Operations::ask(const Origin& member, const RawRequest& 
 
 Operation Operations::start_prepare(std::string_view scope, Action action, std::optional<int> group,
                                     Callback<void(Result<OperationPlan>)> done) {
-    impl_->client.loop().require_runtime();
+    impl_->client.loop().check_start(done);
     return impl_->prepare(std::string(scope), std::move(action), group, std::move(done));
 }
 
 Operation Operations::start_execute(const OperationPlan& plan,
                                     Callback<void(Result<OperationResult>)> done) {
-    impl_->client.loop().require_runtime();
+    impl_->client.loop().check_start(done);
     return impl_->execute(plan, std::move(done));
 }
 
 Operation Operations::start_verify(const OperationPlan& plan, const OperationResult& result,
                                    milliseconds timeout, Callback<void(Result<Outcome>)> done) {
-    impl_->client.loop().require_runtime();
+    impl_->client.loop().check_start(done);
     return impl_->client.verify(plan, result, timeout, std::move(done));
 }
 
 Operation Operations::start_watch(const OperationPlan& plan,
                                   Callback<void(std::shared_ptr<const Cluster>)> on_change) {
-    impl_->client.loop().require_runtime();
+    impl_->client.loop().check_start(on_change);
     return impl_->client.watch(plan, std::move(on_change));
 }
 
 Operation Operations::start_change_leader(LeaderRequest request,
                                           Callback<void(Result<LeaderResult>)> done) {
-    impl_->client.loop().require_runtime();
+    impl_->client.loop().check_start(done);
     return impl_->client.change_leader(std::move(request), milliseconds(0), std::move(done));
 }
 
 Operation Operations::start_ask(const Origin& member, const RawRequest& request,
                                 Callback<void(Result<Reply<RawRequest::Data>>)> done) {
-    impl_->client.loop().require_runtime();
+    impl_->client.loop().check_start(done);
     return impl_->client.ask(member, request, milliseconds(0), std::move(done));
 }
 

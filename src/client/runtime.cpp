@@ -1,6 +1,7 @@
 #include "base/deadline_after.hpp"
 #include "client/inherited.hpp"
 #include "client/runtime_impl.hpp"
+#include "client/user_callback.hpp"
 
 #include <patroni/runtime.hpp>
 
@@ -92,6 +93,7 @@ void Runtime::stop() {
 
 void Runtime::post(Callback<void()> work) {
     refuse_if_inherited(impl_->owner());
+    refuse_if_empty(work);
     asio::post(impl_->context, [work = std::move(work)]() mutable { work(); });
 }
 

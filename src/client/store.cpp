@@ -261,7 +261,7 @@ Fleet Store::fleet(std::chrono::milliseconds timeout) {
 
 Operation Store::start_fleet(std::chrono::milliseconds timeout,
                              Callback<void(Result<Fleet>)> done) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(done);
     return impl_->fleet(timeout, std::move(done));
 }
 
@@ -283,25 +283,25 @@ StoreOutcome Store::remove_cluster(std::string_view scope, std::optional<int> gr
 Operation Store::start_remove_cluster(std::string_view scope, std::optional<int> group,
                                       std::chrono::milliseconds timeout,
                                       Callback<void(Result<StoreOutcome>)> done) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(done);
     return impl_->write(impl_->removal(scope, group), timeout, std::move(done));
 }
 
 Operation Store::start_clusters(std::string_view scope, std::chrono::milliseconds timeout,
                                 Callback<void(Result<std::vector<Cluster>>)> done) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(done);
     return impl_->clusters(std::string(scope), timeout, std::move(done));
 }
 
 Operation Store::start_watch(std::string_view scope, WatchOptions options,
                              Callback<void(const StoreEvent&)> on_event) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(on_event);
     return impl_->watch(scope, options, std::move(on_event));
 }
 
 Operation Store::start_write(StoreWrite write, std::chrono::milliseconds timeout,
                              Callback<void(Result<StoreOutcome>)> done) {
-    impl_->loop().require_runtime();
+    impl_->loop().check_start(done);
     impl_->check(write);
     return impl_->write(std::move(write), timeout, std::move(done));
 }

@@ -151,8 +151,9 @@ public:
     template <class Task, class Report = typename Task::Report>
     Operation start(Task task, RunOptions options, Callback<void(Result<Report>)> done) {
         refuse_if_inherited(owner_);
-        if (runtime_ == nullptr || !done) {
-            maintenance::refuse_task("start needs a callback, and an object on a Runtime");
+        refuse_if_empty(done);
+        if (runtime_ == nullptr) {
+            maintenance::refuse_task("start needs an object that was created on a Runtime");
         }
         struct State : maintenance::TaskThread {
             using TaskThread::TaskThread;

@@ -2,10 +2,12 @@
 #include <patroni/client.hpp>
 #include <patroni/member.hpp>
 #include <patroni/monitor.hpp>
+#include <patroni/operations.hpp>
 #include <patroni/runtime.hpp>
 #include <patroni/simulator.hpp>
 #include <patroni/store.hpp>
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <csignal>
@@ -57,6 +59,29 @@ TEST(LongestTimeout, MeansNoLimit) {
     EXPECT_EQ(Client(seeds).status(k_limit).clusters.at(0).verdict, Verdict::ok);
     EXPECT_EQ(Store(seeds).clusters("batman", k_limit).size(), 1U);
     EXPECT_EQ(Member(sim.api("pg1").text()).call(GetStatus{}, {.timeout = k_limit}).status, 200);
+}
+
+TEST(EmptyCallback, IsRefusedAtTheCall) {
+    const auto is_refused = ::testing::Throws<Failure>(
+        ::testing::Property(&Failure::error, ::testing::Field(&Error::kind, ErrorKind::config)));
+    const Seeds seeds = Seeds::etcd3("127.0.0.1:1").value();
+    const std::chrono::seconds timeout(1);
+    Runtime runtime;
+    Client client(runtime, seeds);
+    Store store(runtime, seeds);
+    Member member(runtime, seeds.endpoints.at(0));
+    Operations operations(runtime, seeds);
+    Monitor monitor(runtime, seeds);
+    void (*no_function)() = nullptr;
+    EXPECT_THAT([&] { runtime.post(no_function); }, is_refused);
+    EXPECT_THAT([&] { runtime.post(std::function<void()>()); }, is_refused);
+    EXPECT_THAT([&] { client.start_status(timeout, nullptr); }, is_refused);
+    EXPECT_THAT([&] { store.start_fleet(timeout, nullptr); }, is_refused);
+    EXPECT_THAT([&] { store.start_watch("demo", {}, nullptr); }, is_refused);
+    EXPECT_THAT([&] { member.start(GetStatus{}, {}, nullptr); }, is_refused);
+    EXPECT_THAT([&] { operations.start_prepare("demo", SetPause{}, {}, nullptr); }, is_refused);
+    EXPECT_THAT([&] { monitor.start_select({}, timeout, nullptr); }, is_refused);
+    EXPECT_THAT([&] { monitor.start_events(nullptr); }, is_refused);
 }
 
 }  // namespace
