@@ -58,6 +58,9 @@ struct ClientOptions {
 /// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
 class Client {
 public:
+    /// A timeout of zero also selects it.
+    static constexpr std::chrono::milliseconds default_timeout{2500};
+
     /// `source` is the REST URL of one member ("http://10.0.0.1:8008") or the URL of the DCS
     /// ("etcd3://10.0.0.1"); see `Seeds::from_url`. Throws Failure (config) if it is invalid.
     explicit Client(std::string_view source, ClientOptions options = {});
@@ -72,7 +75,7 @@ public:
     /// `GET /cluster` of one member. Throws Failure if the source cannot be read. Its kind is
     /// resolve, connect_refused, unreachable, timeout, reset, tls, protocol, decode, unauthorized,
     /// not_found, unsupported, limit or config.
-    Discovery discover(std::chrono::milliseconds timeout = std::chrono::milliseconds(2500));
+    Discovery discover(std::chrono::milliseconds timeout = default_timeout);
 
     /// Finds the members, queries all of them in parallel, and rates each cluster. Each member gets
     /// `GET /patroni`. A member that does not respond has a row with its error. If the source does
@@ -82,7 +85,7 @@ public:
     /// Without a DCS, one member also gets `GET /cluster`, unless the members have lost their DCS.
     /// Later calls reuse that response until a member reports a change, for less than a minute. So
     /// a new setting or a scheduled switchover can appear that much later.
-    StatusReport status(std::chrono::milliseconds timeout = std::chrono::milliseconds(2500));
+    StatusReport status(std::chrono::milliseconds timeout = default_timeout);
 
     /// Returns how long a program that repeats `status` should wait before the next call, so that
     /// it stays within the request budget of docs/load.md. It can be called on any thread.

@@ -48,7 +48,7 @@ struct Progress {
 };
 
 struct RunOptions {
-    /// The limit for the whole task. nullopt: five minutes for each change and each wait.
+    /// The limit for the whole task. nullopt or 0: five minutes for each change and each wait.
     std::optional<std::chrono::milliseconds> timeout = std::nullopt;
     /// Plans and checks everything, but changes nothing.
     bool dry_run = false;

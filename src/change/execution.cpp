@@ -1,5 +1,6 @@
 #include "change/execution.hpp"
 
+#include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "change/change_leader.hpp"
@@ -147,7 +148,7 @@ private:
     }
 
     transport::SteadyTime deadline(milliseconds fallback) const {
-        return steady_clock::now() + (member_timeout_.count() > 0 ? member_timeout_ : fallback);
+        return deadline_after(or_default(member_timeout_, fallback));
     }
 
     const Capability& leader_call() const {

@@ -81,8 +81,11 @@ ChangeClient::ChangeClient(Runtime* runtime, Seeds seeds, OperationsOptions opti
     : loop_(runtime, {.trace = options.member.trace}),
       seeds_(std::move(seeds)),
       options_(std::move(options)) {
+    const OperationsOptions defaults;
+    options_.store_timeout = or_default(options_.store_timeout, defaults.store_timeout);
     access_.tls = std::make_shared<const TlsSettings>(options_.member.tls);
-    access_.deadlines.connect = options_.connect_timeout;
+    access_.deadlines.connect =
+        std::min(or_default(options_.connect_timeout, defaults.connect_timeout), k_longest_timeout);
     access_.credentials = {options_.member.user, options_.member.password,
                            options_.member.authenticate_reads};
     access_.retry = {.more_attempts = options_.more_attempts,
@@ -170,8 +173,7 @@ Operation ChangeClient::watch(const OperationPlan& plan,
 Operation ChangeClient::change_leader(LeaderRequest request, milliseconds timeout,
                                       Callback<void(Result<LeaderResult>)> done) {
     use_scope_of_seeds(request.scope);
-    leader_change_deadline_ =
-        timeout.count() > 0 ? deadline_after(timeout) : steady_clock::time_point::max();
+    leader_change_deadline_ = deadline_after(or_default(timeout, k_longest_timeout));
     const auto deadline = deadline_of("POST", "/" + std::string(to_string(request.kind)),
                                       std::min(timeout, k_longest_timeout) * 3 / 4);
     return loop_.begin<LeaderResult>(
@@ -223,13 +225,13 @@ transport::SteadyTime ChangeClient::deadline_of(std::string_view method, std::st
     if (timeout.count() <= 0) {
         timeout = options_.member_timeout;
     }
-    return deadline_after(timeout.count() > 0 ? timeout : timeout_of(method, target));
+    return deadline_after(or_default(timeout, timeout_of(method, target)));
 }
 
 milliseconds ChangeClient::store_timeout() const {
     const auto left =
         std::chrono::ceil<milliseconds>(leader_change_deadline_ - steady_clock::now());
-    return std::clamp(left, milliseconds(1), options_.store_timeout);
+    return std::min(std::max(left, milliseconds(1)), options_.store_timeout);
 }
 
 void ChangeClient::make_store() {

@@ -20,6 +20,8 @@
 
 namespace patroni {
 
+constexpr std::chrono::seconds k_primary_timeout{10};
+
 class [[gnu::visibility("hidden")]] Client::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, ClientOptions options)
@@ -87,13 +89,14 @@ public:
                 return find_writable_primary(
                     {[this](std::chrono::milliseconds limit,
                             Callback<void(Result<StatusReport>)> on_report) {
-                         return status(limit, std::move(on_report));
+                         return status(std::max(limit, std::chrono::milliseconds(1)),
+                                       std::move(on_report));
                      },
                      [this](std::chrono::milliseconds delay, Callback<void()> on_timer) {
                          return loop_.http().wait(delay, std::move(on_timer));
                      },
                      [this] { return status_delay(); }},
-                    scope, timeout, std::move(next));
+                    scope, or_default(timeout, k_primary_timeout), std::move(next));
             });
     }
 
@@ -150,7 +153,8 @@ private:
     template <class T, class Start>
     Operation start(std::chrono::milliseconds timeout, Callback<void(Result<T>)> done,
                     const Start& start_request) {
-        discovery::Request request{seeds_, member_tls_, deadline_after(timeout)};
+        discovery::Request request{seeds_, member_tls_,
+                                   deadline_after(or_default(timeout, default_timeout))};
         return loop_.begin<T>(std::move(done), [this, request = std::move(request), start_request](
                                                    Callback<void(Result<T>)> next) mutable {
             const auto begun = std::chrono::steady_clock::now();

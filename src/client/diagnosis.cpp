@@ -197,7 +197,7 @@ Result<std::vector<EndpointDiagnosis>> diagnose_endpoints(const Seeds& seeds,
         error.message = "seeds of kind " + std::string(to_string(seeds.kind)) + " name no DCS";
         return error;
     }
-    const auto deadline = deadline_after(options.timeout);
+    const auto deadline = deadline_after(or_default(options.timeout, DiagnosisOptions().timeout));
     boost::asio::io_context loop(1);
     transport::HttpClient::Options transport_options;
     transport_options.trace = std::move(options.trace);

@@ -1,3 +1,4 @@
+#include "base/deadline_after.hpp"
 #include "base/host.hpp"
 #include "base/text.hpp"
 #include "client/quorum_rules.hpp"
@@ -40,7 +41,8 @@ class EtcdSurvey {
 public:
     EtcdSurvey(const Seeds& seeds, DiagnosisOptions options)
         : seeds_(seeds),
-          timeout_(std::min<std::chrono::milliseconds>(options.timeout, std::chrono::hours(1))),
+          timeout_(std::min<std::chrono::milliseconds>(
+              or_default(options.timeout, DiagnosisOptions().timeout), std::chrono::hours(1))),
           http_(loop_, {.trace = std::move(options.trace)}) {}
 
     QuorumForecast run(const std::vector<std::string>& host_names) {

@@ -89,7 +89,7 @@ public:
 
     Operation read(std::string prefix, std::chrono::milliseconds timeout,
                    Callback<void(Result<dcs::Snapshot>)> done) {
-        const auto deadline = deadline_after(timeout);
+        const auto deadline = deadline_after(or_default(timeout, default_timeout));
         return loop_.begin<dcs::Snapshot>(
             std::move(done), [this, prefix = std::move(prefix),
                               deadline](Callback<void(Result<dcs::Snapshot>)> next) {
@@ -104,7 +104,7 @@ public:
             Fleet fleet;
             discovery::FleetReader::Found add;
         };
-        const auto deadline = deadline_after(timeout);
+        const auto deadline = deadline_after(or_default(timeout, default_timeout));
         return loop_.begin<Fleet>(
             std::move(done), [this, deadline](Callback<void(Result<Fleet>)> next) {
                 auto all = std::make_shared<Collected>(
@@ -137,7 +137,7 @@ public:
         if (!is_writable_) {
             refuse("this Store is read-only: set StoreOptions::writable");
         }
-        const auto deadline = deadline_after(timeout);
+        const auto deadline = deadline_after(or_default(timeout, default_timeout));
         return loop_.begin<StoreOutcome>(
             std::move(done), [this, write = std::move(write),
                               deadline](Callback<void(Result<StoreOutcome>)> next) mutable {

@@ -94,7 +94,8 @@ Result<void> Changer::check_members(OperationPlan& plan) {
         const bool has_slow_requests =
             plan.leader_request || (!plan.one_is_enough && !plan.requests.empty());
         if (has_slow_requests) {
-            options.status_timeout = std::min(options.status_timeout, *timeout / 4);
+            options.status_timeout =
+                std::clamp(*timeout / 4, milliseconds(1), options.status_timeout);
         }
         options.reconnect_time =
             std::min(options.reconnect_time, loop().time_left() - options.status_timeout);

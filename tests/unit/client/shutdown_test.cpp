@@ -1,5 +1,9 @@
 // What a program needs to start and end cleanly around the library.
+#include "support/idle_clock.hpp"
+
 #include <patroni/client.hpp>
+#include <patroni/diagnosis.hpp>
+#include <patroni/maintenance.hpp>
 #include <patroni/member.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/operations.hpp>
@@ -51,15 +55,28 @@ TEST(ThreadOfAMonitor, BlocksSignals) {
     EXPECT_EQ(sigismember(&blocked, SIGTERM), 1);
 }
 
-TEST(LongestTimeout, MeansNoLimit) {
-    constexpr auto k_limit = std::chrono::milliseconds::max();
+class SpecialTimeout : public ::testing::TestWithParam<std::chrono::milliseconds> {};
+
+TEST_P(SpecialTimeout, DoesNotEndACall) {
+    const IdleClock idle_clock;
+    const auto timeout = GetParam();
     Simulator sim;
     sim.add_cluster({});
     const Seeds seeds = Seeds::etcd3(sim.etcd().text(), "batman").value();
-    EXPECT_EQ(Client(seeds).status(k_limit).clusters.at(0).verdict, Verdict::ok);
-    EXPECT_EQ(Store(seeds).clusters("batman", k_limit).size(), 1U);
-    EXPECT_EQ(Member(sim.api("pg1").text()).call(GetStatus{}, {.timeout = k_limit}).status, 200);
+    EXPECT_EQ(Client(seeds).status(timeout).clusters.at(0).verdict, Verdict::ok);
+    EXPECT_EQ(Store(seeds).clusters("batman", timeout).size(), 1U);
+    EXPECT_EQ(Member(sim.api("pg1").text()).call(GetStatus{}, {.timeout = timeout}).status, 200);
+    EXPECT_FALSE(diagnose_endpoints(seeds, {.timeout = timeout}).value().at(0).error);
+    Operations operations(
+        seeds, {.store_timeout = timeout, .member_timeout = timeout, .connect_timeout = timeout});
+    const OperationPlan plan = operations.prepare("batman", ReloadMembers{});
+    EXPECT_TRUE(operations.execute(plan).outcome.as_asked());
+    EXPECT_EQ(Maintenance(seeds).run(WaitFor{}, {.timeout = timeout}).primary, "pg1");
 }
+
+INSTANTIATE_TEST_SUITE_P(ZeroAndLongest, SpecialTimeout,
+                         ::testing::Values(std::chrono::milliseconds(0),
+                                           std::chrono::milliseconds::max()));
 
 TEST(EmptyCallback, IsRefusedAtTheCall) {
     const auto is_refused = ::testing::Throws<Failure>(
