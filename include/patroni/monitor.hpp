@@ -13,6 +13,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <stop_token>
 #include <string_view>
 
 namespace [[gnu::visibility("default")]] patroni {
@@ -94,12 +95,15 @@ public:
     /// - `timeout`, with the reason for each member;
     /// - `unsupported` if waiting cannot help, for example for the primary of a standby cluster;
     /// - `config` if the scope is missing or no cluster can be watched;
+    /// - `cancelled` after `close`;
     /// - the error of the source if it has never responded.
     ///
     /// Do not call it from a callback. On a Runtime, another thread must be running the loop.
     /// Otherwise it would deadlock.
     Selection select(Selector selector = {},
                      std::chrono::milliseconds wait = std::chrono::seconds(30));
+    /// Like the other `select`, but also throws Failure (cancelled) when a stop is requested.
+    Selection select(Selector selector, std::chrono::milliseconds wait, std::stop_token stop);
 
     /// Asynchronous version of `select`. The callback is called once.
     Operation start_select(Selector selector, std::chrono::milliseconds wait,
@@ -108,6 +112,11 @@ public:
     /// Calls `told` with `current` for each cluster, then with every change in the order of the
     /// DCS, until the operation is cancelled.
     Operation start_events(Callback<void(const TopologyEvent&)> told);
+
+    /// Ends all waiting and future selections with the error `cancelled`. Call it before you join
+    /// threads that may be in `select`. The monitor keeps watching until it is destroyed, so a
+    /// PoolGuard still protects the connections that are in use. No effect in a child process.
+    void close();
 
 private:
     friend class PoolGuard;

@@ -325,8 +325,7 @@ int ClusterWatcher::add(Listener listener) {
 
 void ClusterWatcher::remove(int number) {
     listeners_.erase(number);
-    end_selection(number,
-                  Error{.kind = ErrorKind::cancelled, .message = "the selection was cancelled"});
+    end_selection(number, selection_cancelled());
 }
 
 void ClusterWatcher::notify_listeners(const TopologyEvent& event) {

@@ -21,6 +21,13 @@
 
 namespace patroni {
 
+inline Error monitor_closed() {
+    return Error{.kind = ErrorKind::cancelled, .message = "the Monitor was closed"};
+}
+inline Error selection_cancelled() {
+    return Error{.kind = ErrorKind::cancelled, .message = "the selection was cancelled"};
+}
+
 /// The work of a Monitor on its event loop: watches the DCS, polls the members while no DCS
 /// responds, and keeps a LiveCluster for each cluster. Callbacks may call any function, even
 /// `stop`.
@@ -42,6 +49,8 @@ public:
     int add(Listener listener);
     int add(Selector selector, std::chrono::milliseconds timeout, SelectionCallback done);
     void remove(int number);
+    /// Ends the pending selections, and all later ones.
+    void refuse_selections();
 
     /// Errors of a program's own connections to PostgreSQL; see PoolGuard.
     void report_refused(const Selector& pool, const HostPort& postgres, ErrorKind kind);
@@ -183,6 +192,7 @@ private:
     /// The cluster of selections without a scope. It stays when another cluster appears.
     std::string default_scope_;
 
+    bool refuses_selections_ = false;
     int last_number_ = 0;
     std::map<int, std::shared_ptr<Listener>> listeners_;
     std::map<int, PendingSelection> selections_;

@@ -37,6 +37,11 @@ int ClusterWatcher::add(Selector selector, milliseconds timeout, SelectionCallba
     return number;
 }
 
+void ClusterWatcher::refuse_selections() {
+    refuses_selections_ = true;
+    retry_selections();
+}
+
 void ClusterWatcher::try_selection(int number) {
     const auto found = selections_.find(number);
     if (found == selections_.end() || is_stopped_) {
@@ -77,6 +82,9 @@ void ClusterWatcher::retry_selections() {
 
 /// Returns nullopt if no member matches yet.
 std::optional<Result<Selection>> ClusterWatcher::select(const Selector& selector) {
+    if (refuses_selections_) {
+        return monitor_closed();
+    }
     if (watch_error_) {
         return *watch_error_;
     }

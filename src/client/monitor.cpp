@@ -1,9 +1,8 @@
 #include "base/start_thread.hpp"
+#include "client/blocked_selection.hpp"
 #include "client/monitor_impl.hpp"
 #include "client/shared_store.hpp"
 #include "dcs/find_endpoints.hpp"
-
-#include <future>
 
 namespace patroni {
 namespace {
@@ -42,6 +41,7 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
 }
 
 Monitor::Impl::~Impl() {
+    closed_.request_stop();
     if (thread_.joinable()) {
         // Posted, so that the selections that were started before are ended too.
         runtime_.post([this] { runtime_.stop(); });
@@ -51,6 +51,11 @@ Monitor::Impl::~Impl() {
         own_->impl().on_discarded_exception = nullptr;  // It uses `loop_`, which ends first.
     }
     watcher_->stop();
+}
+
+void Monitor::Impl::close() {
+    closed_.request_stop();
+    post([](ClusterWatcher& watcher) { watcher.refuse_selections(); });
 }
 
 /// The watcher assigns the number on the loop, after the Operation was returned.
@@ -101,23 +106,27 @@ std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
 }
 
 Selection Monitor::select(Selector selector, std::chrono::milliseconds wait) {
+    return select(std::move(selector), wait, std::stop_token());
+}
+
+Selection Monitor::select(Selector selector, std::chrono::milliseconds wait, std::stop_token stop) {
     refuse_if_inherited(impl_->owner());
     if (impl_->running_in_this_thread()) {
         throw Failure(Error{.kind = ErrorKind::config,
                             .message = "Monitor::select cannot wait in a callback: use "
                                        "start_select"});
     }
-    std::promise<Result<Selection>> promise;
-    auto selected = promise.get_future();
-    start_select(std::move(selector), wait,
-                 [promise = std::move(promise)](Result<Selection> result) mutable {
-                     promise.set_value(std::move(result));
-                 });
-    try {
-        return selected.get().value();
-    } catch (const std::future_error&) {  // The monitor has destroyed the promise.
-        throw Failure(Error{.kind = ErrorKind::cancelled, .message = "the Monitor was destroyed"});
-    }
+    const auto blocked = std::make_shared<BlockedSelection>();
+    const std::stop_callback on_close(impl_->closed(), [&] { blocked->end(monitor_closed()); });
+    // The monitor can be destroyed from here on.
+    Operation selection =
+        start_select(std::move(selector), wait,
+                     [blocked](Result<Selection> result) { blocked->end(std::move(result)); });
+    const std::stop_callback on_stop(std::move(stop), [&] {
+        blocked->end(selection_cancelled());
+        selection.cancel();
+    });
+    return blocked->wait().value();
 }
 
 Operation Monitor::start_select(Selector selector, std::chrono::milliseconds wait,
@@ -131,6 +140,12 @@ Operation Monitor::start_events(Callback<void(const TopologyEvent&)> listener) {
     refuse_if_inherited(impl_->owner());
     refuse_if_empty(listener);
     return impl_->add(user_callback(impl_->runtime(), std::move(listener)));
+}
+
+void Monitor::close() {
+    if (!impl_->owner().is_inherited()) {
+        impl_->close();
+    }
 }
 
 }  // namespace patroni

@@ -6,6 +6,7 @@
 #include <patroni/monitor.hpp>
 
 #include <memory>
+#include <stop_token>
 #include <thread>
 #include <utility>
 
@@ -22,6 +23,11 @@ public:
     const OwningProcess& owner() const noexcept { return loop_.owner(); }
     ClusterWatcher& watcher() const noexcept { return *watcher_; }
     bool running_in_this_thread() const noexcept { return runtime_.running_in_this_thread(); }
+
+    /// Thread-safe.
+    void close();
+    /// Ends blocked selections without the loop, which may not be running.
+    std::stop_token closed() const noexcept { return closed_.get_token(); }
 
     /// Calls `function(watcher)` on the loop, unless the monitor ends before. Thread-safe.
     template <class Function>
@@ -43,6 +49,7 @@ private:
     CallLoop loop_;
     std::unique_ptr<dcs::Backend> store_;  ///< nullptr if the seeds name members.
     std::shared_ptr<ClusterWatcher> watcher_;
+    std::stop_source closed_;
     std::thread thread_;
 };
 

@@ -1,5 +1,7 @@
 #include "postgres/connection.hpp"
 
+#include "base/start_thread.hpp"
+
 #include <algorithm>
 #include <condition_variable>
 #include <cstdlib>
@@ -47,30 +49,46 @@ std::string exceeded_limit(int socket, Clock::time_point deadline) {
 class Watchdog {
 public:
     Watchdog(int socket, Clock::time_point deadline)
-        : thread_([this, socket, deadline](const std::stop_token& stop) {
-              constexpr std::chrono::milliseconds k_pause{10};
-              std::unique_lock lock(mutex_);
-              while (exceeded_.empty() &&
-                     !ended_.wait_for(lock, stop, k_pause, [&] { return stop.stop_requested(); })) {
-                  exceeded_ = exceeded_limit(socket, deadline);
-              }
-              if (!exceeded_.empty()) {
-                  ::shutdown(socket, SHUT_RDWR);
-              }
-          }) {}
+        : thread_(start_thread([this, socket, deadline] { watch(socket, deadline); })) {}
+    ~Watchdog() { stop(); }
+    Watchdog(const Watchdog&) = delete;
+    Watchdog& operator=(const Watchdog&) = delete;
 
     /// Returns the exceeded limit, or an empty text.
     std::string end() {
-        thread_.request_stop();
-        thread_.join();
+        stop();
         return exceeded_;
     }
 
 private:
+    void watch(int socket, Clock::time_point deadline) {
+        constexpr std::chrono::milliseconds k_pause{10};
+        std::unique_lock lock(mutex_);
+        while (exceeded_.empty() &&
+               !stopped_.wait_for(lock, k_pause, [&] { return is_stopped_; })) {
+            exceeded_ = exceeded_limit(socket, deadline);
+        }
+        if (!exceeded_.empty()) {
+            ::shutdown(socket, SHUT_RDWR);
+        }
+    }
+
+    void stop() {
+        {
+            const std::lock_guard lock(mutex_);
+            is_stopped_ = true;
+        }
+        stopped_.notify_one();
+        if (thread_.joinable()) {
+            thread_.join();
+        }
+    }
+
     std::mutex mutex_;
-    std::condition_variable_any ended_;
+    std::condition_variable stopped_;
+    bool is_stopped_ = false;
     std::string exceeded_;
-    std::jthread thread_;
+    std::thread thread_;
 };
 
 /// libpq's own function prints notices to standard error.

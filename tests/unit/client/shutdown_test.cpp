@@ -7,6 +7,7 @@
 #include <patroni/member.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/operations.hpp>
+#include <patroni/pool_guard.hpp>
 #include <patroni/runtime.hpp>
 #include <patroni/simulator.hpp>
 #include <patroni/store.hpp>
@@ -16,6 +17,7 @@
 
 #include <csignal>
 #include <future>
+#include <stop_token>
 
 namespace patroni::testing {
 namespace {
@@ -53,6 +55,64 @@ TEST(ThreadOfAMonitor, BlocksSignals) {
     });
     const sigset_t blocked = mask.get_future().get();
     EXPECT_EQ(sigismember(&blocked, SIGTERM), 1);
+}
+
+class WaitingSelection : public ::testing::Test {
+protected:
+    static constexpr auto k_forever = std::chrono::milliseconds::max();
+
+    /// Returns the kind of its error.
+    static std::future<ErrorKind> select(Monitor& monitor, const std::stop_token& stop = {}) {
+        return std::async(std::launch::async, [&monitor, stop] {
+            try {
+                monitor.select({}, k_forever, stop);
+            } catch (const Failure& failure) {
+                return failure.error().kind;
+            }
+            return ErrorKind::internal;
+        });
+    }
+
+    Seeds seeds_ = Seeds::etcd3("127.0.0.1:1").value();
+};
+
+TEST_F(WaitingSelection, EndsWhenTheMonitorIsClosed) {
+    Monitor monitor(seeds_);
+    auto blocked = select(monitor);
+    std::promise<ErrorKind> started;
+    monitor.start_select({}, k_forever, [&](const Result<Selection>& result) {
+        started.set_value(result.error().kind);
+    });
+    monitor.close();
+    EXPECT_EQ(blocked.get(), ErrorKind::cancelled);
+    EXPECT_EQ(started.get_future().get(), ErrorKind::cancelled);
+    EXPECT_EQ(select(monitor).get(), ErrorKind::cancelled) << "later ones too";
+}
+
+TEST_F(WaitingSelection, EndsEvenIfTheLoopIsNotRunning) {
+    Runtime runtime;
+    Monitor monitor(runtime, seeds_);
+    std::stop_source stop;
+    auto stopped = select(monitor, stop.get_token());
+    auto closed = select(monitor);
+    stop.request_stop();
+    EXPECT_EQ(stopped.get(), ErrorKind::cancelled);
+    EXPECT_EQ(closed.wait_for(std::chrono::seconds(0)), std::future_status::timeout);
+    monitor.close();
+    EXPECT_EQ(closed.get(), ErrorKind::cancelled);
+}
+
+TEST(ClosedMonitor, StillMakesConnectionsStale) {
+    Simulator sim;
+    sim.add_cluster({});
+    Monitor monitor(Seeds::etcd3(sim.etcd().text(), "batman").value());
+    std::promise<PoolClear> cleared;
+    PoolGuard guard(monitor, {});
+    guard.on_clear([&](const PoolClear& clear) { cleared.set_value(clear); });
+    const Selection primary = monitor.select();
+    monitor.close();
+    sim.promote("pg2");
+    EXPECT_EQ(cleared.get_future().get().endpoint, primary.postgres);
 }
 
 class SpecialTimeout : public ::testing::TestWithParam<std::chrono::milliseconds> {};
