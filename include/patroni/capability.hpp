@@ -1,5 +1,6 @@
 #pragma once
 
+#include <patroni/printing.hpp>
 #include <patroni/version.hpp>
 
 #include <chrono>

@@ -83,6 +83,8 @@ struct QuorumForecast {
     std::string message = {};
 };
 
+std::string_view to_string(QuorumForecast::State state) noexcept;
+
 /// Finds out whether the DCS keeps its quorum while a host is down, like `patctl drain`.
 /// `host_names` are the names and IP addresses of that one host.
 ///

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <patroni/printing.hpp>
+
 #include <string>
 #include <string_view>
 #include <vector>

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <patroni/printing.hpp>
+
 #include <compare>
 #include <cstdint>
 #include <optional>

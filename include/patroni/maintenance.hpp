@@ -15,6 +15,7 @@
 #include <optional>
 #include <stop_token>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace [[gnu::visibility("default")]] patroni {
@@ -46,6 +47,8 @@ struct Progress {
     std::string member = {};
     std::optional<ChangeReport> step = {};
 };
+
+std::string_view to_string(Progress::Kind kind) noexcept;
 
 struct RunOptions {
     /// The limit for the whole task. nullopt or 0: five minutes for each change and each wait.

@@ -11,6 +11,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace [[gnu::visibility("default")]] patroni {
@@ -143,6 +144,8 @@ struct WaitFor {
     std::string member_state = {};
     std::string cluster = {};
 };
+
+std::string_view to_string(WaitFor::State state) noexcept;
 
 /// Returns the best streaming candidate for a switchover. It waits up to 15 s for replicas that
 /// are reconnecting. Without a candidate, there is an Error of kind `conflict` with the reasons.

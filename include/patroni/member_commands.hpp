@@ -9,6 +9,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace [[gnu::visibility("default")]] patroni {
 
@@ -57,6 +58,8 @@ struct Restart {
     /// How long PostgreSQL may take to start (Patroni >= 1.2); nullopt: `primary_start_timeout`.
     std::optional<std::chrono::seconds> timeout = std::nullopt;
 };
+
+std::string_view to_string(Restart::Role role) noexcept;
 
 /// `DELETE /restart` (Patroni >= 1.1): cancels the scheduled restart. Safe to repeat.
 struct CancelRestart {
@@ -122,6 +125,8 @@ struct NotifyCoordinator {
     /// Uses `/mpp` instead of `/citus`.
     bool mpp = false;
 };
+
+std::string_view to_string(NotifyCoordinator::Event event) noexcept;
 
 /// `POST /sigterm` (Patroni >= 2.1.5): every server responds, but it only stops Patroni in its own
 /// tests on Windows.

@@ -74,6 +74,8 @@ enum class HealthCheck {
     health,            ///< >= 1.6.0; PostgreSQL is running.
 };
 
+std::string_view to_string(HealthCheck check) noexcept;
+
 /// The path, such as "/read-only-sync".
 std::string_view path_of(HealthCheck check) noexcept;
 
@@ -101,6 +103,8 @@ struct CheckHealth {
     };
 };
 
+std::string_view to_string(CheckHealth::Method method) noexcept;
+
 /// `GET /liveness` (Patroni >= 2.0.0): true if Patroni's HA loop is running. A supervisor such as
 /// Kubernetes restarts Patroni otherwise. Always true before 2.1.5.
 struct CheckLiveness {
@@ -121,6 +125,8 @@ struct CheckReadiness {
 
     using Data = CheckLiveness::Data;
 };
+
+std::string_view to_string(CheckReadiness::Mode mode) noexcept;
 
 /// Any request, for calls without a struct or to get the original response. The Reply has its
 /// status, headers and body. An HTTP error status is not an Error. The member's version is not

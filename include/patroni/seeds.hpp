@@ -139,6 +139,8 @@ struct Seeds {
     static Result<Seeds> members(std::string_view list);
 };
 
+std::string_view to_string(Seeds::Registry registry) noexcept;
+
 /// "registrator", "etcd2", "etcd3", "consul", "zookeeper", "kubernetes", "api", "members".
 std::string_view to_string(Seeds::Kind kind) noexcept;
 

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 namespace [[gnu::visibility("default")]] patroni {
@@ -43,6 +44,8 @@ struct StoreWrite {
         return {Kind::remove, std::move(key), {}, revision};
     }
 };
+
+std::string_view to_string(StoreWrite::Kind kind) noexcept;
 
 /// The result of one write to the DCS.
 ///

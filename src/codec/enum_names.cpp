@@ -3,12 +3,15 @@
 #include <patroni/diagnosis.hpp>
 #include <patroni/finding.hpp>
 #include <patroni/leader_change.hpp>
+#include <patroni/maintenance_tasks.hpp>
+#include <patroni/member_commands.hpp>
 #include <patroni/member_queries.hpp>
 #include <patroni/member_status.hpp>
 #include <patroni/outcome.hpp>
 #include <patroni/seeds.hpp>
 #include <patroni/status.hpp>
 #include <patroni/store_watch.hpp>
+#include <patroni/store_write.hpp>
 #include <patroni/topology.hpp>
 
 #include <array>
@@ -137,6 +140,48 @@ std::string_view to_string(Finding::Kind kind) noexcept {
 
 std::string_view to_string(Finding::Severity severity) noexcept {
     return name_of<Finding::Severity::refusal>(severity, {"note", "warning", "doubt", "refusal"});
+}
+
+std::string_view to_string(QuorumForecast::State state) noexcept {
+    return name_of<QuorumForecast::State::unknown>(state,
+                                                   {"unaffected", "kept", "lost", "unknown"});
+}
+
+std::string_view to_string(WaitFor::State state) noexcept {
+    return name_of<WaitFor::State::member_state>(
+        state, {"primary", "healthy", "config_applied", "member_state"});
+}
+
+std::string_view to_string(Restart::Role role) noexcept {
+    return name_of<Restart::Role::replica>(role, {"primary", "standby_leader", "replica"});
+}
+
+std::string_view to_string(NotifyCoordinator::Event event) noexcept {
+    return name_of<NotifyCoordinator::Event::after_promote>(
+        event, {"before_demote", "before_promote", "after_promote"});
+}
+
+std::string_view to_string(HealthCheck check) noexcept {
+    return name_of<HealthCheck::health>(
+        check, {"primary", "leader", "standby_leader", "replica", "read_write", "read_only",
+                "read_only_sync", "read_only_quorum", "sync", "async", "quorum", "health"});
+}
+
+std::string_view to_string(CheckHealth::Method method) noexcept {
+    return name_of<CheckHealth::Method::options>(method, {"get", "head", "options"});
+}
+
+std::string_view to_string(CheckReadiness::Mode mode) noexcept {
+    return name_of<CheckReadiness::Mode::write>(mode, {"apply", "write"});
+}
+
+std::string_view to_string(Seeds::Registry registry) noexcept {
+    return name_of<Seeds::Registry::consul_catalog>(registry,
+                                                    {"etcd2", "consul_kv", "consul_catalog"});
+}
+
+std::string_view to_string(StoreWrite::Kind kind) noexcept {
+    return name_of<StoreWrite::Kind::remove_prefix>(kind, {"put", "remove", "remove_prefix"});
 }
 
 // Patroni 4.0 replaced `master` by `primary`. `GET /cluster` calls it `leader`.

@@ -11,6 +11,7 @@
 
 #include <patroni/maintenance.hpp>
 
+#include <array>
 #include <exception>
 #include <set>
 #include <thread>
@@ -133,6 +134,11 @@ private:
 
 }  // namespace
 }  // namespace maintenance
+
+std::string_view to_string(Progress::Kind kind) noexcept {
+    constexpr std::array<std::string_view, 4> k_names{"state", "skipped", "step", "refused"};
+    return k_names[static_cast<std::size_t>(kind)];
+}
 
 class [[gnu::visibility("hidden")]] Maintenance::Impl {
 public:
