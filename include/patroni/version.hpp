@@ -5,6 +5,14 @@
 #include <string>
 #include <string_view>
 
+/// The release of these headers, for `#if`. scripts/release sets the three numbers.
+#define LIBPATRONI_VERSION_MAJOR 0
+#define LIBPATRONI_VERSION_MINOR 1
+#define LIBPATRONI_VERSION_PATCH 0
+/// One number for comparisons: 10203 is release 1.2.3.
+#define LIBPATRONI_VERSION \
+    (LIBPATRONI_VERSION_MAJOR * 10000 + LIBPATRONI_VERSION_MINOR * 100 + LIBPATRONI_VERSION_PATCH)
+
 namespace [[gnu::visibility("default")]] patroni {
 
 /// A version of Patroni, for comparisons such as `status.version >= patroni::Version{3, 0, 4}`.

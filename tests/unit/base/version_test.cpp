@@ -1,3 +1,5 @@
+#include "base/build_version.hpp"
+
 #include <patroni/version.hpp>
 
 #include <gtest/gtest.h>
@@ -28,6 +30,11 @@ TEST(Version, OrdersByNumberNotByText) {
     EXPECT_LT(*Version::parse("0.90"), *Version::parse("1.0"));
     EXPECT_LT(*Version::parse("3.3.9"), *Version::parse("3.3.11"));
     EXPECT_LT(*Version::parse("3.9.9"), *Version::parse("4.0.0"));
+}
+
+TEST(LibraryVersion, IsThatOfTheBuild) {
+    const Version built = Version::parse(build_version()).value();
+    EXPECT_EQ(LIBPATRONI_VERSION, built.major * 10000 + built.minor * 100 + built.patch);
 }
 
 }  // namespace
