@@ -2,35 +2,25 @@
 
 #include <patroni/error.hpp>
 
-#include <csignal>
 #include <pthread.h>
 #include <system_error>
 #include <utility>
 
 namespace patroni {
-namespace {
 
-/// A new thread inherits the mask, so no signal can reach it before it runs.
-class BlockedSignals {
-public:
-    BlockedSignals() {
-        sigset_t all;
-        sigfillset(&all);
-        // A blocked fault would end the process without the program's crash handler.
-        for (const int fault : {SIGSEGV, SIGBUS, SIGFPE, SIGILL}) {
-            sigdelset(&all, fault);
-        }
-        pthread_sigmask(SIG_BLOCK, &all, &before_);
+BlockedSignals::BlockedSignals() {
+    sigset_t all;
+    sigfillset(&all);
+    // A blocked fault would end the process without the program's crash handler.
+    for (const int fault : {SIGSEGV, SIGBUS, SIGFPE, SIGILL}) {
+        sigdelset(&all, fault);
     }
-    ~BlockedSignals() { pthread_sigmask(SIG_SETMASK, &before_, nullptr); }
-    BlockedSignals(const BlockedSignals&) = delete;
-    BlockedSignals& operator=(const BlockedSignals&) = delete;
+    pthread_sigmask(SIG_BLOCK, &all, &before_);
+}
 
-private:
-    sigset_t before_ = {};
-};
-
-}  // namespace
+BlockedSignals::~BlockedSignals() {
+    pthread_sigmask(SIG_SETMASK, &before_, nullptr);
+}
 
 std::thread start_thread(Callback<void()> work) {
     const BlockedSignals blocked;

@@ -118,7 +118,6 @@ Selection Monitor::select(Selector selector, std::chrono::milliseconds wait, std
     }
     const auto blocked = std::make_shared<BlockedSelection>();
     const std::stop_callback on_close(impl_->closed(), [&] { blocked->end(monitor_closed()); });
-    // The monitor can be destroyed from here on.
     Operation selection =
         start_select(std::move(selector), wait,
                      [blocked](Result<Selection> result) { blocked->end(std::move(result)); });

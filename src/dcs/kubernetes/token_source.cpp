@@ -2,6 +2,7 @@
 
 #include "base/named_file.hpp"
 #include "base/run_program.hpp"
+#include "base/start_thread.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
@@ -139,6 +140,7 @@ void TokenSource::run_again() {
     const auto now = std::chrono::steady_clock::now();
     if (!program_.words.empty() && !next_.valid() && now - started_at_ >= program_.limit) {
         started_at_ = now;
+        const BlockedSignals blocked;
         next_ = std::async(std::launch::async, run, program_);
     }
 }
