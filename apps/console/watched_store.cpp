@@ -1,6 +1,7 @@
 #include "console/watched_store.hpp"
 
 #include "base/certificate_expiry.hpp"
+#include "base/logging.hpp"
 #include "base/random_engine.hpp"
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
@@ -72,7 +73,7 @@ WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni:
       restore_(std::move(restore)),
       member_tls_(
           std::make_shared<const patroni::TlsSettings>(std::move(client_options.member_tls))),
-      loop_(&runtime, {.trace = std::move(client_options.trace)}),
+      loop_(&runtime, {.log = patroni::log_of(client_options)}),
       backend_(patroni::dcs::make_backend(loop_.http(), seeds_).value()),
       poll_timer_(runtime.impl().context),
       retry_timer_(runtime.impl().context),

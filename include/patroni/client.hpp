@@ -2,6 +2,7 @@
 
 #include <patroni/callback.hpp>
 #include <patroni/discovery.hpp>
+#include <patroni/log.hpp>
 #include <patroni/operation.hpp>
 #include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
@@ -36,6 +37,8 @@ struct ClientOptions {
     /// If true, `status` names members from registrator as Patroni and `Operations` do. Otherwise
     /// they have the names of their containers.
     bool uses_member_names = false;
+    /// Receives events with a level, including one for each request.
+    Log log = {};
 };
 
 /// Finds the members of Patroni clusters and reports their status. To find out where to connect,

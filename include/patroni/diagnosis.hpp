@@ -1,6 +1,7 @@
 #pragma once
 
 #include <patroni/error.hpp>
+#include <patroni/log.hpp>
 #include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
 #include <patroni/url.hpp>
@@ -54,6 +55,8 @@ struct DiagnosisOptions {
     std::chrono::milliseconds timeout{2500};  ///< For all endpoints together.
     /// Called with one line for each step of each request. Lines never contain a secret.
     std::function<void(std::string_view)> trace = {};
+    /// Receives events with a level, including one for each request.
+    Log log = {};
 };
 
 /// True if the endpoints are those of Consul, with Patroni's own keys or with registrator's

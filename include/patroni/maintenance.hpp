@@ -21,7 +21,7 @@
 namespace [[gnu::visibility("default")]] patroni {
 
 struct MaintenanceOptions {
-    /// Credentials and TLS of the REST API. `trace` also gets the steps of the DCS.
+    /// Credentials and TLS of the REST API. `trace` and `log` also cover the DCS.
     MemberOptions member = {};
     /// Members found earlier; see `ClientOptions::known`.
     Discovery known = {};
@@ -99,9 +99,9 @@ public:
     typename Task::Report run(Task task, RunOptions options = {});
 
     /// Asynchronous version of `run`, for the Runtime's thread. The task gets a thread of its own.
-    /// `done`, `on_progress` and the trace are called on the Runtime's thread, never from within
-    /// this function. They are dropped if the object is destroyed first. Throws Failure: `config`
-    /// without a Runtime, `limit` if no thread can be started.
+    /// `done`, `on_progress`, the log and the trace are called on the Runtime's thread, never from
+    /// within this function. They are dropped if the object is destroyed first. Throws Failure:
+    /// `config` without a Runtime, `limit` if no thread can be started.
     template <class Task>
     Operation start(Task task, RunOptions options,
                     Callback<void(Result<typename Task::Report>)> done);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <patroni/callback.hpp>
+#include <patroni/log.hpp>
 #include <patroni/member_commands.hpp>
 #include <patroni/member_queries.hpp>
 #include <patroni/operation.hpp>
@@ -30,6 +31,8 @@ struct MemberOptions {
     TlsSettings tls = {};             ///< For a member that uses HTTPS.
     /// Called with one line for each step of each request. Lines never contain a secret.
     std::function<void(std::string_view)> trace = {};
+    /// Receives events with a level, including one for each request.
+    Log log = {};
 };
 
 struct CallOptions {

@@ -2,6 +2,7 @@
 
 #include <patroni/callback.hpp>
 #include <patroni/discovery.hpp>
+#include <patroni/log.hpp>
 #include <patroni/operation.hpp>
 #include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
@@ -41,6 +42,8 @@ struct MonitorOptions {
     /// If the switchover or restart does not happen, connections resume this long after the
     /// announced time.
     std::chrono::milliseconds hold_limit{15'000};
+    /// Receives events with a level, including one for each request.
+    Log log = {};
 };
 
 /// Keeps a live view of one cluster, or of all clusters in a DCS, and selects members to connect
@@ -59,9 +62,9 @@ struct MonitorOptions {
 /// Callbacks are called on the monitor's thread, one at a time, and never from within the function
 /// that registers them.
 ///
-/// An exception from a callback or from the trace does not disturb the monitor. All callbacks get
+/// An exception from a callback or from the log does not disturb the monitor. All callbacks get
 /// the current event and later ones, including the callback that has thrown. On a Runtime, `run()`
-/// throws the exception. A monitor with its own thread discards it and writes a line to the trace.
+/// throws the exception. A monitor with its own thread discards it and logs a warning.
 ///
 /// After `fork`, the monitor belongs to the parent; see Runtime. In the child, `topology` returns
 /// nullptr, and the other functions throw Failure (config). The child may destroy its copy, and

@@ -18,7 +18,7 @@
 namespace [[gnu::visibility("default")]] patroni {
 
 struct OperationsOptions {
-    /// Credentials and TLS of the REST API. `trace` also gets the steps of the DCS.
+    /// Credentials and TLS of the REST API. `trace` and `log` also cover the DCS.
     MemberOptions member = {};
     std::chrono::milliseconds store_timeout{10000};  ///< For each read or write.
     /// The limit for each request to a member. 0: `Capability::timeout`, and for a restart its own

@@ -3,6 +3,7 @@
 #include <patroni/callback.hpp>
 #include <patroni/cluster.hpp>
 #include <patroni/fleet.hpp>
+#include <patroni/log.hpp>
 #include <patroni/operation.hpp>
 #include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
@@ -27,6 +28,8 @@ struct StoreOptions {
     bool writable = false;
     /// Called with one line for each step of each request. Lines never contain a secret.
     std::function<void(std::string_view)> trace = {};
+    /// Receives events with a level, including one for each request.
+    Log log = {};
 };
 
 /// Access to Patroni's keys in etcd, Consul, ZooKeeper or Kubernetes. Use it only if the REST API

@@ -24,7 +24,7 @@ CallLoop::CallLoop(Runtime* runtime, transport::HttpClient::Options options) try
       runtime_(runtime == nullptr ? *own_ : *runtime),
       options_(std::move(options)) {
     refuse_if_inherited(runtime_.impl().owner());
-    options_.trace = user_callback(runtime_, std::move(options_.trace));
+    options_.log.write = user_callback(runtime_, std::move(options_.log.write));
     // Asio opens its file descriptors with the first timer. Fail here, not within a call.
     const boost::asio::steady_timer first(context());
     http_.emplace(context(), options_);

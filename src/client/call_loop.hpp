@@ -14,7 +14,6 @@
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <string_view>
 #include <utility>
 
 namespace patroni {
@@ -27,7 +26,7 @@ inline Error cancelled_early() {
 /// Runtime of the user, `block` runs an own loop on the calling thread, one thread at a time. With
 /// one, only the functions with a callback (`begin`) are available.
 ///
-/// Both refuse to work in a child process. Exceptions of the trace and of the callback of `begin`
+/// Both refuse to work in a child process. Exceptions of the log and of the callback of `begin`
 /// do not unwind through the library; see `user_callback`.
 ///
 /// The destructor drops pending operations without calling their callbacks.
@@ -40,7 +39,7 @@ public:
     Runtime& runtime() noexcept { return runtime_; }
     const OwningProcess& owner() const noexcept { return owner_; }
     bool is_own() const noexcept { return own_ != nullptr; }
-    const std::function<void(std::string_view)>& trace() const noexcept { return options_.trace; }
+    const Log& log() const noexcept { return options_.log; }
     transport::HttpClient& http() noexcept { return *http_; }
 
     /// For `start_` functions. Throws Failure (config) if the callback is empty, in a child

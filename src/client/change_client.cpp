@@ -1,6 +1,7 @@
 #include "client/change_client.hpp"
 
 #include "base/deadline_after.hpp"
+#include "base/logging.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "change/change_leader.hpp"
@@ -78,7 +79,7 @@ milliseconds timeout_of(std::string_view method, std::string_view target) {
 }  // namespace
 
 ChangeClient::ChangeClient(Runtime* runtime, Seeds seeds, OperationsOptions options)
-    : loop_(runtime, {.trace = options.member.trace}),
+    : loop_(runtime, {.log = log_of(options.member)}),
       seeds_(std::move(seeds)),
       options_(std::move(options)) {
     const OperationsOptions defaults;
@@ -236,7 +237,7 @@ milliseconds ChangeClient::store_timeout() const {
 
 void ChangeClient::make_store() {
     store_.emplace(loop_.runtime(), seeds_,
-                   StoreOptions{.writable = true, .trace = options_.member.trace});
+                   StoreOptions{.writable = true, .log = log_of(options_.member)});
 }
 
 void ChangeClient::make_io() {

@@ -1,4 +1,5 @@
 #include "base/deadline_after.hpp"
+#include "base/logging.hpp"
 #include "base/operation_of.hpp"
 #include "client/call_loop.hpp"
 #include "client/primary_search.hpp"
@@ -25,8 +26,7 @@ constexpr std::chrono::seconds k_primary_timeout{10};
 class [[gnu::visibility("hidden")]] Client::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, ClientOptions options)
-        : loop_(runtime,
-                {.max_connections = options.max_connections, .trace = std::move(options.trace)}),
+        : loop_(runtime, {.max_connections = options.max_connections, .log = log_of(options)}),
           seeds_(std::move(seeds)),
           member_tls_(std::make_shared<TlsSettings>(std::move(options.member_tls))),
           on_waiting_(std::move(options.on_waiting)),

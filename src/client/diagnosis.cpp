@@ -1,4 +1,5 @@
 #include "base/deadline_after.hpp"
+#include "base/logging.hpp"
 #include "base/text.hpp"
 #include "client/diagnosis_steps.hpp"
 #include "codec/fields.hpp"
@@ -199,9 +200,7 @@ Result<std::vector<EndpointDiagnosis>> diagnose_endpoints(const Seeds& seeds,
     }
     const auto deadline = deadline_after(or_default(options.timeout, DiagnosisOptions().timeout));
     boost::asio::io_context loop(1);
-    transport::HttpClient::Options transport_options;
-    transport_options.trace = std::move(options.trace);
-    transport::HttpClient http(loop, std::move(transport_options));
+    transport::HttpClient http(loop, {.log = log_of(options)});
     auto endpoints = endpoints_of(loop, http, seeds, deadline);
     if (!endpoints) {
         return std::move(endpoints).error();

@@ -1,4 +1,5 @@
 #include "base/deadline_after.hpp"
+#include "base/logging.hpp"
 #include "client/call_loop.hpp"
 #include "client/make_member_access.hpp"
 #include "client/runtime_impl.hpp"
@@ -29,7 +30,7 @@ public:
     using Done = Callback<void(Result<rest::AnyReply>)>;
 
     Impl(Runtime* runtime, Origin origin, const MemberOptions& options)
-        : loop_(runtime, {.max_connections = 1, .trace = options.trace}),
+        : loop_(runtime, {.max_connections = 1, .log = log_of(options)}),
           caller_(loop_.http(), make_member_access(std::move(origin), options)) {}
 
     CallLoop& loop() noexcept { return loop_; }

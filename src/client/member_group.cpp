@@ -1,4 +1,5 @@
 #include "base/deadline_after.hpp"
+#include "base/logging.hpp"
 #include "base/operation_of.hpp"
 #include "client/call_loop.hpp"
 #include "client/hedged_request.hpp"
@@ -35,7 +36,7 @@ public:
     using Done = Hedge::Done;
 
     Impl(Runtime* runtime, std::vector<Origin> members, const MemberOptions& options)
-        : loop_(runtime, {.max_connections = members.size(), .trace = options.trace}),
+        : loop_(runtime, {.max_connections = members.size(), .log = log_of(options)}),
           members_(without_duplicates(std::move(members))) {
         if (members_.empty()) {
             throw Failure(Error{.kind = ErrorKind::config,

@@ -1,6 +1,7 @@
 #include "client/member_reader.hpp"
 
 #include "base/deadline_after.hpp"
+#include "base/logging.hpp"
 #include "base/operation_of.hpp"
 #include "change/member_view.hpp"
 #include "change/plan.hpp"
@@ -159,7 +160,7 @@ Cluster read_from_members(const Seeds& seeds, const MemberOptions& options,
                           const std::string& scope, std::chrono::milliseconds timeout) {
     using Clusters = std::vector<Cluster>;
     const auto access = make_member_access({}, options).to({}, deadline_after(timeout));
-    CallLoop loop(nullptr, {.trace = options.trace});
+    CallLoop loop(nullptr, {.log = log_of(options)});
     auto clusters = loop.block<Clusters>([&](Callback<void(Result<Clusters>)> done) {
         loop.begin<Clusters>(std::move(done), [&](Callback<void(Result<Clusters>)> next) {
             return read_from_members(loop.http(), seeds, access, scope, std::move(next));

@@ -1,4 +1,6 @@
+#include "base/logging.hpp"
 #include "base/start_thread.hpp"
+#include "base/text.hpp"
 #include "client/blocked_selection.hpp"
 #include "client/monitor_impl.hpp"
 #include "client/shared_store.hpp"
@@ -14,12 +16,29 @@ std::unique_ptr<dcs::Backend> store_of(CallLoop& loop, const Seeds& seeds) {
     return is_store(seeds.kind) ? open_store(loop, seeds).value() : nullptr;
 }
 
+void log_event(const Log& log, const TopologyEvent& event) {
+    using Kind = TopologyEvent::Kind;
+    const bool is_warning = event.kind == Kind::cut || event.kind == Kind::split ||
+                            event.kind == Kind::store_lost || event.kind == Kind::ended;
+    std::string message(to_string(event.kind));
+    if (!event.now->scope.empty()) {
+        message.insert(0, escape_untrusted(event.now->scope) + ": ");
+    }
+    if (!event.member.empty()) {
+        message += " " + escape_untrusted(event.member);
+    }
+    if (!event.why.empty()) {
+        message += ": " + event.why;
+    }
+    write_log(log, is_warning ? LogLevel::warning : LogLevel::info, std::move(message));
+}
+
 }  // namespace
 
 Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     : own_(runtime == nullptr ? std::make_unique<Runtime>() : nullptr),
       runtime_(runtime == nullptr ? *own_ : *runtime),
-      loop_(&runtime_, {.trace = std::move(options.trace)}) {
+      loop_(&runtime_, {.log = log_of(options)}) {
     store_ = store_of(loop_, seeds);
     watcher_ = std::make_shared<ClusterWatcher>(
         loop_.http(), std::move(seeds), store_.get(),
@@ -27,13 +46,17 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
         std::move(options.known),
         topology::LiveCluster::Options{{options.lock_grace, options.early_hold},
                                        {options.planned_hold, options.hold_limit}});
+    if (loop_.log().is_enabled(LogLevel::warning)) {
+        watcher_->add([this](const TopologyEvent& event) { log_event(loop_.log(), event); });
+    }
     post([](ClusterWatcher& watcher) { watcher.start(); });
     if (own_) {
-        own_->impl().on_discarded_exception = [this, is_tracing = false]() mutable {
-            // The trace itself may throw, which leads here again.
-            if (loop_.trace() && !std::exchange(is_tracing, true)) {
-                loop_.trace()("a callback has thrown an exception, and the Monitor continues");
-                is_tracing = false;
+        own_->impl().on_discarded_exception = [this, is_logging = false]() mutable {
+            // The log itself may throw, which leads here again.
+            if (!std::exchange(is_logging, true)) {
+                write_log(loop_.log(), LogLevel::warning,
+                          "a callback has thrown an exception, and the Monitor continues");
+                is_logging = false;
             }
         };
         thread_ = start_thread([this] { runtime_.run_until_stopped(); });

@@ -1,4 +1,5 @@
 #include "base/deadline_after.hpp"
+#include "base/logging.hpp"
 #include "change/catch_up.hpp"
 #include "change/plan.hpp"
 #include "change/plan_match.hpp"
@@ -50,8 +51,8 @@ public:
         : client(runtime, seeds, options),
           seeds_(std::move(seeds)),
           reading_{.client = {.member_tls = std::move(options.member.tls),
-                              .trace = std::move(options.member.trace),
-                              .uses_member_names = true}} {
+                              .uses_member_names = true,
+                              .log = log_of(options.member)}} {
         make_reader();
     }
 

@@ -1,5 +1,6 @@
 #include "base/deadline_after.hpp"
 #include "base/host.hpp"
+#include "base/logging.hpp"
 #include "base/text.hpp"
 #include "client/quorum_rules.hpp"
 #include "codec/json.hpp"
@@ -39,11 +40,11 @@ std::optional<bool> etcd_health(const Result<protocol::Response>& response) {
 /// sends its requests at the same time, and has its own part of the time.
 class EtcdSurvey {
 public:
-    EtcdSurvey(const Seeds& seeds, DiagnosisOptions options)
+    EtcdSurvey(const Seeds& seeds, const DiagnosisOptions& options)
         : seeds_(seeds),
           timeout_(std::min<std::chrono::milliseconds>(
               or_default(options.timeout, DiagnosisOptions().timeout), std::chrono::hours(1))),
-          http_(loop_, {.trace = std::move(options.trace)}) {}
+          http_(loop_, {.log = log_of(options)}) {}
 
     QuorumForecast run(const std::vector<std::string>& host_names) {
         list_nodes();
@@ -245,7 +246,7 @@ private:
 QuorumForecast forecast_quorum(const Seeds& seeds, const std::vector<std::string>& host_names,
                                DiagnosisOptions options) {
     if (seeds.kind == Seeds::Kind::etcd2 || seeds.kind == Seeds::Kind::etcd3) {
-        return EtcdSurvey(seeds, std::move(options)).run(host_names);
+        return EtcdSurvey(seeds, options).run(host_names);
     }
     return {
         QuorumForecast::State::unknown,

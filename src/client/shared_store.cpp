@@ -169,19 +169,19 @@ Result<std::unique_ptr<dcs::Backend>> open_store(CallLoop& loop, const Seeds& se
     std::shared_ptr<SharedStore> store;
     for (auto known = runtime.stores.begin(); known != runtime.stores.end() && !store; ++known) {
         store = known->lock();
-        if (loop.trace() || !is_same_store(store->seeds, seeds)) {
+        if (loop.log().write || !is_same_store(store->seeds, seeds)) {
             store.reset();
         }
     }
     if (!store) {
-        store = std::make_shared<SharedStore>(
-            runtime.context, seeds, transport::HttpClient::Options{.trace = loop.trace()});
+        store = std::make_shared<SharedStore>(runtime.context, seeds,
+                                              transport::HttpClient::Options{.log = loop.log()});
         auto made = dcs::make_backend(store->http, seeds);
         if (!made) {
             return std::move(made).error();
         }
         store->backend = *std::move(made);
-        if (!loop.trace()) {
+        if (!loop.log().write) {
             runtime.stores.push_back(store);
         }
     }

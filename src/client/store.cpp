@@ -1,4 +1,5 @@
 #include "base/deadline_after.hpp"
+#include "base/logging.hpp"
 #include "base/operation_of.hpp"
 #include "client/call_loop.hpp"
 #include "client/runtime_impl.hpp"
@@ -52,7 +53,7 @@ bool is_written_by_members(std::string_view key) {
 class [[gnu::visibility("hidden")]] Store::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, StoreOptions options)
-        : loop_(runtime, {.trace = std::move(options.trace)}),
+        : loop_(runtime, {.log = log_of(options)}),
           seeds_(std::move(seeds)),
           is_writable_(options.writable) {
         make_backend();

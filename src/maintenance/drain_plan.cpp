@@ -1,5 +1,6 @@
 // The part of Drainer that checks what is left while the host is down.
 #include "advice/cluster_state.hpp"
+#include "base/logging.hpp"
 #include "base/text.hpp"
 #include "change/checks.hpp"
 #include "maintenance/announced_change.hpp"
@@ -75,7 +76,7 @@ void Drainer::check_quorum() {
     const auto forecast =
         forecast_quorum(session_.seeds(), {addresses.begin(), addresses.end()},
                         {.timeout = std::min(session_.request_timeout(), k_quorum_timeout),
-                         .trace = session_.options().reading.client.trace});
+                         .log = log_of(session_.options().reading.client)});
     if (forecast.state == State::unaffected) {
         return;
     }

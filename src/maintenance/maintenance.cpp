@@ -1,4 +1,5 @@
 #include "base/deadline_after.hpp"
+#include "base/logging.hpp"
 #include "base/start_thread.hpp"
 #include "client/inherited.hpp"
 #include "client/runtime_impl.hpp"
@@ -96,8 +97,8 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
     StepLoop loop(std::move(run_options));
     Session session(loop, read_seeds,
                     {.reading = {.client = {.member_tls = options.member.tls,
-                                            .trace = options.member.trace,
-                                            .known = options.known}},
+                                            .known = options.known,
+                                            .log = log_of(options.member)}},
                      .member = options.member,
                      .environment = options.checks_server_files ? config::Environment::of_process()
                                                                 : config::Environment()});
@@ -175,6 +176,7 @@ public:
         options.on_progress = on_runtime<Progress>(weak, std::move(options.on_progress));
         MaintenanceOptions connection = options_;
         connection.member.trace = on_runtime<std::string>(weak, options_.member.trace);
+        connection.member.log.write = on_runtime<LogEvent>(weak, options_.member.log.write);
         state->start([this, weak, connection = std::move(connection), task = std::move(task),
                       options = std::move(options)]() mutable {
             Result<Report> result = result_of<Report>([&] {

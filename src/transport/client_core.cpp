@@ -204,9 +204,10 @@ Result<std::shared_ptr<Connector>> ClientCore::connector_to(
     std::chrono::milliseconds step_limit, std::function<void(std::string_view)> trace) {
     std::shared_ptr<TlsContext> tls;
     if (origin.tls || (origin.way && origin.way->scheme == "https")) {
-        auto loaded = shared_->tls_contexts().get(settings, [&trace](const Error& error) {
-            trace("the changed TLS files are invalid, so the previous ones stay in use: " +
-                  error.endpoint.escaped() + ": " + error.message);
+        auto loaded = shared_->tls_contexts().get(settings, [this](const Error& error) {
+            write_log(log(), LogLevel::warning,
+                      "the changed TLS files are invalid, so the previous ones stay in use: " +
+                          error.endpoint.escaped() + ": " + error.message);
         });
         if (!loaded) {
             return std::move(loaded).error();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/logging.hpp"
 #include "transport/http_call.hpp"
 #include "transport/http_client.hpp"
 #include "transport/kept_streams.hpp"
@@ -7,6 +8,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -33,8 +35,9 @@ public:
     /// One buffer for all calls: its content is used up before a function returns to the loop.
     std::span<char> read_buffer() { return shared_->read_buffer(); }
     UnansweredCalls& unanswered() { return shared_->unanswered(); }
-    bool is_tracing() const { return static_cast<bool>(options_.trace); }
-    void trace(std::string_view line) { options_.trace(line); }
+    const Log& log() const noexcept { return options_.log; }
+    bool is_tracing() const { return log().is_enabled(LogLevel::trace); }
+    void trace(std::string line) const { write_log(log(), LogLevel::trace, std::move(line)); }
     /// `deadline` must outlive the Connector.
     Result<std::shared_ptr<Connector>> connector_to(
         const Origin& origin, const std::shared_ptr<const TlsSettings>& settings,

@@ -271,6 +271,7 @@ void HttpCall::finish(Result<protocol::Response> result) {
         }
         trace(std::string(to_string(error.kind)).append(": ").append(error.message));
     }
+    log_result(result);
     if (key_) {
         remember_if_unanswered(result);
     }
@@ -305,10 +306,30 @@ void HttpCall::trace(std::string_view text) {
     if (!core_.is_tracing()) {
         return;
     }
-    // The query may contain a token.
+    core_.trace(call_.origin.text() + ' ' + call_.request.method + ' ' + path() + ": " +
+                std::string(text));
+}
+
+void HttpCall::log_result(const Result<protocol::Response>& result) {
+    if (!core_.log().is_enabled(result ? LogLevel::debug : LogLevel::warning)) {
+        return;
+    }
+    RequestEvent event{.endpoint = call_.origin.text(),
+                       .method = call_.request.method,
+                       .path = path(),
+                       .duration = std::chrono::duration_cast<std::chrono::microseconds>(
+                           std::chrono::steady_clock::now() - started_at_)};
+    if (result) {
+        event.http_status = result->status;
+    } else {
+        event.error = result.error();
+    }
+    write_log(core_.log(), std::move(event));
+}
+
+std::string HttpCall::path() const {
     const std::string& target = call_.request.target;
-    core_.trace(call_.origin.text() + ' ' + call_.request.method + ' ' +
-                target.substr(0, target.find('?')) + ": " + std::string(text));
+    return target.substr(0, target.find('?'));
 }
 
 }  // namespace patroni::transport

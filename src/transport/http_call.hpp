@@ -61,6 +61,9 @@ private:
     void finish(Result<protocol::Response> result);
     void release();
     void trace(std::string_view text);
+    void log_result(const Result<protocol::Response>& result);
+    /// Without the query, which may contain a token.
+    std::string path() const;
 
     ClientCore& core_;
     std::weak_ptr<void> core_alive_;
@@ -68,6 +71,7 @@ private:
     protocol::HttpExchange exchange_;
     Callback<void(Result<protocol::Response>)> done_;
     std::uint64_t number_;
+    SteadyTime started_at_ = std::chrono::steady_clock::now();
     std::optional<Deadline> deadline_;
     std::shared_ptr<Connector> connector_;
     std::shared_ptr<ExchangeRunner> runner_;

@@ -91,6 +91,10 @@ boost::asio::io_context& HttpClient::context() const {
     return core_->context();
 }
 
+const Log& HttpClient::log() const {
+    return core_->options().log;
+}
+
 Operation HttpClient::find_services(std::string name, Callback<void(Result<ServiceRecords>)> done) {
     return core_->resolver()->find_services(std::move(name), std::move(done));
 }

@@ -4,6 +4,7 @@
 #include "transport/budget.hpp"
 
 #include <patroni/callback.hpp>
+#include <patroni/log.hpp>
 #include <patroni/operation.hpp>
 #include <patroni/result.hpp>
 #include <patroni/tls_settings.hpp>
@@ -12,7 +13,6 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -96,8 +96,7 @@ class HttpClient {
 public:
     struct Options {
         std::size_t max_connections = 256;
-        /// Receives a line for each step of each call, without credentials.
-        std::function<void(std::string_view)> trace = nullptr;
+        Log log = {};
         /// How long to keep an idle connection. io_context::run() does not return before that.
         std::chrono::milliseconds idle_limit{5000};
         /// False: calls of this client and of others don't wait for each other.
@@ -131,6 +130,7 @@ public:
     std::unique_ptr<HttpClient> another() const;
 
     boost::asio::io_context& context() const;
+    const Log& log() const;
 
     /// An activity that must end with the client.
     class Companion {

@@ -14,7 +14,7 @@
 namespace patroni::transport {
 
 /// A long-lived connection, plain or TLS, for protocols other than HTTP, such as ZooKeeper's.
-/// Shares names, TLS contexts and trace with the HttpClient.
+/// Shares names, TLS contexts and log with the HttpClient.
 ///
 /// Handlers run on the io_context, never within a call of this class, and not after the end of the
 /// connection or the HttpClient. Each of them may destroy the connection.

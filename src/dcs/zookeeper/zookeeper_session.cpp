@@ -1,5 +1,7 @@
 #include "dcs/zookeeper/zookeeper_session.hpp"
 
+#include "base/logging.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -42,10 +44,29 @@ std::uint64_t Session::run(std::shared_ptr<Dialogue> dialogue, transport::Steady
     if (is_dropped_) {
         return 0;
     }
+    if (http_.log().is_enabled(LogLevel::warning)) {
+        done = with_log(dialogue, std::move(done));
+    }
     const std::uint64_t task = machine_.run(std::move(dialogue), deadline, now());
     waiting_.emplace(task, std::move(done));
     pump_later();
     return task;
+}
+
+Callback<void(Result<void>)> Session::with_log(std::shared_ptr<const Dialogue> dialogue,
+                                               Callback<void(Result<void>)> done) {
+    return [this, dialogue = std::move(dialogue), started_at = now(),
+            done = std::move(done)](Result<void> result) mutable {
+        RequestEvent event{
+            .endpoint = result ? UntrustedText(endpoint_) : result.error().endpoint,
+            .method = dialogue->is_writing() ? "write" : "read",
+            .duration = std::chrono::duration_cast<std::chrono::microseconds>(now() - started_at)};
+        if (!result) {
+            event.error = result.error();
+        }
+        write_log(http_.log(), std::move(event));
+        done(std::move(result));
+    };
 }
 
 void Session::cancel(std::uint64_t task) {

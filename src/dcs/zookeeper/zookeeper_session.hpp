@@ -59,6 +59,8 @@ private:
     Session(transport::HttpClient& http, const Seeds& seeds, SessionSetup setup);
 
     static Time now() { return std::chrono::steady_clock::now(); }
+    Callback<void(Result<void>)> with_log(std::shared_ptr<const Dialogue> dialogue,
+                                          Callback<void(Result<void>)> done);
     void open(std::size_t endpoint);
     void connect(std::size_t endpoint);
     void find_endpoints();

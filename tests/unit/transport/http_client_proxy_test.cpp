@@ -1,4 +1,5 @@
 // Requests through a proxy. One connection of the server is both the proxy and the host behind it.
+#include "base/logging.hpp"
 #include "unit/transport/client_test.hpp"
 #include "unit/transport/test_certificates.hpp"
 
@@ -102,7 +103,7 @@ TEST_F(ByProxy, FailuresNameTheProxyAndNoSecret) {
         call.deadlines.connect = milliseconds(100);
         std::string trace;
         HttpClient::Options options;
-        options.trace = [&](std::string_view line) { trace += line; };
+        options.log = with_trace({}, [&](std::string_view line) { trace += line; });
         make_client(std::move(options));
         const Outcome outcome = fetch(std::move(call));
         make_client({});

@@ -1,3 +1,4 @@
+#include "base/logging.hpp"
 #include "unit/transport/client_test.hpp"
 
 #include <vector>
@@ -74,7 +75,7 @@ TEST_F(HttpClientTest, RejectsAnInvalidRequest) {
 TEST_F(HttpClientTest, TracesStepsWithoutTheQuery) {
     std::vector<std::string> lines;
     HttpClient::Options options;
-    options.trace = [&](std::string_view line) { lines.emplace_back(line); };
+    options.log = with_trace({}, [&](std::string_view line) { lines.emplace_back(line); });
     make_client(std::move(options));
     LoopbackServer server([](Peer& peer) {
         peer.read_request();
@@ -133,7 +134,7 @@ TEST_F(HttpClientTest, IgnoresProxiesOfTheEnvironment) {
 TEST_F(HttpClientTest, TracesHoldNoCredentials) {
     std::string lines;
     HttpClient::Options options;
-    options.trace = [&](std::string_view line) { lines.append(line).append("\n"); };
+    options.log = with_trace({}, [&](std::string_view line) { lines.append(line).append("\n"); });
     make_client(std::move(options));
     LoopbackServer server([](Peer& peer) {
         peer.read_request();

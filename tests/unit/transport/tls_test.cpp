@@ -1,3 +1,4 @@
+#include "base/logging.hpp"
 #include "unit/transport/client_test.hpp"
 #include "unit/transport/fake_resolver.hpp"
 #include "unit/transport/test_certificates.hpp"
@@ -330,7 +331,7 @@ TEST_F(Tls, UsesARenewedCertificateWithoutRestart) {
         context.get());
     std::string lines;
     HttpClient::Options options;
-    options.trace = [&](std::string_view line) { lines.append(line).append("\n"); };
+    options.log = with_trace({}, [&](std::string_view line) { lines.append(line).append("\n"); });
     make_client(std::move(options));
     TlsSettings settings;
     settings.ca_file = own.path("ca.pem");

@@ -1,0 +1,63 @@
+#pragma once
+
+#include <patroni/error.hpp>
+#include <patroni/untrusted_text.hpp>
+
+#include <chrono>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace [[gnu::visibility("default")]] patroni {
+
+enum class LogLevel {
+    trace,    ///< A step of a request, such as connecting.
+    debug,    ///< A request has got its response, or was cancelled.
+    info,     ///< A Monitor has observed a change of a cluster.
+    warning,  ///< A request has failed, connections are stale, or the DCS is lost.
+};
+
+std::string_view to_string(LogLevel level) noexcept;
+
+/// A request to a member or to the DCS that has ended.
+struct RequestEvent {
+    /// This is the server: `scheme://host:port`.
+    UntrustedText endpoint = {};
+    /// This is the HTTP method. For ZooKeeper it is "read" or "write".
+    std::string method = {};
+    /// The path has no query, because that can contain a token. It is empty for ZooKeeper.
+    UntrustedText path = {};
+    /// The duration includes the wait behind other requests to the same server.
+    std::chrono::microseconds duration{0};
+    /// This is 0 without a response, and for ZooKeeper. Patroni's usual responses include 503.
+    int http_status = 0;
+    /// This is the reason if there was no complete response.
+    std::optional<Error> error = std::nullopt;
+};
+
+struct LogEvent {
+    LogLevel level = LogLevel::info;
+    /// The message is one line for people. It is escaped, and never contains a secret.
+    std::string message = {};
+    /// Each request has one event with this field, at its end.
+    std::optional<RequestEvent> request = std::nullopt;
+};
+
+/// Receives the events of one object. The library itself never prints.
+///
+///     patroni::Client client{url, {.log = {patroni::LogLevel::debug, [](const auto& event) {
+///         std::clog << event.level << ": " << event.message << '\n';
+///     }}}};
+///
+/// `write` is called on the thread of the object's event loop, and must not use that object.
+/// Runtime describes what happens to its exceptions.
+struct Log {
+    /// Events below this level are not created.
+    LogLevel level = LogLevel::info;
+    std::function<void(const LogEvent&)> write = {};
+
+    bool is_enabled(LogLevel event_level) const noexcept { return write && event_level >= level; }
+};
+
+}  // namespace patroni

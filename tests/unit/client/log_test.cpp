@@ -1,0 +1,92 @@
+#include "support/idle_clock.hpp"
+
+#include <patroni/client.hpp>
+#include <patroni/log.hpp>
+#include <patroni/maintenance.hpp>
+#include <patroni/member.hpp>
+#include <patroni/monitor.hpp>
+#include <patroni/simulator.hpp>
+
+#include <gmock/gmock.h>
+
+namespace patroni::testing {
+namespace {
+
+using ::testing::Contains;
+using ::testing::Each;
+using ::testing::Field;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+using ::testing::Not;
+
+class Logging : public ::testing::Test {
+protected:
+    Logging() { sim_.add_cluster({}); }
+
+    Log log(LogLevel level) {
+        return {level, [this](const LogEvent& event) { events_.push_back(event); }};
+    }
+    Seeds seeds() { return Seeds::etcd3(sim_.etcd().text(), "batman").value(); }
+
+    IdleClock idle_clock_;
+    Simulator sim_;
+    std::vector<LogEvent> events_;
+};
+
+TEST_F(Logging, HasOneEventForEachRequest) {
+    Member member(sim_.api("pg1").text(), {.log = log(LogLevel::debug)});
+    member.call(RawRequest{.target = "/patroni?token=hush"});
+    ASSERT_EQ(events_.size(), 1U);
+    const RequestEvent request = events_[0].request.value();
+    EXPECT_EQ(events_[0].level, LogLevel::debug);
+    EXPECT_EQ(request.endpoint, "http://" + sim_.api("pg1").text());
+    EXPECT_EQ(request.method, "GET");
+    EXPECT_EQ(request.path, "/patroni");
+    EXPECT_EQ(request.http_status, 200);
+    EXPECT_GT(request.duration.count(), 0);
+    EXPECT_THAT(events_[0].message, Not(HasSubstr("hush")));
+}
+
+TEST_F(Logging, WarnsOnlyOfFailedRequests) {
+    Client client(seeds(), {.log = log(LogLevel::info)});
+    client.status();
+    EXPECT_THAT(events_, IsEmpty());
+    sim_.kill("pg2");
+    client.status();
+    ASSERT_THAT(events_, Not(IsEmpty()));
+    EXPECT_THAT(events_, Each(Field(&LogEvent::level, LogLevel::warning)));
+    EXPECT_EQ(events_[0].request.value().error.value().kind, ErrorKind::connect_refused);
+}
+
+TEST_F(Logging, AndATraceEachGetTheirOwnLines) {
+    std::vector<std::string> lines;
+    Member member(sim_.api("pg1").text(),
+                  {.trace = [&](std::string_view line) { lines.emplace_back(line); },
+                   .log = log(LogLevel::debug)});
+    member.call(GetStatus{});
+    ASSERT_EQ(events_.size(), 1U);
+    EXPECT_THAT(lines, Contains(HasSubstr("request sent")));
+    EXPECT_THAT(lines, Not(Contains(events_[0].message)));
+}
+
+TEST_F(Logging, OfAMonitorHasItsEvents) {
+    {
+        Monitor monitor(seeds(), {.log = log(LogLevel::info)});
+        monitor.select();
+        sim_.promote("pg2");
+        monitor.select({.names = {"pg2"}});
+    }
+    EXPECT_THAT(events_, Contains(Field(&LogEvent::message, HasSubstr("batman: writable pg2"))));
+    EXPECT_THAT(events_, Contains(::testing::AllOf(Field(&LogEvent::message, HasSubstr("cut pg1")),
+                                                   Field(&LogEvent::level, LogLevel::warning))));
+}
+
+TEST_F(Logging, OfATaskCoversTheDcsAndTheMembers) {
+    Maintenance(seeds(), {.member = {.log = log(LogLevel::debug)}}).run(Change{ReloadMembers{}});
+    for (const char* path : {"/v3/kv/range", "/patroni", "/reload"}) {
+        EXPECT_THAT(events_, Contains(Field(&LogEvent::message, HasSubstr(path))));
+    }
+}
+
+}  // namespace
+}  // namespace patroni::testing
