@@ -1,54 +1,92 @@
-// Writes ten rows per second to the primary, through switchovers and failovers:
+// Writes ten rows per second to the primary with a pool for libpq, through leader changes:
 //   08_always_write etcd3://10.0.0.1 SCOPE "dbname=app user=app"     (create table written (n int))
-// A row whose result is unknown is reported and not written again, because it may be committed.
-#include <patroni/monitor.hpp>
-#include <patroni/pool_guard.hpp>
+#include <patroni/pool.hpp>
 
 #include <chrono>
 #include <iostream>
 #include <libpq-fe.h>
 #include <memory>
-#include <mutex>
+#include <optional>
+#include <stdexcept>
 #include <string>
-#include <string_view>
-#include <sys/socket.h>
 #include <thread>
 
-namespace {
-
-struct Session {
-    std::unique_ptr<PGconn, decltype(&PQfinish)> connection{nullptr, &PQfinish};
-    patroni::HostPort endpoint;
-    std::uint64_t generation = 0;
+struct SqlError : std::runtime_error {
+    SqlError(const PGconn* connection, const char* state)
+        : std::runtime_error(PQerrorMessage(connection)), sqlstate(state != nullptr ? state : "") {}
+    std::string sqlstate;  // It is empty if the connection has failed.
 };
 
-/// Throws patroni::Failure after 60 seconds without a primary.
-Session connect(patroni::Monitor& monitor, patroni::PoolGuard& guard, const std::string& options) {
-    while (true) {
-        Session session;
-        session.endpoint = monitor.select({}, std::chrono::seconds(60)).postgres;
-        session.generation = guard.generation(session.endpoint);
-        session.connection.reset(PQconnectdb(("host=" + session.endpoint.host +
-                                              " port=" + std::to_string(session.endpoint.port) +
-                                              " connect_timeout=2 " + options)
-                                                 .c_str()));
-        if (PQstatus(session.connection.get()) == CONNECTION_OK) {
-            return session;
+class Transaction {
+public:
+    explicit Transaction(PGconn* connection) : connection_(connection) { execute("BEGIN"); }
+    ~Transaction() {
+        if (PQtransactionStatus(connection_) != PQTRANS_IDLE) {
+            PQclear(PQexec(connection_, "ROLLBACK"));
         }
-        std::cerr << PQerrorMessage(session.connection.get());
-        guard.report_error(session.endpoint, 0, "");
-        std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    }
+    Transaction(const Transaction&) = delete;
+    Transaction& operator=(const Transaction&) = delete;
+
+    void execute(const std::string& statement) {
+        const std::unique_ptr<PGresult, decltype(&PQclear)> result(
+            PQexec(connection_, statement.c_str()), &PQclear);
+        const ExecStatusType status = PQresultStatus(result.get());
+        if (status != PGRES_COMMAND_OK && status != PGRES_TUPLES_OK) {
+            throw SqlError(connection_, PQresultErrorField(result.get(), PG_DIAG_SQLSTATE));
+        }
+    }
+    void commit() {
+        // After an error, COMMIT would roll back and report success. Any other statement fails.
+        execute(PQtransactionStatus(connection_) == PQTRANS_INERROR ? "SELECT" : "COMMIT");
+    }
+    std::string server() const {
+        return std::string(PQhost(connection_)) + ":" + PQport(connection_);
+    }
+
+private:
+    PGconn* connection_;
+};
+
+struct Libpq {
+    using Connection = std::unique_ptr<PGconn, decltype(&PQfinish)>;
+
+    Connection connect(const patroni::HostPort& server) const {
+        // Without the TCP settings, a statement waits for up to two minutes after a network outage.
+        const std::string text = "host=" + server.host + " port=" + std::to_string(server.port) +
+                                 " connect_timeout=2 tcp_user_timeout=10000 keepalives_idle=5"
+                                 " keepalives_interval=1 " +
+                                 options;
+        Connection connection(PQconnectdb(text.c_str()), &PQfinish);
+        if (PQstatus(connection.get()) != CONNECTION_OK) {
+            throw SqlError(connection.get(), nullptr);
+        }
+        return connection;
+    }
+    static int socket(const Connection& connection) { return PQsocket(connection.get()); }
+    static Transaction begin(Connection& connection) { return Transaction(connection.get()); }
+    static std::optional<std::string> sqlstate(const std::exception& exception) {
+        const auto* error = dynamic_cast<const SqlError*>(&exception);
+        return error != nullptr ? std::optional(error->sqlstate) : std::nullopt;
+    }
+
+    std::string options;
+};
+
+void write_row(patroni::Pool<Libpq>& pool, int n) {
+    try {
+        const std::string server = pool.transaction([n](Transaction& transaction) {
+            transaction.execute("insert into written values (" + std::to_string(n) + ")");
+            return transaction.server();
+        });
+        std::cout << n << ' ' << server << std::endl;
+    } catch (const patroni::Failure& failure) {
+        if (failure.error().delivery == patroni::Delivery::not_sent) {
+            throw;
+        }
+        std::cerr << "row " << n << " may have been committed, so it is not repeated\n";
     }
 }
-
-/// True if the connection has ended, which can happen after the commit. With any other error, the
-/// server has rejected the statement. 40003 is statement_completion_unknown.
-bool may_be_committed(std::string_view sqlstate) {
-    return sqlstate.empty() || sqlstate.starts_with("08") || sqlstate.starts_with("57P") ||
-           sqlstate == "40003";
-}
-
-}  // namespace
 
 int main(int argc, char** argv) {
     if (argc != 4) {
@@ -59,50 +97,13 @@ int main(int argc, char** argv) {
         auto seeds = patroni::Seeds::from_url(argv[1]).value();
         seeds.scope = argv[2];
         patroni::Monitor monitor{seeds};
-        patroni::PoolGuard guard{monitor, {}};
-        Session session = connect(monitor, guard, argv[3]);
-        // A hung server would resume its statement later, when another member is already the
-        // primary. So the monitor's thread closes the connection even while it is in use.
-        std::mutex mutex;
-        int in_use = -1;
-        guard.on_clear([&](const patroni::PoolClear& clear) {
-            const std::lock_guard lock(mutex);
-            if (clear.cut_in_use && in_use >= 0 && clear.endpoint == session.endpoint) {
-                shutdown(in_use, SHUT_RDWR);
-            }
-        });
-        const auto use = [&](int socket) {
-            const std::lock_guard lock(mutex);
-            in_use = socket;
-        };
-        for (int n = 1;;) {
-            // An old primary may still accept writes without the lock. They would be lost.
-            if (!guard.is_current(session.endpoint, session.generation)) {
-                session = connect(monitor, guard, argv[3]);
-                continue;
-            }
-            const std::string insert = "insert into written values (" + std::to_string(n) + ")";
-            use(PQsocket(session.connection.get()));
-            const std::unique_ptr<PGresult, decltype(&PQclear)> result(
-                PQexec(session.connection.get(), insert.c_str()), &PQclear);
-            use(-1);
-            if (PQresultStatus(result.get()) == PGRES_COMMAND_OK) {
-                std::cout << n++ << ' ' << session.endpoint.text() << std::endl;
-                std::this_thread::sleep_for(std::chrono::milliseconds(100));
-                continue;
-            }
-            const char* field = PQresultErrorField(result.get(), PG_DIAG_SQLSTATE);
-            const std::string_view sqlstate = field != nullptr ? field : "";
-            std::cerr << PQerrorMessage(session.connection.get());
-            guard.report_error(session.endpoint, session.generation, sqlstate);
-            if (may_be_committed(sqlstate)) {
-                std::cerr << "row " << n++ << " may have been committed, so it is not repeated\n";
-            }
-            std::this_thread::sleep_for(std::chrono::milliseconds(50));
-            session = connect(monitor, guard, argv[3]);
+        patroni::Pool pool{monitor, Libpq{argv[3]}, {.timeout = std::chrono::seconds(60)}};
+        for (int n = 1;; ++n) {
+            write_row(pool, n);
+            std::this_thread::sleep_for(std::chrono::milliseconds(100));
         }
-    } catch (const patroni::Failure& failure) {
-        std::cerr << to_line(failure.error()) << '\n';
+    } catch (const std::exception& error) {
+        std::cerr << error.what() << '\n';
         return 1;
     }
 }

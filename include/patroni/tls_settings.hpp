@@ -11,8 +11,8 @@ namespace [[gnu::visibility("default")]] patroni {
 /// used, without a client certificate. TLS 1.2 is the minimum.
 ///
 /// Files are read when they are first needed. After a change, they are read again for the next
-/// connection, so a renewed certificate needs no restart. If a changed file is invalid, the trace
-/// gets a line and the old content stays in use. If a file was never valid, there is an Error of
+/// connection, so a renewed certificate needs no restart. If a changed file is invalid, the log
+/// gets a warning and the old content stays in use. If a file was never valid, there is an Error of
 /// kind `config` with the file as its endpoint.
 ///
 /// A field for a file can also contain the PEM text itself, starting with "-----BEGIN". Messages

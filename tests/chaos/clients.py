@@ -156,7 +156,7 @@ class Router(Client):
 
 class ExamplePool(Writer):
     def may_end(self, code):
-        """The example gives up when one thread has had no primary for a minute. The others can have written a little longer."""
+        """In cbba8995, the example ends when one thread has had no primary for a minute. The others can have written a little longer."""
         return code == 1 and time.time() - self.rows.last(time.time())[0] > 55
 
 
