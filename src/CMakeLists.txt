@@ -27,6 +27,9 @@ patroni_layer(base)
 target_sources(patroni_base PRIVATE "${PROJECT_BINARY_DIR}/build_version.cpp")
 set_source_files_properties("${PROJECT_BINARY_DIR}/build_version.cpp" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 add_dependencies(patroni_base patroni_version)
+# <linux/tcp.h> conflicts with the header of the C library.
+set_source_files_properties(base/system.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON
+    COMPILE_DEFINITIONS $<$<BOOL:${PATRONI_POSIX_ONLY}>:PATRONI_POSIX_ONLY>)
 patroni_layer(codec patroni_boost patroni::yaml)
 patroni_layer(protocol patroni_boost)
 patroni_layer(topology)
@@ -38,8 +41,6 @@ patroni_layer(dcs patroni_boost)
 patroni_layer(discovery)
 patroni_layer(config)
 patroni_layer(postgres)
-# <linux/tcp.h> conflicts with the header of the C library.
-set_source_files_properties(postgres/connection.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 patroni_layer(advice)
 patroni_layer(change)
 patroni_layer(client patroni_boost)

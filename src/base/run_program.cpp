@@ -1,11 +1,11 @@
 #include "base/run_program.hpp"
 
 #include "base/start_program.hpp"
+#include "base/system.hpp"
 
 #include <algorithm>
 #include <array>
 #include <csignal>
-#include <fcntl.h>
 #include <poll.h>
 #include <span>
 #include <sys/wait.h>
@@ -62,25 +62,26 @@ Result<ProgramResult> run_program(const std::vector<std::string>& words,
                                   const std::vector<std::string>& variables,
                                   std::chrono::milliseconds limit,
                                   const std::atomic<bool>& is_cancelled, ProgramErrors errors) {
-    std::array<int, 2> ends{};
-    if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
+    Pipe output = open_pipe();
+    const int write_end = output.write_end.number();
+    if (write_end < 0) {
         return Error{.kind = ErrorKind::limit, .message = "no file descriptor is left"};
     }
-    const auto process = start_program(words, environment_with(variables), ends[1],
-                                       errors == ProgramErrors::returned ? ends[1] : -1, false);
-    ::close(ends[1]);
+    const auto process = start_program(words, environment_with(variables), write_end,
+                                       errors == ProgramErrors::returned ? write_end : -1, false);
+    output.write_end.close();
     ProgramResult result;
     const ProgramTime time(limit, is_cancelled);
     bool is_late = false;
     for (std::array<char, 4096> buffer{}; process;) {
-        const ssize_t size = time.read(ends[0], buffer);
+        const ssize_t size = time.read(output.read_end.number(), buffer);
         is_late = size < 0;
         if (size <= 0 || result.output.size() > k_max_output_bytes) {
             break;
         }
         result.output.append(buffer.data(), static_cast<std::size_t>(size));
     }
-    ::close(ends[0]);
+    output.read_end.close();
     if (!process) {
         return process.error();
     }

@@ -1,6 +1,6 @@
-#include <patroni/secret.hpp>
+#include "base/system.hpp"
 
-#include <cstring>
+#include <patroni/secret.hpp>
 
 namespace patroni {
 
@@ -33,7 +33,7 @@ Secret::~Secret() {
 void Secret::wipe() noexcept {
     // Includes the capacity, where an earlier, longer text can remain.
     text_.resize(text_.capacity());
-    ::explicit_bzero(text_.data(), text_.size());
+    wipe_memory(text_.data(), text_.size());
     text_.clear();
 }
 

@@ -1,5 +1,7 @@
 #include "base/start_program.hpp"
 
+#include "base/system.hpp"
+
 #include <csignal>
 #include <cstring>
 #include <spawn.h>
@@ -38,7 +40,7 @@ Result<pid_t> start_program(std::vector<std::string> words, std::vector<std::str
     if (errors >= 0) {
         posix_spawn_file_actions_adddup2(&files, errors, STDERR_FILENO);
     }
-    posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
+    close_other_descriptors(files);
     posix_spawnattr_t attributes;
     posix_spawnattr_init(&attributes);
     sigset_t none;

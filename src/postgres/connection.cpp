@@ -1,13 +1,12 @@
 #include "postgres/connection.hpp"
 
 #include "base/start_thread.hpp"
+#include "base/system.hpp"
 
 #include <algorithm>
 #include <condition_variable>
 #include <cstdlib>
-#include <linux/tcp.h>
 #include <mutex>
-#include <netinet/in.h>
 #include <poll.h>
 #include <string_view>
 #include <sys/socket.h>
@@ -36,10 +35,7 @@ using Clock = std::chrono::steady_clock;
 
 std::string exceeded_limit(int socket, Clock::time_point deadline) {
     constexpr std::uint64_t k_max_bytes = 16'000'000;
-    tcp_info traffic{};
-    socklen_t size = sizeof traffic;
-    const bool is_tcp = getsockopt(socket, IPPROTO_TCP, TCP_INFO, &traffic, &size) == 0;
-    if (is_tcp && traffic.tcpi_bytes_received > k_max_bytes) {
+    if (received_bytes(socket) > k_max_bytes) {
         return "it sent more than 16 MB";
     }
     return Clock::now() >= deadline ? "no response in time" : "";

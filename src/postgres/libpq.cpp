@@ -1,8 +1,9 @@
 #include "postgres/libpq.hpp"
 
+#include "base/system.hpp"
+
 #include <dlfcn.h>
 #include <string>
-#include <sys/auxv.h>
 
 namespace patroni::postgres {
 namespace {
@@ -60,7 +61,7 @@ Result<const Libpq*> load() {
     static Libpq libpq{};
     // The ABI version is 5 since PostgreSQL 8.2.
     void* library = dlopen("libpq.so.5", RTLD_NOW | RTLD_LOCAL);
-    if (library == nullptr && getauxval(AT_BASE) == 0) {
+    if (library == nullptr && is_static_program()) {
         return Error{.kind = ErrorKind::unsupported,
                      .message =
                          "a static program cannot load PostgreSQL's client library. "

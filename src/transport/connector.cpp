@@ -1,6 +1,6 @@
 #include "transport/connector.hpp"
 
-#include "base/descriptor.hpp"
+#include "base/system.hpp"
 #include "transport/network_error.hpp"
 #include "transport/tls_error.hpp"
 #include "transport/tls_stream.hpp"
@@ -22,7 +22,7 @@ std::string in_ms(std::chrono::milliseconds limit) {
 /// would keep the connection open.
 boost::system::error_code open_socket(boost::asio::ip::tcp::socket& socket,
                                       const boost::asio::ip::tcp& protocol) {
-    Descriptor descriptor(::socket(protocol.family(), SOCK_STREAM | SOCK_CLOEXEC, 0));
+    Descriptor descriptor = open_stream_socket(protocol.family());
     if (descriptor.number() < 0) {
         return {errno, boost::system::system_category()};
     }

@@ -1,8 +1,8 @@
 #include "transport/stream.hpp"
 
+#include "base/system.hpp"
+
 #include <cerrno>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <sys/socket.h>
 
 namespace patroni::transport {
@@ -34,23 +34,10 @@ bool Stream::is_idle() {
     return count < 0 && (errno == EAGAIN || errno == EWOULDBLOCK);
 }
 
-/// Also limits how long sent bytes may stay unacknowledged, which is many minutes by default.
 void Stream::enable_keepalive() {
-    constexpr int k_on = 1;
-    constexpr int k_idle_s = 6;
-    constexpr int k_interval_s = 3;
-    constexpr int k_probes = 3;
-    constexpr int k_unanswered_ms = 15000;
-    const int socket = socket_.native_handle();
-    const auto set = [socket](int level, int option, int value) {
-        // Not every system has all options.
-        static_cast<void>(::setsockopt(socket, level, option, &value, sizeof value));
-    };
-    set(SOL_SOCKET, SO_KEEPALIVE, k_on);
-    set(IPPROTO_TCP, TCP_KEEPIDLE, k_idle_s);
-    set(IPPROTO_TCP, TCP_KEEPINTVL, k_interval_s);
-    set(IPPROTO_TCP, TCP_KEEPCNT, k_probes);
-    set(IPPROTO_TCP, TCP_USER_TIMEOUT, k_unanswered_ms);
+    using namespace std::chrono_literals;
+    patroni::enable_keepalive(socket_.native_handle(),
+                              {.idle = 6s, .interval = 3s, .probes = 3, .unacknowledged = 15s});
 }
 
 IoResult PlainStream::read_some(char* data, std::size_t size) {

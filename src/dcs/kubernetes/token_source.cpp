@@ -3,6 +3,7 @@
 #include "base/named_file.hpp"
 #include "base/run_program.hpp"
 #include "base/start_thread.hpp"
+#include "base/system.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
@@ -10,7 +11,6 @@
 
 #include <chrono>
 #include <filesystem>
-#include <sys/mman.h>
 #include <unistd.h>
 
 namespace patroni::dcs::kubernetes {
@@ -88,23 +88,20 @@ Result<TokenSource::Token> TokenSource::run(const TokenProgram& program) {
 /// A running program would delay the end of its thread.
 TokenSource::~TokenSource() {
     *program_.is_cancelled = true;
-    if (certificate_ >= 0) {
-        ::close(certificate_);
-    }
 }
 
 std::string TokenSource::certificate_file() const {
-    return certificate_ < 0 ? "" : "/proc/self/fd/" + std::to_string(certificate_);
+    return certificate_.number() < 0 ? "" : path_of(certificate_);
 }
 
 void TokenSource::set_token(Token token) {
     if (const std::string& text = token.certificate.reveal(); !text.empty()) {
-        if (certificate_ < 0) {
-            certificate_ = ::memfd_create("certificate", MFD_CLOEXEC);
+        if (certificate_.number() < 0) {
+            certificate_ = open_private_file();
         }
         // An incomplete certificate is refused by the server.
-        const bool is_written = ::ftruncate(certificate_, 0) == 0 &&
-                                ::pwrite(certificate_, text.data(), text.size(), 0) > 0;
+        const bool is_written = ::ftruncate(certificate_.number(), 0) == 0 &&
+                                ::pwrite(certificate_.number(), text.data(), text.size(), 0) > 0;
         static_cast<void>(is_written);
     }
     token_ = std::move(token);

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/descriptor.hpp"
+
 #include <patroni/result.hpp>
 #include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
@@ -64,7 +66,7 @@ private:
 
     std::mutex mutex_;  ///< For `token_` and `next_`.
     Token token_;
-    int certificate_ = -1;  ///< A file descriptor.
+    Descriptor certificate_;
     std::string file_;
     TokenProgram program_;
     std::future<Result<Token>> next_;

@@ -1,0 +1,149 @@
+#include "base/system.hpp"
+
+#include <array>
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#if defined(__linux__) && !defined(PATRONI_POSIX_ONLY)
+
+#include <cstring>
+#include <linux/tcp.h>
+#include <sys/auxv.h>
+#include <sys/mman.h>
+
+namespace patroni {
+
+Descriptor open_stream_socket(int family) {
+    return Descriptor(::socket(family, SOCK_STREAM | SOCK_CLOEXEC, 0));
+}
+
+Pipe open_pipe() {
+    std::array<int, 2> ends{};
+    if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
+        return {};
+    }
+    return {Descriptor(ends[0]), Descriptor(ends[1])};
+}
+
+Descriptor open_private_file() {
+    return Descriptor(::memfd_create("private", MFD_CLOEXEC));
+}
+
+std::string path_of(const Descriptor& file) {
+    return "/proc/self/fd/" + std::to_string(file.number());
+}
+
+void close_other_descriptors(posix_spawn_file_actions_t& actions) {
+    posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
+}
+
+void enable_keepalive(int socket, const Keepalive& times) {
+    const auto set = [socket](int level, int option, auto number) {
+        const int value = static_cast<int>(number);
+        static_cast<void>(::setsockopt(socket, level, option, &value, sizeof value));
+    };
+    set(SOL_SOCKET, SO_KEEPALIVE, 1);
+    set(IPPROTO_TCP, TCP_KEEPIDLE, times.idle.count());
+    set(IPPROTO_TCP, TCP_KEEPINTVL, times.interval.count());
+    set(IPPROTO_TCP, TCP_KEEPCNT, times.probes);
+    set(IPPROTO_TCP, TCP_USER_TIMEOUT, times.unacknowledged.count());
+}
+
+std::optional<std::uint64_t> received_bytes(int socket) {
+    tcp_info traffic{};
+    socklen_t size = sizeof traffic;
+    if (::getsockopt(socket, IPPROTO_TCP, TCP_INFO, &traffic, &size) != 0) {
+        return std::nullopt;
+    }
+    return traffic.tcpi_bytes_received;
+}
+
+void wipe_memory(void* memory, std::size_t size) noexcept {
+    ::explicit_bzero(memory, size);
+}
+
+bool is_static_program() {
+    return ::getauxval(AT_BASE) == 0;
+}
+
+}  // namespace patroni
+
+#else
+
+#include <algorithm>
+#include <cstdio>
+
+namespace patroni {
+namespace {
+
+Descriptor closed_on_exec(int number) {
+    if (number >= 0) {
+        ::fcntl(number, F_SETFD, FD_CLOEXEC);
+    }
+    return Descriptor(number);
+}
+
+}  // namespace
+
+Descriptor open_stream_socket(int family) {
+    return closed_on_exec(::socket(family, SOCK_STREAM, 0));
+}
+
+Pipe open_pipe() {
+    std::array<int, 2> ends{};
+    if (::pipe(ends.data()) != 0) {
+        return {};
+    }
+    return {closed_on_exec(ends[0]), closed_on_exec(ends[1])};
+}
+
+Descriptor open_private_file() {
+    std::FILE* file = std::tmpfile();
+    if (file == nullptr) {
+        return {};
+    }
+    Descriptor copy(::fcntl(::fileno(file), F_DUPFD_CLOEXEC, 0));
+    static_cast<void>(std::fclose(file));
+    return copy;
+}
+
+std::string path_of(const Descriptor& file) {
+    return "/dev/fd/" + std::to_string(file.number());
+}
+
+void close_other_descriptors(posix_spawn_file_actions_t& actions) {
+    constexpr long k_max_checked = 65536;  // The limit can be a billion, or unknown.
+    const long limit = ::sysconf(_SC_OPEN_MAX);
+    const long end = limit < 0 ? k_max_checked : std::min(limit, k_max_checked);
+    for (int number = STDERR_FILENO + 1; number < end; ++number) {
+        if (::fcntl(number, F_GETFD) == 0) {
+            posix_spawn_file_actions_addclose(&actions, number);
+        }
+    }
+}
+
+void enable_keepalive(int socket, const Keepalive& /*times*/) {
+    constexpr int k_on = 1;
+    static_cast<void>(::setsockopt(socket, SOL_SOCKET, SO_KEEPALIVE, &k_on, sizeof k_on));
+}
+
+std::optional<std::uint64_t> received_bytes(int /*socket*/) {
+    return std::nullopt;
+}
+
+void wipe_memory(void* memory, std::size_t size) noexcept {
+    volatile unsigned char* bytes = static_cast<unsigned char*>(memory);
+    for (std::size_t i = 0; i < size; ++i) {
+        bytes[i] = 0;
+    }
+}
+
+bool is_static_program() {
+    return false;
+}
+
+}  // namespace patroni
+
+#endif
