@@ -10,6 +10,11 @@ foreach(example 01_status 02_callback 03_discover_registrator 06_switchover 11_m
     target_link_libraries(${example} PRIVATE patroni::patroni)
 endforeach()
 
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+    add_executable(12_epoll 12_epoll.cpp)
+    target_link_libraries(12_epoll PRIVATE patroni::patroni)
+endif()
+
 # The simulator is an optional part of the installation.
 if(TARGET patroni::simulator)
     foreach(example 04_test_with_simulator 05_test_with_faults)
