@@ -13,6 +13,7 @@ using patroni::EndpointDiagnosis;
 using patroni::Error;
 using patroni::ErrorKind;
 using patroni::Seeds;
+using patroni::TlsCause;
 
 constexpr std::string_view k_api_port = "Patroni's REST API usually uses port 8008.";
 constexpr std::string_view k_wrong_address =
@@ -187,46 +188,48 @@ std::string answer_advice(const EndpointDiagnosis& diagnosis, const Seeds& seeds
 
 std::string tls_step_advice(const Error& error, const std::string& place,
                             const std::string& tls_advice) {
-    switch (tls_fault(error)) {
-        case TlsFault::no_tls:
+    switch (error.tls_cause) {
+        case TlsCause::not_tls:
             return std::string(error.kind == ErrorKind::timeout
                                    ? "The server is hung, or this port does not use TLS. If so, use"
                                    : "This port does not use TLS. Use") +
                    " http instead of https" + at(place) + ", or the port that does.";
-        case TlsFault::expired:
+        case TlsCause::expired:
             return "The server needs a new certificate. If it is valid, set the clock of this "
                    "host.";
-        case TlsFault::other_name:
+        case TlsCause::other_name:
             return "Use a host name from the certificate" + at(place) +
                    ". openssl x509 -noout -ext subjectAltName shows them.";
-        case TlsFault::untrusted:
+        case TlsCause::untrusted:
             return !tls_advice.empty() ? tls_advice
                                        : "Set 'cacert' to the CA that signed the certificate of "
                                          "the server" +
                                              at(place) + ".";
-        case TlsFault::other:
+        case TlsCause::none:
+        case TlsCause::other:
             break;
     }
     return "If the server requires a client certificate, set 'cert' and 'key'" + at(place) + ".";
 }
 
 std::string member_tls_advice(const Error& error) {
-    switch (tls_fault(error)) {
-        case TlsFault::no_tls:
+    switch (error.tls_cause) {
+        case TlsCause::not_tls:
             return std::string(error.kind == ErrorKind::timeout
                                    ? "The member is hung, or this port does not use TLS"
                                    : "This port does not use TLS") +
                    ", but the address begins with https://. Check that restapi.connect_address is "
                    "the address of its own REST API, and that restapi.certfile is set.";
-        case TlsFault::expired:
+        case TlsCause::expired:
             return "The member needs a new certificate: restapi.certfile. If it is valid, set the "
                    "clock of this host.";
-        case TlsFault::other_name:
+        case TlsCause::other_name:
             return "The certificate must name the host of restapi.connect_address. openssl x509 "
                    "-noout -ext subjectAltName shows its names.";
-        case TlsFault::untrusted:
+        case TlsCause::untrusted:
             return "Set ctl.cacert to the CA of restapi.certfile, or pass --cacert FILE.";
-        case TlsFault::other:
+        case TlsCause::none:
+        case TlsCause::other:
             break;
     }
     return "If restapi.verify_client is set there, set ctl.certfile and ctl.keyfile, or pass "
@@ -276,13 +279,12 @@ bool has_no_quorum(const EndpointDiagnosis& diagnosis) {
         return false;
     }
     const Error& error = *diagnosis.error;
-    const auto contains = [&](std::string_view words) {
-        return error.message.find(words) != std::string::npos;
-    };
-    return contains("it has no quorum") ||
-           (error.kind == ErrorKind::timeout && failed_step(diagnosis) == "read") ||
+    if (error.kind == ErrorKind::timeout) {
+        return failed_step(diagnosis) == "read";
+    }
+    return error.step == patroni::ErrorStep::session ||
            (error.kind == ErrorKind::http_status && error.http_status >= 500 &&
-            !contains("something before"));  // The response of a proxy.
+            error.step != patroni::ErrorStep::proxy);
 }
 
 std::string endpoint_advice(const EndpointDiagnosis& diagnosis, const Seeds& seeds,
@@ -346,7 +348,7 @@ std::string member_advice(const patroni::MemberHealth& member, const Seeds& seed
                          "--through-api-server its API server forwards the requests.";
         }
     }
-    if (error.kind == ErrorKind::tls || (is_silent && tls_fault(error) == TlsFault::no_tls)) {
+    if (error.kind == ErrorKind::tls || (is_silent && error.tls_cause == TlsCause::not_tls)) {
         return member_tls_advice(error);
     }
     if (is_silent) {

@@ -3,7 +3,6 @@
 #include "patctl/exit_code.hpp"
 #include "patctl/options.hpp"
 
-#include <string_view>
 #include <utility>
 
 namespace patctl {
@@ -12,26 +11,12 @@ patroni::Error misuse(std::string message) {
     return patroni::Error{.kind = patroni::ErrorKind::config, .message = std::move(message)};
 }
 
-/// The messages of src/transport tell the reasons apart.
-TlsFault tls_fault(const patroni::Error& error) {
-    const auto contains = [&](std::string_view words) {
-        return error.message.find(words) != std::string::npos;
-    };
-    return contains("does the port speak https") || contains("no TLS handshake") ? TlsFault::no_tls
-           : contains("certificate has expired") || contains("certificate is not yet valid")
-               ? TlsFault::expired
-           : contains("certificate is not trusted")   ? TlsFault::untrusted
-           : contains("certificate is not valid for") ? TlsFault::other_name
-                                                      : TlsFault::other;
-}
-
 int report_failure(const patroni::Error& error, Terminal& terminal, const std::string& tls_advice) {
     const std::string kind = error.kind == patroni::ErrorKind::conflict
                                  ? std::string()
                                  : std::string(to_string(error.kind)) + ": ";
     terminal.err("patctl: " + kind + to_line(error) + "\n");
-    if (error.kind == patroni::ErrorKind::tls && tls_fault(error) == TlsFault::untrusted &&
-        !tls_advice.empty()) {
+    if (error.tls_cause == patroni::TlsCause::untrusted && !tls_advice.empty()) {
         terminal.err("patctl: " + tls_advice + "\n");
     }
     if (error.kind == patroni::ErrorKind::timeout && !error.endpoint.empty() &&

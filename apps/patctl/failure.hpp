@@ -19,17 +19,6 @@ patroni::Error misuse(std::string message);
 
 using patroni::refused;
 
-enum class TlsFault {
-    no_tls,
-    expired,
-    untrusted,   ///< The CA is unknown.
-    other_name,  ///< The certificate is trusted, but belongs to another host.
-    other,       ///< For example, a client certificate is missing.
-};
-
-/// `error` has the kind `tls`, or `timeout` during the handshake.
-TlsFault tls_fault(const patroni::Error& error);
-
 /// Prints an error and returns the exit code. `tls_advice` is printed if the CA is unknown.
 int report_failure(const patroni::Error& error, Terminal& terminal,
                    const std::string& tls_advice = {});

@@ -42,9 +42,32 @@ enum class Delivery {
     answered,
 };
 
+/// The step that has failed, for errors whose kind does not show it.
+enum class ErrorStep {
+    unknown,
+    name,     ///< The host name was being resolved.
+    tcp,      ///< The TCP connection was being opened.
+    tls,      ///< The TLS handshake was running.
+    proxy,    ///< A proxy or another service has responded instead of the DCS.
+    session,  ///< ZooKeeper has accepted the connection, but has opened no session.
+    login,    ///< The credentials were being obtained.
+};
+
+/// Why TLS has failed.
+enum class TlsCause {
+    none,
+    not_tls,     ///< The server did not respond with TLS. It can also be hung.
+    expired,     ///< Its certificate has expired, or is not valid yet.
+    untrusted,   ///< Its certificate has an unknown CA, or is invalid in another way.
+    other_name,  ///< Its certificate is trusted, but belongs to another host.
+    other,       ///< For example, a client certificate is missing.
+};
+
 /// The name of the enumerator, such as "connect_refused".
 std::string_view to_string(ErrorKind kind) noexcept;
 std::string_view to_string(Delivery delivery) noexcept;
+std::string_view to_string(ErrorStep step) noexcept;
+std::string_view to_string(TlsCause cause) noexcept;
 
 /// One failure: the cause, the endpoint and the progress of the request. Callbacks get it in a
 /// `Result`; blocking functions throw it as a `Failure`. In code, check `kind` and `delivery`. For
@@ -65,6 +88,9 @@ struct Error {
     /// The server's error message, at most 1 KiB.
     UntrustedText server_text{};
     Delivery delivery = Delivery::not_sent;
+    ErrorStep step = ErrorStep::unknown;
+    /// This is also set for a timeout during the handshake.
+    TlsCause tls_cause = TlsCause::none;
 };
 
 /// One line for people: endpoint, message, server text, delivery. Untrusted text is escaped.

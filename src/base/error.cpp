@@ -2,6 +2,7 @@
 
 #include <patroni/error.hpp>
 
+#include <array>
 #include <iterator>
 
 namespace patroni {
@@ -23,6 +24,18 @@ std::string_view to_string(Delivery delivery) noexcept {
 }
 
 // Escapes all text from outside, so the line is safe for terminals and logs.
+std::string_view to_string(ErrorStep step) noexcept {
+    constexpr std::array<std::string_view, 7> k_names{"unknown", "name",    "tcp",  "tls",
+                                                      "proxy",   "session", "login"};
+    return k_names[static_cast<std::size_t>(step)];
+}
+
+std::string_view to_string(TlsCause cause) noexcept {
+    constexpr std::array<std::string_view, 6> k_names{"none",      "not_tls",    "expired",
+                                                      "untrusted", "other_name", "other"};
+    return k_names[static_cast<std::size_t>(cause)];
+}
+
 std::string to_line(const Error& error) {
     std::string line;
     if (!error.endpoint.empty()) {

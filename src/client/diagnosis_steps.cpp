@@ -11,17 +11,14 @@ namespace {
 constexpr std::array<std::string_view, 7> k_steps = {"name", "tcp",  "tls",  "answer",
                                                      "auth", "read", "write"};
 
-/// All timeouts have the same kind, so the message of src/transport decides.
 std::string_view step_of_timeout(const Error& error) {
-    // ZooKeeper has accepted the connection, but opens no session.
-    if (error.delivery != Delivery::not_sent ||
-        error.message.find("no session") != std::string::npos) {
+    if (error.delivery != Delivery::not_sent || error.step == ErrorStep::session) {
         return "answer";
     }
-    if (error.message.find("was not resolved") != std::string::npos) {
+    if (error.step == ErrorStep::name) {
         return "name";
     }
-    return error.message.find("no TLS handshake") != std::string::npos ? "tls" : "tcp";
+    return error.step == ErrorStep::tls ? "tls" : "tcp";
 }
 
 }  // namespace
@@ -36,7 +33,7 @@ std::string_view failed_step(const Error& error) {
         case ErrorKind::timeout:
             return step_of_timeout(error);
         case ErrorKind::config:  // A file with a certificate or credentials is wrong.
-            if (error.message.starts_with("no token")) {
+            if (error.step == ErrorStep::login) {
                 return "auth";
             }
             [[fallthrough]];

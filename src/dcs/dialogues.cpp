@@ -77,12 +77,16 @@ Credentials credentials_of(const Seeds& seeds) {
     return seeds.password.empty() ? Credentials() : Credentials{seeds.user, seeds.password};
 }
 
-std::string failed_request(std::string_view store, const protocol::Response& response,
-                           std::string_view what) {
+Error failed_request(std::string_view store, const protocol::Response& response,
+                     std::string_view what) {
     // A 502 or an HTML page comes from a proxy or another service.
     const bool is_other = response.status == 502 || trim(response.body).starts_with('<');
-    return "cannot " + std::string(what) + ": HTTP " + std::to_string(response.status) + " from " +
-           (is_other ? "something before " : "") + std::string(store);
+    Error error =
+        answered_error(ErrorKind::http_status, response,
+                       "cannot " + std::string(what) + ": HTTP " + std::to_string(response.status) +
+                           " from " + (is_other ? "something before " : "") + std::string(store));
+    error.step = is_other ? ErrorStep::proxy : ErrorStep::unknown;
+    return error;
 }
 
 bool may_have_acted(const protocol::Response& response) {

@@ -160,8 +160,8 @@ public:
 Refusal conclude(std::vector<Refusal> refusals);
 
 /// "cannot read /service/: HTTP 500 from etcd".
-std::string failed_request(std::string_view store, const protocol::Response& response,
-                           std::string_view what);
+Error failed_request(std::string_view store, const protocol::Response& response,
+                     std::string_view what);
 
 inline constexpr std::string_view k_login_advice =
     "Set username and password in the DCS section, or use --user and --password-file";

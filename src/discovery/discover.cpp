@@ -1,10 +1,10 @@
 #include "discovery/discover.hpp"
 
-#include "base/closest.hpp"
 #include "base/operation_of.hpp"
 #include "base/sort_by.hpp"
 #include "base/text.hpp"
 #include "codec/member_decoder.hpp"
+#include "codec/missing_cluster.hpp"
 #include "dcs/backend.hpp"
 #include "discovery/dcs_members.hpp"
 #include "discovery/registrator.hpp"
@@ -32,29 +32,10 @@ Discovery listed_members(const Seeds& seeds) {
 /// For listing a large namespace.
 constexpr std::chrono::milliseconds k_list_timeout{500};
 
-/// Returns the hint about other clusters if the requested one does not exist.
 std::string existing_clusters_text(Seeds seeds, dcs::Snapshot all) {
-    constexpr std::size_t k_max_names = 10;
     const std::string wanted = std::exchange(seeds.scope, "");
     const auto others = members_of_snapshot(seeds, std::move(all));
-    if (!others) {
-        return "; the namespace has no cluster";
-    }
-    std::vector<std::string_view> names;
-    for (const auto& [name, cluster] : others->clusters) {
-        if (cluster.find(wanted) != nullptr) {
-            return "; " + in_quotes(wanted) + " is a member of the cluster " + in_quotes(name);
-        }
-        names.push_back(name);
-    }
-    if (const auto similar = closest(wanted, names); !similar.empty()) {
-        return "; did you mean " + in_quotes(similar) + "?";
-    }
-    const std::size_t more = names.size() - std::min(names.size(), k_max_names);
-    names.resize(names.size() - more);
-    return "; the namespace has " +
-           joined(names, ", ", [](std::string_view name) { return in_quotes(name); }) +
-           (more > 0 ? " and " + std::to_string(more) + " more" : "");
+    return codec::missing_cluster_hint(wanted, others ? *others : Discovery());
 }
 
 Operation read_dcs(transport::HttpClient& http, const Request& request,

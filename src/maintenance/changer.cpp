@@ -53,12 +53,7 @@ Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
         return planned;
     }
     if (planned->refusal && planned->refusal->reason == Reason::no_cluster && !group) {
-        // The error of a status ends with the clusters that exist.
-        if (const auto seen = session_.status(cluster);
-            !seen && seen.error().kind == ErrorKind::not_found) {
-            const std::string& text = seen.error().message;
-            planned->refusal->message += text.substr(std::min(text.rfind("; "), text.size()));
-        }
+        planned->refusal->message += session_.missing_cluster_hint(planned->scope);
     }
     if (run_options().announce) {
         plan_announcement(*planned, *run_options().announce);

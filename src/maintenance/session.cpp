@@ -1,6 +1,7 @@
 #include "maintenance/session.hpp"
 
 #include "base/refused.hpp"
+#include "codec/missing_cluster.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -46,6 +47,21 @@ void Session::use_member_names() {
         replace_dead_seed();
     }
     reader_.emplace(loop_.runtime(), seeds_, options_.reading);
+}
+
+std::string Session::missing_cluster_hint(const std::string& scope) const {
+    if (!has_dcs() || scope.empty()) {
+        return {};
+    }
+    Seeds all = seeds_;
+    all.scope.clear();
+    try {
+        return codec::missing_cluster_hint(
+            scope, Client(std::move(all), options_.reading.client).discover(k_status_timeout));
+    } catch (const Failure& failure) {
+        const bool is_empty = failure.error().kind == ErrorKind::not_found;
+        return is_empty ? codec::missing_cluster_hint(scope, {}) : std::string();
+    }
 }
 
 void Session::replace_dead_seed() {

@@ -42,6 +42,8 @@ public:
     /// Must be called before a change. Members then have the same names as in a plan. If the source
     /// is a member that is down, the REST APIs of the other members replace it.
     void use_member_names();
+    /// Names the clusters that may have been meant. Empty if they cannot be listed.
+    std::string missing_cluster_hint(const std::string& scope) const;
     /// Error `config` if the password must not go to this address.
     Result<void> check_trust(const Origin& api) const;
 

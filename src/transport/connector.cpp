@@ -235,11 +235,12 @@ void Connector::continue_handshake() {
 /// A server that uses plain HTTP closes the connection here.
 void Connector::on_handshake_failure(const IoResult& result) {
     if (result.state != Io::failed) {
-        fail(ErrorKind::tls,
-             "the server closed the connection during the TLS handshake: does the port speak "
-             "https?");
+        finish(Error{.kind = ErrorKind::tls,
+                     .message = "the server closed the connection during the TLS handshake: does "
+                                "the port speak https?",
+                     .tls_cause = TlsCause::not_tls});
     } else if (result.code.category() == tls_category()) {
-        fail(ErrorKind::tls, stream_->tls_failure(), result.code);
+        finish(stream_->tls_failure());
     } else {
         fail(ErrorKind::reset,
              "the connection was lost during the TLS handshake (" + result.code.message() + ")",
@@ -260,8 +261,10 @@ void Connector::on_deadline() {
             return;
         }
         case Phase::handshake:
-            fail(ErrorKind::timeout, "no TLS handshake" + in_ms(limit) +
-                                         ": the server is hung or busy, or does not use https");
+            finish(Error{.kind = ErrorKind::timeout,
+                         .message = "no TLS handshake" + in_ms(limit) +
+                                    ": the server is hung or busy, or does not use https",
+                         .tls_cause = TlsCause::not_tls});
             return;
         case Phase::proxy_negotiation:
             fail(ErrorKind::timeout, "no response" + in_ms(limit) +
@@ -274,12 +277,22 @@ void Connector::on_deadline() {
     }
 }
 
+ErrorStep Connector::step() const noexcept {
+    if (phase_ == Phase::resolving) {
+        return ErrorStep::name;
+    }
+    return phase_ == Phase::handshake ? ErrorStep::tls : ErrorStep::tcp;
+}
+
 void Connector::fail(ErrorKind kind, std::string message, std::error_code code) {
     finish(Error{.kind = kind, .code = code, .message = std::move(message)});
 }
 
 /// The caller may start something else, or destroy this object, within `done`.
 void Connector::finish(Result<std::unique_ptr<Stream>> result) {
+    if (!result) {
+        result.error().step = step();
+    }
     if (!result && is_at_proxy_) {
         result.error().message.insert(0, "the proxy " + origin_.way->text() + ": ");
     }

@@ -56,6 +56,7 @@ private:
     void wait(Io direction, void (Connector::*next)());
     void on_handshake_failure(const IoResult& result);
     void finish(Result<std::unique_ptr<Stream>> result);
+    ErrorStep step() const noexcept;
     void fail(ErrorKind kind, std::string message, std::error_code code = {});
     std::string address_text() const;
     void trace(std::string_view step, std::string_view detail = {});

@@ -46,7 +46,7 @@ public:
     /// After `done`: returns the connection for another exchange.
     std::unique_ptr<Stream> take_stream() { return std::move(stream_); }
     std::optional<ValidityPeriod> certificate() const { return stream_->certificate(); }
-    std::string tls_failure() const { return stream_->tls_failure(); }
+    Error tls_failure() const { return stream_->tls_failure(); }
     std::string timeout_message() const;
 
 private:

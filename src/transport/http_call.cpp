@@ -179,7 +179,9 @@ void HttpCall::forward_to_sink() {
 /// With TLS 1.3 a server reports a missing client certificate only after the handshake. It has not
 /// read the request then.
 void HttpCall::on_tls_failure(std::error_code code) {
-    Error error = exchange_.failure(ErrorKind::tls, runner_->tls_failure());
+    const Error cause = runner_->tls_failure();
+    Error error = exchange_.failure(cause.kind, cause.message);
+    error.tls_cause = cause.tls_cause;
     error.code = code;
     if (is_certificate_required(code)) {
         error.delivery = Delivery::not_sent;

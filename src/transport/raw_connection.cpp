@@ -157,7 +157,10 @@ private:
             return broken(ErrorKind::reset, "the server closed the connection");
         }
         if (result.code.category() == tls_category()) {
-            return broken(ErrorKind::tls, stream_->tls_failure(), result.code);
+            const Error cause = stream_->tls_failure();
+            Error error = broken(cause.kind, cause.message, result.code);
+            error.tls_cause = cause.tls_cause;
+            return error;
         }
         return broken(ErrorKind::reset, "the connection was lost (" + result.code.message() + ")",
                       result.code);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <patroni/error.hpp>
 #include <patroni/timestamp.hpp>
 
 #include <boost/asio/ip/tcp.hpp>
@@ -51,7 +52,7 @@ public:
     /// Of the peer's certificate; nullopt without TLS.
     virtual std::optional<ValidityPeriod> certificate() const { return std::nullopt; }
     /// Explains a `failed` result with a code of tls_category().
-    virtual std::string tls_failure() const { return {}; }
+    virtual Error tls_failure() const { return {}; }
 
     /// True if the connection is open and no byte has arrived.
     bool is_idle();

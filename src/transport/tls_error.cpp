@@ -5,6 +5,8 @@
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
+#include <string>
+
 namespace patroni::transport {
 namespace {
 
@@ -22,6 +24,39 @@ int reason_of(std::error_code code) {
     return code.category() == tls_category()
                ? ERR_GET_REASON(static_cast<unsigned int>(code.value()))
                : 0;
+}
+
+bool is_not_tls(std::error_code code) {
+    const int reason = reason_of(code);
+    return reason == SSL_R_WRONG_VERSION_NUMBER || reason == SSL_R_HTTP_REQUEST ||
+           reason == SSL_R_UNEXPECTED_MESSAGE || reason == SSL_R_PACKET_LENGTH_TOO_LONG ||
+           reason == SSL_R_BAD_RECORD_TYPE;
+}
+
+std::string explain(std::error_code code, bool has_certificate) {
+    switch (reason_of(code)) {
+        case SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED:
+            return "the server requires a client certificate";
+        case SSL_R_SSLV3_ALERT_HANDSHAKE_FAILURE:
+            return has_certificate ? "the server refused the TLS handshake"
+                                   : "the server refused the TLS handshake: it may require a "
+                                     "client certificate";
+        case SSL_R_TLSV1_ALERT_UNKNOWN_CA:
+        case SSL_R_TLSV1_ALERT_DECRYPT_ERROR:
+        case SSL_R_SSLV3_ALERT_BAD_CERTIFICATE:
+        case SSL_R_SSLV3_ALERT_CERTIFICATE_UNKNOWN:
+        case SSL_R_SSLV3_ALERT_UNSUPPORTED_CERTIFICATE:
+            return "the server rejected the client certificate (" + code.message() + ")";
+        case SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED:
+        case SSL_R_SSLV3_ALERT_CERTIFICATE_REVOKED:
+            return "the server rejected the client certificate: it is expired or revoked";
+        case SSL_R_TLSV1_ALERT_PROTOCOL_VERSION:
+        case SSL_R_UNSUPPORTED_PROTOCOL:
+            return "the server supports only TLS versions that are too old (" + code.message() +
+                   ")";
+        default:
+            return "TLS failed (" + code.message() + ")";
+    }
 }
 
 }  // namespace
@@ -46,36 +81,16 @@ bool is_certificate_required(std::error_code code) noexcept {
     return reason_of(code) == SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED;
 }
 
-std::string explain_tls_error(std::error_code code, bool has_certificate) {
-    switch (reason_of(code)) {
-        case SSL_R_WRONG_VERSION_NUMBER:
-        case SSL_R_HTTP_REQUEST:
-        case SSL_R_UNEXPECTED_MESSAGE:
-        case SSL_R_PACKET_LENGTH_TOO_LONG:
-        case SSL_R_BAD_RECORD_TYPE:
-            return "the server did not answer with TLS: does the port speak https?";
-        case SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED:
-            return "the server requires a client certificate";
-        case SSL_R_SSLV3_ALERT_HANDSHAKE_FAILURE:
-            return has_certificate ? "the server refused the TLS handshake"
-                                   : "the server refused the TLS handshake: it may require a "
-                                     "client certificate";
-        case SSL_R_TLSV1_ALERT_UNKNOWN_CA:
-        case SSL_R_TLSV1_ALERT_DECRYPT_ERROR:
-        case SSL_R_SSLV3_ALERT_BAD_CERTIFICATE:
-        case SSL_R_SSLV3_ALERT_CERTIFICATE_UNKNOWN:
-        case SSL_R_SSLV3_ALERT_UNSUPPORTED_CERTIFICATE:
-            return "the server rejected the client certificate (" + code.message() + ")";
-        case SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED:
-        case SSL_R_SSLV3_ALERT_CERTIFICATE_REVOKED:
-            return "the server rejected the client certificate: it is expired or revoked";
-        case SSL_R_TLSV1_ALERT_PROTOCOL_VERSION:
-        case SSL_R_UNSUPPORTED_PROTOCOL:
-            return "the server supports only TLS versions that are too old (" + code.message() +
-                   ")";
-        default:
-            return "TLS failed (" + code.message() + ")";
+Error tls_error(std::error_code code, bool has_certificate) {
+    Error error{.kind = ErrorKind::tls, .code = code};
+    if (is_not_tls(code)) {
+        error.message = "the server did not answer with TLS: does the port speak https?";
+        error.tls_cause = TlsCause::not_tls;
+    } else {
+        error.message = explain(code, has_certificate);
+        error.tls_cause = TlsCause::other;
     }
+    return error;
 }
 
 }  // namespace patroni::transport

@@ -1,6 +1,7 @@
 #pragma once
 
-#include <string>
+#include <patroni/error.hpp>
+
 #include <system_error>
 
 namespace patroni::transport {
@@ -17,6 +18,6 @@ unsigned long take_openssl_error() noexcept;
 bool is_certificate_required(std::error_code code) noexcept;
 
 /// `has_certificate`: whether a client certificate was sent.
-std::string explain_tls_error(std::error_code code, bool has_certificate);
+Error tls_error(std::error_code code, bool has_certificate);
 
 }  // namespace patroni::transport

@@ -136,17 +136,24 @@ std::optional<ValidityPeriod> TlsStream::certificate() const {
 }
 
 /// If the server's certificate was refused, OpenSSL's error does not say why.
-std::string TlsStream::tls_failure() const {
+Error TlsStream::tls_failure() const {
     const NoFork no_fork;
+    Error error = tls_error(failure_, context_->has_certificate());
     const long verdict = ssl_ ? SSL_get_verify_result(ssl_.get()) : X509_V_OK;
     if (!context_->verifies() || verdict == X509_V_OK) {
-        return explain_tls_error(failure_, context_->has_certificate());
+        return error;
     }
     if (verdict == X509_V_ERR_HOSTNAME_MISMATCH || verdict == X509_V_ERR_IP_ADDRESS_MISMATCH) {
-        return "the server's certificate is not valid for " + name_;
+        error.message = "the server's certificate is not valid for " + name_;
+        error.tls_cause = TlsCause::other_name;
+        return error;
     }
-    return std::string("the server's certificate is not trusted (") +
-           X509_verify_cert_error_string(verdict) + ")";
+    error.message = std::string("the server's certificate is not trusted (") +
+                    X509_verify_cert_error_string(verdict) + ")";
+    const bool is_expired =
+        verdict == X509_V_ERR_CERT_HAS_EXPIRED || verdict == X509_V_ERR_CERT_NOT_YET_VALID;
+    error.tls_cause = is_expired ? TlsCause::expired : TlsCause::untrusted;
+    return error;
 }
 
 /// Does not wait for the server's close_notify.

@@ -26,7 +26,7 @@ public:
     bool may_hold_bytes() const override { return true; }
     void send_close_notify() override;
     std::optional<ValidityPeriod> certificate() const override;
-    std::string tls_failure() const override;
+    Error tls_failure() const override;
 
     /// Called by OpenSSL for each session that can be resumed; with TLS 1.3 after the handshake.
     static int on_new_session(SSL* ssl, SSL_SESSION* session);

@@ -1,6 +1,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/certificate_expiry.hpp"
 #include "base/text.hpp"
+#include "codec/setting_value.hpp"
 #include "patctl/doctor/findings.hpp"
 #include "patctl/render/change.hpp"
 #include "patctl/render/words.hpp"
@@ -129,7 +130,8 @@ void add_obstacles(const ClusterFacts& cluster, std::vector<Finding>& findings) 
         return;
     }
     for (const patroni::MemberHealth& member : status.members) {
-        if (member.obstacle.find("nofailover") != std::string::npos) {
+        if (member.can_take_over == false && member.role_source == patroni::FactSource::live &&
+            !patroni::codec::allows_promotion(member.tags)) {
             const std::string name = render::safe(member.name);
             findings.push_back({.kind = "no_candidate",
                                 .cause = "cannot be promoted: it " + member.obstacle,

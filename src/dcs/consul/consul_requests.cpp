@@ -117,8 +117,7 @@ bool may_hide_keys(const protocol::Response& response) {
 Refusal explain(const protocol::Response& response, const std::string& what) {
     Refusal refusal;
     Error& error = refusal.error;
-    error =
-        answered_error(ErrorKind::http_status, response, failed_request("Consul", response, what));
+    error = failed_request("Consul", response, what);
     if (response.status == 403) {
         error = denied(response, what);
     } else if (response.status == 404 || (response.status >= 300 && response.status < 400)) {

@@ -125,8 +125,7 @@ Refusal explain(const protocol::Response& response, std::string_view what) {
     const auto gateway = read_error(response);
     Refusal refusal;
     Error& error = refusal.error;
-    error =
-        answered_error(ErrorKind::http_status, response, failed_request("etcd", response, what));
+    error = failed_request("etcd", response, what);
     error.server_text = response.quote(gateway.message.empty() ? response.body : gateway.message);
     refusal.is_other_service = gateway.code < 0;
     // With authentication, etcd responds like this to a request without a token.

@@ -152,8 +152,7 @@ std::string reason_of(const protocol::Response& response) {
 Refusal ApiServer::explain(const protocol::Response& response, const std::string& what) const {
     Refusal refusal;
     Error& error = refusal.error;
-    error = answered_error(ErrorKind::http_status, response,
-                           failed_request("Kubernetes", response, what));
+    error = failed_request("Kubernetes", response, what);
     const auto status = codec::parse_json(response.body);
     const std::string message = status ? codec::text_field(*status, "message") : std::string();
     error.server_text = response.quote(message.empty() ? response.body : message);

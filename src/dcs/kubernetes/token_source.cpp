@@ -60,7 +60,8 @@ Result<std::shared_ptr<TokenSource>> TokenSource::create(const Seeds& seeds,
 Result<TokenSource::Token> TokenSource::run(const TokenProgram& program) {
     const auto refused = [](const std::string& why) {
         return Error{.kind = ErrorKind::config,
-                     .message = "no token for Kubernetes (exec in the kubeconfig): " + why};
+                     .message = "no token for Kubernetes (exec in the kubeconfig): " + why,
+                     .step = ErrorStep::login};
     };
     const auto result = run_program(program.words, program.environment, program.limit,
                                     *program.is_cancelled, ProgramErrors::inherited);

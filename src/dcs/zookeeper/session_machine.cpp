@@ -128,6 +128,7 @@ void SessionMachine::on_ended(Error error, Time now) {
             error.message +=
                 " before it opened a session: it has no quorum, is behind what was read before, or "
                 "has too many clients";
+            error.step = ErrorStep::session;
             error.delivery = Delivery::not_sent;
         }
         connection_->end(error);
@@ -283,7 +284,8 @@ void SessionMachine::continue_tasks(Time now) {
 void SessionMachine::check_times(Time now) {
     if (link_ == Link::open && !was_ready_ && now - opened_at_ >= setup_.handshake_limit) {
         disconnect(Error{.kind = ErrorKind::timeout,
-                         .message = "no session in " + in_ms(now - opened_at_)},
+                         .message = "no session in " + in_ms(now - opened_at_),
+                         .step = ErrorStep::session},
                    now, false);
     }
     // All dialogues share the connection, so it is closed for all.
@@ -295,7 +297,9 @@ void SessionMachine::check_times(Time now) {
         disconnect(Error{.kind = ErrorKind::timeout,
                          .message = is_ready()            ? "no response in time"
                                     : link_ == Link::open ? "no session in time"
-                                                          : "no connection in time"},
+                                                          : "no connection in time",
+                         .step = !is_ready() && link_ == Link::open ? ErrorStep::session
+                                                                    : ErrorStep::unknown},
                    now, false);
     }
     for (auto next = tasks_.begin(); next != tasks_.end();) {

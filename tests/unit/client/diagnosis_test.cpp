@@ -37,33 +37,34 @@ TEST(DiagnosisSteps, StepOfAnError) {
         ErrorKind kind;
         Delivery delivery;
         int http_status;
-        const char* message;
-        const char* step;
+        const char* name;
+        ErrorStep step = ErrorStep::unknown;
     } table[] = {
-        {ErrorKind::resolve, Delivery::not_sent, 0, "", "name"},
-        {ErrorKind::connect_refused, Delivery::not_sent, 0, "", "tcp"},
-        {ErrorKind::unreachable, Delivery::not_sent, 0, "", "tcp"},
-        {ErrorKind::timeout, Delivery::not_sent, 0, "no connection in 1 s", "tcp"},
-        {ErrorKind::timeout, Delivery::not_sent, 0, "the host name h was not resolved in 1 s",
-         "name"},
-        {ErrorKind::timeout, Delivery::not_sent, 0, "no TLS handshake in 1 s", "tls"},
-        {ErrorKind::timeout, Delivery::may_have_been_sent, 0, "", "answer"},
-        {ErrorKind::tls, Delivery::not_sent, 0, "", "tls"},
-        {ErrorKind::config, Delivery::not_sent, 0, "", "tls"},
-        {ErrorKind::reset, Delivery::may_have_been_sent, 0, "", "answer"},
-        {ErrorKind::protocol, Delivery::may_have_been_sent, 0, "", "answer"},
-        {ErrorKind::unsupported, Delivery::answered, 404, "", "answer"},
-        {ErrorKind::unauthorized, Delivery::answered, 400, "", "auth"},
-        {ErrorKind::unauthorized, Delivery::answered, 403, "", "read"},
-        {ErrorKind::http_status, Delivery::answered, 503, "", "read"},
+        {ErrorKind::resolve, Delivery::not_sent, 0, "name"},
+        {ErrorKind::connect_refused, Delivery::not_sent, 0, "tcp"},
+        {ErrorKind::unreachable, Delivery::not_sent, 0, "tcp"},
+        {ErrorKind::timeout, Delivery::not_sent, 0, "tcp", ErrorStep::tcp},
+        {ErrorKind::timeout, Delivery::not_sent, 0, "name", ErrorStep::name},
+        {ErrorKind::timeout, Delivery::not_sent, 0, "tls", ErrorStep::tls},
+        {ErrorKind::timeout, Delivery::not_sent, 0, "answer", ErrorStep::session},
+        {ErrorKind::config, Delivery::not_sent, 0, "auth", ErrorStep::login},
+        {ErrorKind::timeout, Delivery::may_have_been_sent, 0, "answer"},
+        {ErrorKind::tls, Delivery::not_sent, 0, "tls"},
+        {ErrorKind::config, Delivery::not_sent, 0, "tls"},
+        {ErrorKind::reset, Delivery::may_have_been_sent, 0, "answer"},
+        {ErrorKind::protocol, Delivery::may_have_been_sent, 0, "answer"},
+        {ErrorKind::unsupported, Delivery::answered, 404, "answer"},
+        {ErrorKind::unauthorized, Delivery::answered, 400, "auth"},
+        {ErrorKind::unauthorized, Delivery::answered, 403, "read"},
+        {ErrorKind::http_status, Delivery::answered, 503, "read"},
     };
     for (const auto& row : table) {
         Error error;
         error.kind = row.kind;
         error.delivery = row.delivery;
         error.http_status = row.http_status;
-        error.message = row.message;
-        EXPECT_EQ(failed_step(error), row.step) << to_string(row.kind) << " " << row.message;
+        error.step = row.step;
+        EXPECT_EQ(failed_step(error), row.name) << row.kind << " " << row.step;
     }
 }
 

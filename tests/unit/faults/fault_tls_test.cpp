@@ -32,6 +32,7 @@ struct TlsRow {
     ErrorKind kind;
     std::chrono::milliseconds total;
     const char* words;  ///< Part of the error message.
+    TlsCause cause;
 };
 void PrintTo(const TlsRow& row, std::ostream* out) {
     *out << row.name;
@@ -89,6 +90,8 @@ TEST_P(FaultTls, EndsWithItsKindOnEveryPath) {
             EXPECT_EQ(error->kind, kind_after(requests() - before)) << to_line(*error);
             EXPECT_EQ(error->delivery, Delivery::not_sent);
             EXPECT_THAT(error->message, HasSubstr(GetParam().words));
+            EXPECT_EQ(error->step, ErrorStep::tls);
+            EXPECT_EQ(error->tls_cause, GetParam().cause);
             EXPECT_TRUE(lab_.all_connections_ended());
         }
     }
@@ -151,12 +154,14 @@ TEST_P(FaultTls, EndsEveryCallUnsent) {
 
 INSTANTIATE_TEST_SUITE_P(
     Certificates, FaultTls,
-    ::testing::Values(
-        TlsRow{"plain_http", SimulatedTls::off, ErrorKind::timeout, milliseconds(400), "https"},
-        TlsRow{"expired", SimulatedTls::expired, ErrorKind::tls, k_ample, "expired"},
-        TlsRow{"wrong_name", SimulatedTls::wrong_name, ErrorKind::tls, k_ample,
-               "not valid for 127.0.0.1"},
-        TlsRow{"unknown_ca", SimulatedTls::unknown_ca, ErrorKind::tls, k_ample, "not trusted"}),
+    ::testing::Values(TlsRow{"plain_http", SimulatedTls::off, ErrorKind::timeout, milliseconds(400),
+                             "https", TlsCause::not_tls},
+                      TlsRow{"expired", SimulatedTls::expired, ErrorKind::tls, k_ample, "expired",
+                             TlsCause::expired},
+                      TlsRow{"wrong_name", SimulatedTls::wrong_name, ErrorKind::tls, k_ample,
+                             "not valid for 127.0.0.1", TlsCause::other_name},
+                      TlsRow{"unknown_ca", SimulatedTls::unknown_ca, ErrorKind::tls, k_ample,
+                             "not trusted", TlsCause::untrusted}),
     [](const auto& test) { return std::string(test.param.name); });
 
 /// A TLS port responds to plain HTTP with an alert, possibly after the request was sent.
@@ -212,6 +217,7 @@ TEST(FaultDns, ANameServerThatNeverAnswersIsATimeout) {
             EXPECT_EQ(error->kind, ErrorKind::timeout) << to_line(*error);
             EXPECT_EQ(error->delivery, Delivery::not_sent);
             EXPECT_THAT(error->message, HasSubstr("was not resolved"));
+            EXPECT_EQ(error->step, ErrorStep::name);
             // The loop opened its own descriptors with the first socket, before the count.
             EXPECT_EQ(open_descriptors(), descriptors);
         }

@@ -215,28 +215,24 @@ TEST_F(Source, AnUnresolvedDcsIsNamed) {
 }
 
 TEST(ReportedFailure, HasAdviceForAnUnknownCaOnly) {
-    const std::string untrusted =
-        "the server's certificate is not trusted (self-signed certificate)";
     const struct {
         ErrorKind kind;
-        std::string message;
+        TlsCause cause;
         const char* advice;
     } table[] = {
-        {ErrorKind::tls, untrusted, "patctl: p.yml:2: add 'verify: false'\n"},
-        {ErrorKind::tls, "the server's certificate is not trusted (certificate has expired)", ""},
-        {ErrorKind::tls, "the server did not answer with TLS: does the port speak https?", ""},
-        {ErrorKind::timeout, "no answer", ""},
+        {ErrorKind::tls, TlsCause::untrusted, "patctl: p.yml:2: add 'verify: false'\n"},
+        {ErrorKind::tls, TlsCause::expired, ""},
+        {ErrorKind::tls, TlsCause::not_tls, ""},
+        {ErrorKind::timeout, TlsCause::none, ""},
     };
     for (const auto& row : table) {
         std::string told;
         ::patctl::Terminal terminal;
         terminal.err = [&](std::string_view text) { told += text; };
-        Error error;
-        error.kind = row.kind;
-        error.message = row.message;
+        const Error error{.kind = row.kind, .message = "any words", .tls_cause = row.cause};
         EXPECT_EQ(::patctl::report_failure(error, terminal, "p.yml:2: add 'verify: false'"), 5);
-        EXPECT_EQ(told, "patctl: " + std::string(to_string(row.kind)) + ": " + row.message + "\n" +
-                            row.advice);
+        EXPECT_EQ(told,
+                  "patctl: " + std::string(to_string(row.kind)) + ": any words\n" + row.advice);
     }
 }
 
