@@ -16,6 +16,9 @@
 #include <array>
 
 namespace console {
+
+namespace problem_kind = patroni::problem_kind;
+
 namespace {
 
 using patroni::ClusterStatus;
@@ -40,7 +43,7 @@ const MemberHealth* best_candidate(const Row& row, bool is_allowed = true) {
     const auto next = std::ranges::find_if(others, [&](const MemberHealth* one) {
         return one->observed_at && patroni::codec::allows_promotion(one->tags) == is_allowed;
     });
-    return has_open(row, "no_leader") && row.cluster->status().leader() == nullptr &&
+    return has_open(row, problem_kind::no_leader) && row.cluster->status().leader() == nullptr &&
                    !has_lost_store(row) && next != others.end()
                ? *next
                : nullptr;
@@ -144,9 +147,9 @@ std::string leader_text(const WatchedCluster& cluster) {
             return std::ranges::count(status.problems, kind, &patroni::ClusterProblem::kind) > 0;
         };
         return down + "Primary " + *status.primary +
-               (outage                ? " is running, but commits are blocked."
-                : has("without_lock") ? " is running without the leader lock."
-                : has("not_synchronous") || has("service_address") ||
+               (outage                            ? " is running, but commits are blocked."
+                : has(problem_kind::without_lock) ? " is running without the leader lock."
+                : has(problem_kind::not_synchronous) || has(problem_kind::service_address) ||
                         patroni::advice::is_primary_misaddressed(status)
                     ? " is running."
                     : " accepts writes.");
@@ -199,15 +202,15 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
     if (has_lost_store(row) || row.store->is_down()) {
         return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
     }
-    if (problem.what.kind == "writes_wait" && problem.what.member.empty()) {
+    if (patroni::advice::is_blocked_by_strict_mode(problem.what)) {
         return "Turning off synchronous_mode_strict lets writes continue, but a failover can then "
                "lose them.";
     }
-    if (problem.what.kind == "without_lock") {
+    if (problem.what.kind == problem_kind::without_lock) {
         return "Check " + problem.what.member +
                " first: it does not have the leader lock, so Patroni can promote another member.";
     }
-    if (problem.what.kind == "unfenced_leader") {
+    if (problem.what.kind == problem_kind::unfenced_leader) {
         return "Check " + problem.what.member +
                " first: Patroni there may be hung while PostgreSQL accepts writes.";
     }
@@ -250,7 +253,7 @@ std::string advice(const Row& row) {
     if (problem != nullptr && problem->what.severity == patroni::Severity::critical) {
         const auto left = problem->what.hold - (problem->seen - problem->since);
         const bool is_manual = status.paused == true || row.store->is_down() ||
-                               problem->what.kind == "unfenced_leader";
+                               problem->what.kind == problem_kind::unfenced_leader;
         return problem->is_open() || is_manual ? critical_advice(row, *problem)
                                                : "Patroni usually recovers from this on its "
                                                  "own. If not, it needs attention in " +

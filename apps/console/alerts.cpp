@@ -9,6 +9,9 @@
 #include <utility>
 
 namespace console {
+
+namespace problem_kind = patroni::problem_kind;
+
 namespace {
 
 using patroni::ClusterProblem;
@@ -50,8 +53,9 @@ bool has_open_failure(const WatchedCluster* cluster) {
 
 bool is_about_certificate(const WatchedCluster& cluster, const ClusterProblem& problem) {
     const MemberHealth* member = cluster.status().find(problem.member);
-    return problem.kind == "certificate_expires" || problem.kind == "tls_failed" ||
-           (problem.kind == "no_answer" && member != nullptr &&
+    return problem.kind == problem_kind::certificate_expires ||
+           problem.kind == problem_kind::tls_failed ||
+           (problem.kind == problem_kind::no_answer && member != nullptr &&
             patroni::topology::has_tls_error(*member));
 }
 
@@ -64,12 +68,13 @@ bool has_certificate_problem(const WatchedCluster* cluster) {
 /// Such a problem ends when an unhealthy member is repaired, which has an alert of its own.
 bool follows_from_member(const WatchedCluster& cluster, const ClusterProblem& problem) {
     const auto could_help = [&](const MemberHealth& member) {
-        return !member.healthy && (problem.kind == "no_candidate"
+        return !member.healthy && (problem.kind == problem_kind::no_candidate
                                        ? patroni::codec::allows_promotion(member.tags)
                                        : !patroni::codec::is_truthy(member.tags.find("nosync")));
     };
-    return problem.kind == "former_leader_unseen" ||
-           ((problem.kind == "no_candidate" || problem.kind == "not_synchronous") &&
+    return problem.kind == problem_kind::former_leader_unseen ||
+           ((problem.kind == problem_kind::no_candidate ||
+             problem.kind == problem_kind::not_synchronous) &&
             std::ranges::any_of(cluster.status().members, could_help));
 }
 
@@ -91,7 +96,7 @@ std::pair<Alerts::Cause, Alert> warning_of(const StoreState& store, const Watche
             return {{cluster.name(), k_certificate}, alert};
         }
         return {{"", k_certificate},
-                {.problem = {"certificate_expires", "",
+                {.problem = {problem_kind::certificate_expires, "",
                              "Several clusters of " + store.name +
                                  " have a problem with a certificate, such as " + cluster.name() +
                                  ". " + alert.problem.message}}};

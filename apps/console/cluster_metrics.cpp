@@ -299,8 +299,8 @@ void add_alerts(const FleetMonitor& fleet, const std::string& url, MetricsPage& 
         }
     }
     if (std::string warning = fleet.certificate_warning(); !warning.empty()) {
-        alerts.emplace_back(
-            "", Alert{.problem = {"certificate_expires", "console", std::move(warning)}});
+        alerts.emplace_back("", Alert{.problem = {patroni::problem_kind::certificate_expires,
+                                                  "console", std::move(warning)}});
     }
     const auto labels_of = [](const std::string& store, const Alert& alert) {
         return Labels{{"store", store},

@@ -70,7 +70,8 @@ bool may_recover(const ClusterStatus& status, const TimedProblem& problem) {
         return false;
     }
     return !problem.is_open() && problem.work.empty() && status.paused != true &&
-           problem.what.kind != "unfenced_leader" && status.verdict != patroni::Verdict::split;
+           problem.what.kind != patroni::problem_kind::unfenced_leader &&
+           status.verdict != patroni::Verdict::split;
 }
 
 /// The summary opens to the whole message, which can have keys and addresses.
@@ -84,7 +85,7 @@ void add_problem(Html& html, const Row& row, const TimedProblem& problem, bool i
          << patroni::duration_text(patroni::wall_now() - problem.since)
          << "</span><div class=note>"_html << problem_name(kind)
          << (may_recover(row.cluster->status(), problem) ? "; usually resolves on its own" : "");
-    if (is_operator && kind == "gone" && row.cluster->can_forget(member)) {
+    if (is_operator && kind == patroni::problem_kind::gone && row.cluster->can_forget(member)) {
         html << forget_button(row, member);
     }
     html << "</div></div>"_html;

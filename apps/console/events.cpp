@@ -2,9 +2,9 @@
 
 #include "base/text.hpp"
 #include "codec/json.hpp"
+#include "codec/problem_kinds.hpp"
 #include "config/known_members.hpp"
 #include "console/shapes.hpp"
-#include "topology/analysis/problem_kinds.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -37,7 +37,10 @@ void sort_newest_first(std::vector<Event>& events) {
 }  // namespace
 
 std::vector<std::string_view> problem_kinds() {
-    std::vector<std::string_view> kinds = patroni::topology::all_problem_kinds();
+    std::vector<std::string_view> kinds;
+    for (const patroni::codec::ProblemKind& row : patroni::codec::problem_kinds()) {
+        kinds.push_back(row.kind);
+    }
     kinds.insert(kinds.end(), k_lasting_problems.begin(), k_lasting_problems.end());
     kinds.push_back(k_store_lost);
     return kinds;

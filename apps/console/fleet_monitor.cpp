@@ -216,7 +216,8 @@ StoreState FleetMonitor::state_of(const WatchedStore& store) const {
         }
     }
     if (!store.certificate_warning().empty()) {
-        state.certificate = {"certificate_expires", "DCS", store.certificate_warning()};
+        state.certificate = {patroni::problem_kind::certificate_expires, "DCS",
+                             store.certificate_warning()};
     }
     return state;
 }

@@ -10,6 +10,9 @@
 #include <tuple>
 
 namespace console {
+
+namespace problem_kind = patroni::problem_kind;
+
 namespace {
 
 /// Follows a number of clusters whose worst problem has one of these kinds.
@@ -19,20 +22,22 @@ struct Phrase {
     std::array<std::string_view, 6> kinds;
 };
 constexpr std::array k_phrases{
-    Phrase{"has two primaries", "have two primaries", {"two_primaries"}},
+    Phrase{"has two primaries", "have two primaries", {problem_kind::two_primaries}},
     Phrase{"has an old primary that may still accept writes",
            "have an old primary that may still accept writes",
-           {"unfenced_leader"}},
-    Phrase{"has no leader", "have no leader", {"no_leader", "lock_without_primary"}},
+           {problem_kind::unfenced_leader}},
+    Phrase{"has no leader",
+           "have no leader",
+           {problem_kind::no_leader, problem_kind::lock_without_primary}},
     Phrase{"has no reachable leader",
            "have no reachable leader",
-           {"leader_unseen", "nobody_answered"}},
-    Phrase{"cannot reach its DCS", "cannot reach their DCS", {"store_unseen"}},
+           {problem_kind::leader_unseen, problem_kind::nobody_answered}},
+    Phrase{"cannot reach its DCS", "cannot reach their DCS", {problem_kind::store_unseen}},
     Phrase{"has lost its keys in the DCS", "have lost their keys in the DCS", {"keys_lost"}},
     Phrase{"has a primary without the leader lock",
            "have a primary without the leader lock",
-           {"without_lock"}},
-    Phrase{"cannot commit", "cannot commit", {"writes_wait"}},
+           {problem_kind::without_lock}},
+    Phrase{"cannot commit", "cannot commit", {problem_kind::writes_wait}},
     Phrase{"has another problem", "have other problems", {}},
 };
 

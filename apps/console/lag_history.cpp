@@ -70,9 +70,11 @@ std::optional<double> LagHistory::bytes_per_second(float Sample::* lag) const {
 }
 
 std::string LagHistory::forecast(std::string_view problem) const {
-    const bool is_replay = problem == "replay_lag";
+    const bool is_replay = problem == patroni::problem_kind::replay_lag;
     const auto lag = is_replay ? &Sample::replay_lag : &Sample::lag;
-    const auto speed = is_replay || problem == "lagging" ? bytes_per_second(lag) : std::nullopt;
+    const auto speed = is_replay || problem == patroni::problem_kind::lagging
+                           ? bytes_per_second(lag)
+                           : std::nullopt;
     if (!speed) {
         return "";
     }

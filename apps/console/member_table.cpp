@@ -34,10 +34,11 @@ void add_chips(Html& html, const MemberHealth& one) {
 
 /// The label is shown on a phone, where the table has no head.
 void add_lags(Html& html, const WatchedCluster& cluster, const MemberHealth& one) {
-    html << "<td class=\"r"_html << (one.has_reason("lagging") ? " late" : "")
+    html << "<td class=\"r"_html << (one.has_reason(patroni::problem_kind::lagging) ? " late" : "")
          << "\" data-label=\"receive lag\">"_html
          << size_text(one.receive_lag_bytes ? one.receive_lag_bytes : one.lag_bytes)
-         << "<td class=\"r"_html << (one.has_reason("replay_lag") ? " late" : "")
+         << "<td class=\"r"_html
+         << (one.has_reason(patroni::problem_kind::replay_lag) ? " late" : "")
          << "\" data-label=\"replay lag\">"_html;
     if (const LagHistory* lags = cluster.lag_history(one.name)) {
         html << sparkline(lags->replay_lags());

@@ -3,6 +3,8 @@
 #include "base/text.hpp"
 #include "base/utf8.hpp"
 #include "base/wall_now.hpp"
+#include "codec/problem_kinds.hpp"
+#include "console/events.hpp"
 #include "patctl/render/words.hpp"
 
 #include <algorithm>
@@ -48,38 +50,12 @@ struct ProblemName {
     std::string_view kind;
     std::string_view name;
 };
+/// Only the console has these kinds.
 constexpr std::array k_names{
-    ProblemName{"two_primaries", "Split brain"},
-    ProblemName{"unfenced_leader", "Old primary not fenced"},
-    ProblemName{"former_leader_unseen", "Old primary unreachable"},
-    ProblemName{"leader_unseen", "Leader unreachable"},
-    ProblemName{"tls_failed", "TLS to leader fails"},
-    ProblemName{"lock_without_primary", "Leader not ready"},
-    ProblemName{"without_lock", "Primary without lock"},
-    ProblemName{"nobody_answered", "No member responds"},
-    ProblemName{"writes_wait", "Commits blocked"},
-    ProblemName{"service_address", "Service misses primary"},
-    ProblemName{"shared_address", "Members share an address"},
-    ProblemName{"not_synchronous", "No synchronous standby"},
-    ProblemName{"no_candidate", "No failover candidate"},
-    ProblemName{"slot_keeps_wal", "Slot retains WAL"},
-    ProblemName{"store_unseen", "Members cannot reach DCS"},
-    ProblemName{"store_silent", "DCS not responding"},
-    ProblemName{"store_lost", "DCS unreachable"},
-    ProblemName{"keys_lost", "DCS keys lost"},
-    ProblemName{"failsafe", "Failsafe mode"},
-    ProblemName{"cluster_unread", "Leader lock unknown"},
-    ProblemName{"no_answer", "Not responding"},
-    ProblemName{"gone", "No member key"},
-    ProblemName{"not_running", "PostgreSQL not running"},
-    ProblemName{"uninitialized", "No data yet"},
-    ProblemName{"lagging", "Receive lag"},
-    ProblemName{"no_address", "No REST API address"},
-    ProblemName{"bad_value", "Invalid value"},
-    ProblemName{"certificate_expires", "Certificate expires"},
-    ProblemName{"switchover_waits", "Switchover pending"},
-    ProblemName{"restless", "Repeated failovers"},
-    ProblemName{"paused_long", "Paused for a day"},
+    ProblemName{k_store_lost, "DCS unreachable"},
+    ProblemName{k_keys_lost, "DCS keys lost"},
+    ProblemName{k_restless, "Repeated failovers"},
+    ProblemName{k_paused_long, "Paused for a day"},
 };
 
 }  // namespace
@@ -205,10 +181,10 @@ std::string summary(std::string_view kind, const std::string& member, const std:
     const std::string time = patroni::duration_text(patroni::wall_now() - since);
     const std::string work =
         message.substr(std::min(message.rfind(" (planned work"), message.size()));
-    if (kind == "gone" && !message.starts_with("responds")) {
+    if (kind == patroni::problem_kind::gone && !message.starts_with("responds")) {
         return member + " has been gone for " + time + work;
     }
-    if (kind == "no_answer" && !patroni::contains(message, "certificate")) {
+    if (kind == patroni::problem_kind::no_answer && !patroni::contains(message, "certificate")) {
         return member + " has not responded for " + time + work;
     }
     constexpr std::array<std::string_view, 11> k_verbs{"is",   "was",      "has",      "holds",
@@ -243,6 +219,9 @@ std::string capitalized(std::string text) {
 }
 
 std::string problem_name(std::string_view kind) {
+    if (const auto* row = patroni::codec::find_problem_kind(kind)) {
+        return std::string(row->title);
+    }
     const auto found = std::ranges::find(k_names, kind, &ProblemName::kind);
     if (found != k_names.end()) {
         return std::string(found->name);

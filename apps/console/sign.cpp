@@ -22,7 +22,8 @@ constexpr std::array k_signs{
 bool is_unfenced(const patroni::ClusterStatus& status, const patroni::MemberHealth& member) {
     return status.primary && status.primary == status.lock_holder &&
            std::ranges::any_of(status.problems, [&](const patroni::ClusterProblem& problem) {
-               return problem.kind == "unfenced_leader" && problem.member == member.name;
+               return problem.kind == patroni::problem_kind::unfenced_leader &&
+                      problem.member == member.name;
            });
 }
 

@@ -9,6 +9,9 @@
 #include <map>
 
 namespace console {
+
+namespace problem_kind = patroni::problem_kind;
+
 namespace {
 
 using patctl::render::size_text;
@@ -113,7 +116,8 @@ private:
                   const Place& to) const {
         const bool is_sync =
             member.role == Role::sync_standby || member.role == Role::quorum_standby;
-        const bool is_late = member.has_reason("lagging") || member.has_reason("replay_lag");
+        const bool is_late =
+            member.has_reason(problem_kind::lagging) || member.has_reason(problem_kind::replay_lag);
         const bool is_broken = !member.observed_at || (member.replication_state &&
                                                        member.replication_state != "streaming");
         const double x = from.x + k_node_width;
@@ -136,7 +140,8 @@ private:
     }
 
     static std::string lag_text(const MemberHealth& member) {
-        return member.has_reason("replay_lag") && !member.has_reason("lagging")
+        return member.has_reason(problem_kind::replay_lag) &&
+                       !member.has_reason(problem_kind::lagging)
                    ? size_text(member.replay_lag_bytes) + " to replay"
                : member.lag_bytes ? size_text(member.lag_bytes)
                                   : "?";

@@ -12,6 +12,9 @@
 #include <tuple>
 
 namespace console {
+
+namespace problem_kind = patroni::problem_kind;
+
 namespace {
 
 using patroni::Cluster;
@@ -52,20 +55,22 @@ bool has_same_state(const Cluster& before, const Cluster& now) {
 /// The problem that proves that the cluster accepts no writes.
 bool stops_writes(const ClusterStatus& status, const TimedProblem& problem) {
     const std::string& kind = problem.what.kind;
-    if (kind == "nobody_answered") {
+    if (kind == problem_kind::nobody_answered) {
         return std::ranges::all_of(status.members, [](const patroni::MemberHealth& member) {
             return member.postgres_listens == false;
         });
     }
-    return kind == "writes_wait" || (status.verdict == patroni::Verdict::no_leader &&
-                                     ProblemAges::identity(problem.what).first == "no_leader");
+    return kind == problem_kind::writes_wait ||
+           (status.verdict == patroni::Verdict::no_leader &&
+            ProblemAges::identity(problem.what).first == problem_kind::no_leader);
 }
 
 }  // namespace
 
 bool is_split_brain(const patroni::ClusterProblem& problem) {
-    return problem.kind == "two_primaries" || problem.kind == "unfenced_leader" ||
-           problem.kind == "without_lock";
+    return problem.kind == problem_kind::two_primaries ||
+           problem.kind == problem_kind::unfenced_leader ||
+           problem.kind == problem_kind::without_lock;
 }
 
 std::optional<std::uint64_t> worst_lag(const ClusterStatus& status) {
@@ -102,14 +107,15 @@ void WatchedCluster::restore_vanished(const std::vector<patroni::DiscoveredMembe
         vanished_[*member.name] = member;
         if (std::ranges::count(problems_, *member.name,
                                [](const auto& one) { return one.what.member; }) == 0) {
-            ages_.remember({"gone", *member.name, ""}, *member.seen_at, *member.seen_at);
+            ages_.remember({problem_kind::gone, *member.name, ""}, *member.seen_at,
+                           *member.seen_at);
         }
     }
 }
 
 bool PlannedWork::explains(const patroni::ClusterProblem& problem) const {
-    return !is_split_brain(problem) &&
-           (member.empty() || member == problem.member || problem.kind == "no_candidate");
+    return !is_split_brain(problem) && (member.empty() || member == problem.member ||
+                                        problem.kind == problem_kind::no_candidate);
 }
 
 void WatchedCluster::add_planned_work(PlannedWork work) {
@@ -250,7 +256,8 @@ ClusterStatus WatchedCluster::update_status(
 /// They are reported once per store. Without keys the limits of `lagging` are unknown.
 void WatchedCluster::remove_store_problems(bool has_keys) {
     std::erase_if(status_.problems, [&](const patroni::ClusterProblem& problem) {
-        return problem.kind == "store_silent" || (!has_keys && problem.kind == "lagging");
+        return problem.kind == problem_kind::store_silent ||
+               (!has_keys && problem.kind == problem_kind::lagging);
     });
     if (status_.verdict == patroni::Verdict::degraded && status_.problems.empty()) {
         status_.verdict = patroni::Verdict::ok;

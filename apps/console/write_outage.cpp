@@ -21,7 +21,8 @@ std::optional<WriteOutage> write_outage(const WatchedCluster& cluster) {
         outage.since + loop_wait +
         (status.starting_leader() != nullptr ? status.primary_start_timeout : status.ttl);
     if (patroni::advice::awaits_failover(status) && latest > cluster.checked_at() &&
-        std::ranges::count(status.problems, "store_unseen", &patroni::ClusterProblem::kind) == 0) {
+        std::ranges::count(status.problems, patroni::problem_kind::store_unseen,
+                           &patroni::ClusterProblem::kind) == 0) {
         outage.failover_by = latest;
     }
     return outage;

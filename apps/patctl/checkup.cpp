@@ -15,6 +15,9 @@
 #include <set>
 
 namespace patctl {
+
+namespace problem_kind = patroni::problem_kind;
+
 namespace {
 
 using patroni::Error;
@@ -233,15 +236,15 @@ void check_clusters(const patroni::StatusReport& report, Checkup& checkup) {
     auto& scope = checkup.scope;
     std::vector<std::string> faults;
     for (const auto& problem : report.problems) {
-        if (problem.kind == "two_system_identifiers") {
+        if (problem.kind == problem_kind::two_system_identifiers) {
             faults.push_back(problem.where + ": " + problem.message);
         }
     }
     for (const auto& cluster : report.clusters) {
         for (const auto& problem : cluster.problems) {
             const bool is_without_store = patroni::advice::is_dcs_loss(problem);
-            if (is_without_store || problem.kind == "bad_value" ||
-                problem.kind == "shared_address" ||
+            if (is_without_store || problem.kind == problem_kind::bad_value ||
+                problem.kind == problem_kind::shared_address ||
                 problem.severity == patroni::Severity::critical) {
                 faults.push_back((report.clusters.size() > 1 ? cluster.scope + ": " : "") +
                                  (problem.member.empty() ? "" : problem.member + " ") +
@@ -307,7 +310,7 @@ void examine_servers(const patroni::StatusReport& report, const ResolvedSource& 
                      const patroni::config::Environment& environment,
                      std::chrono::milliseconds limit, Checkup& checkup) {
     for (const auto& problem : report.problems) {
-        if (problem.kind == "certificate_expires") {
+        if (problem.kind == problem_kind::certificate_expires) {
             checkup.findings.push_back(
                 {.kind = problem.kind, .cause = problem.where + ": " + problem.message});
         }

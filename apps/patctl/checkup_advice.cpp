@@ -7,6 +7,9 @@
 #include "patctl/render/words.hpp"
 
 namespace patctl {
+
+namespace problem_kind = patroni::problem_kind;
+
 namespace {
 
 using patroni::EndpointDiagnosis;
@@ -403,29 +406,31 @@ std::string replication_advice(const patroni::MemberHealth& member) {
 
 std::string reason_advice(std::string_view reason, const patroni::ClusterStatus& cluster,
                           const patroni::MemberHealth& member) {
-    if (reason == "scope_mismatch" || reason == "name_mismatch") {
+    if (reason == problem_kind::scope_mismatch || reason == problem_kind::name_mismatch) {
         return std::string(k_wrong_address);
     }
-    if (reason == "gone") {
+    if (reason == problem_kind::gone) {
         return "The Patroni log on that host shows whether it reaches this DCS.";
     }
-    if (reason == "not_running") {
+    if (reason == problem_kind::not_running) {
         return stopped_advice(cluster, member);
     }
-    if (reason == "not_streaming" || reason == "other_timeline" || reason == "lagging") {
+    if (reason == problem_kind::not_streaming || reason == problem_kind::other_timeline ||
+        reason == problem_kind::lagging) {
         return replication_advice(member);
     }
-    if (reason == "replay_lag") {
+    if (reason == problem_kind::replay_lag) {
         return "A long query on the replica can delay the replay: pg_stat_activity there shows it.";
     }
-    if (reason == "replay_paused") {
+    if (reason == problem_kind::replay_paused) {
         return "SELECT pg_wal_replay_resume() on the replica continues the replay.";
     }
-    if (reason == "uninitialized" && cluster.leader() != nullptr) {
+    if (reason == problem_kind::uninitialized && cluster.leader() != nullptr) {
         return "Patroni copies the data from another member. If that does not end, the Patroni log "
                "on that host shows the reason.";
     }
-    return reason == "uninitialized" ? "" : "The Patroni log on that host shows the reason.";
+    return reason == problem_kind::uninitialized ? ""
+                                                 : "The Patroni log on that host shows the reason.";
 }
 
 }  // namespace patctl

@@ -18,7 +18,7 @@ using patroni::Result;
 
 /// A member whose certificate is refused is reachable.
 bool is_unreachable(const patroni::ClusterStatus& cluster) {
-    return cluster.has_problem("nobody_answered") &&
+    return cluster.has_problem(patroni::problem_kind::nobody_answered) &&
            std::ranges::none_of(cluster.members, [](const patroni::MemberHealth& member) {
                return member.error && member.error->kind == patroni::ErrorKind::tls;
            });

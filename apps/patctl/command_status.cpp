@@ -18,6 +18,9 @@
 #include <vector>
 
 namespace patctl {
+
+namespace problem_kind = patroni::problem_kind;
+
 namespace {
 
 using patroni::StatusReport;
@@ -32,10 +35,9 @@ int worst_code(const StatusReport& report) {
     int worst = check_ok;
     for (const auto& cluster : report.clusters) {
         // Two members may accept writes.
-        const bool is_unfenced =
-            cluster.verdict == patroni::Verdict::degraded &&
-            std::ranges::count(cluster.problems, std::string_view("unfenced_leader"),
-                               &patroni::ClusterProblem::kind) > 0;
+        const bool is_unfenced = cluster.verdict == patroni::Verdict::degraded &&
+                                 std::ranges::count(cluster.problems, problem_kind::unfenced_leader,
+                                                    &patroni::ClusterProblem::kind) > 0;
         const int code = is_unfenced ? int{check_no_leader} : check_code(cluster.verdict);
         if (code == check_no_leader) {
             return code;
@@ -141,7 +143,8 @@ void print_problems(const StatusReport& report, Terminal& terminal) {
     }
     for (const auto& cluster : report.clusters) {
         for (const auto& problem : cluster.problems) {
-            if (problem.kind == "nobody_answered" || problem.kind == "tls_failed") {
+            if (problem.kind == problem_kind::nobody_answered ||
+                problem.kind == problem_kind::tls_failed) {
                 print(cluster.scope, problem.message);
             }
         }

@@ -2,6 +2,7 @@
 
 #include <patroni/lsn.hpp>
 #include <patroni/member_status.hpp>
+#include <patroni/problem_kind.hpp>
 #include <patroni/url.hpp>
 #include <patroni/value.hpp>
 

@@ -51,7 +51,7 @@ struct MemberHealth {
     std::optional<bool> holds_lock;  ///< nullopt if the leader lock is unknown.
     std::string state;               ///< Empty if unknown.
     bool healthy = false;
-    /// Why it is unhealthy: stable identifiers, see docs/status.md.
+    /// Why it is unhealthy: constants of `problem_kind`, see docs/status.md.
     std::vector<std::string> reasons;
     /// True if it is an eligible failover candidate now. nullopt for the leader itself.
     std::optional<bool> can_take_over = {};
@@ -132,7 +132,8 @@ enum class Severity {
 /// "warning", "critical".
 std::string_view to_string(Severity severity) noexcept;
 
-/// A problem of a cluster. docs/status.md lists the kinds with their conditions.
+/// A problem of a cluster. Its kind is a constant of `problem_kind`; docs/status.md has the
+/// conditions.
 struct ClusterProblem {
     std::string kind;
     /// The affected member; empty: the whole cluster.

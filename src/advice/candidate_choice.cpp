@@ -61,7 +61,7 @@ std::string standby_with_lower_limits(const ClusterStatus& cluster, const Member
 Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const MemberFilter& filter) {
     auto members = cluster.successors();
     std::ranges::stable_sort(members, {}, [&](const MemberHealth* member) {
-        return std::tuple(member->has_reason("not_streaming"), member->replays_late(),
+        return std::tuple(member->has_reason(problem_kind::not_streaming), member->replays_late(),
                           !standby_with_lower_limits(cluster, *member).empty());
     });
     const auto found = std::ranges::find_if(members, [&](const MemberHealth* member) {
@@ -75,7 +75,7 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
                                      return escape_untrusted(member->name + " " + member->obstacle);
                                  }));
     }
-    if ((*found)->has_reason("not_streaming")) {
+    if ((*found)->has_reason(problem_kind::not_streaming)) {
         return refused(
             "no failover candidate is streaming from the leader, so a switchover could lose "
             "data: " +

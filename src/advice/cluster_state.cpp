@@ -35,7 +35,7 @@ bool starts_as_second_primary(const ClusterStatus& cluster, const MemberHealth& 
 
 const MemberHealth* stopped_leader(const ClusterStatus& cluster) {
     const auto found = std::ranges::find_if(cluster.members, [](const MemberHealth& member) {
-        return member.role == Role::primary && member.has_reason("not_running") &&
+        return member.role == Role::primary && member.has_reason(problem_kind::not_running) &&
                !is_starting(member);
     });
     return cluster.paused == true && cluster.leader() == nullptr && found != cluster.members.end()
@@ -44,7 +44,11 @@ const MemberHealth* stopped_leader(const ClusterStatus& cluster) {
 }
 
 bool is_dcs_loss(const ClusterProblem& problem) {
-    return problem.kind == "store_unseen" || problem.kind == "failsafe";
+    return problem.kind == problem_kind::store_unseen || problem.kind == problem_kind::failsafe;
+}
+
+bool is_blocked_by_strict_mode(const ClusterProblem& problem) {
+    return problem.kind == problem_kind::writes_wait && problem.member.empty();
 }
 
 bool awaits_failover(const ClusterStatus& cluster) {
@@ -60,15 +64,15 @@ bool are_all_running(const ClusterStatus& cluster) {
 
 bool is_primary_misaddressed(const ClusterStatus& cluster) {
     return std::ranges::any_of(cluster.problems, [&](const ClusterProblem& problem) {
-        return problem.kind == "shared_address" && problem.member == cluster.primary;
+        return problem.kind == problem_kind::shared_address && problem.member == cluster.primary;
     });
 }
 
 /// A standby that this host cannot reach is no reason to wait, because that may never change.
 bool has_writable_primary(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
-    if (primary == nullptr || primary->has_reason("without_lock") ||
-        cluster.has_problem("writes_wait")) {
+    if (primary == nullptr || primary->has_reason(problem_kind::without_lock) ||
+        cluster.has_problem(problem_kind::writes_wait)) {
         return false;
     }
     const bool is_standby_unreachable =
@@ -78,7 +82,8 @@ bool has_writable_primary(const ClusterStatus& cluster) {
 }
 
 bool has_dcs_problem(const ClusterStatus& cluster) {
-    return cluster.has_problem("store_silent") || cluster.has_problem("store_unseen");
+    return cluster.has_problem(problem_kind::store_silent) ||
+           cluster.has_problem(problem_kind::store_unseen);
 }
 
 }  // namespace patroni::advice

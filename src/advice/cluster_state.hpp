@@ -25,6 +25,9 @@ const MemberHealth* stopped_leader(const ClusterStatus& cluster);
 /// True if Patroni cannot reach its DCS: then no leader change is possible.
 bool is_dcs_loss(const ClusterProblem& problem);
 
+/// True if commits are blocked because there is no synchronous standby, not by a stalled one.
+bool is_blocked_by_strict_mode(const ClusterProblem& problem);
+
 /// True if Patroni will promote a replica on its own.
 bool awaits_failover(const ClusterStatus& cluster);
 

@@ -9,7 +9,7 @@ namespace patroni {
 namespace {
 
 std::string writes_part(const ClusterStatus& cluster) {
-    if (cluster.has_problem("writes_wait")) {
+    if (cluster.has_problem(problem_kind::writes_wait)) {
         return ", but commits are blocked";
     }
     return cluster.sync && cluster.sync->may_block_commits ? ", but commits may be blocked"
@@ -71,7 +71,7 @@ std::string replicas_part(const ClusterStatus& cluster) {
     }
     const std::string what = leader != nullptr ? "replica" : "member";
     if (all == 0) {
-        const bool are_listed = !cluster.has_problem("cluster_unread");
+        const bool are_listed = !cluster.has_problem(problem_kind::cluster_unread);
         return "no " + what + (are_listed ? "" : " known");
     }
     return std::to_string(healthy) + " of " + std::to_string(all) + " " + what +
@@ -80,8 +80,8 @@ std::string replicas_part(const ClusterStatus& cluster) {
 
 /// A former primary that is not fenced.
 std::string second_primary_part(const ClusterStatus& cluster) {
-    const auto found = std::ranges::find(cluster.problems, std::string_view("unfenced_leader"),
-                                         &ClusterProblem::kind);
+    const auto found =
+        std::ranges::find(cluster.problems, problem_kind::unfenced_leader, &ClusterProblem::kind);
     return cluster.leader() == nullptr || found == cluster.problems.end()
                ? std::string()
                : escape_untrusted(found->member) + " may still accept writes; ";

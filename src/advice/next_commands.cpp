@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
+#include "codec/problem_kinds.hpp"
 
 #include <algorithm>
 #include <array>
@@ -12,26 +13,27 @@
 namespace patroni::advice {
 namespace {
 
-/// A command for one kind of problem: `patctl COMMAND ARGUMENTS`.
-struct Remedy {
-    std::string_view problem;
-    std::string_view command;
-    std::string_view arguments = {};
+using codec::Remedy;
+
+constexpr std::array k_commands = {
+    std::pair{Remedy::doctor, "doctor"},
+    std::pair{Remedy::explain, "explain"},
+    std::pair{Remedy::end_strict_mode, "edit-config synchronous_mode_strict=false --dry-run"},
+    std::pair{Remedy::flush_switchover, "flush switchover --dry-run"},
 };
-constexpr std::array k_remedies = {
-    Remedy{"no_answer", "doctor"},
-    Remedy{"gone", "doctor"},
-    Remedy{"leader_unseen", "doctor"},
-    Remedy{"tls_failed", "doctor"},
-    Remedy{"not_streaming", "doctor"},
-    Remedy{"replay_lag", "doctor"},
-    Remedy{"no_candidate", "explain"},
-    Remedy{"writes_wait", "edit-config", "synchronous_mode_strict=false --dry-run"},
-    Remedy{"switchover_overdue", "flush", "switchover --dry-run"},
-    Remedy{"switchover_waits", "flush", "switchover --dry-run"},
-    // Doctor knows whether a reinit helps, which deletes the data.
-    Remedy{"other_timeline", "doctor"},
-};
+
+Remedy remedy_of(const ClusterProblem& problem) {
+    const codec::ProblemKind* row = codec::find_problem_kind(problem.kind);
+    if (row == nullptr) {
+        return Remedy::none;
+    }
+    if (row->remedy == Remedy::end_strict_mode && !is_blocked_by_strict_mode(problem)) {
+        return Remedy::none;
+    }
+    // A requested switchover may only be in progress.
+    const bool is_early = row->remedy == Remedy::flush_switchover && problem.is_pending();
+    return is_early ? Remedy::none : row->remedy;
+}
 
 constexpr std::size_t k_max_steps = 4;
 
@@ -78,16 +80,9 @@ private:
     }
 
     void add_remedies() {
-        for (const Remedy& remedy : k_remedies) {
-            // A requested switchover may only be in progress. Strict mode is not the cause if
-            // commits wait for a certain member.
-            if (std::ranges::any_of(cluster_.problems, [&](const ClusterProblem& problem) {
-                    return problem.kind == remedy.problem &&
-                           (remedy.command != "flush" || !problem.is_pending()) &&
-                           (problem.kind != "writes_wait" || problem.member.empty());
-                })) {
-                add(remedy.command,
-                    (remedy.arguments.empty() ? "" : " ") + std::string(remedy.arguments));
+        for (const auto& [remedy, command] : k_commands) {
+            if (std::ranges::count(cluster_.problems, remedy, remedy_of) > 0) {
+                add(command, "");
             }
         }
     }
@@ -112,8 +107,8 @@ private:
     /// Unless the cluster is paused, Patroni tries a start in each HA loop, even after a failed
     /// one. It refuses a restart in the meantime.
     bool needs_restart(const MemberHealth& member) const {
-        return is_paused() && member.has_reason("not_running") && !is_starting(member) &&
-               !starts_as_second_primary(cluster_, member);
+        return is_paused() && member.has_reason(problem_kind::not_running) &&
+               !is_starting(member) && !starts_as_second_primary(cluster_, member);
     }
 
     bool has_former_leader() const {
@@ -130,7 +125,7 @@ private:
 Advice change_to(const ClusterStatus& cluster, const MemberHealth& next) {
     const MemberHealth* leader = cluster.leader();
     const std::string name = escape_untrusted(next.name);
-    if (leader != nullptr && next.has_reason("not_streaming")) {
+    if (leader != nullptr && next.has_reason(problem_kind::not_streaming)) {
         return {"A switchover could lose data: " + name + " is not streaming from " +
                 escape_untrusted(leader->name)};
     }
@@ -177,7 +172,7 @@ std::optional<Advice> leader_change_advice(const ClusterStatus& cluster) {
     // A failover beside a running primary causes a split brain.
     const bool may_cause_split = cluster.primaries_seen.size() > 1 ||
                                  (cluster.leader() == nullptr && !fencing_lines(cluster).empty());
-    const bool has_dcs = !has_dcs_problem(cluster) && !cluster.has_problem("failsafe");
+    const bool has_dcs = !has_dcs_problem(cluster) && !cluster.has_problem(problem_kind::failsafe);
     const MemberHealth* next = cluster.heir() != nullptr ? cluster.heir() : last_resort(cluster);
     if (next == nullptr || !has_dcs || may_cause_split || !starting_line(cluster).empty()) {
         return std::nullopt;

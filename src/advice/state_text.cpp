@@ -41,7 +41,7 @@ std::string ineligible_reasons(const ClusterStatus& cluster, const MemberHealth*
                               escape_untrusted(member->obstacle));
         }
     }
-    if (reasons.empty() && candidate != nullptr && candidate->has_reason("lagging")) {
+    if (reasons.empty() && candidate != nullptr && candidate->has_reason(problem_kind::lagging)) {
         return escape_untrusted(candidate->name) + " " + missing_wal_text(*candidate);
     }
     return reasons.empty() ? "there is no synchronous standby" : joined(reasons, "; ");
@@ -79,14 +79,15 @@ std::string fencing_line(const std::string& member) {
 std::vector<std::string> fencing_lines(const ClusterStatus& cluster) {
     std::vector<std::string> lines;
     for (const auto& problem : cluster.problems) {
-        if (problem.kind == "unfenced_leader") {
+        if (problem.kind == problem_kind::unfenced_leader) {
             lines.push_back(escape_untrusted(problem.member) + " " +
                             escape_untrusted(problem.message));
-        } else if (problem.kind == "leader_unseen" && problem.member.empty()) {
+        } else if (problem.kind == problem_kind::leader_unseen && problem.member.empty()) {
             lines.push_back(
                 escape_untrusted(problem.message));  // The paused cluster has no lock holder.
         } else if (const auto* member = cluster.find(problem.member);
-                   (problem.kind == "leader_unseen" || problem.kind == "tls_failed") &&
+                   (problem.kind == problem_kind::leader_unseen ||
+                    problem.kind == problem_kind::tls_failed) &&
                    member != nullptr && member->postgres_listens != false) {
             lines.push_back(
                 escape_untrusted(problem.member) +

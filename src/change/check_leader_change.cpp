@@ -21,7 +21,7 @@ bool is_immediate(const CheckedChange& change) {
 }
 
 bool accepts_switchover(const MemberHealth& member) {
-    return member.takes_switchover && !member.has_reason("lagging");
+    return member.takes_switchover && !member.has_reason(problem_kind::lagging);
 }
 
 void check_dcs(CheckedChange& change) {
@@ -57,7 +57,8 @@ void check_candidate_role(CheckedChange& change) {
 void check_candidate_stream(CheckedChange& change) {
     const bool is_named = change.plan.leader_request->candidate.has_value();
     const MemberHealth* next = is_named ? named_candidate(change) : change.now.heir();
-    if (!is_immediate(change) || next == nullptr || !next->has_reason("not_streaming") ||
+    if (!is_immediate(change) || next == nullptr ||
+        !next->has_reason(problem_kind::not_streaming) ||
         (!is_named && advice::choose_candidate(change.now))) {
         return;
     }
@@ -73,7 +74,7 @@ void check_candidate_stream(CheckedChange& change) {
 
 bool patroni_accepts(const CheckedChange& change, const MemberHealth* candidate) {
     if (std::holds_alternative<FailOver>(change.plan.action)) {
-        return candidate == nullptr || !candidate->has_reason("lagging");
+        return candidate == nullptr || !candidate->has_reason(problem_kind::lagging);
     }
     return candidate != nullptr ? candidate->takes_switchover : change.now.takes_switchover;
 }
@@ -133,7 +134,7 @@ void check_old_primaries(CheckedChange& change) {
         change.doubt(Finding::Kind::leader_starting, now.lock_holder.value_or(""), std::move(line));
     }
     const MemberHealth* holder = now.find(now.lock_holder.value_or(""));
-    const bool accepts_connections = now.has_problem("unfenced_leader") ||
+    const bool accepts_connections = now.has_problem(problem_kind::unfenced_leader) ||
                                      (holder != nullptr && holder->postgres_listens == true);
     for (std::string& line : advice::fencing_lines(now)) {
         change.doubt(Finding::Kind::old_primary, "", std::move(line)).loses_data =

@@ -65,7 +65,7 @@ void check_reinitialized_member(CheckedChange& change, const MemberHealth& membe
             .loses_data = true;
     } else if (advice::starts_as_second_primary(change.now, member)) {
         refuse_second_primary(change, member);
-    } else if (member.has_reason("not_streaming")) {
+    } else if (member.has_reason(problem_kind::not_streaming)) {
         change.warn(Finding::Kind::not_streaming, member.name,
                     name +
                         " is not streaming. If the cause is a wrong password or pg_hba.conf, the "

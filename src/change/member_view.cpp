@@ -92,7 +92,8 @@ void add_config(Cluster& cluster, std::string_view text) {
         problem = codec::ignored_reason(cluster.config);
     }
     if (!problem.empty()) {
-        cluster.problems.push_back({"bad_value", cluster.path + "config", std::move(problem)});
+        cluster.problems.push_back(
+            {problem_kind::bad_value, cluster.path + "config", std::move(problem)});
     }
 }
 

@@ -123,7 +123,8 @@ private:
             members = std::max(members, cluster.members.size());
             const bool is_without_dcs =
                 report.is_remembered || cluster.failsafe == true ||
-                std::ranges::count(cluster.problems, "cluster_unread", &ClusterProblem::kind) > 0;
+                std::ranges::count(cluster.problems, problem_kind::cluster_unread,
+                                   &ClusterProblem::kind) > 0;
             is_urgent = is_urgent && !(is_without_dcs && cluster.primary);
         }
         const auto now = std::chrono::steady_clock::now();

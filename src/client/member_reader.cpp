@@ -68,7 +68,8 @@ private:
         }
         const bool is_dcs_lost = std::ranges::any_of(report->clusters, [&](const auto& status) {
             return status.scope == clusters_.front().scope &&
-                   std::ranges::count(status.problems, "cluster_unread", &ClusterProblem::kind) > 0;
+                   std::ranges::count(status.problems, problem_kind::cluster_unread,
+                                      &ClusterProblem::kind) > 0;
         });
         if (is_dcs_lost) {  // `GET /config` would block a thread.
             return end_without_config();

@@ -65,7 +65,8 @@ private:
 
     void report(std::string_view key, const std::string& problem) {
         if (!problem.empty()) {
-            cluster_.problems.push_back({"bad_value", cluster_.path + std::string(key), problem});
+            cluster_.problems.push_back(
+                {problem_kind::bad_value, cluster_.path + std::string(key), problem});
         }
     }
 

@@ -138,7 +138,7 @@ std::vector<const MemberHealth*> ClusterStatus::successors() const {
         const std::uint64_t late = member->replays_late() ? member->bytes_to_replay() : 0;
         const bool is_synchronous =
             member->role == Role::sync_standby || member->role == Role::quorum_standby;
-        const bool streams = !member->has_reason("not_streaming");
+        const bool streams = !member->has_reason(problem_kind::not_streaming);
         constexpr auto k_unknown = std::numeric_limits<std::uint64_t>::max();
         // Replicas can be ahead of the last position that a failed primary published.
         const Lsn position = std::max(member->received_lsn, member->replayed_lsn).value_or(Lsn());

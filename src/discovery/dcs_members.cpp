@@ -63,7 +63,8 @@ std::vector<Problem> certificate_problems(const dcs::Snapshot& snapshot) {
     if (expiry.empty()) {
         return {};
     }
-    return {{"certificate_expires", snapshot.endpoint, "its certificate " + expiry + ": renew it"}};
+    return {{problem_kind::certificate_expires, snapshot.endpoint,
+             "its certificate " + expiry + ": renew it"}};
 }
 
 void add_cluster(Discovery& discovery, Cluster cluster) {

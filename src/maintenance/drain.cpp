@@ -89,7 +89,7 @@ Result<MemberHealth> Drainer::find_candidate(const DrainedMember& old, const Clu
     // The switchover restarts the old leader with its pending settings. They can be the reason why
     // another member is down.
     const auto down = std::ranges::find_if(now.members, [&](const MemberHealth& other) {
-        return other.has_reason("not_running") && !host_->has(old.cluster, other);
+        return other.has_reason(problem_kind::not_running) && !host_->has(old.cluster, other);
     });
     if (candidate && now.leader()->pending_restart == true && down != now.members.end()) {
         const std::string name = escape_untrusted(down->name);

@@ -178,7 +178,7 @@ void RollingRestarter::check_other_replicas() {
 
 std::optional<Finding> RollingRestarter::find_lost_replica(const ClusterStatus& cluster) const {
     for (const MemberHealth& member : cluster.members) {
-        if (member.has_reason("not_streaming") &&
+        if (member.has_reason(problem_kind::not_streaming) &&
             std::ranges::count(report_.members, member.name) == 0) {
             return make_refusal(Finding::Kind::not_streaming, member.name,
                                 member_problem(cluster, member.name));
@@ -232,7 +232,7 @@ void RollingRestarter::find_risks() {
            change::timing_risks(restart_, before_, session_.loop().options().announce.has_value()));
     for (const std::string& name : report_.members) {
         const MemberHealth* member = before_.find(name);
-        if (member != nullptr && member->has_reason("not_streaming")) {
+        if (member != nullptr && member->has_reason(problem_kind::not_streaming)) {
             findings.push_back(make_warning(Finding::Kind::not_streaming, name,
                                             escape_untrusted(name) +
                                                 " is not streaming. If its restart does not repair "

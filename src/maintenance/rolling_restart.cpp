@@ -165,8 +165,8 @@ void RollingRestarter::describe_stop() {
         add(" was restarted anyway");
     } else if (may_still_restart) {
         add(" may still restart: check it first");
-    } else if (member != nullptr && member->has_reason("not_running") && before != nullptr &&
-               before->pending_restart_reason.if_object() != nullptr) {
+    } else if (member != nullptr && member->has_reason(problem_kind::not_running) &&
+               before != nullptr && before->pending_restart_reason.if_object() != nullptr) {
         add(" had a " + advice::pending_restart_text(*before) + ". If that value is wrong, undo it")
             .command = undo_command(*before);
     }

@@ -25,7 +25,8 @@ bool is_permanent(const Error& error) {
 
 /// True if the source may only have needed more time.
 bool is_late(const Result<ClusterStatus>& status) {
-    return status ? status->has_problem("store_silent") : status.error().kind == ErrorKind::timeout;
+    return status ? status->has_problem(problem_kind::store_silent)
+                  : status.error().kind == ErrorKind::timeout;
 }
 
 }  // namespace

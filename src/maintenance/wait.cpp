@@ -16,7 +16,7 @@ public:
     ConfigApplied(Changer& changer, std::string name) : changer_(changer), name_(std::move(name)) {}
 
     std::optional<std::string> operator()(const ClusterStatus& cluster) {
-        if (cluster.has_problem("cluster_unread") || advice::has_dcs_problem(cluster)) {
+        if (cluster.has_problem(problem_kind::cluster_unread) || advice::has_dcs_problem(cluster)) {
             return "the list of members is incomplete";
         }
         if (std::ranges::none_of(cluster.members, advice::is_responding)) {

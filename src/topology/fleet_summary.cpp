@@ -58,18 +58,18 @@ void add_member(const PublishedMember& member, const PublishedMember* leader,
                 std::set<std::string>& reasons) {
     ++summary.members;
     if (member.state.empty()) {
-        reasons.insert("bad_value");
+        reasons.insert(problem_kind::bad_value);
         return;
     }
     if (!is_running(member)) {
-        reasons.insert("not_running");
+        reasons.insert(problem_kind::not_running);
         return;
     }
     ++summary.running;
     const bool is_leader = &member == leader;
     if (leader != nullptr && (!is_leader || cluster.standby_cluster) &&
         lacks_stream(member, is_leader, cluster)) {
-        reasons.insert("not_streaming");
+        reasons.insert(problem_kind::not_streaming);
     }
     if (is_leader || leader == nullptr) {
         return;
@@ -77,11 +77,11 @@ void add_member(const PublishedMember& member, const PublishedMember* leader,
     if (member.lag) {
         summary.lag_bytes = std::max(summary.lag_bytes.value_or(0), *member.lag);
         if (std::cmp_greater(*member.lag, max_lag)) {
-            reasons.insert("lagging");
+            reasons.insert(problem_kind::lagging);
         }
     }
     if (member.timeline && leader->timeline && *member.timeline != *leader->timeline) {
-        reasons.insert("other_timeline");
+        reasons.insert(problem_kind::other_timeline);
     }
 }
 
@@ -104,7 +104,7 @@ FleetCluster summarize(const Cluster& cluster, std::string scope) {
         summary.timeline = leader->timeline;
     }
     if (!cluster.gone.empty()) {
-        reasons.insert("gone");
+        reasons.insert(problem_kind::gone);
     }
     for (const Problem& problem : cluster.problems) {
         reasons.insert(problem.kind);
@@ -112,13 +112,13 @@ FleetCluster summarize(const Cluster& cluster, std::string scope) {
     if (!cluster.leader) {
         const bool may_have_primary =
             cluster.paused == true || codec::is_truthy(cluster.config.find("failsafe_mode"));
-        reasons.insert("no_leader");
+        reasons.insert(problem_kind::no_leader);
         summary.verdict = may_have_primary ? Verdict::unknown : Verdict::no_leader;
     } else if (leader == nullptr || leader->state.empty()) {
-        reasons.insert("leader_unseen");
+        reasons.insert(problem_kind::leader_unseen);
         summary.verdict = Verdict::unknown;
     } else if (!is_leading(*leader)) {
-        reasons.insert("lock_without_primary");
+        reasons.insert(problem_kind::lock_without_primary);
         summary.verdict = Verdict::unknown;
     } else {
         summary.verdict = reasons.empty() ? Verdict::ok : Verdict::degraded;

@@ -1,6 +1,6 @@
 #include "topology/problem_ages.hpp"
 
-#include "topology/analysis/problem_kinds.hpp"
+#include "topology/analysis/severity.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -9,7 +9,7 @@ namespace patroni::topology {
 
 std::pair<std::string, std::string> ProblemAges::identity(const ClusterProblem& problem) {
     const std::string kind(common_kind(problem.kind));
-    return {kind, kind == "no_leader" ? std::string() : problem.member};
+    return {kind, kind == problem_kind::no_leader ? std::string() : problem.member};
 }
 
 void ProblemAges::update(StatusReport& report) {
@@ -40,7 +40,7 @@ WallTime ProblemAges::update(ClusterProblem& problem, const std::string& cluster
     sighting.hold = problem.hold = std::max(problem.hold, sighting.hold);
     problem.lasted = std::chrono::duration_cast<std::chrono::seconds>(now_ - sighting.first);
     // Patroni would have acquired the lock or demoted the member by now.
-    if (problem.kind == "without_lock" && !problem.is_pending()) {
+    if (problem.kind == problem_kind::without_lock && !problem.is_pending()) {
         problem.severity = Severity::critical;
     }
     return sighting.first;

@@ -5,7 +5,7 @@
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/analysis/health_rules.hpp"
-#include "topology/analysis/problem_kinds.hpp"
+#include "topology/analysis/severity.hpp"
 #include "topology/analysis/verdict.hpp"
 #include "topology/assign_responses.hpp"
 #include "topology/cluster_facts.hpp"
@@ -241,7 +241,7 @@ private:
         const std::string ignored =
             view_.source() == FactSource::cluster ? codec::ignored_reason(view_.config()) : "";
         if (!ignored.empty()) {
-            status_.problems.push_back({"bad_value", "", "GET /config: " + ignored});
+            status_.problems.push_back({problem_kind::bad_value, "", "GET /config: " + ignored});
         }
         add_group_problems();
         if (failed_overview_ != nullptr) {
@@ -249,12 +249,12 @@ private:
             const std::string& error = failed_overview_->overview.error().message;
             const std::string request = "GET /cluster";
             status_.problems.push_back(
-                {"cluster_unread", member.display_name(),
+                {problem_kind::cluster_unread, member.display_name(),
                  error.starts_with(request) ? error : request + ": " + error});
         }
         if (status_.failsafe == true) {
             status_.problems.push_back(
-                {"failsafe", "",
+                {problem_kind::failsafe, "",
                  "failsafe mode is active: Patroni cannot reach the DCS, and the leader "
                  "keeps its role only while every member responds to it"});
         }
@@ -273,12 +273,12 @@ private:
 
     void add_group_problems() {
         if (group_.contested) {
-            status_.problems.push_back({"two_system_identifiers", "",
+            status_.problems.push_back({problem_kind::two_system_identifiers, "",
                                         "another cluster has the same name \"" + group_.scope +
                                             "\", but another system identifier"});
         }
         if (group_.ambiguous) {
-            status_.problems.push_back({"ambiguous_cluster", "",
+            status_.problems.push_back({problem_kind::ambiguous_cluster, "",
                                         group_.scope.empty()
                                             ? "the cluster of these members is unknown"
                                             : "without a system identifier, these members can "
@@ -296,7 +296,7 @@ private:
         for (const auto& published : view_.members()) {
             if (!listed_.contains(&published)) {
                 status_.problems.push_back(
-                    {"unlisted_member", published.name,
+                    {problem_kind::unlisted_member, published.name,
                      "is a member of the cluster, but the source does not list it"});
             }
         }
@@ -327,7 +327,7 @@ private:
                 return (member.discovered.api && member.discovered.api->proxy) ||
                        (member.error && !is_silent(*member.error));
             });
-        const auto problem = std::ranges::find(status_.problems, std::string("nobody_answered"),
+        const auto problem = std::ranges::find(status_.problems, problem_kind::nobody_answered,
                                                &ClusterProblem::kind);
         if (queried_pods && problem != status_.problems.end()) {
             problem->message += "; pod addresses are usually unreachable from outside Kubernetes";
@@ -372,7 +372,7 @@ StatusReport assemble_report(const Discovery& discovery,
         std::ranges::move(cluster.take_list_problems(), std::back_inserter(report.problems));
         if (group.contested && contested != group.scope) {
             contested = group.scope;
-            report.problems.push_back({"two_system_identifiers", group.scope,
+            report.problems.push_back({problem_kind::two_system_identifiers, group.scope,
                                        "two clusters with different system identifiers have "
                                        "this name"});
         }

@@ -101,7 +101,7 @@ DcsCluster dcs_cluster(const patroni::Cluster& seen, bool needs_config) {
         if (needs_config && problem.kind == "config_unread") {
             throw Fail(problem.message);  // An empty configuration would be wrong.
         }
-        if (seen.config.is_null() && problem.kind == "bad_value") {
+        if (seen.config.is_null() && problem.kind == patroni::problem_kind::bad_value) {
             cluster.config_fault = problem.message;
         }
     }

@@ -1,5 +1,6 @@
 #include "patctl/doctor/findings.hpp"
 
+#include "advice/cluster_state.hpp"
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
 #include "patctl/doctor/log_errors.hpp"
@@ -48,7 +49,7 @@ bool ClusterFacts::has_waiting_commits() const {
 
 bool ClusterFacts::is_blocked_by_strict_mode() const {
     const auto is_strict_wait = [](const patroni::ClusterProblem& problem) {
-        return problem.kind == "writes_wait" && problem.member.empty();
+        return patroni::advice::is_blocked_by_strict_mode(problem);
     };
     if (std::ranges::any_of(status.problems, is_strict_wait)) {
         return true;
@@ -90,7 +91,7 @@ bool ClusterFacts::is_down(std::string_view member) const {
         return false;
     }
     return found == nullptr || found->error || found->role == patroni::Role::gone ||
-           found->has_reason("not_running");
+           found->has_reason(patroni::problem_kind::not_running);
 }
 
 std::string ClusterFacts::upstream_of(std::string_view member) const {

@@ -61,7 +61,7 @@ void add_strict_mode(const ClusterFacts& cluster, std::vector<Finding>& findings
 
 void add_shared_addresses(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     for (const patroni::ClusterProblem& problem : cluster.status.problems) {
-        if (problem.kind == "shared_address") {
+        if (problem.kind == patroni::problem_kind::shared_address) {
             findings.push_back(
                 {.kind = "shared_address",
                  .cause = "publishes the PostgreSQL address of another member",

@@ -7,11 +7,15 @@
 #include <optional>
 
 namespace patctl::doctor {
+
+namespace problem_kind = patroni::problem_kind;
+
 namespace {
 
 using patroni::MemberHealth;
 
-constexpr std::array k_reasons = {"not_streaming", "other_timeline", "lagging", "uninitialized"};
+constexpr std::array k_reasons = {problem_kind::not_streaming, problem_kind::other_timeline,
+                                  problem_kind::lagging, problem_kind::uninitialized};
 
 bool is_behind(const MemberHealth& member) {
     return std::ranges::any_of(k_reasons,

@@ -10,6 +10,9 @@
 #include <algorithm>
 
 namespace patctl::render {
+
+namespace problem_kind = patroni::problem_kind;
+
 namespace {
 
 using patroni::ClusterStatus;
@@ -26,10 +29,10 @@ std::string state_text(const ClusterStatus& cluster) {
     }
     for (const auto& problem : cluster.problems) {
         const bool is_about_leader =
-            problem.kind == "leader_unseen"
+            problem.kind == problem_kind::leader_unseen
                 ? !problem.member.empty()  // Otherwise the line about fencing has it.
-                : problem.member.empty() || problem.kind == "lock_without_primary" ||
-                      problem.kind == "tls_failed";
+                : problem.member.empty() || problem.kind == problem_kind::lock_without_primary ||
+                      problem.kind == problem_kind::tls_failed;
         if (leader == nullptr && is_about_leader) {
             text += "! " + (problem.member.empty() ? "" : safe(problem.member) + "  ") +
                     safe(problem.message) + "\n";

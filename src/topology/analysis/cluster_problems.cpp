@@ -67,7 +67,7 @@ Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary
         if (member != cluster.members.end() && member->is_stalled == true) {
             found.stalled.push_back(member->name);
         } else if (member != cluster.members.end() && member->is_stalled == false &&
-                   !member->has_reason("not_streaming")) {
+                   !member->has_reason(problem_kind::not_streaming)) {
             found.working.push_back(member->name);
         } else {
             found.unconfirmed.push_back(name);
@@ -99,7 +99,7 @@ Problems find_local_addresses(const PublishedView& published) {
     const auto check = [&](const PublishedMember& member, const HostPort& address,
                            const std::string& section) {
         if (is_local_host(address.host)) {
-            problems.push_back({"misconfigured", member.name,
+            problems.push_back({problem_kind::misconfigured, member.name,
                                 "publishes " + address.text() +
                                     ", which other hosts cannot reach: set " + section +
                                     ".connect_address in its configuration"});
@@ -133,12 +133,12 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     const bool commits_wait = codec::commits_wait_for_standby(published.config());
     const std::size_t needed = commits_wait ? needed_standbys(standbys, published.config()) : 0;
     if (standbys.working.size() + standbys.unconfirmed.size() < needed) {
-        return {{"writes_wait", standbys.stalled.front(),
+        return {{problem_kind::writes_wait, standbys.stalled.front(),
                  "is a synchronous standby and receives no WAL, so commits are blocked. Unless its "
                  "connection recovers, PostgreSQL closes it after wal_sender_timeout"}};
     }
     if (standbys.working.size() < needed) {
-        return {{"not_synchronous", "",
+        return {{problem_kind::not_synchronous, "",
                  "the synchronous standby " + standbys.unconfirmed.front() +
                      " is not known to receive WAL. If it is hung, commits are blocked"}};
     }
@@ -147,12 +147,12 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     }
     if (commits_wait && codec::is_truthy(published.config().find("synchronous_mode_strict")) &&
         std::ranges::none_of(leader->replication, confirms_commits)) {
-        return {{"writes_wait", "",
+        return {{problem_kind::writes_wait, "",
                  "commits are blocked: synchronous_mode_strict is on, but there is no synchronous "
                  "standby"}};
     }
     if (commits_wait && !standbys.disconnected.empty()) {
-        return {{"not_synchronous", "",
+        return {{problem_kind::not_synchronous, "",
                  "the synchronous standby " + standbys.disconnected.front() +
                      " is not connected to the primary. Commits are blocked until Patroni replaces "
                      "it or turns synchronous replication off"}};
@@ -160,7 +160,7 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     if (cluster.members.size() == 1) {
         return {};
     }
-    return {{"not_synchronous", "",
+    return {{problem_kind::not_synchronous, "",
              "synchronous_mode is on, but there is no synchronous standby: new commits may exist "
              "on the primary only"}};
 }
@@ -168,7 +168,8 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
 bool waits_for_unconfirmed_standby(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
     if (primary == nullptr || !cluster.sync || cluster.sync->commits_wait == false ||
-        std::ranges::count(cluster.problems, "not_synchronous", &ClusterProblem::kind) == 0) {
+        std::ranges::count(cluster.problems, problem_kind::not_synchronous,
+                           &ClusterProblem::kind) == 0) {
         return false;
     }
     const Standbys standbys = find_standbys(cluster, *primary);
@@ -181,8 +182,8 @@ Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedVie
         const auto& waiting = *stored->waiting_switchover;
         const std::string what = "a " + std::string(waiting.from ? "switchover" : "failover") +
                                  (waiting.to ? " to " + *waiting.to : "");
-        return {
-            {"switchover_waits", "", what + " is pending; Patroni will run it as soon as it can"}};
+        return {{problem_kind::switchover_waits, "",
+                 what + " is pending; Patroni will run it as soon as it can"}};
     }
     if (cluster.leader() == nullptr) {
         return {};
@@ -200,7 +201,7 @@ Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedVie
     if (!is_overdue) {
         return {};
     }
-    return {{"switchover_overdue", "",
+    return {{problem_kind::switchover_overdue, "",
              "the switchover scheduled for " + at->iso() + " has not happened" +
                  (cluster.paused == true ? ": the cluster is paused" : "")}};
 }
@@ -214,7 +215,7 @@ Problems find_config_problems(const ClusterStatus& cluster, const PublishedView&
         return version && *version < Version{3, 2, 0};
     });
     if (is_affected && !codec::has_time_to_retry(published.config())) {
-        problems.push_back({"misconfigured", "",
+        problems.push_back({problem_kind::misconfigured, "",
                             "ttl is less than loop_wait + 2 * retry_timeout: the leader can lose "
                             "its lock while the DCS is slow"});
     }
@@ -241,7 +242,7 @@ Problems find_slot_problems(const ClusterStatus& cluster, const PublishedView& p
     if (count == 0) {
         return {};
     }
-    return {{"slot_keeps_wal", *cluster.lock_holder,
+    return {{problem_kind::slot_keeps_wal, *cluster.lock_holder,
              "the replication slot \"" + worst + "\" retains at least " + byte_size_text(most) +
                  " of WAL" +
                  (count == 1   ? ""
@@ -262,7 +263,7 @@ Problems find_service_problems(const ClusterStatus& cluster, const PublishedView
         return {};
     }
     const std::string addresses = joined(*stored->service_addresses);
-    return {{"service_address", leader->name,
+    return {{problem_kind::service_address, leader->name,
              "has the address " + ip + ", but the Service of the cluster routes to " +
                  (addresses.empty() ? "no address" : addresses) +
                  ". Clients cannot reach the leader. Restart its Patroni, which reads "
@@ -276,7 +277,7 @@ Problems find_certificate_problems(const ClusterStatus& cluster) {
                                        ? expiry_warning(*member.certificate, *member.observed_at)
                                        : "";
         if (!expiry.empty()) {
-            problems.push_back({"certificate_expires", member.name,
+            problems.push_back({problem_kind::certificate_expires, member.name,
                                 "the certificate of its REST API " + expiry +
                                     ": renew restapi.certfile, then reload Patroni"});
         }
@@ -291,7 +292,7 @@ Problems find_initialize_problems(const ClusterStatus& cluster, const PublishedV
     const std::string key = published.cluster()->path + "initialize";
     const std::string& initialize = *published.cluster()->initialize;
     if (!initialize.empty() && cluster.system_identifier.value_or(initialize) != initialize) {
-        return {{"bad_value", "",
+        return {{problem_kind::bad_value, "",
                  key + ": " + in_quotes(initialize) +
                      " is not the system identifier that the members report, " +
                      in_quotes(*cluster.system_identifier) +
@@ -305,11 +306,11 @@ Problems find_initialize_problems(const ClusterStatus& cluster, const PublishedV
         return {};
     }
     if (initialize.empty()) {  // As Patroni creates it before initdb.
-        return {{"uninitialized", "",
+        return {{problem_kind::uninitialized, "",
                  "a member has begun to create the cluster. If none runs initdb, " + key +
                      " is left from a failed attempt: remove it with patctl remove"}};
     }
-    return {{"bad_value", "",
+    return {{problem_kind::bad_value, "",
              key + ": it is left from an earlier cluster, and no member has data. All members wait "
                    "for the leader of that cluster. If its data is lost, remove its keys with "
                    "patctl remove"}};

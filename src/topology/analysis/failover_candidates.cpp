@@ -100,7 +100,7 @@ Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedVi
     if (is_intended || *others.front()->can_take_over) {
         return {};
     }
-    return {{"no_candidate", "", "no failover candidate: " + list_obstacles(cluster)}};
+    return {{problem_kind::no_candidate, "", "no failover candidate: " + list_obstacles(cluster)}};
 }
 
 bool has_streaming_replica(const ClusterStatus& cluster) {
@@ -111,15 +111,16 @@ bool has_streaming_replica(const ClusterStatus& cluster) {
 }
 
 std::string describe_failover(const ClusterStatus& cluster) {
-    if (cluster.has_problem("cluster_unread") && cluster.members.size() == 1) {
+    if (cluster.has_problem(problem_kind::cluster_unread) && cluster.members.size() == 1) {
         return "the next leader is unknown, because the other members are not listed";
     }
     // If this host reads the DCS, only the primary may be cut off from it.
-    if (cluster.has_problem("failsafe") && cluster.lock_source != FactSource::none) {
+    if (cluster.has_problem(problem_kind::failsafe) && cluster.lock_source != FactSource::none) {
         return "a replica that reaches the DCS can be promoted when the primary no longer contacts "
                "it";
     }
-    if (cluster.has_problem("store_unseen") || cluster.has_problem("failsafe")) {
+    if (cluster.has_problem(problem_kind::store_unseen) ||
+        cluster.has_problem(problem_kind::failsafe)) {
         return "no failover until Patroni reaches the DCS again";
     }
     const auto next =
@@ -128,7 +129,7 @@ std::string describe_failover(const ClusterStatus& cluster) {
         return why_no_failover(cluster);
     }
     // No time is known: the DCS may be down for the members too.
-    if (cluster.has_problem("store_silent")) {
+    if (cluster.has_problem(problem_kind::store_silent)) {
         return "Patroni can promote " + joined(next, " or ") +
                " only if it reaches the DCS, and the leader lock has expired";
     }

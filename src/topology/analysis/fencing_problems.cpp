@@ -68,11 +68,12 @@ ClusterProblem make_problem(const MemberHealth& member, const ClusterStatus& clu
              : ", and this host cannot tell whether its PostgreSQL is running" + where) +
         (other_server.empty() ? ". " : "; " + other_server + ", but may be another server. ");
     if (member.postgres_listens != true) {
-        return {"former_leader_unseen", member.name, message + "Make sure that it is stopped"};
+        return {problem_kind::former_leader_unseen, member.name,
+                message + "Make sure that it is stopped"};
     }
     // While paused there is no failover, so it may be the only primary.
     return {
-        "unfenced_leader", member.name,
+        problem_kind::unfenced_leader, member.name,
         message + (cluster.paused == true && !cluster.primary
                        ? "Start its Patroni before you resume or fail over"
                        : "Stop PostgreSQL on that host (pg_ctl stop -m immediate): transactions "

@@ -62,11 +62,12 @@ public:
 
     void run() {
         if (member_.role == Role::gone) {
-            add_reason("gone", member_.named_by.starts_with('/')
-                                   ? "its member key has expired (" + member_.named_by +
-                                         " still lists it): Patroni there is stopped or hung"
-                                   : "was in the DCS within the last day, and is not there now: "
-                                     "Patroni there is stopped or hung, or the member was removed");
+            add_reason(problem_kind::gone,
+                       member_.named_by.starts_with('/')
+                           ? "its member key has expired (" + member_.named_by +
+                                 " still lists it): Patroni there is stopped or hung"
+                           : "was in the DCS within the last day, and is not there now: "
+                             "Patroni there is stopped or hung, or the member was removed");
         } else if (member_.role_source != FactSource::live) {
             check_unresponsive();
         } else {
@@ -84,16 +85,18 @@ private:
     void check_unresponsive() {
         const auto& error = member_.error;
         if (!member_.discovered.api) {
-            add_reason("no_address", "its REST API address is unknown" + published_state(member_));
+            add_reason(problem_kind::no_address,
+                       "its REST API address is unknown" + published_state(member_));
         } else if (error && error->kind == ErrorKind::conflict) {
             add_mismatch(published_state(member_));
         } else {
             const bool is_hung = error && error->kind == ErrorKind::timeout &&
                                  error->delivery == Delivery::may_have_been_sent;
-            add_reason("no_answer", (is_hung ? "Patroni accepts connections, but does not respond"
-                                     : error ? error->message
-                                             : "was not queried") +
-                                        published_state(member_));
+            add_reason(problem_kind::no_answer,
+                       (is_hung ? "Patroni accepts connections, but does not respond"
+                        : error ? error->message
+                                : "was not queried") +
+                           published_state(member_));
         }
     }
 
@@ -101,9 +104,9 @@ private:
     void add_mismatch(const std::string& suffix) {
         const std::string message = member_.error->message + suffix;
         if (member_.error->server_text.empty()) {
-            add_reason("name_mismatch", message);
+            add_reason(problem_kind::name_mismatch, message);
         } else {
-            add_reason("scope_mismatch", message);
+            add_reason(problem_kind::scope_mismatch, message);
         }
     }
 
@@ -113,7 +116,7 @@ private:
         }
         if (member_.discovered.seen_at) {
             add_reason(
-                "gone",
+                problem_kind::gone,
                 "responds, but its member key has expired: its Patroni cannot reach the DCS, "
                 "has a hung HA loop, or was given another name");
         }
@@ -136,14 +139,15 @@ private:
             return;
         }
         if (member_.state == "unknown") {
-            add_reason("not_running", member_.postgres_listens == false
-                                          ? "its PostgreSQL is stopped"
-                                          : "its PostgreSQL does not respond to Patroni" +
-                                                std::string(member_.postgres_listens == true
-                                                                ? ", but accepts connections"
-                                                                : ""));
+            add_reason(
+                problem_kind::not_running,
+                member_.postgres_listens == false
+                    ? "its PostgreSQL is stopped"
+                    : "its PostgreSQL does not respond to Patroni" +
+                          std::string(member_.postgres_listens == true ? ", but accepts connections"
+                                                                       : ""));
         } else {
-            add_reason("not_running",
+            add_reason(problem_kind::not_running,
                        member_.state.empty() ? "does not report the state of its PostgreSQL"
                        : member_.state.ends_with("start failed")
                            ? "its PostgreSQL did not start (\"" + member_.state + "\")" +
@@ -155,14 +159,14 @@ private:
     void check_role() {
         switch (member_.role) {
             case Role::unknown:
-                return add_reason("role_unknown", member_.role_reported.empty()
-                                                      ? "does not report its role"
-                                                      : "reports the unknown role \"" +
-                                                            member_.role_reported + "\"");
+                return add_reason(problem_kind::role_unknown,
+                                  member_.role_reported.empty() ? "does not report its role"
+                                                                : "reports the unknown role \"" +
+                                                                      member_.role_reported + "\"");
             case Role::demoted:
-                return add_reason("demoted", "was demoted and is not a replica yet");
+                return add_reason(problem_kind::demoted, "was demoted and is not a replica yet");
             case Role::uninitialized:
-                return add_reason("uninitialized", "has no data directory yet");
+                return add_reason(problem_kind::uninitialized, "has no data directory yet");
             case Role::primary:
                 return check_lock();
             default:
@@ -176,7 +180,7 @@ private:
         if (member_.holds_lock == false &&
             (cluster_.paused != true || cluster_.primaries_seen.size() > 1) &&
             (cluster_.failsafe != true || cluster_.lock_holder)) {
-            add_reason("without_lock",
+            add_reason(problem_kind::without_lock,
                        cluster_.lock_holder
                            ? "is running as primary, but the leader lock belongs to " +
                                  *cluster_.lock_holder
@@ -186,7 +190,7 @@ private:
 
     void check_standby_leader() {
         if (tells_replication(member_) && !member_.replication_state) {
-            add_reason("not_streaming",
+            add_reason(problem_kind::not_streaming,
                        "receives no WAL from its upstream" +
                            (cluster_.upstream.empty() ? "" : " " + cluster_.upstream) +
                            replay_age(member_) +
@@ -203,7 +207,7 @@ private:
             return;
         }
         if (member_.timeline && leader_->timeline && *member_.timeline != *leader_->timeline) {
-            add_reason("other_timeline",
+            add_reason(problem_kind::other_timeline,
                        "is on timeline " + std::to_string(*member_.timeline) + ", but the " +
                            leader_word() + " is on " + std::to_string(*leader_->timeline) +
                            (*member_.timeline > *leader_->timeline
@@ -213,17 +217,17 @@ private:
         }
         if (tells_replication(member_) && member_.replication_state != "streaming" &&
             !codec::is_truthy(member_.tags.find("nostream"))) {
-            add_reason("not_streaming", member_.replication_state
-                                            ? "is in archive recovery, not streaming"
-                                            : "is not streaming");
+            add_reason(problem_kind::not_streaming, member_.replication_state
+                                                        ? "is in archive recovery, not streaming"
+                                                        : "is not streaming");
         } else if (member_.is_stalled == true) {
-            add_reason("not_streaming",
+            add_reason(problem_kind::not_streaming,
                        "reports streaming, but receives no WAL. Check its connection to the "
                        "primary, and its disk");
         } else if (may_have_diverged(member_, *leader_)) {
-            add_reason("not_streaming", "reports no timeline and may have diverged from the " +
-                                            leader_word() +
-                                            ". If this does not change, check its log");
+            add_reason(problem_kind::not_streaming,
+                       "reports no timeline and may have diverged from the " + leader_word() +
+                           ". If this does not change, check its log");
         }
     }
 
@@ -231,16 +235,16 @@ private:
         const std::string age =
             member_.lag_source == FactSource::live ? "" : " (last published value)";
         if (member_.lag_bytes && *member_.lag_bytes > max_lag_) {
-            add_reason("lagging", "is " + byte_size_text(*member_.lag_bytes) +
-                                      " of WAL behind the " + leader_word() + age);
+            add_reason(problem_kind::lagging, "is " + byte_size_text(*member_.lag_bytes) +
+                                                  " of WAL behind the " + leader_word() + age);
         }
         if (member_.bytes_to_replay() > k_max_replay_lag) {
-            add_reason("replay_lag",
+            add_reason(problem_kind::replay_lag,
                        "replay is " + byte_size_text(member_.bytes_to_replay()) + " behind" + age +
                            replay_age(member_) +
                            (member_.replay_paused == true ? "; replay is paused" : ""));
         } else if (member_.replay_paused == true) {
-            add_reason("replay_paused", "replay is paused");
+            add_reason(problem_kind::replay_paused, "replay is paused");
         }
     }
 

@@ -38,7 +38,7 @@ void add_sharing_members(const std::vector<const MemberHealth*>& members, Proble
             continue;
         }
         const MemberHealth* other = member == first ? *second : first;
-        problems.push_back({"shared_address", member->name,
+        problems.push_back({problem_kind::shared_address, member->name,
                             "publishes the same address as " + other->name + ", " +
                                 member->postgres->text() +
                                 ", so connections can reach the wrong PostgreSQL. Check "

@@ -44,22 +44,22 @@ void add_store_problem(ClusterStatus& cluster, const MemberHealth* leader,
     }
     const bool leader_reaches_store = leader_time && *leader_time - clock_difference <= cluster.ttl;
     const auto is_unread = [](const ClusterProblem& problem) {
-        return problem.kind == "cluster_unread";
+        return problem.kind == problem_kind::cluster_unread;
     };
     if (!names.empty() && !leader_reaches_store) {
         std::erase_if(cluster.problems, is_unread);  // A consequence: Patroni needs the DCS for it.
         cluster.problems.push_back(
-            {"store_unseen", "",
+            {problem_kind::store_unseen, "",
              "Patroni on " + joined(names) + " has not reached the DCS for " +
                  std::to_string(longest.count()) + " s (by its own clock). Until it does, " +
                  consequence(cluster, leader)});
     } else if (is_unreachable_here) {
         cluster.problems.push_back(
-            {"store_silent", "",
+            {problem_kind::store_silent, "",
              "the DCS does not respond to this host. If Patroni cannot reach it either, " +
                  consequence(cluster, leader)});
     } else if (leader == nullptr && std::ranges::any_of(cluster.problems, is_unread)) {
-        cluster.problems.push_back({"store_silent", "",
+        cluster.problems.push_back({problem_kind::store_silent, "",
                                     "Patroni does not answer GET /cluster. Its DCS is probably "
                                     "down: " +
                                         consequence(cluster, leader)});

@@ -51,7 +51,7 @@ std::string last_leader(const ClusterStatus& cluster) {
 
 Verdict add_leader_unseen(ClusterStatus& cluster, const std::string& member,
                           const std::string& message) {
-    cluster.problems.push_back({"leader_unseen", member, message});
+    cluster.problems.push_back({problem_kind::leader_unseen, member, message});
     return Verdict::unknown;
 }
 
@@ -76,7 +76,7 @@ bool may_have_other_problem(const ClusterStatus& cluster) {
 Verdict without_response(ClusterStatus& cluster) {
     if (!cluster.members.empty() && std::ranges::all_of(cluster.members, has_tls_error)) {
         cluster.problems.push_back(
-            {"nobody_answered", "",
+            {problem_kind::nobody_answered, "",
              "no member reported its state: " + cluster.members.front().error->message});
         return Verdict::unknown;
     }
@@ -85,7 +85,7 @@ Verdict without_response(ClusterStatus& cluster) {
         cluster.members,
         [](const MemberHealth& member) { return member.pod && member.pod->state == "Running"; });
     cluster.problems.push_back(
-        {"nobody_answered", "",
+        {problem_kind::nobody_answered, "",
          "no member responded" +
              (have_running_pods ? " to this host, but all pods are running"
               : last.empty()    ? ""
@@ -106,7 +106,7 @@ Verdict with_responsive_holder(ClusterStatus& cluster, const MemberHealth& holde
             cluster, holder.name,
             "holds the leader lock and is running, but does not report a known role");
     }
-    cluster.problems.push_back({"lock_without_primary", holder.name,
+    cluster.problems.push_back({problem_kind::lock_without_primary, holder.name,
                                 cluster.starting_leader() != nullptr
                                     ? "holds the leader lock, but its PostgreSQL is \"" +
                                           holder.state + "\"; " + describe_failover(cluster)
@@ -172,8 +172,8 @@ Verdict with_free_lock(ClusterStatus& cluster, bool is_complete) {
     if (!needs_lock && std::ranges::any_of(cluster.members, may_be_primary)) {
         return add_leader_unseen(cluster, "", "no primary among the members that responded");
     }
-    cluster.problems.push_back(
-        {"no_leader", "", "no member is a running primary; " + describe_failover(cluster)});
+    cluster.problems.push_back({problem_kind::no_leader, "",
+                                "no member is a running primary; " + describe_failover(cluster)});
     return Verdict::no_leader;
 }
 
@@ -183,7 +183,7 @@ Verdict without_leader(ClusterStatus& cluster, bool is_complete) {
     if (const auto leader = std::ranges::find_if(cluster.members, is_hidden_by_tls);
         leader != cluster.members.end() && !may_have_other_problem(cluster)) {
         cluster.problems.push_back(
-            {"tls_failed", leader->name,
+            {problem_kind::tls_failed, leader->name,
              "is the running leader according to the DCS, but TLS to its REST API fails: " +
                  leader->error->message +
                  ". Check restapi.certfile there, and the CA of this host"});
@@ -237,7 +237,8 @@ bool has_hidden_primary(const ClusterStatus& cluster) {
     // case the primary is one of the unresponsive members.
     const bool lacks_store =
         std::ranges::any_of(cluster.problems, [](const ClusterProblem& problem) {
-            return problem.kind == "store_silent" || problem.kind == "store_unseen";
+            return problem.kind == problem_kind::store_silent ||
+                   problem.kind == problem_kind::store_unseen;
         });
     const bool all_responded = std::ranges::all_of(cluster.members, has_responded);
     if ((cluster.paused != true && (!lacks_store || all_responded)) ||
@@ -261,7 +262,7 @@ bool has_hidden_primary(const ClusterStatus& cluster) {
 void set_verdict(ClusterStatus& cluster, bool is_complete) {
     if (cluster.primaries_seen.size() > 1) {
         cluster.problems.insert(cluster.problems.begin(),
-                                {"two_primaries", "",
+                                {problem_kind::two_primaries, "",
                                  "split brain: more than one member is running as primary: " +
                                      joined(cluster.primaries_seen)});
         cluster.verdict = Verdict::split;

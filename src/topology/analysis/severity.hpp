@@ -3,7 +3,6 @@
 #include <patroni/status.hpp>
 
 #include <string_view>
-#include <vector>
 
 namespace patroni::topology {
 
@@ -14,7 +13,5 @@ void set_severity(ClusterProblem& problem, const ClusterStatus& cluster, bool ha
 /// Returns one kind for all kinds that mean the same problem, such as `no_leader` for
 /// `leader_unseen`. So a problem continues when its kind changes.
 std::string_view common_kind(std::string_view kind);
-
-std::vector<std::string_view> all_problem_kinds();
 
 }  // namespace patroni::topology

@@ -1,0 +1,67 @@
+#include "topology/analysis/severity.hpp"
+
+#include "codec/problem_kinds.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace patroni::topology {
+namespace {
+
+using std::chrono::seconds;
+
+/// While paused, Patroni repairs nothing, so only a late response is worth waiting for.
+constexpr seconds k_max_paused_hold{10};
+
+/// Of a possible primary whose Patroni does not respond. Replicas are no evidence: they report
+/// `streaming` for a minute after the host of their primary has failed. In maintenance mode,
+/// Patroni is often stopped on purpose, so a refused REST connection is enough, unless the port of
+/// PostgreSQL is known to be closed too.
+bool has_sign_of_life(const ClusterStatus& cluster) {
+    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        if (parse_role(member.role_reported) == Role::replica && !member.may_have_led &&
+            member.holds_lock != true) {
+            return false;
+        }
+        const bool has_refused = member.error && member.error->kind == ErrorKind::connect_refused;
+        return member.postgres_listens.value_or(cluster.paused == true && has_refused);
+    });
+}
+
+}  // namespace
+
+std::string_view common_kind(std::string_view kind) {
+    constexpr std::array<std::string_view, 4> k_leaderless{
+        problem_kind::no_leader, problem_kind::leader_unseen, problem_kind::lock_without_primary,
+        problem_kind::nobody_answered};
+    // The member key of a stopped Patroni expires some seconds later.
+    return std::ranges::count(k_leaderless, kind) > 0 ? k_leaderless.front()
+           : kind == problem_kind::gone               ? problem_kind::no_answer
+                                                      : kind;
+}
+
+void set_severity(ClusterProblem& problem, const ClusterStatus& cluster, bool has_hidden_primary) {
+    const codec::ProblemKind* row = codec::find_problem_kind(problem.kind);
+    if (row == nullptr) {
+        return;
+    }
+    problem.severity = row->severity;
+    problem.hold = row->delay.time + (row->delay.adds_ttl ? cluster.ttl : seconds(0));
+    const bool is_primary_running = has_hidden_primary && has_sign_of_life(cluster);
+    const bool is_harmless =
+        problem.kind == problem_kind::without_lock
+            ? !cluster.lock_holder  // It acquires the lock in its next HA loop, or is demoted.
+            : is_primary_running && (problem.kind == problem_kind::leader_unseen ||
+                                     problem.kind == problem_kind::unfenced_leader);
+    const bool affects_only_replicas =
+        problem.kind == problem_kind::shared_address && !cluster.is_led_by(problem.member);
+    if (is_harmless || affects_only_replicas) {
+        problem.severity = Severity::warning;
+    }
+    if (cluster.paused == true && problem.severity == Severity::critical) {
+        problem.hold = std::min(problem.hold, k_max_paused_hold);
+    }
+}
+
+}  // namespace patroni::topology
