@@ -78,7 +78,7 @@ bool may_recover(const ClusterStatus& status, const TimedProblem& problem) {
 void add_problem(Html& html, const Row& row, const TimedProblem& problem, bool is_operator) {
     const auto& [kind, member] = std::tie(problem.what.kind, problem.what.member);
     html << "<div class=\"prob"_html << (problem.is_critical() ? " crit" : "")
-         << "\"><details><summary>"_html << summary(kind, member, sentence(problem), problem.since)
+         << "\"><details><summary>"_html << summary(row.cluster->status(), problem)
          << "</summary><p>"_html << sentence(problem) << "<br>Since "_html
          << time_text(problem.since) << " UTC. Kind: <code>"_html << kind
          << "</code></p></details><span class=age>"_html

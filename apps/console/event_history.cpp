@@ -1,6 +1,7 @@
 #include "console/event_history.hpp"
 
 #include "console/history_file.hpp"
+#include "console/released_events.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -21,12 +22,52 @@ constexpr std::chrono::seconds k_commit_interval{1};
 /// After a failure, such as a full disk.
 constexpr std::chrono::seconds k_retry{60};
 constexpr std::chrono::hours k_cleanup_interval{24};
-constexpr const char* k_cleanup =
-    "DELETE FROM event WHERE kind NOT IN ('leader', 'change') AND at < (unixepoch() - 90 * 86400) "
-    "* 1000000;";
+constexpr const char* k_cleanup = R"(
+    DELETE FROM event
+    WHERE kind NOT IN ('leader', 'change') AND at < (unixepoch() - 90 * 86400) * 1000000;
+    DELETE FROM event_facts
+    WHERE id NOT IN (SELECT id FROM event))";
+constexpr const char* k_read = R"(
+    SELECT id, at, ended, store, cluster, kind, member, critical, text,
+           is_switchover, is_failover, writes_down_ms, user
+    FROM event LEFT JOIN event_facts USING (id)
+    WHERE id IN (SELECT id FROM event ORDER BY kind = 'change' DESC, id DESC LIMIT ?)
+       OR id = (SELECT max(id) FROM event)
+       OR (ended IS NULL AND kind <> 'leader')
+    ORDER BY id)";
 
 std::int64_t number_of(WallTime time) {
     return time.time_since_epoch().count();
+}
+
+void bind_text(sqlite3_stmt* statement, int column, const std::string& text) {
+    sqlite3_bind_text(statement, column, text.data(), static_cast<int>(text.size()), SQLITE_STATIC);
+}
+
+/// `row` is one of `k_read`.
+EventFacts read_facts(sqlite3_stmt* row, const Event& event) {
+    if (sqlite3_column_type(row, 9) == SQLITE_NULL) {
+        return facts_of_released(event);
+    }
+    EventFacts facts{.is_switchover = sqlite3_column_int(row, 9) != 0,
+                     .is_failover = sqlite3_column_int(row, 10) != 0,
+                     .user = text_at(row, 12)};
+    if (sqlite3_column_type(row, 11) != SQLITE_NULL) {
+        facts.writes_down = std::chrono::milliseconds(sqlite3_column_int64(row, 11));
+    }
+    return facts;
+}
+
+void bind_facts(sqlite3_stmt* put, std::int64_t id, const EventFacts& facts) {
+    sqlite3_bind_int64(put, 1, id);
+    sqlite3_bind_int(put, 2, facts.is_switchover ? 1 : 0);
+    sqlite3_bind_int(put, 3, facts.is_failover ? 1 : 0);
+    if (facts.writes_down) {
+        sqlite3_bind_int64(put, 4, facts.writes_down->count());
+    } else {
+        sqlite3_bind_null(put, 4);
+    }
+    bind_text(put, 5, facts.user);
 }
 
 class SqliteHistory final : public EventHistory {
@@ -49,12 +90,7 @@ public:
         if (!file_) {
             return {};
         }
-        const Statement rows = prepare(
-            file_->database.get(),
-            "SELECT id, at, ended, store, cluster, kind, member, critical, text FROM event"
-            " WHERE id IN (SELECT id FROM event ORDER BY kind = 'change' DESC, id DESC LIMIT ?)"
-            " OR id = (SELECT max(id) FROM event) OR (ended IS NULL AND kind <> 'leader')"
-            " ORDER BY id");
+        const Statement rows = prepare(file_->database.get(), k_read);
         sqlite3_bind_int64(rows.get(), 1, static_cast<std::int64_t>(max));
         std::vector<Event> events;
         while (sqlite3_step(rows.get()) == SQLITE_ROW) {
@@ -71,6 +107,7 @@ public:
             event.member = text_at(rows.get(), 6);
             event.is_critical = sqlite3_column_int(rows.get(), 7) != 0;
             event.text = text_at(rows.get(), 8);
+            event.facts = read_facts(rows.get(), event);
             events.push_back(std::move(event));
         }
         return events;
@@ -139,21 +176,21 @@ private:
         return true;
     }
 
+    std::int64_t stored_id(const Event& event) const {
+        return earlier_ids_ + static_cast<std::int64_t>(event.id);
+    }
+
     void bind(sqlite3_stmt* put, const Event& event) const {
-        const auto bind_text = [put](int column, const std::string& text) {
-            sqlite3_bind_text(put, column, text.data(), static_cast<int>(text.size()),
-                              SQLITE_STATIC);
-        };
-        sqlite3_bind_int64(put, 1, earlier_ids_ + static_cast<std::int64_t>(event.id));
+        sqlite3_bind_int64(put, 1, stored_id(event));
         sqlite3_bind_int64(put, 2, number_of(event.at));
         event.ended ? sqlite3_bind_int64(put, 3, number_of(*event.ended))
                     : sqlite3_bind_null(put, 3);
-        bind_text(4, event.store);
-        bind_text(5, event.cluster);
-        bind_text(6, event.kind);
-        bind_text(7, event.member);
+        bind_text(put, 4, event.store);
+        bind_text(put, 5, event.cluster);
+        bind_text(put, 6, event.kind);
+        bind_text(put, 7, event.member);
         sqlite3_bind_int(put, 8, event.is_critical ? 1 : 0);
-        bind_text(9, event.text);
+        bind_text(put, 9, event.text);
     }
 
     bool commit(const std::vector<Event>& events) {
@@ -168,12 +205,21 @@ private:
         int code = sqlite3_exec(database, "BEGIN", nullptr, nullptr, nullptr);
         const Statement put =
             prepare(database, "INSERT OR REPLACE INTO event VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)");
-        for (const Event& event : events) {
-            bind(put.get(), event);
-            if (code == SQLITE_OK && sqlite3_step(put.get()) != SQLITE_DONE) {
+        const Statement put_facts =
+            prepare(database, "INSERT OR REPLACE INTO event_facts VALUES (?, ?, ?, ?, ?)");
+        const auto run = [&](const Statement& statement) {
+            if (code == SQLITE_OK && sqlite3_step(statement.get()) != SQLITE_DONE) {
                 code = sqlite3_errcode(database);
             }
-            sqlite3_reset(put.get());
+            sqlite3_reset(statement.get());
+        };
+        for (const Event& event : events) {
+            bind(put.get(), event);
+            run(put);
+            if (event.facts != EventFacts()) {
+                bind_facts(put_facts.get(), stored_id(event), event.facts);
+                run(put_facts);
+            }
         }
         if (code == SQLITE_OK) {
             code = sqlite3_exec(database, "COMMIT", nullptr, nullptr, nullptr);

@@ -3,6 +3,7 @@
 #include <patroni/result.hpp>
 #include <patroni/timestamp.hpp>
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -13,6 +14,17 @@
 
 namespace console {
 
+/// What code needs to know about an event of the kinds "leader" and "work".
+struct EventFacts {
+    bool is_switchover = false;
+    bool is_failover = false;
+    /// The longest possible time without a primary.
+    std::optional<std::chrono::milliseconds> writes_down = {};
+    std::string user = {};  ///< Who has announced the work.
+
+    friend bool operator==(const EventFacts&, const EventFacts&) = default;
+};
+
 struct Event {
     std::uint64_t id = 0;
     patroni::WallTime at{};
@@ -22,7 +34,8 @@ struct Event {
     std::string kind;          ///< See `event_kinds`.
     std::string member = {};   ///< Or the lost host.
     bool is_critical = false;
-    std::string text = {};
+    std::string text = {};  ///< Only for people.
+    EventFacts facts = {};
 };
 
 /// Stores events in an SQLite database. A thread writes them once a second, so a slow disk does not

@@ -1,13 +1,14 @@
 #include "console/events.hpp"
 
 #include "base/text.hpp"
+#include "base/wall_now.hpp"
 #include "codec/json.hpp"
 #include "codec/problem_kinds.hpp"
 #include "config/known_members.hpp"
 #include "console/shapes.hpp"
+#include "topology/member_health.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <functional>
 #include <utility>
 
@@ -16,17 +17,28 @@ namespace {
 
 constexpr std::size_t k_max_events = 10'000;
 constexpr std::string_view k_vanished = "vanished";
-constexpr std::string_view k_switchover = "Switchover from ";
-constexpr std::string_view k_failover = "Failover from ";
-constexpr std::string_view k_no_writes = "; no writes for up to ";
 
 std::string leader_text(const LeaderChange& change) {
+    std::string text = change.to + " is leader again";
+    if (change.from != change.to) {
+        text = (change.is_planned ? "Switchover from " : "Failover from ") +
+               change.from.value_or("?") + " to " + change.to;
+    }
     const auto time = change.outage.value_or(change.gap).count();
-    return (change.from == change.to ? change.to + " is leader again"
-                                     : std::string(change.is_planned ? k_switchover : k_failover) +
-                                           change.from.value_or("?") + " to " + change.to) +
-           std::string(change.outage ? k_no_writes : "; the leader lock was free for ") +
+    return text + (change.outage ? "; no writes for up to " : "; the leader lock was free for ") +
            std::to_string(time / 1000) + "." + std::to_string(time % 1000 / 100) + " s";
+}
+
+std::string work_note(const TimedProblem& problem) {
+    return problem.work.empty() ? "" : " (planned work by " + problem.work + ")";
+}
+
+/// This decides only the punctuation: "pg2 is late", but "pg2: replay is paused".
+bool begins_with_verb(std::string_view message) {
+    constexpr std::array<std::string_view, 11> k_verbs{"is",   "was",      "has",      "holds",
+                                                       "may",  "does",     "reports",  "receives",
+                                                       "uses", "responds", "publishes"};
+    return std::ranges::count(k_verbs, message.substr(0, message.find_first_of(" ,"))) > 0;
 }
 
 /// Events are logged in the order in which they become known.
@@ -62,9 +74,28 @@ std::string sentence(const patroni::ClusterProblem& problem) {
                                   : problem.member + ": " + problem.message;
 }
 
+std::string summary(const patroni::ClusterStatus& status, const TimedProblem& problem) {
+    const patroni::ClusterProblem& what = problem.what;
+    const patroni::MemberHealth* member = status.find(what.member);
+    const bool is_silent = member == nullptr || (member->role_source != patroni::FactSource::live &&
+                                                 !patroni::topology::has_tls_error(*member));
+    const std::string time = patroni::duration_text(patroni::wall_now() - problem.since);
+    if (is_silent && what.kind == patroni::problem_kind::gone) {
+        return what.member + " has been gone for " + time + work_note(problem);
+    }
+    if (is_silent && what.kind == patroni::problem_kind::no_answer) {
+        return what.member + " has not responded for " + time + work_note(problem);
+    }
+    std::string text = sentence(problem);
+    if (!what.member.empty() && begins_with_verb(what.message)) {
+        text.erase(what.member.size(), 1);  // The colon.
+    }
+    return text;
+}
+
 std::string sentence(const TimedProblem& problem) {
     return sentence(problem.what) + (problem.forecast.empty() ? "" : ", " + problem.forecast) +
-           (problem.work.empty() ? "" : " (planned work by " + problem.work + ")");
+           work_note(problem);
 }
 
 EventLog::Key EventLog::key_of(const Event& event) {
@@ -110,6 +141,10 @@ void EventLog::on_leader_change(const std::string& store, const std::string& clu
     Event event{.at = change.at, .store = store, .cluster = cluster, .kind = "leader"};
     event.member = change.to;
     event.text = leader_text(change);
+    const bool has_moved = change.from != change.to;
+    event.facts = {.is_switchover = has_moved && change.is_planned,
+                   .is_failover = has_moved && !change.is_planned,
+                   .writes_down = change.outage};
     add(std::move(event));
 }
 
@@ -205,6 +240,7 @@ void EventLog::on_planned_work(const std::string& store, const std::string& clus
                 .member = work.member};
     event.text = work.user + ": works on " + (work.member.empty() ? cluster : work.member) +
                  " until " + patroni::to_iso(work.until).substr(11, 5) + " UTC";
+    event.facts.user = work.user;
     add(std::move(event));
 }
 
@@ -214,8 +250,7 @@ std::vector<PlannedWork> EventLog::planned_work(const std::string& store,
     for (const Event& event : events_) {
         if (event.kind == k_work && event.store == store && event.cluster == cluster &&
             event.ended) {
-            works.push_back(
-                {event.text.substr(0, event.text.find(": works on ")), event.member, *event.ended});
+            works.push_back({event.facts.user, event.member, *event.ended});
         }
     }
     return works;
@@ -259,12 +294,10 @@ std::vector<double> EventLog::switchover_seconds(const std::string& store,
                                                  std::size_t max) const {
     std::vector<double> times;
     for (const Event& event : latest(max, [&](const Event& one) {
-             return one.kind == "leader" && one.store == store && one.cluster == cluster &&
-                    one.text.starts_with(k_switchover) && patroni::contains(one.text, k_no_writes);
+             return one.store == store && one.cluster == cluster && one.facts.is_switchover &&
+                    one.facts.writes_down;
          })) {
-        const std::string_view number =
-            std::string_view(event.text).substr(event.text.rfind(k_no_writes) + k_no_writes.size());
-        std::from_chars(number.data(), number.data() + number.size(), times.emplace_back());
+        times.push_back(std::chrono::duration<double>(*event.facts.writes_down).count());
     }
     return times;
 }
@@ -273,8 +306,7 @@ std::vector<patroni::WallTime> EventLog::failovers(const std::string& store,
                                                    const std::string& cluster) const {
     std::vector<patroni::WallTime> times;
     for (const Event& event : events_) {
-        if (event.kind == "leader" && event.store == store && event.cluster == cluster &&
-            event.text.starts_with(k_failover)) {
+        if (event.store == store && event.cluster == cluster && event.facts.is_failover) {
             times.push_back(event.at);
         }
     }

@@ -104,5 +104,7 @@ std::string lost_host_text(const std::string& host);
 std::string sentence(const patroni::ClusterProblem& problem);
 /// Also with its forecast and planned work.
 std::string sentence(const TimedProblem& problem);
+/// The short form for lists: "pg2 has been gone for 40 s".
+std::string summary(const patroni::ClusterStatus& status, const TimedProblem& problem);
 
 }  // namespace console

@@ -120,7 +120,8 @@ ClusterLine read_line(const Value& document) {
             {text_field(problem, "kind"), text_field(problem, "member"),
              text_field(problem, "text"),
              text_field(problem, "severity") == "critical" ? Severity::critical : Severity::warning,
-             flag_field(problem, "open"), read_time(problem, "since").value_or(WallTime())});
+             flag_field(problem, "open"), read_time(problem, "since").value_or(WallTime()),
+             text_field(problem, "summary")});
     }
     line.advice = text_field(document, "advice");
     line.writes_down_since = read_time(document, "writes_down_since");
@@ -162,7 +163,8 @@ Value line_document(const ClusterLine& line) {
                                                          {"member", or_null(problem.member)},
                                                          {"open", problem.is_open},
                                                          {"since", to_iso(problem.since)},
-                                                         {"text", problem.text}});
+                                                         {"text", problem.text},
+                                                         {"summary", problem.summary}});
                                })},
          {"advice", or_null(line.advice)},
          {"writes_down_since", or_null(line.writes_down_since)},

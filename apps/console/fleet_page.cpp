@@ -118,9 +118,10 @@ std::string age_text(const ProblemLine* problem) {
 }
 
 std::string summary_of(const ProblemLine* problem) {
-    return problem == nullptr
-               ? ""
-               : summary(problem->kind, problem->member, problem->text, problem->since);
+    if (problem == nullptr) {
+        return "";
+    }
+    return problem->summary.empty() ? problem->text : problem->summary;
 }
 
 void add_urgent(Html& html, const ClusterLine& line, bool has_stores) {

@@ -98,7 +98,8 @@ ClusterLine line_of(const Row& row) {
                              [](const auto& one) { return one.second != Sign::leader; });
     for (const TimedProblem& problem : cluster.problems()) {
         line.problems.push_back({problem.what.kind, problem.what.member, sentence(problem),
-                                 problem.what.severity, problem.is_open(), problem.since});
+                                 problem.what.severity, problem.is_open(), problem.since,
+                                 summary(status, problem)});
     }
     if (row.urgency == Urgency::critical) {
         line.advice = advice(row);

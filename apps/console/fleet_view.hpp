@@ -26,6 +26,7 @@ struct ProblemLine {
     patroni::Severity severity = patroni::Severity::warning;
     bool is_open = false;
     patroni::WallTime since{};
+    std::string summary = {};  ///< Consoles of earlier releases send none.
 };
 
 struct ClusterLine {

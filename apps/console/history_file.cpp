@@ -33,6 +33,14 @@ constexpr std::string_view k_table =
     "CREATE TABLE event (id INTEGER PRIMARY KEY, at INTEGER NOT NULL, ended INTEGER,"
     " store TEXT NOT NULL, cluster TEXT NOT NULL, kind TEXT NOT NULL, member TEXT NOT NULL,"
     " critical INTEGER NOT NULL, text TEXT NOT NULL)";
+/// Earlier releases ignore this table, so the version stays, and they can still use the file.
+constexpr const char* k_facts_table = R"(
+    CREATE TABLE IF NOT EXISTS event_facts (
+        id INTEGER PRIMARY KEY,
+        is_switchover INTEGER NOT NULL,
+        is_failover INTEGER NOT NULL,
+        writes_down_ms INTEGER,
+        user TEXT NOT NULL))";
 /// SQLite moves the WAL into the database after 4 MB, so ours are smaller.
 constexpr std::uintmax_t k_max_copied_bytes = 64 * 1024 * 1024;
 
@@ -169,6 +177,7 @@ int open_database(const std::string& file, Database& database, Content& content)
         run("PRAGMA application_id=" + std::to_string(k_application_id) +
             "; PRAGMA user_version=" + std::to_string(k_version));
     }
+    run(k_facts_table);
     run("COMMIT; PRAGMA journal_mode=WAL");
     return code;
 }

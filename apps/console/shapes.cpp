@@ -172,30 +172,6 @@ std::string time_text(patroni::WallTime at) {
                : iso.substr(0, 10) + " " + iso.substr(11, 8);
 }
 
-std::string summary(std::string_view kind, const std::string& member, const std::string& sentence,
-                    patroni::WallTime since) {
-    if (member.empty() || !sentence.starts_with(member + ": ")) {
-        return sentence;
-    }
-    const std::string message = sentence.substr(member.size() + 2);
-    const std::string time = patroni::duration_text(patroni::wall_now() - since);
-    const std::string work =
-        message.substr(std::min(message.rfind(" (planned work"), message.size()));
-    if (kind == patroni::problem_kind::gone && !message.starts_with("responds")) {
-        return member + " has been gone for " + time + work;
-    }
-    if (kind == patroni::problem_kind::no_answer && !patroni::contains(message, "certificate")) {
-        return member + " has not responded for " + time + work;
-    }
-    constexpr std::array<std::string_view, 11> k_verbs{"is",   "was",      "has",      "holds",
-                                                       "may",  "does",     "reports",  "receives",
-                                                       "uses", "responds", "publishes"};
-    const bool begins_with_verb =
-        std::ranges::count(k_verbs,
-                           std::string_view(message).substr(0, message.find_first_of(" ,"))) > 0;
-    return begins_with_verb ? member + " " + message : sentence;
-}
-
 std::string count_text(std::size_t count) {
     std::string text = std::to_string(count);
     for (auto i = static_cast<std::ptrdiff_t>(text.size()) - 3; i > 0; i -= 3) {

@@ -31,9 +31,6 @@ std::string shortened(std::string_view name, std::size_t max);
 Html short_name(const std::string& name, std::size_t max = 28);
 /// "14:02:10" in UTC; with the date, unless it is today.
 std::string time_text(patroni::WallTime at);
-/// The short form of a problem's sentence for lists: "pg2 has been gone for 40 s".
-std::string summary(std::string_view kind, const std::string& member, const std::string& sentence,
-                    patroni::WallTime since);
 
 /// "5,012".
 std::string count_text(std::size_t count);

@@ -51,6 +51,21 @@ private:
     }
 };
 
+TEST_F(HistoryFile, KeepsFactsWhateverTheTextIs) {
+    Event change = event(1, "leader");
+    change.facts = {.is_switchover = true, .writes_down = std::chrono::milliseconds(2450)};
+    Event work = event(2, "work");
+    work.facts.user = "anna";
+    {
+        const auto history = open();
+        history->write(change);
+        history->write(work);
+    }
+    const auto found = open()->read(10);
+    EXPECT_TRUE(found.at(0).facts == change.facts);
+    EXPECT_TRUE(found.at(1).facts == work.facts);
+}
+
 TEST_F(HistoryFile, KeepsEvents) {
     Event first = event(1);
     {

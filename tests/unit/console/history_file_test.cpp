@@ -169,6 +169,25 @@ TEST_F(GivenHistory, WithoutAMarkIsOpenedWholeAndGetsIt) {
     }
 }
 
+TEST_F(GivenHistory, OfAnEarlierReleaseHasTheFactsOfItsSentences) {
+    copy_released("closed.db");
+    execute(file_, R"(
+        insert into event values
+        (11, 1, null, 'eu1', 'demo', 'leader', 'b', 0, 'Failover from a to b; the leader lock was free for 3.0 s'),
+        (12, 2, 9, 'eu1', 'demo', 'work', 'b', 0, 'anna: works on b until 14:30 UTC'))");
+    events(file_);
+    // After a downgrade, the earlier release writes to the same file.
+    execute(file_, R"(
+        insert into event values
+        (13, 3, null, 'eu1', 'demo', 'leader', 'a', 0, 'Switchover from b to a; no writes for up to 12.4 s'))");
+    const auto found = events(file_);
+    ASSERT_THAT(found, SizeIs(6));
+    EXPECT_TRUE(found[3].facts == EventFacts{.is_failover = true});
+    EXPECT_EQ(found[4].facts.user, "anna");
+    EXPECT_TRUE(found[5].facts.is_switchover);
+    EXPECT_EQ(found[5].facts.writes_down, std::chrono::milliseconds(12'400));
+}
+
 TEST_F(GivenHistory, OfALaterReleaseIsRefused) {
     events(file_);
     execute(file_, "pragma user_version=2; create table more(id)");
