@@ -2,14 +2,15 @@
 #include "base/closest.hpp"
 #include "base/named_file.hpp"
 #include "base/text.hpp"
-#include "codec/quantity.hpp"
 #include "codec/setting_value.hpp"
 #include "codec/yaml.hpp"
 #include "config/config_file.hpp"
 #include "config/environment.hpp"
 #include "config/load.hpp"
 #include "config/section.hpp"
+#include "patroni-router/patroni_settings.hpp"
 #include "patroni-router/router_settings.hpp"
+#include "patroni-router/router_values.hpp"
 
 #include <algorithm>
 #include <array>
@@ -27,190 +28,13 @@ using config::Configuration;
 using config::Section;
 using serve::ListenAddress;
 using std::chrono::milliseconds;
-using Target = Selector::Target;
 
-constexpr std::uint16_t k_postgres_port = 5432;
 constexpr std::array<std::string_view, 6> k_top_keys{"clusters", "limits",  "tcp",
                                                      "control",  "drivers", "status_listen"};
 /// The keys of Patroni's file that the router uses.
 constexpr std::array<std::string_view, 11> k_patroni_keys{
     "scope",      "namespace", "consul",    "etcd", "etcd3",  "exhibitor",
     "kubernetes", "raft",      "zookeeper", "ctl",  "restapi"};
-
-Error config_error(std::string message, const std::string& place = "") {
-    return {.kind = ErrorKind::config, .message = std::move(message), .endpoint = place};
-}
-
-// ---------------------------------------------------------------- Patroni's file
-
-Result<config::Settings> load_patroni_file(const std::string& file) {
-    config::LoadOptions choices;
-    const auto environment = config::Environment::of_process();
-    std::vector<std::string> looked_for;
-    if (!file.empty()) {
-        choices.path = file;
-    } else if (const auto found = config::find_config_file(environment, looked_for);
-               found && !*found && !environment.set("PATRONI_CONFIGURATION")) {
-        return config_error(
-            "no configuration file found. Use -c FILE, or a SOURCE and SCOPE. Looked for " +
-            joined(looked_for));
-    }
-    return config::load(choices, environment, config::Dialect::patctl);
-}
-
-/// The messages of src/config name an option of patctl.
-Error without_patctl_option(Error error) {
-    constexpr std::string_view option = "--api ";
-    if (const auto at = error.message.find(option); at != error.message.npos) {
-        error.message.replace(at, option.size(), "the SOURCE ");
-    }
-    return error;
-}
-
-/// `has_store`: use the DCS and not only the settings for members.
-std::optional<Error> use_patroni_settings(Result<config::Settings> settings,
-                                          ClusterSettings& cluster, bool has_store,
-                                          std::vector<std::string>* warnings = nullptr) {
-    if (!settings || !settings->members) {
-        return settings ? settings->members.error() : settings.error();
-    }
-    if (has_store && !settings->store) {
-        return without_patctl_option(settings->store.error());
-    }
-    if (warnings != nullptr) {
-        std::ranges::copy(settings->members->warnings, std::back_inserter(*warnings));
-        if (has_store) {
-            std::ranges::copy(settings->store->warnings, std::back_inserter(*warnings));
-        }
-    }
-    cluster.monitor.member_tls = std::move(settings->members->tls);
-    settings->configuration.remove("ports");
-    cluster.source = settings->configuration.value();
-    if (has_store) {
-        cluster.seeds = std::move(settings->store->seeds);
-    }
-    if (cluster.seeds.scope.empty()) {
-        cluster.seeds.scope = cluster.name;
-    }
-    return std::nullopt;
-}
-
-Result<RouterSettings> read_patroni_file(const std::string& file) {
-    ClusterSettings cluster;
-    if (auto error = use_patroni_settings(load_patroni_file(file), cluster, true)) {
-        return *std::move(error);
-    }
-    if (cluster.seeds.scope.empty()) {
-        return config_error("the cluster name is missing. Add `scope: NAME`", file);
-    }
-    cluster.name = cluster.seeds.scope;
-    cluster.ports = default_ports(cluster.name);
-    RouterSettings settings;
-    settings.clusters.push_back(std::move(cluster));
-    return settings;
-}
-
-// ---------------------------------------------------------------- values
-
-/// A number without a unit is in seconds.
-void read_duration(Section& section, std::string_view key, auto& value, int min_seconds = 0) {
-    using Duration = std::remove_reference_t<decltype(value)>;
-    const std::string text = section.text(key);
-    if (text.empty()) {
-        return;
-    }
-    const auto seconds = codec::number_in(text, "s");
-    if (!seconds || !(*seconds >= min_seconds && *seconds <= 86400)) {
-        return section.fail(key, min_seconds == 0 ? "expected a time, such as 30s or 500ms"
-                                                  : "expected a time of at least a second");
-    }
-    value = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(*seconds));
-}
-
-template <class Number>
-void read_count(Section& section, std::string_view key, Number& value) {
-    const std::string text = section.text(key);
-    if (text.empty()) {
-        return;
-    }
-    const auto number = parse_integer<Number>(text);
-    if (!number || *number < 1) {
-        return section.fail(key, "expected a number, 1 or more");
-    }
-    value = *number;
-}
-
-bool read_choice(Section& section, std::string_view key, std::string_view yes, std::string_view no,
-                 bool fallback) {
-    const std::string text = section.text(key);
-    if (!text.empty() && text != yes && text != no) {
-        section.fail(key, "expected " + std::string(yes) + " or " + std::string(no));
-    }
-    return text.empty() ? fallback : text == yes;
-}
-
-std::optional<ListenAddress> parse_address(Section& section, std::string_view key,
-                                           const std::string& text) {
-    auto address = serve::parse_listen_address(text);
-    if (!address) {
-        section.fail(key, address.error().message);
-        return std::nullopt;
-    }
-    return *std::move(address);
-}
-
-void read_role(Section& section, Selector& selector) {
-    const std::string role = section.text("role");
-    static constexpr std::array roles{Target::primary, Target::replica,        Target::sync,
-                                      Target::async,   Target::standby_leader, Target::any};
-    const auto name_of = [](Target target) { return to_string(target); };
-    const auto found = std::ranges::find(roles, role, name_of);
-    if (found == roles.end()) {
-        return section.fail("role", "expected one of " + joined(roles, ", ", name_of));
-    }
-    selector.target = *found;
-}
-
-void read_selector(Section& section, Selector& selector) {
-    read_role(section, selector);
-    if (const std::string lag = section.text("max_lag"); !lag.empty()) {
-        const auto bytes = codec::number_in(lag, "B");
-        bytes && *bytes >= 0 ? void(selector.max_lag_bytes = static_cast<std::uint64_t>(*bytes))
-                             : section.fail("max_lag", "expected a size, such as 16MB");
-    }
-    selector.tags = section.map("tags");
-    if (const std::string group = section.text("group"); !group.empty()) {
-        selector.group = parse_integer<int>(group);
-        if (!selector.group) {
-            section.fail("group", "expected the number of a Citus group");
-        }
-    }
-    selector.or_primary = read_choice(section, "fallback", "primary", "wait", selector.or_primary);
-}
-
-std::vector<ListenAddress> read_listen(Section& section) {
-    std::vector<ListenAddress> addresses;
-    std::uint16_t port = k_postgres_port;
-    for (const std::string& text : section.list("listen")) {
-        auto address = parse_address(section, "listen", text);
-        if (!address) {
-            return addresses;
-        }
-        if (address->path.empty()) {
-            port = address->tcp.port;
-        }
-        addresses.push_back(*std::move(address));
-    }
-    for (ListenAddress& address : addresses) {
-        // The file that libpq expects in a directory.
-        if (!address.path.empty() && address.path.find("/.s.PGSQL.") == std::string::npos) {
-            address.path += "/.s.PGSQL." + std::to_string(port);
-        }
-    }
-    return addresses;
-}
-
-// ---------------------------------------------------------------- the file
 
 /// Keeps the first error.
 class RouterFileReader {

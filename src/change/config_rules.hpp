@@ -1,5 +1,7 @@
 #pragma once
 
+#include "change/config_changes.hpp"
+
 #include <patroni/value.hpp>
 #include <patroni/version.hpp>
 
@@ -14,17 +16,6 @@ namespace patroni::change {
 // Checks of a new dynamic configuration. Patroni accepts any configuration: with a `ttl` of "abc"
 // it ignores all of it, and it replaces a wrong parameter by its default. Only its log says so.
 // Other values reach PostgreSQL, which keeps running with them, but does not start again.
-
-struct ConfigChange {
-    std::string setting;  ///< Full name: "postgresql.parameters.work_mem".
-    Value before;         ///< null: not set.
-    Value now;            ///< null: removed.
-
-    /// "ttl 30 -> 20", escaped.
-    std::string text() const;
-};
-
-std::vector<ConfigChange> config_changes(const Value& before, const Value& now);
 
 /// A value that is not used as written: {"ttl", "5 is less than 20, ..."}.
 struct ConfigFault {

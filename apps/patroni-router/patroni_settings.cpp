@@ -1,0 +1,86 @@
+#include "patroni-router/patroni_settings.hpp"
+
+#include "base/text.hpp"
+#include "config/config_file.hpp"
+#include "config/environment.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace patroni::route {
+namespace {
+
+/// The messages of src/config name an option of patctl.
+Error without_patctl_option(Error error) {
+    constexpr std::string_view option = "--api ";
+    if (const auto at = error.message.find(option); at != error.message.npos) {
+        error.message.replace(at, option.size(), "the SOURCE ");
+    }
+    return error;
+}
+
+}  // namespace
+
+Error config_error(std::string message, const std::string& place) {
+    return {.kind = ErrorKind::config, .message = std::move(message), .endpoint = place};
+}
+
+Result<config::Settings> load_patroni_file(const std::string& file) {
+    config::LoadOptions choices;
+    const auto environment = config::Environment::of_process();
+    std::vector<std::string> looked_for;
+    if (!file.empty()) {
+        choices.path = file;
+    } else if (const auto found = config::find_config_file(environment, looked_for);
+               found && !*found && !environment.set("PATRONI_CONFIGURATION")) {
+        return config_error(
+            "no configuration file found. Use -c FILE, or a SOURCE and SCOPE. Looked for " +
+            joined(looked_for));
+    }
+    return config::load(choices, environment, config::Dialect::patctl);
+}
+
+std::optional<Error> use_patroni_settings(Result<config::Settings> settings,
+                                          ClusterSettings& cluster, bool has_store,
+                                          std::vector<std::string>* warnings) {
+    if (!settings || !settings->members) {
+        return settings ? settings->members.error() : settings.error();
+    }
+    if (has_store && !settings->store) {
+        return without_patctl_option(settings->store.error());
+    }
+    if (warnings != nullptr) {
+        std::ranges::copy(settings->members->warnings, std::back_inserter(*warnings));
+        if (has_store) {
+            std::ranges::copy(settings->store->warnings, std::back_inserter(*warnings));
+        }
+    }
+    cluster.monitor.member_tls = std::move(settings->members->tls);
+    settings->configuration.remove("ports");
+    cluster.source = settings->configuration.value();
+    if (has_store) {
+        cluster.seeds = std::move(settings->store->seeds);
+    }
+    if (cluster.seeds.scope.empty()) {
+        cluster.seeds.scope = cluster.name;
+    }
+    return std::nullopt;
+}
+
+Result<RouterSettings> read_patroni_file(const std::string& file) {
+    ClusterSettings cluster;
+    if (auto error = use_patroni_settings(load_patroni_file(file), cluster, true)) {
+        return *std::move(error);
+    }
+    if (cluster.seeds.scope.empty()) {
+        return config_error("the cluster name is missing. Add `scope: NAME`", file);
+    }
+    cluster.name = cluster.seeds.scope;
+    cluster.ports = default_ports(cluster.name);
+    RouterSettings settings;
+    settings.clusters.push_back(std::move(cluster));
+    return settings;
+}
+
+}  // namespace patroni::route

@@ -1,0 +1,36 @@
+#pragma once
+
+// The differences between two dynamic configurations.
+
+#include <patroni/value.hpp>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patroni::change {
+
+inline constexpr std::string_view k_parameters = "postgresql.parameters.";
+
+struct ConfigChange {
+    std::string setting;  ///< Full name: "postgresql.parameters.work_mem".
+    Value before;         ///< null: not set.
+    Value now;            ///< null: removed.
+
+    /// "ttl 30 -> 20", escaped.
+    std::string text() const;
+};
+
+std::vector<ConfigChange> config_changes(const Value& before, const Value& now);
+
+/// Returns each setting with its full name and its value in `now`, sorted by name.
+std::vector<ConfigChange> flattened(const Value& config);
+
+/// True if a parameter is only written differently: 2GB is 2048MB, on is true, and a written
+/// default is the default.
+bool is_same_value(const ConfigChange& change);
+
+/// Escaped, at most 60 characters.
+std::string shown(const Value& value);
+
+}  // namespace patroni::change
