@@ -1,5 +1,5 @@
 #include "check_patroni/check_program.hpp"
-#include "console/fleet_screen.hpp"
+#include "console/fleet/fleet_screen.hpp"
 #include "console/serve_command.hpp"
 #include "follow/follow_command.hpp"
 #include "patctl/program.hpp"

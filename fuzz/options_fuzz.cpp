@@ -1,6 +1,6 @@
 #include "check.hpp"
 #include "parts.hpp"
-#include "patctl/options.hpp"
+#include "patctl/options/options.hpp"
 
 #include <string>
 #include <vector>

@@ -4,7 +4,7 @@ patroni_find_library(sqlite sqlite3.h sqlite3)
 if(NOT TARGET patroni::zlib OR NOT TARGET patroni::sqlite)
     message(FATAL_ERROR "patctl serve needs zlib and SQLite: apt-get install zlib1g-dev libsqlite3-dev")
 endif()
-file(GLOB sources CONFIGURE_DEPENDS "*.cpp")
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp")
 file(GLOB assets CONFIGURE_DEPENDS "assets/*")
 set(embedded "${CMAKE_CURRENT_BINARY_DIR}/assets.cpp")
 add_custom_command(OUTPUT "${embedded}"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "follow/client_request.hpp"
-#include "patctl/source.hpp"
+#include "patctl/source/source.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <patroni/client.hpp>

@@ -1,7 +1,7 @@
 #include "patctl/failure.hpp"
 
 #include "patctl/exit_code.hpp"
-#include "patctl/options.hpp"
+#include "patctl/options/options.hpp"
 
 #include <utility>
 

@@ -2,11 +2,11 @@
 
 #include "base/build_version.hpp"
 #include "base/closest.hpp"
-#include "patctl/commands.hpp"
-#include "patctl/completion.hpp"
+#include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
-#include "patctl/help.hpp"
+#include "patctl/options/completion.hpp"
+#include "patctl/options/help.hpp"
 
 #include <algorithm>
 #include <array>

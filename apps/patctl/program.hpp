@@ -1,6 +1,6 @@
 #pragma once
 
-#include "patctl/commands.hpp"
+#include "patctl/commands/commands.hpp"
 #include "patctl/terminal.hpp"
 
 #include <string>

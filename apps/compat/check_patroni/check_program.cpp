@@ -6,7 +6,7 @@
 #include "check_patroni/check_failure.hpp"
 #include "check_patroni/checks.hpp"
 #include "check_patroni/option_file.hpp"
-#include "patctl/options.hpp"
+#include "patctl/options/options.hpp"
 #include "patronictl/click_help.hpp"
 #include "python/python_text.hpp"
 

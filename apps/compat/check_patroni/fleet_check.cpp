@@ -4,8 +4,8 @@
 #include "check_patroni/check_program.hpp"
 #include "check_patroni/report.hpp"
 #include "codec/fields.hpp"
-#include "patctl/commands.hpp"
-#include "patctl/console_client.hpp"
+#include "patctl/commands/commands.hpp"
+#include "patctl/source/console_client.hpp"
 
 #include <algorithm>
 #include <span>

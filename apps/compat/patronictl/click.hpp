@@ -1,6 +1,6 @@
 #pragma once
 
-#include "patctl/grammar.hpp"
+#include "patctl/options/grammar.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -19,7 +19,7 @@ using patctl::OptionSpec;
 using patctl::Parsed;
 
 // The value types and error messages of click 8.1, the library behind patronictl's command line.
-// The grammar itself is patctl/grammar.hpp.
+// The grammar itself is patctl/options/grammar.hpp.
 
 /// Return click's message for an invalid option value, or an empty string. An integer is what
 /// Python's int() reads within 32 bits, and a real number what its float() reads. A file must be

@@ -2,7 +2,7 @@
 
 #include "base/text.hpp"
 #include "base/utf8.hpp"
-#include "patctl/config_edit.hpp"
+#include "patctl/change/config_edit.hpp"
 #include "python/python_text.hpp"
 #include "python/python_yaml.hpp"
 

@@ -2,9 +2,9 @@
 
 #include "client/member_reader.hpp"
 #include "codec/json.hpp"
-#include "patctl/member_choice.hpp"
-#include "patctl/options.hpp"
-#include "patctl/source.hpp"
+#include "patctl/options/options.hpp"
+#include "patctl/source/member_choice.hpp"
+#include "patctl/source/source.hpp"
 #include "patronictl/patronictl_commands.hpp"
 #include "patronictl/schedule.hpp"
 

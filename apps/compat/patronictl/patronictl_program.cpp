@@ -2,7 +2,7 @@
 
 #include "base/text.hpp"
 #include "config/load.hpp"
-#include "patctl/commands.hpp"
+#include "patctl/commands/commands.hpp"
 #include "patronictl/click_help.hpp"
 #include "patronictl/patctl_source.hpp"
 #include "patronictl/patronictl_commands.hpp"

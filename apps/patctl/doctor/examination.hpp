@@ -1,7 +1,7 @@
 #pragma once
 
 #include "codec/documents.hpp"
-#include "patctl/source.hpp"
+#include "patctl/source/source.hpp"
 
 #include <patroni/status.hpp>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "codec/documents.hpp"
-#include "patctl/options.hpp"
+#include "patctl/options/options.hpp"
 
 #include <chrono>
 #include <string>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "codec/documents.hpp"
-#include "patctl/options.hpp"
+#include "patctl/options/options.hpp"
 
 #include <patroni/discovery.hpp>
 #include <patroni/fleet.hpp>

@@ -1,4 +1,4 @@
-#include "patctl/checkup_advice.hpp"
+#include "patctl/doctor/checkup_advice.hpp"
 #include "patctl/render/command_output.hpp"
 #include "patctl/render/table.hpp"
 #include "patctl/render/words.hpp"

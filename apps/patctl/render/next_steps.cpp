@@ -1,5 +1,6 @@
 #include "patctl/render/next_steps.hpp"
 
+#include "advice/cluster_state.hpp"
 #include "advice/next_commands.hpp"
 #include "base/text.hpp"
 #include "patctl/render/words.hpp"

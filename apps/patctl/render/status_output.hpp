@@ -1,6 +1,6 @@
 #pragma once
 
-#include "patctl/options.hpp"
+#include "patctl/options/options.hpp"
 
 #include <patroni/status.hpp>
 

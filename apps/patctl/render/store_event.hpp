@@ -1,6 +1,6 @@
 #pragma once
 
-#include "patctl/options.hpp"
+#include "patctl/options/options.hpp"
 
 #include <patroni/store_watch.hpp>
 #include <patroni/timestamp.hpp>

@@ -2,8 +2,8 @@
 // the oldest ones of `patctl serve --history` are in tests/data/history.
 #include "check_patroni/state_file.hpp"
 #include "config/known_members.hpp"
-#include "console/access.hpp"
-#include "console/event_history.hpp"
+#include "console/history/event_history.hpp"
+#include "console/site/access.hpp"
 #include "support/own_file.hpp"
 
 #include <gmock/gmock.h>

@@ -1,8 +1,8 @@
-#include "console/access.hpp"
+#include "console/site/access.hpp"
 
 #include "base/postgres_version.hpp"
-#include "console/html.hpp"
-#include "console/shapes.hpp"
+#include "console/pages/html.hpp"
+#include "console/pages/shapes.hpp"
 #include "support/own_file.hpp"
 
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-#include "console/alerts.hpp"
+#include "console/watch/alerts.hpp"
 
 #include "cluster_script.hpp"
 

@@ -1,4 +1,4 @@
-#include "console/changes.hpp"
+#include "console/site/changes.hpp"
 
 #include "support/event_loop.hpp"
 #include "support/own_file.hpp"

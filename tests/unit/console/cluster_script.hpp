@@ -2,7 +2,7 @@
 
 #include "codec/cluster_decoder.hpp"
 #include "codec/member_decoder.hpp"
-#include "console/watched_cluster.hpp"
+#include "console/watch/watched_cluster.hpp"
 
 #include <chrono>
 #include <map>

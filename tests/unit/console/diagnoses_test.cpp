@@ -1,8 +1,8 @@
-#include "console/diagnoses.hpp"
+#include "console/site/diagnoses.hpp"
 
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "console/html_pages.hpp"
+#include "console/pages/html_pages.hpp"
 #include "support/event_loop.hpp"
 #include "support/own_file.hpp"
 

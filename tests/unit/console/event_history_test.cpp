@@ -1,4 +1,4 @@
-#include "console/event_history.hpp"
+#include "console/history/event_history.hpp"
 
 #include "support/idle_clock.hpp"
 #include "support/own_file.hpp"

@@ -1,4 +1,4 @@
-#include "console/event_search.hpp"
+#include "console/history/event_search.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "console/hidden_paths.hpp"
+#include "console/site/hidden_paths.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // `patctl serve --history` must not change files that are not its own.
-#include "console/event_history.hpp"
+#include "console/history/event_history.hpp"
 #include "support/own_file.hpp"
 
 #include <gmock/gmock.h>

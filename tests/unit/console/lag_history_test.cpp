@@ -1,4 +1,4 @@
-#include "console/lag_history.hpp"
+#include "console/watch/lag_history.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
-#include "console/lost_hosts.hpp"
+#include "console/watch/lost_hosts.hpp"
 
-#include "console/events.hpp"
+#include "console/history/events.hpp"
 
 #include <gmock/gmock.h>
 

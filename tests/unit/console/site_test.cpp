@@ -1,12 +1,12 @@
-#include "console/site.hpp"
+#include "console/site/site.hpp"
 
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
 #include "codec/json.hpp"
 #include "codec/metrics_decoder.hpp"
-#include "console/fleet_monitor.hpp"
-#include "console/html_pages.hpp"
-#include "console/search.hpp"
+#include "console/fleet/search.hpp"
+#include "console/pages/html_pages.hpp"
+#include "console/watch/fleet_monitor.hpp"
 #include "support/event_loop.hpp"
 #include "support/own_file.hpp"
 

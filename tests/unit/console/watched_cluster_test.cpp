@@ -1,8 +1,8 @@
-#include "console/watched_cluster.hpp"
+#include "console/watch/watched_cluster.hpp"
 
 #include "base/wall_now.hpp"
 #include "cluster_script.hpp"
-#include "console/events.hpp"
+#include "console/history/events.hpp"
 
 #include <patroni/timestamp.hpp>
 

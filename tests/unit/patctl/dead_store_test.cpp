@@ -1,5 +1,5 @@
 // Commands without a working DCS, and completion.
-#include "patctl/completion.hpp"
+#include "patctl/options/completion.hpp"
 #include "support/test_with_folder.hpp"
 #include "unit/patctl/command_line.hpp"
 

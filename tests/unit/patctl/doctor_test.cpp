@@ -1,6 +1,6 @@
 #include "base/base64.hpp"
 #include "codec/json.hpp"
-#include "patctl/checkup_advice.hpp"
+#include "patctl/doctor/checkup_advice.hpp"
 #include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/test_with_folder.hpp"

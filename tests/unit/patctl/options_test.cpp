@@ -1,4 +1,4 @@
-#include "patctl/options.hpp"
+#include "patctl/options/options.hpp"
 
 #include "base/closest.hpp"
 

@@ -1,4 +1,4 @@
-#include "patctl/pod_change.hpp"
+#include "patctl/change/pod_change.hpp"
 
 #include "base/text.hpp"
 #include "support/test_with_folder.hpp"

@@ -1,5 +1,5 @@
 // Help, version and wrong usage.
-#include "patctl/commands.hpp"
+#include "patctl/commands/commands.hpp"
 #include "patctl/terminal.hpp"
 #include "unit/patctl/command_line.hpp"
 

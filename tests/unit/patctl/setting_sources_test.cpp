@@ -1,5 +1,5 @@
 // The data are from PostgreSQL 15 with Patroni 4.1.
-#include "patctl/setting_sources.hpp"
+#include "patctl/change/setting_sources.hpp"
 
 #include "codec/json.hpp"
 

@@ -1,0 +1,113 @@
+#include "console/api/api_documents.hpp"
+
+#include "codec/document_values.hpp"
+#include "codec/documents.hpp"
+#include "codec/fields.hpp"
+
+#include <algorithm>
+
+namespace console {
+
+using patroni::to_iso;
+using patroni::Value;
+using patroni::codec::or_null;
+using patroni::codec::text_field;
+
+Value cluster_document(const Row& row) {
+    Value document = Value::object({{"format", "patroni.cluster/1"}});
+    const Value summary = line_document(line_of(row));
+    for (const auto& [name, value] : *summary.if_object()) {
+        document.set(name, value);
+    }
+    patroni::StatusReport report;
+    report.source = row.store->source();
+    report.clusters.push_back(row.cluster->status());
+    report.observed_at = row.cluster->checked_at().value_or(patroni::WallTime{});
+    document.set("status", patroni::codec::status_document(report));
+    return document;
+}
+
+Value events_document(const std::vector<Event>& events) {
+    Value list = Value::array();
+    for (const Event& event : events) {
+        list.push_back(Value::object({{"id", event.id},
+                                      {"at", to_iso(event.at)},
+                                      {"ended", or_null(event.ended)},
+                                      {"store", event.store},
+                                      {"scope", or_null(event.cluster)},
+                                      {"kind", event.kind},
+                                      {"member", or_null(event.member)},
+                                      {"severity", event.is_critical ? "critical" : "warning"},
+                                      {"detail", event.text}}));
+    }
+    return Value::object({{"format", "patroni.events/1"}, {"events", std::move(list)}});
+}
+
+std::vector<Event> read_events_document(const Value& document) {
+    std::vector<Event> events;
+    for (const Value& one : patroni::codec::list_field(document, "events")) {
+        Event event{.id = patroni::codec::natural_field(one, "id").value_or(0),
+                    .at = read_time(one, "at").value_or(patroni::WallTime()),
+                    .ended = read_time(one, "ended"),
+                    .store = text_field(one, "store"),
+                    .cluster = text_field(one, "scope"),
+                    .kind = text_field(one, "kind"),
+                    .member = text_field(one, "member"),
+                    .is_critical = text_field(one, "severity") == "critical"};
+        event.text = text_field(one, "detail");
+        events.push_back(std::move(event));
+    }
+    return events;
+}
+
+Value change_document(const Change& change) {
+    Value document = Value::object({{"format", "patroni.plan/1"},
+                                    {"id", change.id},
+                                    {"action", change.kind->command},
+                                    {"store", change.store},
+                                    {"scope", change.cluster},
+                                    {"member", or_null(change.member)},
+                                    {"command", change.command},
+                                    {"steps", change.ended ? change.steps : change.plan},
+                                    {"refusal", or_null(change.refusal)},
+                                    {"valid_until", to_iso(change.valid_until())}});
+    document.set("operation",
+                 !change.began
+                     ? Value()
+                     : Value::object({{"who", change.user},
+                                      {"began", to_iso(*change.began)},
+                                      {"ended", or_null(change.ended)},
+                                      {"told", change.messages},
+                                      {"outcome", change.ended ? Value(change.outcome) : Value()},
+                                      {"message", change.ended ? Value(change.result) : Value()}}));
+    return document;
+}
+
+Value targets_document(const FleetMonitor& fleet) {
+    Value targets = Value::array();
+    for (const auto& store : fleet.stores()) {
+        for (const auto& [name, cluster] : store->clusters()) {
+            for (const bool tls : {false, true}) {
+                Value addresses = Value::array();
+                for (const auto& member : cluster->members()) {
+                    if (member.api && member.api->tls == tls) {
+                        addresses.push_back(member.api->address.text());
+                    }
+                }
+                if (addresses.if_array()->empty()) {
+                    continue;
+                }
+                Value labels =
+                    Value::object({{"scope", cluster->name()}, {"store", store->name()}});
+                if (tls) {
+                    labels.set("__scheme__", "https");
+                }
+                targets.push_back(Value::object(
+                    {{"targets", std::move(addresses)}, {"labels", std::move(labels)}}));
+            }
+        }
+    }
+    return targets;
+}
+
+}  // namespace console

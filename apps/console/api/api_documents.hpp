@@ -1,0 +1,48 @@
+#pragma once
+
+#include "console/fleet/fleet_view.hpp"
+#include "console/site/changes.hpp"
+#include "serve/metrics_page.hpp"
+
+#include <patroni/value.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace console {
+
+// The responses for programs: docs/console.md.
+
+struct OwnCounts {
+    std::map<std::pair<std::string, int>, std::uint64_t> requests;         ///< By route and status.
+    std::map<std::pair<std::string, std::string>, std::uint64_t> changes;  ///< Command, outcome.
+    std::size_t streams = 0;
+};
+patroni::serve::MetricsPage::Labels labels_of(const WatchedCluster& cluster);
+/// `GET /metrics`.
+std::string metrics(const FleetMonitor& fleet, const OwnCounts& own, const std::string& url);
+/// `GET /metrics/members`: Patroni's own metrics, of members that responded to the last poll.
+std::string member_metrics(const FleetMonitor& fleet);
+
+/// `GET /api/v1/fleet`, with the clusters from `offset` on.
+patroni::Value fleet_document(const FleetView& fleet, std::size_t offset = 0);
+/// The same document of another console; nullopt: it is no such document.
+std::optional<FleetView> read_fleet_document(const patroni::Value& document);
+patroni::Value line_document(const ClusterLine& line);
+/// `GET /api/v1/clusters/STORE/SCOPE`.
+patroni::Value cluster_document(const Row& row);
+/// `GET /api/v1/events`.
+patroni::Value events_document(const std::vector<Event>& events);
+std::vector<Event> read_events_document(const patroni::Value& document);
+std::optional<patroni::WallTime> read_time(const patroni::Value& document, std::string_view field);
+/// `POST /api/v1/plans`, `GET /api/v1/operations/ID`.
+patroni::Value change_document(const Change& change);
+/// `GET /api/v1/targets`: Prometheus' HTTP service discovery, for Patroni's own metrics.
+patroni::Value targets_document(const FleetMonitor& fleet);
+
+}  // namespace console

@@ -1,0 +1,306 @@
+#include "console/fleet/advice.hpp"
+
+#include "advice/cluster_state.hpp"
+#include "advice/state_text.hpp"
+#include "base/text.hpp"
+#include "codec/setting_value.hpp"
+#include "console/pages/shapes.hpp"
+#include "console/watch/write_outage.hpp"
+#include "patctl/render/change.hpp"
+#include "patctl/render/next_steps.hpp"
+#include "patctl/render/status_output.hpp"
+#include "patctl/render/words.hpp"
+#include "topology/member_health.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace console {
+
+namespace problem_kind = patroni::problem_kind;
+
+namespace {
+
+using patroni::ClusterStatus;
+using patroni::MemberHealth;
+
+bool has_open(const Row& row, std::string_view kind) {
+    const auto& problems = row.cluster->problems();
+    return std::ranges::any_of(problems, [&](const TimedProblem& problem) {
+        return problem.is_open() && problem.what.kind == kind;
+    });
+}
+
+bool has_lost_store(const Row& row) {
+    return std::ranges::any_of(row.cluster->problems(), &patroni::advice::is_dcs_loss,
+                               &TimedProblem::what);
+}
+
+/// The member for a manual failover, if there is no leader. `is_allowed`: false selects members
+/// whose tags forbid it. nullptr: no such member responds.
+const MemberHealth* best_candidate(const Row& row, bool is_allowed = true) {
+    const auto others = row.cluster->status().successors();
+    const auto next = std::ranges::find_if(others, [&](const MemberHealth* one) {
+        return one->observed_at && patroni::codec::allows_promotion(one->tags) == is_allowed;
+    });
+    return has_open(row, problem_kind::no_leader) && row.cluster->status().leader() == nullptr &&
+                   !has_lost_store(row) && next != others.end()
+               ? *next
+               : nullptr;
+}
+
+/// False if no primary is known to hold the leader lock. Then the user must choose one.
+bool has_rightful_primary(const ClusterStatus& status) {
+    return status.primary || std::ranges::count(status.primaries_seen, status.lock_holder) > 0;
+}
+
+std::string names_of(const std::vector<const MemberHealth*>& members) {
+    return patroni::joined(members, " and ", &MemberHealth::name);
+}
+
+std::string split_brain_text(const ClusterStatus& status) {
+    const auto others = other_primaries(status);
+    if (!has_rightful_primary(status)) {
+        return "Split brain: " + names_of(others) + " are running as primary.";
+    }
+    if (status.primary) {
+        return "Split brain is possible: " + *status.primary +
+               " is the new primary, but PostgreSQL on " + names_of(others) +
+               " still accepts connections.";
+    }
+    return "Split brain: " + *status.lock_holder + " holds the leader lock, but " +
+           names_of(others) + (others.size() == 1 ? " is" : " are") + " also running as primary.";
+}
+
+std::string split_brain_advice(const ClusterStatus& status) {
+    const auto others = other_primaries(status);
+    if (!has_rightful_primary(status)) {
+        const auto with_timeline = [](const MemberHealth* one) {
+            return one->name +
+                   (one->timeline ? " (timeline " + std::to_string(*one->timeline) + ")" : "");
+        };
+        return "No primary is known to hold the leader lock. Compare the data on " +
+               patroni::joined(others, " and ", with_timeline) +
+               ", then stop PostgreSQL on all but one of them. Writes on the others will be lost.";
+    }
+    const auto with_address = [](const MemberHealth* one) {
+        return one->name + (one->postgres ? " at " + one->postgres->text() : "");
+    };
+    return "Stop PostgreSQL on " + patroni::joined(others, " and ", with_address) +
+           ": it does not have the leader lock, and writes there will be lost." +
+           (status.paused == true ? " Patroni does not do this while the cluster is paused." : "");
+}
+
+void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member) {
+    using patroni::shell_word;
+    if (member.pod) {
+        // Another context can have a pod of the same name, so the user must name the right one.
+        steps.push_back({"Stop the pod of " + member.name +
+                             ". Insert the context and the namespace of this cluster",
+                         "kubectl delete pod " + shell_word(member.name) +
+                             " --now --context CONTEXT -n NAMESPACE"});
+        return;
+    }
+    steps.push_back({"Log in to the host of " + member.name,
+                     member.postgres ? "ssh " + shell_word(member.postgres->host) : ""});
+    // A hung Patroni would delay the next step until the timeout of systemd.
+    steps.push_back({"Stop Patroni there", "sudo systemctl stop patroni --no-block"});
+    const std::string port = member.postgres ? " -p " + std::to_string(member.postgres->port) : "";
+    steps.push_back({"Stop PostgreSQL there",
+                     "sudo -u postgres \"$(pg_config --bindir)/pg_ctl\" stop -m immediate -D "
+                     "\"$(sudo -u postgres psql" +
+                         port + " -Atc 'show data_directory')\""});
+    steps.push_back(
+        {"Copy its data directory if you need its last writes. Then start Patroni, which discards "
+         "them",
+         "sudo systemctl restart patroni"});
+}
+
+struct CommandPurpose {
+    std::string_view begin;
+    std::string_view text;
+};
+constexpr std::array k_purposes{
+    CommandPurpose{"patctl doctor ", "Find the cause"},
+    CommandPurpose{"patctl wait ", "Wait for the next primary"},
+    CommandPurpose{"patctl explain ", "See why each member cannot take over"},
+    CommandPurpose{"patctl failover ", "Check what a manual failover would lose"},
+    CommandPurpose{"patctl resume ", "Check what Patroni does when the pause ends"},
+    CommandPurpose{"patctl restart ", "Check the restart"},
+    CommandPurpose{"patctl edit-config ", "Check the change that unblocks commits"},
+    CommandPurpose{"patctl flush ", "Check how to cancel the switchover"},
+};
+
+Step step_of(std::string command) {
+    const auto* const purpose = std::ranges::find_if(
+        k_purposes, [&](const CommandPurpose& one) { return command.starts_with(one.begin); });
+    return {std::string(purpose == k_purposes.end() ? "Show the details" : purpose->text),
+            std::move(command)};
+}
+
+std::string leader_text(const WatchedCluster& cluster) {
+    const ClusterStatus& status = cluster.status();
+    const auto outage = write_outage(cluster);
+    const std::string down = outage ? since_text(*outage) + " " : "";
+    if (status.primary) {
+        const auto has = [&](std::string_view kind) {
+            return std::ranges::count(status.problems, kind, &patroni::ClusterProblem::kind) > 0;
+        };
+        return down + "Primary " + *status.primary +
+               (outage                            ? " is running, but commits are blocked."
+                : has(problem_kind::without_lock) ? " is running without the leader lock."
+                : has(problem_kind::not_synchronous) || has(problem_kind::service_address) ||
+                        patroni::advice::is_primary_misaddressed(status)
+                    ? " is running."
+                    : " accepts writes.");
+    }
+    if (status.standby_leader) {
+        return "Standby leader " + *status.standby_leader + " replicates from another cluster.";
+    }
+    if (status.verdict == patroni::Verdict::unknown && !outage && status.lock_holder) {
+        return *status.lock_holder + " holds the leader lock, but its state is unknown.";
+    }
+    return down + "No running primary was found.";
+}
+
+std::string candidate_text(const WatchedCluster& cluster) {
+    const ClusterStatus& status = cluster.status();
+    const MemberHealth* candidate = status.heir();
+    if (const auto outage = write_outage(cluster); outage && outage->failover_by) {
+        const auto next = std::ranges::find_if(status.members, &MemberHealth::takes_over);
+        return " Patroni should promote " + next->name + " by " + time_text(*outage->failover_by) +
+               " UTC.";
+    }
+    if (candidate != nullptr) {
+        return " " + candidate->name + " can take over" +
+               (candidate->takes_over_without_loss && !candidate->replays_late()
+                    ? " with no data loss."
+                    : "; it " + patroni::advice::missing_wal_text(*candidate) + ".");
+    }
+    const bool is_unknown = std::ranges::all_of(status.members, [](const MemberHealth& member) {
+        return !member.can_take_over.has_value() || patroni::topology::has_tls_error(member);
+    });
+    return status.members.size() <= 1 ? ""
+           : is_unknown               ? " The failover candidates are unknown."
+                                      : " There is no failover candidate.";
+}
+
+std::string critical_advice(const Row& row, const TimedProblem& problem) {
+    if (const MemberHealth* stopped = patroni::advice::stopped_leader(row.cluster->status())) {
+        return "Start PostgreSQL on " + stopped->name +
+               ": it has all WAL, and Patroni does not start it while the cluster is paused.";
+    }
+    if (const MemberHealth* next = best_candidate(row)) {
+        return "You can fail over to " + next->name + " manually. It " +
+               patroni::advice::missing_wal_text(*next) + ".";
+    }
+    if (const MemberHealth* next = best_candidate(row, false)) {
+        return next->name + " " + next->obstacle +
+               ": Patroni promotes it only without that tag. It " +
+               patroni::advice::missing_wal_text(*next) + ".";
+    }
+    if (has_lost_store(row) || row.store->is_down()) {
+        return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
+    }
+    if (patroni::advice::is_blocked_by_strict_mode(problem.what)) {
+        return "Turning off synchronous_mode_strict lets writes continue, but a failover can then "
+               "lose them.";
+    }
+    if (problem.what.kind == problem_kind::without_lock) {
+        return "Check " + problem.what.member +
+               " first: it does not have the leader lock, so Patroni can promote another member.";
+    }
+    if (problem.what.kind == problem_kind::unfenced_leader) {
+        return "Check " + problem.what.member +
+               " first: Patroni there may be hung while PostgreSQL accepts writes.";
+    }
+    if (problem.what.kind == k_keys_lost) {
+        return "Check which DCS its members are configured with. If it is this one, there is no "
+               "automatic failover.";
+    }
+    return "Check the state and the logs of its members.";
+}
+
+}  // namespace
+
+std::string state_text(const WatchedCluster& cluster) {
+    const ClusterStatus& status = cluster.status();
+    if (!other_primaries(status).empty()) {
+        return split_brain_text(status);
+    }
+    std::string text = leader_text(cluster) + candidate_text(cluster);
+    if (const auto& planned = status.scheduled_switchover) {
+        text += " A switchover" + (planned->to ? " to " + *planned->to : std::string()) +
+                " is scheduled for " + planned->at + ".";
+    }
+    return text + (status.paused == true
+                       ? " The cluster is paused: Patroni takes no action on its own."
+                       : "");
+}
+
+std::string advice(const Row& row) {
+    const ClusterStatus& status = row.cluster->status();
+    if (!other_primaries(status).empty()) {
+        return split_brain_advice(status);
+    }
+    const TimedProblem* problem = row.problem();
+    if (problem != nullptr && row.cluster->is_resolved(*problem)) {
+        return "The problem seems to be over.";
+    }
+    if (problem != nullptr && !problem->work.empty()) {
+        return "This is part of the planned work by " + problem->work + ".";
+    }
+    if (problem != nullptr && problem->what.severity == patroni::Severity::critical) {
+        const auto left = problem->what.hold - (problem->seen - problem->since);
+        const bool is_manual = status.paused == true || row.store->is_down() ||
+                               problem->what.kind == problem_kind::unfenced_leader;
+        return problem->is_open() || is_manual ? critical_advice(row, *problem)
+                                               : "Patroni usually recovers from this on its "
+                                                 "own. If not, it needs attention in " +
+                                                     patroni::duration_text(left) + ".";
+    }
+    if (status.paused == true) {
+        return "The cluster is paused: there is no automatic failover.";
+    }
+    if (std::ranges::any_of(status.members, patroni::topology::has_tls_error)) {
+        return "Renew the certificate of the REST API, or start patctl serve with its CA.";
+    }
+    if (status.heir() != nullptr) {
+        return "Nothing urgent: a failover candidate is available.";
+    }
+    if (status.leader() == nullptr || status.members.size() == 1) {
+        return "Nothing urgent now.";
+    }
+    return status.standby_leader ? "The standby leader is running, but a failover is impossible."
+                                 : "Writes work, but a failover is impossible.";
+}
+
+std::vector<Step> next_steps(const Row& row) {
+    using namespace patctl::render;
+    const ClusterStatus& status = row.cluster->status();
+    std::vector<Step> steps;
+    if (const auto others = other_primaries(status);
+        !others.empty() && has_rightful_primary(status)) {
+        std::ranges::for_each(others, [&](const auto* member) { add_stop_steps(steps, *member); });
+        return steps;
+    }
+    const StatusStyle style{
+        .format = patctl::Format::pretty, .source = row.store->options, .scope = status.scope};
+    bool has_failover = false;
+    for (std::string& command : next_commands(status, true, style)) {
+        has_failover = has_failover || command.starts_with("patctl failover");
+        steps.push_back(step_of(std::move(command)));
+    }
+    if (const MemberHealth* next = best_candidate(row); next != nullptr && !has_failover) {
+        steps.push_back(step_of(command_text("failover", row.store->options, row.cluster->name()) +
+                                " --candidate " + patroni::shell_word(next->name) + " --dry-run"));
+    }
+    for (Step& step : steps) {
+        if (const auto at = step.command.rfind(" --dry-run"); at != std::string::npos) {
+            step.command.insert(at, row.store->login_options);
+        }
+    }
+    return steps;
+}
+
+}  // namespace console

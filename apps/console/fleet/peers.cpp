@@ -1,0 +1,124 @@
+#include "console/fleet/peers.hpp"
+
+#include "base/url_encoding.hpp"
+#include "base/wall_now.hpp"
+#include "codec/json.hpp"
+#include "console/api/api_documents.hpp"
+#include "console/history/event_search.hpp"
+
+#include <algorithm>
+
+namespace console {
+namespace {
+
+using patroni::Error;
+using patroni::ErrorKind;
+using patroni::Origin;
+using patroni::Result;
+using patroni::Value;
+
+constexpr std::chrono::seconds k_timeout{1};
+
+Result<Value> read(const Result<patroni::protocol::Response>& response) {
+    if (!response) {
+        return response.error();
+    }
+    if (response->status != 200) {
+        return Error{.kind = ErrorKind::http_status,
+                     .message = "status " + std::to_string(response->status)};
+    }
+    return patroni::codec::parse_json(response->body);
+}
+
+FleetView unreachable_console(const Origin& console, const std::string& reason) {
+    FleetView view;
+    view.stores.push_back({.name = console.address.text(),
+                           .source = std::string(StoreLine::k_console),
+                           .revision = 0,
+                           .is_current = false,
+                           .outage = "The console " + console.text() + " is unreachable: " + reason,
+                           .outage_since = patroni::wall_now(),
+                           .clusters = {}});
+    return view;
+}
+
+}  // namespace
+
+Peers::Peers(patroni::Runtime& runtime, Settings settings)
+    : consoles_(std::move(settings.consoles)),
+      token_(std::move(settings.token)),
+      tls_(std::make_shared<const patroni::TlsSettings>(std::move(settings.tls))),
+      loop_(&runtime, {}) {}
+
+void Peers::request(const std::string& target, const OnResponse& on_response,
+                    const std::function<void()>& done) {
+    const auto waiting = std::make_shared<std::size_t>(consoles_.size());
+    for (const Origin& console : consoles_) {
+        patroni::transport::Call call;
+        call.origin = console;
+        call.request.target = target;
+        call.deadlines.total = std::chrono::steady_clock::now() + k_timeout;
+        call.tls = tls_;
+        if (token_) {
+            call.request.headers.emplace_back("Authorization", "Bearer " + token_->reveal());
+        }
+        loop_.http().start(std::move(call),
+                           [console, on_response, done, waiting](const auto& response) {
+                               on_response(console, read(response));
+                               if (--*waiting == 0) {
+                                   done();
+                               }
+                           });
+    }
+}
+
+void Peers::add_clusters(FleetView own, const std::string& query, std::size_t max,
+                         std::function<void(FleetView)> done) {
+    const auto all = std::make_shared<FleetView>(std::move(own));
+    request(
+        "/api/v1/fleet?own=1&limit=" + std::to_string(max) +
+            "&q=" + patroni::percent_encode_query(query),
+        [all, max](const Origin& console, const Result<Value>& response) {
+            auto view = response ? read_fleet_document(*response) : std::nullopt;
+            if (!view) {
+                return all->add(
+                    unreachable_console(console, response ? "another program responds there"
+                                                          : to_line(response.error())),
+                    max);
+            }
+            for (ClusterLine& line : view->clusters) {
+                // Only a path of that console: it must not choose another site.
+                line.url = console.text() + (line.url.starts_with("/c/") ? line.url : "/");
+            }
+            all->add(*std::move(view), max);
+        },
+        [all, done = std::move(done)] { done(std::move(*all)); });
+}
+
+void Peers::add_events(std::vector<Event> own, std::size_t max, const std::string& query,
+                       std::function<void(std::vector<Event>)> done) {
+    const auto all = std::make_shared<std::vector<Event>>(std::move(own));
+    request(
+        "/api/v1/events?own=1&limit=" + std::to_string(max) +
+            "&q=" + patroni::percent_encode_query(query),
+        [all, search = EventSearch(query)](const Origin& console, const Result<Value>& response) {
+            if (!response) {  // Without this event, the list would look complete.
+                Event event;
+                event.at = patroni::wall_now();
+                event.kind = k_console_unseen;
+                event.text =
+                    "Events of " + console.text() + " are missing: " + to_line(response.error());
+                all->push_back(std::move(event));
+            } else {  // Older versions ignore the query.
+                std::ranges::copy_if(read_events_document(*response), std::back_inserter(*all),
+                                     [&](const Event& event) { return search.matches(event); });
+            }
+        },
+        [all, max, done = std::move(done)] {
+            std::ranges::stable_sort(*all, std::greater(), &Event::at);
+            all->resize(std::min(all->size(), max));
+            done(std::move(*all));
+        });
+}
+
+}  // namespace console

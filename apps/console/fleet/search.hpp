@@ -1,0 +1,40 @@
+#pragma once
+
+#include "console/fleet/search_term.hpp"
+#include "console/watch/fleet_monitor.hpp"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace console {
+
+/// True if the leader has changed within the last day.
+bool has_changed_lately(const WatchedCluster& cluster);
+/// False during a leader change that ends within its alert delay.
+bool accepts_no_writes(const WatchedCluster& cluster);
+/// True if the members have different minor versions of Patroni, or versions of PostgreSQL.
+bool has_mixed_versions(const patroni::ClusterStatus& status);
+
+/// A search for clusters, as docs/console.md describes it. All words must match.
+class Search {
+public:
+    static constexpr std::string_view k_syntax =
+        "store: problem: verdict: host: patroni: leads paused restart now nowrites changed mixed";
+
+    explicit Search(std::string_view text);
+
+    bool matches(const Row& row) const;
+    /// "colour:red", "verdict:good".
+    const std::vector<std::string>& unknown_words() const noexcept { return unknown_words_; }
+
+private:
+    bool matches(const SearchTerm& term, const Row& row) const;
+    bool has_member(const SearchTerm& term, const Row& row) const;
+
+    std::vector<SearchTerm> terms_;
+    std::vector<std::string> unknown_words_;
+    bool only_leaders_ = false;  ///< "leads": `host:` only matches leaders.
+};
+
+}  // namespace console

@@ -1,0 +1,431 @@
+#include "console/history/events.hpp"
+
+#include "base/text.hpp"
+#include "base/wall_now.hpp"
+#include "codec/json.hpp"
+#include "codec/problem_kinds.hpp"
+#include "config/known_members.hpp"
+#include "console/pages/shapes.hpp"
+#include "topology/member_health.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+namespace console {
+namespace {
+
+constexpr std::size_t k_max_events = 10'000;
+constexpr std::string_view k_vanished = "vanished";
+
+std::string leader_text(const LeaderChange& change) {
+    std::string text = change.to + " is leader again";
+    if (change.from != change.to) {
+        text = (change.is_planned ? "Switchover from " : "Failover from ") +
+               change.from.value_or("?") + " to " + change.to;
+    }
+    const auto time = change.outage.value_or(change.gap).count();
+    return text + (change.outage ? "; no writes for up to " : "; the leader lock was free for ") +
+           std::to_string(time / 1000) + "." + std::to_string(time % 1000 / 100) + " s";
+}
+
+std::string work_note(const TimedProblem& problem) {
+    return problem.work.empty() ? "" : " (planned work by " + problem.work + ")";
+}
+
+/// This decides only the punctuation: "pg2 is late", but "pg2: replay is paused".
+bool begins_with_verb(std::string_view message) {
+    constexpr std::array<std::string_view, 11> k_verbs{"is",   "was",      "has",      "holds",
+                                                       "may",  "does",     "reports",  "receives",
+                                                       "uses", "responds", "publishes"};
+    return std::ranges::count(k_verbs, message.substr(0, message.find_first_of(" ,"))) > 0;
+}
+
+/// Events are logged in the order in which they become known.
+void sort_newest_first(std::vector<Event>& events) {
+    std::ranges::stable_sort(events, std::greater<>(), &Event::at);
+}
+
+}  // namespace
+
+std::vector<std::string_view> problem_kinds() {
+    std::vector<std::string_view> kinds;
+    for (const patroni::codec::ProblemKind& row : patroni::codec::problem_kinds()) {
+        kinds.push_back(row.kind);
+    }
+    kinds.insert(kinds.end(), k_lasting_problems.begin(), k_lasting_problems.end());
+    kinds.push_back(k_store_lost);
+    return kinds;
+}
+
+std::vector<std::string_view> event_kinds() {
+    std::vector<std::string_view> kinds{"leader", k_change, k_work, k_host_lost, k_console_unseen};
+    const auto problems = problem_kinds();
+    kinds.insert(kinds.end(), problems.begin(), problems.end());
+    return kinds;
+}
+
+std::string lost_host_text(const std::string& host) {
+    return "The host " + host + " is lost: no member there responds";
+}
+
+std::string sentence(const patroni::ClusterProblem& problem) {
+    return problem.member.empty() ? capitalized(problem.message)
+                                  : problem.member + ": " + problem.message;
+}
+
+std::string summary(const patroni::ClusterStatus& status, const TimedProblem& problem) {
+    const patroni::ClusterProblem& what = problem.what;
+    const patroni::MemberHealth* member = status.find(what.member);
+    const bool is_silent = member == nullptr || (member->role_source != patroni::FactSource::live &&
+                                                 !patroni::topology::has_tls_error(*member));
+    const std::string time = patroni::duration_text(patroni::wall_now() - problem.since);
+    if (is_silent && what.kind == patroni::problem_kind::gone) {
+        return what.member + " has been gone for " + time + work_note(problem);
+    }
+    if (is_silent && what.kind == patroni::problem_kind::no_answer) {
+        return what.member + " has not responded for " + time + work_note(problem);
+    }
+    std::string text = sentence(problem);
+    if (!what.member.empty() && begins_with_verb(what.message)) {
+        text.erase(what.member.size(), 1);  // The colon.
+    }
+    return text;
+}
+
+std::string sentence(const TimedProblem& problem) {
+    return sentence(problem.what) + (problem.forecast.empty() ? "" : ", " + problem.forecast) +
+           work_note(problem);
+}
+
+EventLog::Key EventLog::key_of(const Event& event) {
+    // The same trouble can change its kind. That is no new event.
+    auto [kind, member] = patroni::topology::ProblemAges::identity(
+        {.kind = event.kind, .member = event.member, .message = {}});
+    return {event.store, event.cluster, std::move(kind), std::move(member)};
+}
+
+void EventLog::set_history(std::unique_ptr<EventHistory> history) {
+    history_ = std::move(history);
+    for (Event& event : history_->read(k_max_events)) {
+        last_id_ = event.id;
+        if (event.kind == k_vanished) {
+            if (!event.ended) {
+                vanished_[key_of(event)] = event;
+            }
+            continue;
+        }
+        if (!event.ended && event.kind == k_change) {
+            event.ended = event.at;
+            event.text += "; patctl serve ended before the result was known";
+            history_->write(event);
+        } else if (!event.ended && event.kind != "leader") {
+            open_[key_of(event)] = event.id;  // Ends when the cluster is checked.
+        }
+        events_.push_back(std::move(event));
+    }
+}
+
+void EventLog::close_other_stores(const std::set<std::string>& stores, patroni::WallTime now) {
+    for (auto open = open_.begin(); open != open_.end();) {
+        const auto& [key, id] = *open++;
+        if (Event* event = stores.contains(key[0]) ? nullptr : find(id)) {
+            event->text += "; its DCS is no longer monitored";
+            end(Key(key), now);
+        }
+    }
+}
+
+void EventLog::on_leader_change(const std::string& store, const std::string& cluster,
+                                const LeaderChange& change) {
+    Event event{.at = change.at, .store = store, .cluster = cluster, .kind = "leader"};
+    event.member = change.to;
+    event.text = leader_text(change);
+    const bool has_moved = change.from != change.to;
+    event.facts = {.is_switchover = has_moved && change.is_planned,
+                   .is_failover = has_moved && !change.is_planned,
+                   .writes_down = change.outage};
+    add(std::move(event));
+}
+
+void EventLog::on_problems(const std::string& store, const WatchedCluster& cluster) {
+    const std::string name = cluster.name();
+    std::set<Key> now;
+    for (const TimedProblem& problem : cluster.problems()) {
+        if (problem.has_outlasted_delay() && !cluster.is_resolved(problem)) {
+            Event event{.at = problem.since,
+                        .store = store,
+                        .cluster = name,
+                        .kind = problem.what.kind,
+                        .member = problem.what.member,
+                        .is_critical = problem.is_critical(),
+                        .text = sentence(problem.what)};
+            now.insert(key_of(event));
+            // Planned work causes no new events, and does not end those from before.
+            if (problem.is_open()) {
+                open(std::move(event));
+            }
+        }
+    }
+    close_missing(store, *cluster.checked_at(),
+                  [&](const Key& key) { return key[1] != name || now.contains(key); });
+}
+
+template <class IsPresent>
+void EventLog::end_vanished(const Key& first, patroni::WallTime at, IsPresent is_present) {
+    for (auto row = vanished_.lower_bound(first);
+         row != vanished_.end() && row->first[0] == first[0];) {
+        if (is_present(row->first)) {
+            ++row;
+        } else {
+            row->second.ended = at;
+            save(row->second);
+            row = vanished_.erase(row);
+        }
+    }
+}
+
+void EventLog::on_store_read(const std::string& store, const std::set<std::string>& names,
+                             patroni::WallTime now) {
+    close_missing(store, now,
+                  [&](const Key& key) { return key[2] == k_host_lost || names.contains(key[1]); });
+    end_vanished({store}, now, [&](const Key& key) { return names.contains(key[1]); });
+}
+
+void EventLog::on_lost_hosts(const std::string& store, const std::vector<LostHost>& hosts,
+                             patroni::WallTime now) {
+    std::set<Key> lost;
+    for (const LostHost& host : hosts) {
+        Event event{.at = host.since,
+                    .store = store,
+                    .kind = std::string(k_host_lost),
+                    .member = host.name,
+                    .is_critical = host.is_critical};
+        event.text = lost_host_text(host.name);
+        lost.insert(key_of(event));
+        open(std::move(event));
+    }
+    close_missing(store, now,
+                  [&](const Key& key) { return key[2] != k_host_lost || lost.contains(key); });
+}
+
+template <class IsPresent>
+void EventLog::close_missing(const std::string& store, patroni::WallTime at, IsPresent is_present) {
+    std::vector<Key> over;
+    for (auto one = open_.lower_bound({store, "", "", ""});
+         one != open_.end() && one->first[0] == store; ++one) {
+        if (!is_present(one->first)) {
+            over.push_back(one->first);
+        }
+    }
+    for (const Key& key : over) {
+        end(key, at);
+    }
+}
+
+void EventLog::on_store_outage(const std::string& store, const std::string& reason,
+                               patroni::WallTime at) {
+    Event event{.at = at, .store = store, .kind = std::string(k_store_lost), .is_critical = true};
+    event.text = reason;
+    open(std::move(event));
+}
+
+void EventLog::on_planned_work(const std::string& store, const std::string& cluster,
+                               const PlannedWork& work, patroni::WallTime now) {
+    Event event{.at = now,
+                .ended = work.until,
+                .store = store,
+                .cluster = cluster,
+                .kind = std::string(k_work),
+                .member = work.member};
+    event.text = work.user + ": works on " + (work.member.empty() ? cluster : work.member) +
+                 " until " + patroni::to_iso(work.until).substr(11, 5) + " UTC";
+    event.facts.user = work.user;
+    add(std::move(event));
+}
+
+std::vector<PlannedWork> EventLog::planned_work(const std::string& store,
+                                                const std::string& cluster) const {
+    std::vector<PlannedWork> works;
+    for (const Event& event : events_) {
+        if (event.kind == k_work && event.store == store && event.cluster == cluster &&
+            event.ended) {
+            works.push_back({event.facts.user, event.member, *event.ended});
+        }
+    }
+    return works;
+}
+
+void EventLog::on_vanished(const std::string& store, const WatchedCluster& cluster,
+                           patroni::WallTime now) {
+    const std::string name = cluster.name();
+    end_vanished({store, name}, now, [&](const Key& key) {
+        return key[1] != name || cluster.vanished().contains(key[3]);
+    });
+    for (const auto& [member, vanished] : cluster.vanished()) {
+        Event row{.at = now,
+                  .store = store,
+                  .cluster = name,
+                  .kind = std::string(k_vanished),
+                  .member = member,
+                  .text = patroni::codec::to_json(patroni::config::row_of(vanished))};
+        Event& known = vanished_[key_of(row)];
+        if (known.text != row.text) {
+            row.id = known.id != 0 ? known.id : ++last_id_;
+            save(known = std::move(row));
+        }
+    }
+}
+
+std::vector<patroni::DiscoveredMember> EventLog::vanished(const std::string& store,
+                                                          const std::string& cluster) const {
+    std::vector<patroni::DiscoveredMember> members;
+    for (auto row = vanished_.lower_bound({store, cluster});
+         row != vanished_.end() && row->first[0] == store && row->first[1] == cluster; ++row) {
+        if (const auto json = patroni::codec::parse_json(row->second.text)) {
+            members.push_back(patroni::config::member_of(*json));
+        }
+    }
+    return members;
+}
+
+std::vector<double> EventLog::switchover_seconds(const std::string& store,
+                                                 const std::string& cluster,
+                                                 std::size_t max) const {
+    std::vector<double> times;
+    for (const Event& event : latest(max, [&](const Event& one) {
+             return one.store == store && one.cluster == cluster && one.facts.is_switchover &&
+                    one.facts.writes_down;
+         })) {
+        times.push_back(std::chrono::duration<double>(*event.facts.writes_down).count());
+    }
+    return times;
+}
+
+std::vector<patroni::WallTime> EventLog::failovers(const std::string& store,
+                                                   const std::string& cluster) const {
+    std::vector<patroni::WallTime> times;
+    for (const Event& event : events_) {
+        if (event.store == store && event.cluster == cluster && event.facts.is_failover) {
+            times.push_back(event.at);
+        }
+    }
+    return times;
+}
+
+std::vector<TimedProblem> EventLog::open_problems(const std::string& store,
+                                                  const std::string& cluster) const {
+    std::vector<TimedProblem> problems;
+    for (auto one = open_.lower_bound({store, cluster, "", ""});
+         one != open_.end() && one->first[0] == store && one->first[1] == cluster; ++one) {
+        const auto event = std::ranges::lower_bound(events_, one->second, {}, &Event::id);
+        if (event != events_.end() && event->id == one->second) {
+            const std::string name = event->member + ": ";
+            problems.push_back(
+                {{event->kind, event->member,
+                  event->text.substr(event->text.starts_with(name) ? name.size() : 0)},
+                 event->at,
+                 event->at});
+        }
+    }
+    return problems;
+}
+
+std::vector<Event> EventLog::of_cluster(const std::string& store, const std::string& cluster,
+                                        std::size_t max, std::uint64_t first) const {
+    std::vector<Event> found;
+    for (auto event = events_.rbegin();
+         event != events_.rend() && found.size() < max && event->id >= first; ++event) {
+        if (event->cluster == cluster && event->store == store) {
+            found.push_back(*event);
+        }
+    }
+    sort_newest_first(found);
+    return found;
+}
+
+std::vector<Event> EventLog::latest(std::size_t max,
+                                    const std::function<bool(const Event&)>& matches) const {
+    std::vector<Event> latest;
+    for (auto event = events_.rbegin(); event != events_.rend() && latest.size() < max; ++event) {
+        if (!matches || matches(*event)) {
+            latest.push_back(*event);
+        }
+    }
+    sort_newest_first(latest);
+    return latest;
+}
+
+void EventLog::open(Event event) {
+    const auto [open, is_new] = open_.try_emplace(key_of(event), last_id_ + 1);
+    if (is_new) {
+        // A problem that was away for a moment keeps its begin, and continues its event.
+        const auto before = std::ranges::find_if(events_, [&](const Event& one) {
+            return one.at == event.at && one.ended && key_of(one) == open->first;
+        });
+        if (before == events_.end()) {
+            return add(std::move(event));
+        }
+        before->ended.reset();
+        before->is_critical = event.is_critical;
+        open->second = before->id;
+        return save(*before);
+    }
+    Event* known = find(open->second);
+    if (known != nullptr && known->is_critical != event.is_critical) {
+        known->is_critical = event.is_critical;
+        save(*known);
+    }
+}
+
+void EventLog::end(const Key& key, patroni::WallTime at) {
+    const auto open = open_.find(key);
+    if (open == open_.end()) {
+        return;
+    }
+    if (Event* event = find(open->second)) {
+        event->ended = at;
+        save(*event);
+    }
+    open_.erase(open);
+}
+
+Event* EventLog::find(std::uint64_t id) {
+    const auto event = std::ranges::lower_bound(events_, id, {}, &Event::id);
+    return event != events_.end() && event->id == id ? &*event : nullptr;
+}
+
+std::uint64_t EventLog::begin_change(Event event, std::function<void()> written) {
+    add(std::move(event));
+    history_ ? history_->flush(std::move(written)) : written();
+    return last_id_;
+}
+
+void EventLog::end_change(std::uint64_t id, patroni::WallTime at, const std::string& result) {
+    if (Event* event = find(id)) {
+        event->ended = at;
+        event->text += "; " + result;
+        save(*event);
+    }
+}
+
+void EventLog::add(Event event) {
+    event.id = ++last_id_;
+    save(event);
+    if (events_.size() >= k_max_events) {
+        // A large outage causes thousands of events. They must not displace open ones and changes.
+        const auto other = std::ranges::find_if(events_, [this](const Event& one) {
+            return one.kind != k_change && (one.ended || !open_.contains(key_of(one)));
+        });
+        events_.erase(other == events_.end() ? events_.begin() : other);
+    }
+    events_.push_back(std::move(event));
+}
+
+void EventLog::save(const Event& event) {
+    if (history_) {
+        history_->write(event);
+    }
+}
+
+}  // namespace console

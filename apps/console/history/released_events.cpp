@@ -1,0 +1,41 @@
+#include "console/history/released_events.hpp"
+
+#include "base/text.hpp"
+
+#include <string_view>
+
+namespace console {
+namespace {
+
+/// Reads "...; no writes for up to 2.4 s".
+std::optional<std::chrono::milliseconds> writes_down_in(std::string_view text) {
+    constexpr std::string_view k_before = "; no writes for up to ";
+    const std::size_t begin = text.rfind(k_before);
+    if (begin == std::string_view::npos) {
+        return std::nullopt;
+    }
+    text.remove_prefix(begin + k_before.size());
+    std::string digits(text.substr(0, text.find(' ')));
+    std::erase(digits, '.');
+    const auto tenths = patroni::parse_integer<int>(digits);
+    if (!tenths) {
+        return std::nullopt;
+    }
+    return *tenths * std::chrono::milliseconds(100);
+}
+
+}  // namespace
+
+EventFacts facts_of_released(const Event& event) {
+    if (event.kind == "work") {
+        return {.user = event.text.substr(0, event.text.find(": works on "))};
+    }
+    if (event.kind == "leader") {
+        return {.is_switchover = event.text.starts_with("Switchover from "),
+                .is_failover = event.text.starts_with("Failover from "),
+                .writes_down = writes_down_in(event.text)};
+    }
+    return {};
+}
+
+}  // namespace console

@@ -1,0 +1,220 @@
+#include "base/text.hpp"
+#include "base/url_encoding.hpp"
+#include "base/wall_now.hpp"
+#include "console/fleet/fleet_view.hpp"
+#include "console/fleet/search.hpp"
+#include "console/pages/html_pages.hpp"
+#include "console/pages/shapes.hpp"
+#include "patctl/render/words.hpp"
+
+#include <algorithm>
+
+namespace console {
+namespace {
+
+using patctl::render::size_text;
+
+constexpr std::size_t k_min_mapped = 10;
+
+void add_filter(Html& html, std::string_view name, const std::string& query, std::size_t count,
+                std::string_view tone, const std::string& current) {
+    html << "<a href=\"/"_html
+         << (query.empty() ? "" : "?q=" + patroni::percent_encode_query(query))
+         << "\" class=\""_html << (query == current ? "on" : "") << "\"><span>"_html << name
+         << "</span><b class=\""_html << (count > 0 ? tone : "") << "\">"_html << count_text(count)
+         << "</b></a>"_html;
+}
+
+Html filters(const FleetView& fleet, const std::string& query) {
+    Html html;
+    html << "<aside><h2>Clusters</h2>"_html;
+    add_filter(html, "All clusters", "", fleet.size(), "", query);
+    add_filter(html, "Needs attention now", "now", fleet.count(Urgency::critical), "crit", query);
+    add_filter(html, "Writes are down", "nowrites", fleet.without_writes, "crit", query);
+    html << (fleet.problems.empty() ? ""_html : "<h2>Problems</h2>"_html);
+    for (const auto& [kind, count] : fleet.problems) {
+        add_filter(html, problem_name(kind), "problem:" + kind, count,
+                   fleet.critical.contains(kind) ? "crit" : "warn", query);
+    }
+    html << "<h2>Other</h2>"_html;
+    add_filter(html, "Restart pending", "restart", fleet.restarts, "", query);
+    add_filter(html, "Paused", "paused", fleet.paused, "", query);
+    add_filter(html, "Leader change, 24 h", "changed", fleet.changed, "", query);
+    add_filter(html, "Mixed versions", "mixed", fleet.mixed, "", query);
+    html << "<h2>DCS</h2>"_html;
+    for (const StoreLine& store : fleet.stores) {
+        add_filter(html, store.name, "store:" + store.name, store.clusters.size(), "", query);
+    }
+    html << "</aside>"_html;
+    return html;
+}
+
+/// Critical cells are larger by `growth` on each side, to be visible among thousands.
+void add_cell(Html& healthy, Html& others, Urgency urgency, int x, int y, double growth) {
+    switch (urgency) {
+        case Urgency::critical:
+            others << "<rect class=f-crit x="_html << x - growth << " y="_html << y - growth
+                   << " width="_html << 3.4 + 2 * growth << " height="_html << 3.4 + 2 * growth
+                   << " rx=1 />"_html;
+            break;
+        case Urgency::degraded:
+            others << "<rect class=f-warn x="_html << x - 0.5 << " y="_html << y - 0.5
+                   << " width=4.4 height=4.4 rx=.8 />"_html;
+            break;
+        case Urgency::unknown:
+            others << "<circle class=s-unk cx="_html << x + 1.7 << " cy="_html << y + 1.7
+                   << " r=1.5 />"_html;
+            break;
+        case Urgency::recovering:
+            others << "<rect class=s-warn x="_html << x + 0.2 << " y="_html << y + 0.2
+                   << " width=3 height=3 rx=.5 />"_html;
+            break;
+        case Urgency::healthy:
+        case Urgency::unchecked:
+            healthy << "M"_html << x << " "_html << y << "h3.4v3.4h-3.4z"_html;
+            break;
+    }
+}
+
+/// One cell per cluster, by name: a problem of many clusters is visible as a pattern.
+Html cluster_map(const StoreLine& store) {
+    constexpr int k_pitch = 5;
+    constexpr std::size_t k_many = 300;
+    const bool is_small = store.clusters.size() < k_many;
+    const int rows = is_small ? 3 : 15;
+    const int scale = is_small ? 3 : 1;
+    Html healthy;
+    Html others;
+    int i = 0;
+    for (const Urgency urgency : store.clusters) {
+        add_cell(healthy, others, urgency, i / rows * k_pitch, i % rows * k_pitch,
+                 is_small ? 0.4 : 1.6);
+        ++i;
+    }
+    const int width = std::max((i + rows - 1) / rows, 1) * k_pitch + 3;
+    Html html;
+    html << "<figure><figcaption><span><b>"_html << store.name << "</b> "_html
+         << count_text(store.clusters.size()) << "</span><span>"_html
+         << (store.outage.empty()
+                 ? "live"
+                 : "unreachable for " +
+                       patroni::duration_text(patroni::wall_now() - store.outage_since))
+         << "</span></figcaption><svg viewBox=\"-2 -2 "_html << width << " "_html
+         << std::min(i, rows) * k_pitch + 3 << "\" width="_html << width * scale
+         << " aria-hidden=true><path class=f-cell d=\""_html << healthy << "\"/>"_html << others
+         << "</svg></figure>"_html;
+    return html;
+}
+
+void add_name(Html& html, const ClusterLine& line, bool has_stores) {
+    html << "<span class=name>"_html << short_name(line.name(), 24) << "</span>"_html;
+    if (has_stores) {
+        html << " <span class=store>"_html << line.store << "</span>"_html;
+    }
+}
+
+std::string age_text(const ProblemLine* problem) {
+    return problem == nullptr ? "" : patroni::duration_text(patroni::wall_now() - problem->since);
+}
+
+std::string summary_of(const ProblemLine* problem) {
+    if (problem == nullptr) {
+        return "";
+    }
+    return problem->summary.empty() ? problem->text : problem->summary;
+}
+
+void add_urgent(Html& html, const ClusterLine& line, bool has_stores) {
+    const ProblemLine* problem = line.problem();
+    html << "<a data-key=\""_html << line.store << "/"_html << line.name() << "\" href=\""_html
+         << line.url << "\">"_html << mark(line.urgency, line.verdict, 15) << "<span>"_html;
+    add_name(html, line, has_stores);
+    html << "<br><span class=verdict>"_html
+         << (line.writes_down_since ? "Writes are down"
+             : problem != nullptr   ? problem_name(problem->kind)
+                                    : "")
+         << "</span></span><span><span class=what>"_html << summary_of(problem)
+         << "</span><br><span class=why>"_html << line.advice << "</span></span>"_html
+         << draw(line.signs) << "<span class=age>"_html << age_text(problem) << "</span></a>"_html;
+}
+
+void add_line(Html& html, const ClusterLine& line, bool has_stores) {
+    const ProblemLine* problem = line.problem();
+    html << "<tr data-key=\""_html << line.store << "/"_html << line.name() << "\" class=\""_html
+         << (problem == nullptr ? "well" : "") << "\"><td>"_html << mark(line.urgency, line.verdict)
+         << "<td><a href=\""_html << line.url << "\">"_html;
+    add_name(html, line, has_stores);
+    html << "</a><td><span class=lines>"_html
+         << (line.urgency == Urgency::unchecked ? "Not checked yet" : summary_of(problem))
+         << "</span><td>"_html << draw(line.signs) << "<td class=dim>"_html
+         << short_name(line.leader_text(), 16) << "<td class=lag>"_html << sparkline(line.lags)
+         << "<span>"_html << size_text(line.lag) << "</span><td class=age>"_html
+         << age_text(problem);
+}
+
+Html cluster_list(const FleetView& fleet, std::size_t begin, std::size_t end) {
+    Html html;
+    const bool has_stores = fleet.stores.size() > 1;
+    const auto& lines = fleet.clusters;
+    std::size_t i = begin;
+    if (i < end && lines[i].urgency == Urgency::critical) {
+        html << "<div class=urgent>"_html;
+        for (; i < end && lines[i].urgency == Urgency::critical; ++i) {
+            add_urgent(html, lines[i], has_stores);
+        }
+        html << "</div>"_html;
+    }
+    if (i < end) {
+        html << "<table class=list><thead><tr><th><th>Cluster<th>Problem<th>Members<th>Leader"
+                "<th class=lag>Lag, last hour<th class=age>Duration</thead><tbody>"_html;
+        for (; i < end; ++i) {
+            add_line(html, lines[i], has_stores);
+        }
+        html << "</tbody></table>"_html;
+    }
+    return html;
+}
+
+}  // namespace
+
+Page fleet_page(const FleetView& fleet, const std::string& query, std::size_t begin) {
+    const std::size_t now = fleet.urgent_count();
+    Page page{(now > 0 ? std::to_string(now) + " · " : "") + "Clusters", "Clusters", query, {}};
+    Html& html = page.content;
+    html << "<div class=shell>"_html << filters(fleet, query) << "<main><h1>"_html
+         << fleet.headline() << "</h1><p class=lead>"_html << fleet.details() << "</p>"_html;
+    for (const std::string& warning : fleet.warnings) {
+        html << "<p class=\"lead warn\">"_html << warning << ".</p>"_html;
+    }
+    const Search search(query);
+    for (const std::string& word : search.unknown_words()) {
+        html << "<p class=warn>Unknown filter “"_html << word << "”. Use: "_html << Search::k_syntax
+             << "</p>"_html;
+    }
+    if (fleet.size() >= k_min_mapped) {
+        html << "<div class=map>"_html;
+        for (const StoreLine& store : fleet.stores) {
+            html << cluster_map(store);
+        }
+        html << "</div>"_html;
+    }
+    const std::size_t end = std::min(begin + k_page, fleet.clusters.size());
+    html << cluster_list(fleet, std::min(begin, end), end);
+    if (fleet.clusters.empty() && !query.empty()) {
+        html << "<p class=more>No cluster matches.</p>"_html;
+    }
+    if (end < fleet.total) {
+        html << "<p class=more><a href=\"/?q="_html << patroni::percent_encode_query(query)
+             << "&amp;from="_html << end << "\">The next "_html
+             << std::min(k_page, fleet.total - end) << "</a></p>"_html;
+    }
+    html << "</main></div><footer><span><kbd>j</kbd> <kbd>k</kbd> move</span><span><kbd>↵</kbd> "
+            "open</span><span><kbd>/</kbd> search</span><span><kbd>1</kbd>–<kbd>5</kbd> "
+            "filter</span><span><kbd>g</kbd> <kbd>e</kbd> "
+            "events</span><span><kbd>?</kbd> all keys</span><span class=range>"_html
+         << (fleet.clusters.empty() ? 0 : begin + 1) << "–"_html << end << " of "_html
+         << count_text(fleet.total) << "</span></footer>"_html;
+    return page;
+}
+
+}  // namespace console

@@ -1,0 +1,402 @@
+#include "console/site/changes.hpp"
+
+#include "base/text.hpp"
+#include "base/wall_now.hpp"
+#include "client/runtime_impl.hpp"
+#include "codec/fields.hpp"
+#include "codec/json.hpp"
+#include "console/site/hidden_paths.hpp"
+#include "patctl/exit_code.hpp"
+#include "patctl/render/words.hpp"
+#include "transport/digest.hpp"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+
+namespace console {
+namespace {
+
+using patroni::Error;
+using patroni::ErrorKind;
+using patroni::Result;
+using patroni::Value;
+using patroni::codec::text_field;
+using patroni::serve::PatctlResult;
+using Target = ChangeKind::Target;
+
+constexpr std::array k_kinds{
+    ChangeKind{"switchover", "Switch over", Target::candidate, false, true},
+    ChangeKind{"failover", "Fail over", Target::candidate, true},
+    ChangeKind{"restart", "Restart", Target::any_member, false, true},
+    ChangeKind{"reinit", "Reinitialize", Target::replica, true},
+    ChangeKind{"pause", "Pause", Target::cluster},
+    ChangeKind{"resume", "Resume", Target::cluster},
+};
+
+/// For results of running changes when the program stops.
+constexpr std::chrono::seconds k_stop_timeout{4};
+constexpr std::size_t k_max_changes = 1000;
+constexpr int k_max_plans_per_user = 4;
+constexpr std::size_t k_max_planning_users = 10;
+/// Unresponsive members delay a plan, and so does a candidate that must catch up.
+constexpr std::chrono::seconds k_plan_timeout{40};
+constexpr std::chrono::hours k_change_timeout{24};
+
+std::string result_text(const std::vector<Value>& documents) {
+    for (auto document = documents.rbegin(); document != documents.rend(); ++document) {
+        for (const char* field : {"error", "outcome"}) {
+            const Value result = patroni::codec::object_field(*document, field);
+            const std::string message = text_field(result, "message");
+            const std::string server_text = text_field(result, "server_text");
+            if (!message.empty() || !server_text.empty()) {
+                const std::string step =
+                    documents.size() > 1 ? text_field(*document, "summary") : std::string();
+                return step + (step.empty() ? "" : ": ") + message +
+                       (server_text.empty() ? "" : " (" + server_text + ")");
+            }
+        }
+    }
+    return "";
+}
+
+std::vector<std::string> notices_of(const std::vector<Value>& documents) {
+    std::vector<std::string> notices;
+    for (const Value& document : documents) {
+        for (const Value& notice : patroni::codec::list_field(document, "notices")) {
+            notices.push_back(*notice.if_string());
+        }
+        // The message of a leader change says whether commits may be missing.
+        const Value outcome = patroni::codec::object_field(document, "outcome");
+        const std::string message = text_field(outcome, "message");
+        if (!text_field(outcome, "new_leader").empty() && !message.empty() &&
+            std::ranges::count(notices, message) == 0) {
+            notices.push_back(message);
+        }
+    }
+    return notices;
+}
+
+std::string summary_of(const Change& change) {
+    std::string text = patroni::joined(
+        change.plan, ", ", [](const Value& step) { return text_field(step, "summary"); });
+    return text.empty() ? std::string(change.kind->command) + " " + change.member : text;
+}
+
+/// A killed patctl may have sent its request.
+std::string outcome_word(const std::optional<int>& exit_code) {
+    return exit_code == patctl::exit_done                     ? "done"
+           : !exit_code || *exit_code == patctl::exit_unknown ? "unknown"
+                                                              : "failed";
+}
+
+std::shared_ptr<Change> new_change(const Row& row, const ChangeKind& kind, std::string member,
+                                   bool announced) {
+    auto change = std::make_shared<Change>();
+    change->id = patroni::transport::random_token().value_or("");
+    change->kind = &kind;
+    change->store = row.store->name();
+    change->cluster = row.cluster->name();
+    change->path = row.path();
+    change->member = std::move(member);
+    change->is_announced =
+        announced && kind.can_be_announced && row.cluster->status().paused != true;
+    change->leader = row.cluster->published().leader;
+    change->planned_at = patroni::wall_now();
+    using patroni::shell_word;
+    change->command =
+        patctl::render::command_text(kind.command, row.store->options + row.store->login_options,
+                                     change->cluster) +
+        (kind.target == Target::any_member && change->member.empty() ? " --rolling"
+         : change->member.empty()                                    ? ""
+         : kind.target == Target::candidate ? " --candidate " + shell_word(change->member)
+                                            : " " + shell_word(change->member)) +
+        (change->is_announced ? " --announce" : "");
+    return change;
+}
+
+}  // namespace
+
+std::span<const ChangeKind> change_kinds() {
+    return k_kinds;
+}
+
+const ChangeKind* find_change_kind(std::string_view command) {
+    const auto* const found = std::ranges::find(k_kinds, command, &ChangeKind::command);
+    return found == k_kinds.end() ? nullptr : &*found;
+}
+
+Changes::Changes(patroni::Runtime& runtime, FleetMonitor& fleet, Settings settings,
+                 std::function<void(const Change&)> on_progress)
+    : runtime_(runtime),
+      fleet_(fleet),
+      settings_(std::move(settings)),
+      on_progress_(std::move(on_progress)) {}
+
+void Changes::stop_all() {
+    is_ending_ = true;
+    for (const auto& [id, group] : runs_) {
+        stop(id);
+    }
+    const auto end = std::chrono::steady_clock::now() + k_stop_timeout;
+    while (!runs_.empty() && std::chrono::steady_clock::now() < end) {
+        runtime_.run_for(std::chrono::milliseconds(20));
+    }
+    while (!runs_.empty()) {
+        this->end(*changes_.at(runs_.begin()->first),
+                  {.exit_code = {}, .output = {}, .messages = "patctl serve was stopped"});
+    }
+}
+
+void Changes::stop(const std::string& id) const {
+    if (const auto run = runs_.find(id); run != runs_.end() && run->second != 0) {
+        ::kill(-run->second, SIGTERM);
+    }
+}
+
+std::vector<std::string> Changes::Settings::command(std::string_view name,
+                                                    const std::string& store) const {
+    std::vector<std::string> words{program, std::string(name)};
+    if (const auto source = sources.find(store); source != sources.end()) {
+        words.insert(words.end(), source->second.begin(), source->second.end());
+    }
+    return words;
+}
+
+/// With --leader and --if-plan, patctl refuses a change if the cluster no longer matches its plan.
+std::vector<std::string> Changes::arguments_for(const Change& change, const char* mode) const {
+    std::vector<std::string> arguments = settings_.command(change.kind->command, change.store);
+    const auto slash = change.cluster.find('/');
+    if (slash != std::string::npos) {
+        arguments.push_back("--group=" + change.cluster.substr(slash + 1));
+    }
+    const bool has_candidate = change.kind->target == Target::candidate;
+    if (change.kind->command == "switchover" && change.leader) {
+        arguments.push_back("--leader=" + *change.leader);
+    }
+    if (has_candidate && !change.member.empty()) {
+        arguments.push_back("--candidate=" + change.member);
+    }
+    if (change.kind->target == Target::any_member && change.member.empty()) {
+        arguments.emplace_back("--rolling");
+    }
+    if (!has_candidate && !change.member.empty()) {
+        arguments.push_back("--member=" + change.member);
+    }
+    if (change.is_announced) {
+        arguments.emplace_back("--announce");
+    }
+    for (const Value& step : change.plan) {
+        if (const std::string fingerprint = text_field(step, "fingerprint"); !fingerprint.empty()) {
+            arguments.push_back("--if-plan=" + fingerprint);
+        }
+    }
+    arguments.insert(arguments.end(),
+                     {"-v", "--format=json", mode, "--", change.cluster.substr(0, slash)});
+    return arguments;
+}
+
+std::string Changes::plan_refusal(const Row& row, const Change& change,
+                                  const std::string& user) const {
+    // Only names from the DCS may become arguments of a command.
+    if (!change.member.empty() && row.cluster->published().find(change.member) == nullptr) {
+        return "there is no member " + patroni::in_quotes(change.member);
+    }
+    const auto open = open_plans_.find(user);
+    const bool is_limited = open != open_plans_.end() ? open->second >= k_max_plans_per_user
+                                                      : open_plans_.size() >= k_max_planning_users;
+    return change.id.empty() || is_limited
+               ? "too many plans are being created; try again in a moment"
+               : "";
+}
+
+void Changes::plan(const Row& row, const ChangeKind& kind, std::string member, bool announced,
+                   const std::string& user, const OnPlanned& on_planned) {
+    const auto change = new_change(row, kind, std::move(member), announced);
+    change->refusal = plan_refusal(row, *change, user);
+    if (!change->refusal.empty()) {
+        return on_planned(change);
+    }
+    ++open_plans_[user];
+    const auto run = patroni::serve::run_patctl(
+        runtime_.impl().context, arguments_for(*change, "--dry-run"), nullptr,
+        [this, alive = std::weak_ptr(alive_), change, on_planned, user](const PatctlResult& ended) {
+            if (alive.expired()) {
+                return;
+            }
+            finish_plan(user);
+            change->plan = ended.documents();
+            change->refusal = result_text(change->plan);
+            if (change->plan.empty() || !ended.exit_code) {
+                change->refusal = ended.exit_code && !ended.messages.empty()
+                                      ? ended.last_message()
+                                      : "patctl could not create the plan; try again";
+            }
+            store(change);
+            on_planned(change);
+        },
+        k_plan_timeout);
+    if (!run) {
+        finish_plan(user);
+        change->refusal = run.error().message;
+        on_planned(change);
+    }
+}
+
+void Changes::finish_plan(const std::string& user) {
+    if (--open_plans_[user] == 0) {
+        open_plans_.erase(user);
+    }
+}
+
+/// Drops the oldest changes, running ones last.
+void Changes::store(const std::shared_ptr<Change>& change) {
+    changes_[change->id] = change;
+    while (changes_.size() > k_max_changes) {
+        const auto oldest = std::ranges::min_element(changes_, {}, [](const auto& one) {
+            return std::pair(one.second->began && !one.second->ended, one.second->planned_at);
+        });
+        changes_.erase(oldest);
+    }
+}
+
+std::shared_ptr<const Change> Changes::active_change(const Row& row) const {
+    for (const auto& [id, group] : runs_) {
+        if (const auto change = find(id); change && change->path == row.path()) {
+            return change;
+        }
+    }
+    return nullptr;
+}
+
+std::shared_ptr<const Change> Changes::find(const std::string& id) const {
+    const auto found = changes_.find(id);
+    return found == changes_.end() ? nullptr : found->second;
+}
+
+std::string Changes::execution_refusal(const Change& change) const {
+    if (!change.refusal.empty()) {
+        return change.refusal;
+    }
+    const auto row = fleet_.find(change.store, change.cluster);
+    if (!row || row->cluster->published().leader != change.leader ||
+        patroni::wall_now() > change.valid_until() || is_outdated(change)) {
+        return "the cluster may have changed since this plan. Reload the page, or create a new "
+               "plan";
+    }
+    const auto other = active_change(*row);
+    return other ? other->user + " is changing this cluster now" : "";
+}
+
+Result<std::shared_ptr<const Change>> Changes::execute(const std::string& id,
+                                                       const std::string& user) {
+    const std::shared_ptr<Change> change = changes_.at(id);
+    if (change->began) {
+        return std::shared_ptr<const Change>(change);
+    }
+    if (std::string reason = execution_refusal(*change); !reason.empty()) {
+        audit_refusal(*change, user, reason);
+        return Error{.kind = ErrorKind::conflict, .message = std::move(reason)};
+    }
+    change->user = user;
+    change->began = patroni::wall_now();
+    runs_[id] = 0;
+    write_audit(*change, "begin", user);
+    Event event{.at = *change->began,
+                .store = change->store,
+                .cluster = change->cluster,
+                .kind = std::string(k_change)};
+    event.member = change->member;
+    event.text = user + ": " + summary_of(*change);
+    const auto begin = [this, alive = std::weak_ptr(alive_), change] {
+        if (!alive.expired()) {
+            run(change);
+        }
+    };
+    // Another thread calls this, perhaps after this object was destroyed.
+    change->event = fleet_.events().begin_change(
+        std::move(event), [&runtime = runtime_, begin] { runtime.post(begin); });
+    return std::shared_ptr<const Change>(change);
+}
+
+bool Changes::is_outdated(const Change& change) const {
+    return std::ranges::any_of(changes_, [&](const auto& other) {
+        return other.second->path == change.path && other.second->ended > change.planned_at;
+    });
+}
+
+void Changes::run(const std::shared_ptr<Change>& change) {
+    if (is_ending_) {
+        return end(*change, {.exit_code = patctl::exit_failed,
+                             .output = {},
+                             .messages = "nothing was changed: patctl serve was stopped"});
+    }
+    const auto run = patroni::serve::run_patctl(
+        runtime_.impl().context, arguments_for(*change, "--yes"),
+        [this, alive = std::weak_ptr(alive_), change](const std::string& messages) {
+            if (!alive.expired()) {
+                change->messages = messages;
+                on_progress_(*change);
+            }
+        },
+        [this, alive = std::weak_ptr(alive_), change](const PatctlResult& ended) {
+            if (!alive.expired()) {
+                end(*change, ended);
+            }
+        },
+        k_change_timeout);
+    if (!run) {
+        return end(
+            *change,
+            {.exit_code = patctl::exit_failed, .output = {}, .messages = run.error().message});
+    }
+    runs_[change->id] = *run;
+    on_progress_(*change);
+}
+
+void Changes::end(Change& change, const PatctlResult& run) {
+    change.ended = patroni::wall_now();
+    change.steps = run.documents();
+    change.messages = run.messages;
+    change.outcome = outcome_word(run.exit_code);
+    change.result = result_text(change.steps);
+    if (run.exit_code == patctl::exit_done) {
+        const auto notices = notices_of(change.steps);
+        change.result = "after " + patroni::duration_text(*change.ended - *change.began) +
+                        (notices.empty() ? "" : ". " + patroni::joined(notices, ". "));
+    } else if (change.result.empty()) {
+        change.result = run.last_message();
+    }
+    runs_.erase(change.id);
+    ++counts_[{std::string(change.kind->command), change.outcome}];
+    // Viewers read the events. An error in the configuration names a file.
+    const bool may_name_file = run.exit_code == patctl::exit_usage;
+    fleet_.events().end_change(
+        change.event, *change.ended,
+        change.outcome + " " + (may_name_file ? without_paths(change.result) : change.result));
+    write_audit(change, "end", change.user, change.result);
+    on_progress_(change);
+}
+
+void Changes::audit_refusal(const Change& change, const std::string& user,
+                            const std::string& reason) const {
+    write_audit(change, "refused", user, reason);
+}
+
+void Changes::write_audit(const Change& change, std::string_view what, const std::string& user,
+                          const std::string& message) const {
+    if (settings_.audit) {
+        settings_.audit(patroni::codec::to_json(
+            Value::object({{"audit", what},
+                           {"at", patroni::to_iso(patroni::wall_now())},
+                           {"id", change.id},
+                           {"who", user},
+                           {"store", change.store},
+                           {"scope", change.cluster},
+                           {"command", change.command},
+                           {"outcome", change.ended ? Value(change.outcome) : Value()},
+                           {"message", message.empty() ? Value() : Value(message)}})));
+    }
+}
+
+}  // namespace console

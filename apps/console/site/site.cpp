@@ -1,0 +1,482 @@
+#include "console/site/site.hpp"
+
+#include "base/text.hpp"
+#include "base/url_encoding.hpp"
+#include "client/runtime_impl.hpp"
+#include "codec/json.hpp"
+#include "console/assets.hpp"
+#include "console/fleet/search.hpp"
+#include "console/history/event_search.hpp"
+#include "console/pages/html_pages.hpp"
+#include "console/site/hidden_paths.hpp"
+#include "console/site/responses.hpp"
+#include "serve/process.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace console {
+namespace {
+
+using patroni::Value;
+using patroni::protocol::Request;
+using patroni::protocol::Response;
+using patroni::serve::respond;
+
+constexpr std::size_t k_max_connections = 4000;
+/// Stores, members and runs of patctl need file descriptors, too.
+std::size_t max_connections() {
+    return std::min(k_max_connections, patroni::serve::max_descriptors() / 2);
+}
+/// Open pages are updated once a second at most.
+constexpr std::chrono::milliseconds k_between_events{1000};
+constexpr std::chrono::seconds k_heartbeat{15};
+constexpr std::size_t k_min_gzip_bytes = 2000;
+
+/// Per response.
+constexpr std::size_t k_max_lines = 100'000;
+constexpr std::size_t k_max_listed_events = 1000;
+/// Per page.
+constexpr std::size_t k_shown_events = 200;
+constexpr std::string_view k_operation_page = "/operations/";
+constexpr std::string_view k_operation = "/api/v1/operations/";
+constexpr std::string_view k_clusters = "/api/v1/clusters/";
+constexpr std::string_view k_doctor = "/doctor";
+constexpr std::string_view k_prometheus = "text/plain; version=0.0.4; charset=utf-8";
+
+/// Prefixes the links of a page. Quotation marks are escaped in all other text, so it cannot match.
+std::string with_base_path(const std::string& path, std::string_view page) {
+    constexpr std::array<std::string_view, 6> k_addresses{" href=\"/",      " src=\"/",
+                                                          " action=\"/",    " data-post=\"/",
+                                                          " data-then=\"/", " data-base=\"/"};
+    std::string text;
+    std::size_t done = 0;
+    for (std::size_t at = 0; (at = page.find("=\"/", at)) != page.npos; ++at) {
+        const std::string_view before = page.substr(0, at + 3);
+        if (std::ranges::any_of(k_addresses, [&](auto name) { return before.ends_with(name); })) {
+            text.append(page.substr(done, at + 2 - done)).append(path);
+            done = at + 2;
+        }
+    }
+    return text.append(page.substr(done));
+}
+
+/// STORE/SCOPE or STORE/SCOPE/GROUP, each percent-encoded.
+std::optional<Row> find_row(const FleetMonitor& fleet, std::string_view path) {
+    const auto slash = path.find('/');
+    return slash == std::string_view::npos
+               ? std::nullopt
+               : fleet.find(patroni::percent_decode(path.substr(0, slash), false),
+                            patroni::percent_decode(path.substr(slash + 1), false));
+}
+
+/// The cluster of /c/STORE/SCOPE/ACTION or /api/v1/clusters/STORE/SCOPE/ACTION.
+std::optional<Row> find_row_of(std::string_view action, const FleetMonitor& fleet,
+                               std::string_view path) {
+    for (const std::string_view begin : {std::string_view("/c/"), k_clusters}) {
+        if (path.starts_with(begin) && path.substr(begin.size()).ends_with(action)) {
+            path.remove_prefix(begin.size());
+            return find_row(fleet, path.substr(0, path.size() - action.size()));
+        }
+    }
+    return std::nullopt;
+}
+
+/// A misspelt filter must not match everything. Other consoles pass on filters of their version.
+template <class AnySearch>
+std::optional<Response> search_refusal(const AnySearch& search, const patroni::Query& query) {
+    if (search.unknown_words().empty() || patroni::find_parameter(query, "own")) {
+        return std::nullopt;
+    }
+    const std::string& word = search.unknown_words().front();
+    return respond(400, "unknown filter " + patroni::in_quotes(word) + "; use " +
+                            valid_words(word, AnySearch::k_syntax) + "\n");
+}
+
+std::size_t number_in(const patroni::Query& query, std::string_view key, std::size_t fallback) {
+    const auto text = patroni::find_parameter(query, key);
+    return text ? patroni::parse_integer<std::size_t>(*text).value_or(fallback) : fallback;
+}
+
+/// Only pages that are the same for all operators, and for all viewers.
+bool is_cacheable(std::string_view path) {
+    return path == "/" || (path.starts_with("/c/") && !path.ends_with(k_doctor) &&
+                           find_change_kind(path.substr(path.rfind('/') + 1)) == nullptr);
+}
+
+/// A label of the metrics, which must have few values.
+std::string route_name(std::string_view path) {
+    const auto second = path.substr(0, path.find('/', 1));
+    return path == "/"                    ? "fleet"
+           : path.starts_with("/api/v1/") ? std::string(path.substr(8, path.find('/', 8) - 8))
+                                          : std::string(second.substr(1));
+}
+
+std::optional<Response> number_refusal(const patroni::Query& query, std::string_view path) {
+    for (const std::string key : {path == "/" ? "from" : "limit", "offset"}) {
+        const auto text = patroni::find_parameter(query, key);
+        if (text && !patroni::parse_integer<std::size_t>(*text)) {
+            return respond(
+                400, key + ": expected a whole number; got " + patroni::in_quotes(*text) + "\n");
+        }
+    }
+    return std::nullopt;
+}
+
+Response access_refusal(int status) {
+    Response response = respond(
+        status, status == 421 ? "unknown host name: allow it with --host-name\n"
+                : status == 401
+                    ? "a token is required, as the password or as a bearer token\n"
+                    : "connect through the proxy of --trust-proxy, which must pass a user name\n");
+    if (status == 401) {
+        response.headers.emplace_back("WWW-Authenticate", "Basic realm=\"patctl\"");
+    }
+    return response;
+}
+
+}  // namespace
+
+Site::Site(patroni::Runtime& runtime, FleetMonitor& fleet, Access access, Changes::Settings changes,
+           Peers::Settings peers)
+    : fleet_(fleet),
+      access_(std::move(access)),
+      diagnoses_(runtime, changes, [this](const std::string& path) { publish_change(path); }),
+      changes_(runtime, fleet, std::move(changes),
+               [this](const Change& change) { publish_change(change.path); }),
+      peers_(runtime, std::move(peers)),
+      server_([this](const patroni::serve::HttpExchange& exchange) { on_request(exchange); },
+              max_connections()),
+      publish_timer_(runtime.impl().context),
+      heartbeat_timer_(runtime.impl().context) {
+    send_heartbeat();
+}
+
+void Site::set_url(std::string url) {
+    const auto host = url.find("://");
+    path_ = url.substr(std::min(url.find('/', host == url.npos ? 0 : host + 3), url.size()));
+    url_ = std::move(url);
+}
+
+void Site::on_request(const patroni::serve::HttpExchange& exchange) {
+    Request request = exchange.request;
+    if (!path_.empty() && request.target.starts_with(path_ + "/")) {
+        request.target.erase(0, path_.size());
+    }
+    const std::string path = request.target.substr(0, request.target.find('?'));
+    const Reply reply = [this, request, send = exchange.reply](Response response) {
+        finish(request, std::move(response), send);
+    };
+    if (path == "/healthz") {
+        Response response = respond(200, "ok\n");
+        response.headers.emplace_back("Connection", "close");
+        return reply(std::move(response));
+    }
+    reload_tokens();
+    const Visitor visitor = access_.visitor(request, exchange.client_address);
+    if (visitor.refusal != 0) {
+        return reply(access_refusal(visitor.refusal));
+    }
+    if (is_foreign_request(request)) {
+        return reply(respond(403, "requests from pages of another site are refused\n"));
+    }
+    if (request.method != "GET") {
+        return on_post(request, path, visitor, reply);
+    }
+    is_cacheable(path) ? reply_from_cache(request, path, visitor, exchange.reply)
+                       : route(request, path, visitor, reply);
+}
+
+void Site::on_post(const Request& request, const std::string& path, const Visitor& visitor,
+                   const Reply& reply) {
+    cache_.clear();
+    if (!is_own_request(request)) {
+        return reply(respond(403,
+                             "a change requires the headers X-Patctl: 1 and Content-Type: "
+                             "application/json\n"));
+    }
+    constexpr std::string_view k_plans = "/api/v1/plans";
+    constexpr std::string_view k_execute = "/execute";
+    constexpr std::string_view k_stop = "/stop";
+    if (path == k_plans) {
+        return create_plan(request, visitor, reply);
+    }
+    if (const auto row = find_row_of("/forget", fleet_, path)) {
+        return reply(forget(request, *row, visitor));
+    }
+    if (const auto row = find_row_of(k_doctor, fleet_, path)) {
+        diagnoses_.start(*row);
+        return reply(
+            json(diagnosis_document(*row, diagnoses_.find(*row), visitor.may_change), 202));
+    }
+    if (path == "/api/v1/silences") {
+        return reply(silence(request, visitor));
+    }
+    if (path.starts_with(k_operation) && path.ends_with(k_stop)) {
+        const auto begin = k_operation.size();
+        return reply(stop(path.substr(begin, path.size() - begin - k_stop.size()), visitor));
+    }
+    if (path.starts_with(k_plans) && path.ends_with(k_execute)) {
+        const std::string id =
+            path.substr(k_plans.size() + 1, path.size() - k_plans.size() - 1 - k_execute.size());
+        return reply(execute(request, id, visitor));
+    }
+    reply(respond(405, "expected the method GET\n"));
+}
+
+void Site::reply_from_cache(const Request& request, std::string_view path, const Visitor& visitor,
+                            const Reply& send) {
+    const std::string key = (visitor.may_change ? "operator " : "") + cache_.key_of(request);
+    if (auto cached = cache_.find(key)) {
+        ++counts_.requests[{route_name(path), cached->status}];
+        return send(*std::move(cached));
+    }
+    route(request, path, visitor, [this, request, key, send](Response response) {
+        finish(request, std::move(response), [this, key, send](Response finished) {
+            cache_.store(key, finished);
+            send(std::move(finished));
+        });
+    });
+}
+
+void Site::finish(const Request& request, Response response, const Reply& send) {
+    const std::string_view path =
+        std::string_view(request.target).substr(0, request.target.find('?'));
+    ++counts_.requests[{response.status >= 400 ? "none" : route_name(path), response.status}];
+    for (const auto& [name, value] :
+         {std::pair(
+              "Content-Security-Policy",
+              "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
+              "connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors "
+              "'none'"),
+          std::pair("X-Content-Type-Options", "nosniff"),
+          std::pair("Referrer-Policy", "no-referrer")}) {
+        response.headers.emplace_back(name, value);
+    }
+    if (!path_.empty() && response.header("Content-Type") == k_html) {
+        response.body = with_base_path(path_, response.body);
+    }
+    if (response.body.size() > k_min_gzip_bytes && accepts_gzip(request)) {
+        response.body = gzip(response.body);
+        response.headers.emplace_back("Content-Encoding", "gzip");
+        response.headers.emplace_back("Vary", "Accept-Encoding");
+    }
+    send(std::move(response));
+}
+
+/// Adds the clusters of other consoles, unless the request comes from one of them.
+void Site::with_clusters(const Request& request, std::size_t max,
+                         std::function<void(const FleetView&)> then) {
+    const patroni::Query query = patroni::parse_query(request.target);
+    const std::string words = patroni::find_parameter(query, "q").value_or("");
+    FleetView own(fleet_, words, max);
+    if (peers_.empty() || patroni::find_parameter(query, "own")) {
+        return then(own);
+    }
+    peers_.add_clusters(std::move(own), words, max, std::move(then));
+}
+
+void Site::with_events(const Request& request, std::size_t max, const std::string& query,
+                       std::function<void(const std::vector<Event>&)> then) {
+    const EventSearch search(query);
+    auto own =
+        fleet_.events().latest(max, [&](const Event& event) { return search.matches(event); });
+    if (peers_.empty() || patroni::find_parameter(patroni::parse_query(request.target), "own")) {
+        return then(own);
+    }
+    peers_.add_events(std::move(own), max, query, std::move(then));
+}
+
+void Site::route(const Request& request, std::string_view path, const Visitor& visitor,
+                 const Reply& reply) {
+    if (auto refused = number_refusal(patroni::parse_query(request.target), path)) {
+        return reply(*std::move(refused));
+    }
+    if (path == "/" || path == "/api/v1/fleet") {
+        return list_clusters(request, path, reply);
+    }
+    if (path == "/events" || path == "/audit" || path == "/api/v1/events") {
+        return list_events(request, path, reply);
+    }
+    const auto slash = path.rfind('/');
+    const ChangeKind* kind = find_change_kind(path.substr(slash + 1));
+    if (path.starts_with("/c/") && kind != nullptr) {  // /c/STORE/SCOPE/switchover
+        const auto row = find_row(fleet_, path.substr(3, slash - 3));
+        if (row && row->cluster->checked_at()) {
+            return show_change(request, *row, *kind, visitor, reply);
+        }
+    }
+    if (auto response = diagnosis_response(request, path, visitor)) {
+        return reply(*std::move(response));
+    }
+    if (auto response = monitoring_response(path)) {
+        return reply(*std::move(response));
+    }
+    if (auto response = api_response(path, visitor)) {
+        return reply(*std::move(response));
+    }
+    reply(page(request, path, visitor));
+}
+
+void Site::list_clusters(const Request& request, std::string_view path, const Reply& reply) {
+    const patroni::Query query = patroni::parse_query(request.target);
+    const std::string words = patroni::find_parameter(query, "q").value_or("");
+    if (path == "/") {
+        const auto begin = std::min(number_in(query, "from", 0), k_max_lines);
+        return with_clusters(request, begin + k_page,
+                             [=, is_part = wants_part(request)](const FleetView& fleet) {
+                                 reply(html(fleet_page(fleet, words, begin), is_part));
+                             });
+    }
+    if (auto refused = search_refusal(Search(words), query)) {
+        return reply(*std::move(refused));
+    }
+    const auto offset = std::min(number_in(query, "offset", 0), k_max_lines);
+    const auto limit = std::min(number_in(query, "limit", k_page), k_max_lines);
+    with_clusters(request, offset + limit,
+                  [=](const FleetView& fleet) { reply(json(fleet_document(fleet, offset))); });
+}
+
+void Site::list_events(const Request& request, std::string_view path, const Reply& reply) {
+    const patroni::Query query = patroni::parse_query(request.target);
+    const std::string words = patroni::find_parameter(query, "q").value_or("");
+    if (path != "/api/v1/events") {
+        const bool is_audit = path == "/audit";
+        return with_events(request, k_shown_events,
+                           words + (is_audit ? " kind:" + std::string(k_change) : ""),
+                           [=, is_part = wants_part(request)](const std::vector<Event>& events) {
+                               reply(html(events_page(events, words, is_audit), is_part));
+                           });
+    }
+    const std::string kind = patroni::find_parameter(query, "kind").value_or("");
+    const std::string wanted = words + (kind.empty() ? "" : " kind:" + kind);
+    if (auto refused = search_refusal(EventSearch(wanted), query)) {
+        return reply(*std::move(refused));
+    }
+    with_events(request, std::min(number_in(query, "limit", k_page), k_max_listed_events), wanted,
+                [=](const std::vector<Event>& events) { reply(json(events_document(events))); });
+}
+
+std::optional<Response> Site::monitoring_response(std::string_view path) {
+    if (path == "/metrics") {
+        counts_.streams = server_.subscriber_count();
+        counts_.changes = changes_.counts();
+        return respond(200, metrics(fleet_, counts_, url_), std::string(k_prometheus));
+    }
+    if (path == "/metrics/members") {
+        return has_member_metrics_ ? respond(200, member_metrics(fleet_), std::string(k_prometheus))
+                                   : respond(404, "start patctl serve with --member-metrics\n");
+    }
+    if (path == "/readyz") {
+        const bool is_ready = std::ranges::all_of(
+            fleet_.stores(), [](const auto& store) { return store->is_complete(); });
+        return respond(is_ready ? 200 : 503,
+                       is_ready ? "ok\n" : "some clusters have not been checked yet\n");
+    }
+    return std::nullopt;
+}
+
+std::optional<Response> Site::diagnosis_response(const Request& request, std::string_view path,
+                                                 const Visitor& visitor) {
+    const auto row = find_row_of(k_doctor, fleet_, path);
+    if (!row) {
+        return std::nullopt;
+    }
+    const Value document = diagnosis_document(*row, diagnoses_.find(*row), visitor.may_change);
+    return path.starts_with(k_clusters) ? json(document)
+                                        : html(diagnosis_page(*row, document), wants_part(request));
+}
+
+std::optional<Response> Site::api_response(std::string_view path, const Visitor& visitor) {
+    if (path.starts_with(k_clusters)) {
+        const auto row = find_row(fleet_, path.substr(k_clusters.size()));
+        if (!row) {
+            return respond(404, "there is no such cluster\n");
+        }
+        fleet_.poll_soon(*row);
+        return json(cluster_document(*row));
+    }
+    if (path.starts_with(k_operation)) {
+        const auto change = changes_.find(std::string(path.substr(k_operation.size())));
+        return change ? json(change_document(*shown_change(change.get(), visitor.may_change)))
+                      : respond(404, "there is no such operation\n");
+    }
+    if (path == "/api/v1/targets") {
+        return json(targets_document(fleet_));
+    }
+    if (path == "/api/v1/stream") {
+        return respond(200, "retry: 1000\n\n", "text/event-stream");
+    }
+    return std::nullopt;
+}
+
+Response Site::page(const Request& request, std::string_view path, const Visitor& visitor) {
+    const bool is_part = wants_part(request);
+    if (path.starts_with("/c/")) {
+        if (const auto row = find_row(fleet_, path.substr(3))) {
+            fleet_.poll_soon(*row);
+            return html(cluster_page(fleet_, *row, visitor.may_change,
+                                     active_change(*row, visitor.may_change)),
+                        is_part);
+        }
+    } else if (path.starts_with(k_operation_page)) {
+        const auto change = changes_.find(std::string(path.substr(k_operation_page.size())));
+        if (change) {
+            return html(progress_page(fleet_, *shown_change(change.get(), visitor.may_change)),
+                        is_part);
+        }
+    } else if (const std::string_view file = asset(path.substr(1)); !file.empty()) {
+        return respond(200, std::string(file),
+                       path.ends_with(".css")  ? "text/css; charset=utf-8"
+                       : path.ends_with(".js") ? "text/javascript; charset=utf-8"
+                                               : "image/svg+xml");
+    }
+    return html(missing_page(fleet_), is_part, 404);
+}
+
+/// The first change is published immediately, those of the next second together.
+void Site::on_change(const WatchedStore& store, const WatchedCluster* cluster) {
+    publish_change(cluster != nullptr ? Row{&store, cluster, {}}.path() : "");
+}
+
+void Site::publish_change(const std::string& path) {
+    cache_.clear();
+    changed_.insert(path);
+    if (!is_pausing_) {
+        publish();
+    }
+}
+
+void Site::publish() {
+    is_pausing_ = !changed_.empty();
+    if (!is_pausing_) {
+        return;
+    }
+    Value changed = Value::array();
+    for (const std::string& path : std::exchange(changed_, {})) {
+        changed.push_back(path);
+    }
+    server_.publish("event: fleet\ndata: " +
+                    patroni::codec::to_json(Value::object({{"changed", std::move(changed)}})) +
+                    "\n\n");
+    publish_timer_.start(k_between_events, [this] { publish(); });
+}
+
+/// Subscribers must authenticate again with the new tokens.
+void Site::reload_tokens() {
+    const auto is_new = access_.reload_tokens();
+    if (!is_new) {
+        patroni::serve::log_line("patctl: " + to_line(is_new.error()));
+    }
+    if (!is_new || *is_new) {
+        server_.disconnect_subscribers();
+    }
+}
+
+void Site::send_heartbeat() {
+    reload_tokens();
+    server_.publish(": still here\n\n");
+    heartbeat_timer_.start(k_heartbeat, [this] { send_heartbeat(); });
+}
+
+}  // namespace console

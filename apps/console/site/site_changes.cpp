@@ -1,0 +1,192 @@
+// The part of Site that changes clusters and registers planned work.
+#include "base/text.hpp"
+#include "base/url_encoding.hpp"
+#include "base/wall_now.hpp"
+#include "codec/fields.hpp"
+#include "codec/json.hpp"
+#include "console/pages/html_pages.hpp"
+#include "console/site/hidden_paths.hpp"
+#include "console/site/responses.hpp"
+#include "console/site/site.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace console {
+
+using patroni::Value;
+using patroni::codec::text_field;
+using patroni::protocol::Response;
+using patroni::serve::respond;
+
+namespace {
+
+std::string plan_error(const Value& body) {
+    for (const char* field : {"store", "scope"}) {
+        if (text_field(body, field).empty()) {
+            return std::string(field) + ": expected a name";
+        }
+    }
+    const ChangeKind* kind = find_change_kind(text_field(body, "action"));
+    if (kind == nullptr) {
+        return "action: expected a command such as switchover";
+    }
+    // A misspelt field must not become a change of all members.
+    const std::string member =
+        kind->target == ChangeKind::Target::candidate ? "candidate" : "member";
+    constexpr std::array<std::string_view, 5> k_common{"store", "scope", "group", "action",
+                                                       "announce"};
+    for (const auto& [field, value] : *body.if_object()) {
+        if (std::ranges::count(k_common, std::string_view(field)) == 0 &&
+            (field != member || value.if_string() == nullptr || value.if_string()->empty())) {
+            return patroni::in_quotes(field) +
+                   " is not a valid field; use store, scope, group, action, announce, and " +
+                   member + " with a name";
+        }
+    }
+    const Value* announce = body.find("announce");
+    return announce != nullptr && announce->if_bool() == nullptr
+               ? "announce: expected true or false"
+               : "";
+}
+
+}  // namespace
+
+void Site::show_change(const Request& request, const Row& row, const ChangeKind& kind,
+                       const Visitor& visitor, const Reply& reply) {
+    const bool is_part = wants_part(request);
+    std::string member =
+        patroni::find_parameter(patroni::parse_query(request.target), "member").value_or("");
+    const auto* candidate = row.cluster->status().heir();
+    if (kind.target == ChangeKind::Target::candidate && member.empty() && candidate != nullptr) {
+        member = candidate->name;
+    }
+    const bool is_for_all = kind.target == ChangeKind::Target::any_member &&
+                            patroni::find_parameter(patroni::parse_query(request.target), "all");
+    const bool wants_choice =
+        kind.target == ChangeKind::Target::replica || kind.target == ChangeKind::Target::any_member;
+    if (wants_choice && member.empty() && !is_for_all) {
+        return reply(html(change_page(fleet_.events(), row, kind, nullptr, "",
+                                      active_change(row, visitor.may_change)),
+                          is_part));
+    }
+    const std::string obstacle =
+        !changes_.is_allowed(kind)
+            ? "patctl serve was started without --allow " + std::string(kind.command)
+        : !visitor.may_change ? "You are not an operator"
+                              : "";
+    const auto at = patroni::find_parameter(patroni::parse_query(request.target), "at");
+    changes_.plan(row, kind, std::move(member), at != "once", visitor.text(),
+                  [this, reply, is_part, obstacle,
+                   is_operator = visitor.may_change](const std::shared_ptr<const Change>& change) {
+                      const auto now = fleet_.find(change->store, change->cluster);
+                      const Change shown = *shown_change(change.get(), is_operator);
+                      reply(now ? html(change_page(fleet_.events(), *now, *shown.kind, &shown,
+                                                   obstacle, active_change(*now, is_operator)),
+                                       is_part)
+                                : html(missing_page(fleet_), is_part, 404));
+                  });
+}
+
+void Site::create_plan(const Request& request, const Visitor& visitor, const Reply& reply) {
+    const auto body = patroni::codec::parse_json(request.body);
+    if (!body || body->if_object() == nullptr) {
+        return reply(respond(400, "the body is not a JSON object\n"));
+    }
+    if (const std::string error = plan_error(*body); !error.empty()) {
+        return reply(respond(400, error + "\n"));
+    }
+    const auto group = patroni::codec::int_field(*body, "group");
+    const auto row =
+        fleet_.find(text_field(*body, "store"),
+                    text_field(*body, "scope") + (group ? "/" + std::to_string(*group) : ""));
+    if (!row) {
+        return reply(respond(404, "there is no such cluster\n"));
+    }
+    const ChangeKind& kind = *find_change_kind(text_field(*body, "action"));
+    const std::string member =
+        text_field(*body, kind.target == ChangeKind::Target::candidate ? "candidate" : "member");
+    changes_.plan(
+        *row, kind, member, patroni::codec::flag_field(*body, "announce"), visitor.text(),
+        [reply, is_operator = visitor.may_change](const std::shared_ptr<const Change>& change) {
+            reply(json(change_document(*shown_change(change.get(), is_operator)), 201));
+        });
+}
+
+std::optional<Change> Site::active_change(const Row& row, bool is_operator) const {
+    return shown_change(changes_.active_change(row).get(), is_operator);
+}
+
+Response Site::forget(const Request& request, const Row& row, const Visitor& visitor) {
+    if (!visitor.may_change) {
+        return respond(403, "you are not an operator\n");
+    }
+    const auto body = patroni::codec::parse_json(request.body);
+    const std::string member = body ? text_field(*body, "member") : "";
+    if (member.empty()) {
+        return respond(400, "member: expected a name\n");
+    }
+    return fleet_.forget(row, member, visitor.text())
+               ? json(Value::object({{"forgotten", member}}))
+               : respond(409, "cannot forget " + patroni::in_quotes(member) +
+                                  ": it is not a missing member, or it may still be running. "
+                                  "Stop it, and wait until its member key expires\n");
+}
+
+Response Site::silence(const Request& request, const Visitor& visitor) {
+    constexpr std::uint64_t k_max = 24 * 3600;
+    const auto body = patroni::codec::parse_json(request.body);
+    const auto seconds =
+        body ? patroni::codec::natural_field(*body, "seconds") : std::optional<std::uint64_t>();
+    if (!visitor.may_change) {
+        return respond(403, "you are not an operator\n");
+    }
+    if (!seconds || *seconds > k_max || text_field(*body, "scope").empty()) {
+        return respond(400, "expected scope, seconds (at most one day) and optionally member\n");
+    }
+    const std::string cluster = text_field(*body, "scope");
+    const patroni::WallTime until =
+        patroni::wall_now() + std::chrono::seconds(static_cast<std::int64_t>(*seconds));
+    const PlannedWork work{visitor.text(), text_field(*body, "member"), until};
+    const std::size_t count = fleet_.add_planned_work(cluster, work);
+    return count == 0 ? respond(400, "there is no cluster " + patroni::in_quotes(cluster) +
+                                         (work.member.empty() ? "" : " with this member") + "\n")
+                      : json(Value::object({{"until", patroni::to_iso(until)},
+                                            {"clusters", std::uint64_t{count}}}),
+                             201);
+}
+
+Response Site::stop(const std::string& id, const Visitor& visitor) {
+    const auto change = changes_.find(id);
+    if (change == nullptr || !visitor.may_change) {
+        return respond(change == nullptr ? 404 : 403, change == nullptr
+                                                          ? "there is no such operation\n"
+                                                          : "you are not an operator\n");
+    }
+    changes_.stop(id);
+    return json(change_document(*change), 202);
+}
+
+Response Site::execute(const Request& request, const std::string& id, const Visitor& visitor) {
+    const auto change = changes_.find(id);
+    if (change == nullptr) {
+        return respond(404, "there is no such plan, or it is too old: create a new plan\n");
+    }
+    if (!visitor.may_change || !changes_.is_allowed(*change->kind)) {
+        const std::string reason = !visitor.may_change ? "you are not an operator"
+                                                       : "--allow does not include this command";
+        changes_.audit_refusal(*change, visitor.text(), reason);
+        return respond(403, reason + "\n");
+    }
+    const auto body = patroni::codec::parse_json(request.body);
+    const bool is_typed = body && body->find("confirm") != nullptr;
+    if ((is_typed || change->kind->can_lose_data) &&
+        (!body || text_field(*body, "confirm") != change->cluster)) {
+        return respond(400, "this can lose data: type the name of the cluster to confirm\n");
+    }
+    const auto started = changes_.execute(id, visitor.text());
+    return started ? json(change_document(**started), 202)
+                   : respond(409, started.error().message + "\n");
+}
+
+}  // namespace console

@@ -1,0 +1,109 @@
+#pragma once
+
+#include "client/runtime_impl.hpp"
+#include "console/history/events.hpp"
+#include "console/watch/alerts.hpp"
+#include "console/watch/watched_store.hpp"
+#include "transport/loop_timer.hpp"
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace console {
+
+/// How soon a cluster needs attention, the most urgent first.
+enum class Urgency {
+    critical,
+    unknown,
+    degraded,    ///< Later: it works, but with less redundancy.
+    recovering,  ///< Patroni usually recovers from its problems within seconds.
+    healthy,
+    unchecked,
+};
+
+/// The word in JSON documents: "needs_somebody".
+std::string_view to_string(Urgency urgency) noexcept;
+/// Unknown words are `unknown`.
+Urgency urgency_from(std::string_view word) noexcept;
+Urgency urgency_of(const WatchedCluster& cluster);
+/// The order of lists. A split brain comes first, because data is lost.
+std::pair<Urgency, int> urgency_rank(Urgency urgency, std::optional<patroni::Verdict> verdict);
+
+struct Row {
+    const WatchedStore* store = nullptr;
+    const WatchedCluster* cluster = nullptr;
+    Urgency urgency = Urgency::healthy;
+
+    const TimedProblem* problem() const;
+    std::string path() const;
+};
+
+/// "eu1/payments", percent-encoded.
+std::string cluster_path(const std::string& store, const std::string& scope,
+                         std::optional<int> group);
+
+class FleetMonitor {
+public:
+    /// Called for visible changes of a cluster, or of a whole store (nullptr).
+    using Changed = std::function<void(const WatchedStore&, const WatchedCluster*)>;
+
+    FleetMonitor(patroni::Runtime& runtime, Changed changed)
+        : runtime_(runtime),
+          changed_(std::move(changed)),
+          host_timer_(runtime.impl().context),
+          alert_timer_(runtime.impl().context) {}
+
+    /// `options`: those of patctl for the same store. Throws Failure (config unsupported).
+    void add(std::string name, patroni::Seeds seeds, patroni::ClientOptions client_options,
+             std::string options, std::string login_options = {});
+    void start();
+    void stop();
+
+    const std::vector<std::shared_ptr<WatchedStore>>& stores() const { return stores_; }
+    /// The most urgent first, then by name.
+    std::vector<Row> rows() const;
+    /// `name` has the Citus group: "demo", "demo/0".
+    std::optional<Row> find(std::string_view store, std::string_view name) const;
+    void poll_soon(const Row& row);
+    /// For the clusters of that name in all stores. Returns their number.
+    std::size_t add_planned_work(std::string_view cluster, const PlannedWork& work);
+    /// Returns false unless `WatchedCluster::can_forget`.
+    bool forget(const Row& row, const std::string& member, const std::string& user);
+
+    /// By the name of the DCS.
+    const std::map<std::string, Alerts>& alerts() const noexcept { return alerts_; }
+    /// For a console with HTTPS.
+    void watch_certificate(std::function<std::optional<patroni::ValidityPeriod>()> validity) {
+        own_certificate_ = std::move(validity);
+    }
+    /// Empty unless the certificate of the console must be renewed.
+    std::string certificate_warning() const;
+
+    EventLog& events() noexcept { return events_; }
+    const EventLog& events() const noexcept { return events_; }
+
+private:
+    void on_change(const WatchedStore& store, const WatchedCluster* cluster,
+                   const LeaderChange* change);
+    void update_lost_hosts();
+    void update_alerts();
+    StoreState state_of(const WatchedStore& store) const;
+
+    patroni::Runtime& runtime_;
+    Changed changed_;
+    std::vector<std::shared_ptr<WatchedStore>> stores_;
+    EventLog events_;
+    patroni::transport::LoopTimer host_timer_;
+    std::map<std::string, Alerts> alerts_;
+    patroni::transport::LoopTimer alert_timer_;
+    patroni::WallTime started_at_{};
+    std::function<std::optional<patroni::ValidityPeriod>()> own_certificate_;
+};
+
+}  // namespace console

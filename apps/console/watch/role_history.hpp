@@ -1,0 +1,31 @@
+#pragma once
+
+#include "console/fleet/sign.hpp"
+
+#include <patroni/status.hpp>
+#include <patroni/timestamp.hpp>
+
+#include <string>
+#include <vector>
+
+namespace console {
+
+struct RoleSpan {
+    std::string member;
+    Sign sign = Sign::asynchronous;
+    patroni::WallTime begin{};
+    patroni::WallTime end{};
+};
+
+/// The roles that this console has observed in the last day. A time without polls has no span.
+class RoleHistory {
+public:
+    void add(const patroni::ClusterStatus& status, patroni::WallTime now);
+    /// Sorted by their begin.
+    const std::vector<RoleSpan>& spans() const noexcept { return spans_; }
+
+private:
+    std::vector<RoleSpan> spans_;
+};
+
+}  // namespace console

@@ -1,0 +1,441 @@
+#include "console/watch/watched_cluster.hpp"
+
+#include "base/text.hpp"
+#include "codec/dcs_values.hpp"
+#include "codec/gone_members.hpp"
+#include "codec/setting_value.hpp"
+#include "topology/assign_responses.hpp"
+#include "topology/member_health.hpp"
+#include "topology/status_report.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace console {
+
+namespace problem_kind = patroni::problem_kind;
+
+namespace {
+
+using patroni::Cluster;
+using patroni::ClusterStatus;
+using patroni::PublishedMember;
+using patroni::WallTime;
+using patroni::topology::ProblemAges;
+
+/// A member is expected for this long after its key has expired. Later it counts as removed.
+constexpr std::chrono::hours k_expected{24};
+/// Members of a cluster without keys that do not respond for this long were stopped.
+constexpr std::chrono::seconds k_stopped_after{10};
+/// Patroni writes lost keys again in each HA loop.
+constexpr std::chrono::seconds k_keys_return{30};
+constexpr std::chrono::minutes k_sample{1};
+constexpr std::chrono::hours k_long_pause{24};
+constexpr std::size_t k_many_failovers = 3;
+constexpr std::size_t k_max_samples = 60;
+
+/// Everything but the WAL position.
+auto state_of(const PublishedMember& member) {
+    return std::tie(member.name, member.state, member.role_reported, member.timeline, member.api,
+                    member.tags, member.pending_restart);
+}
+
+bool has_same_state(const Cluster& before, const Cluster& now) {
+    return before.leader == now.leader && before.config == now.config &&
+           before.scheduled_switchover == now.scheduled_switchover &&
+           before.waiting_switchover == now.waiting_switchover &&
+           before.initialize == now.initialize && before.gone.size() == now.gone.size() &&
+           before.sync.has_value() == now.sync.has_value() &&
+           (!now.sync || before.sync->standbys == now.sync->standbys) &&
+           std::ranges::equal(before.members, now.members, [](const auto& a, const auto& b) {
+               return state_of(a) == state_of(b);
+           });
+}
+
+/// The problem that proves that the cluster accepts no writes.
+bool stops_writes(const ClusterStatus& status, const TimedProblem& problem) {
+    const std::string& kind = problem.what.kind;
+    if (kind == problem_kind::nobody_answered) {
+        return std::ranges::all_of(status.members, [](const patroni::MemberHealth& member) {
+            return member.postgres_listens == false;
+        });
+    }
+    return kind == problem_kind::writes_wait ||
+           (status.verdict == patroni::Verdict::no_leader &&
+            ProblemAges::identity(problem.what).first == problem_kind::no_leader);
+}
+
+}  // namespace
+
+bool is_split_brain(const patroni::ClusterProblem& problem) {
+    return problem.kind == problem_kind::two_primaries ||
+           problem.kind == problem_kind::unfenced_leader ||
+           problem.kind == problem_kind::without_lock;
+}
+
+std::optional<std::uint64_t> worst_lag(const ClusterStatus& status) {
+    std::optional<std::uint64_t> worst;
+    if (status.leader() == nullptr || !status.leader()->observed_at) {
+        return worst;
+    }
+    for (const auto& member : status.members) {
+        worst = std::max({worst, member.lag_bytes, member.replay_lag_bytes});
+    }
+    return worst;
+}
+
+void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<WallTime> failovers) {
+    problems_ = std::move(problems);
+    leadership_.restore(std::move(failovers));
+    for (TimedProblem& problem : problems_) {
+        problem.opening_message = problem.what.message;
+        problem.first = {problem.what.kind, problem.what.member};
+        ages_.remember(problem.what, problem.since, problem.seen);
+    }
+    const auto pause = std::ranges::find(problems_, k_paused_long,
+                                         [](const TimedProblem& one) { return one.what.kind; });
+    if (pause != problems_.end()) {
+        paused_since_ = pause->since - k_long_pause;
+    }
+}
+
+void WatchedCluster::restore_vanished(const std::vector<patroni::DiscoveredMember>& members) {
+    for (const patroni::DiscoveredMember& member : members) {
+        if (!member.name || !member.seen_at) {
+            continue;
+        }
+        vanished_[*member.name] = member;
+        if (std::ranges::count(problems_, *member.name,
+                               [](const auto& one) { return one.what.member; }) == 0) {
+            ages_.remember({problem_kind::gone, *member.name, ""}, *member.seen_at,
+                           *member.seen_at);
+        }
+    }
+}
+
+bool PlannedWork::explains(const patroni::ClusterProblem& problem) const {
+    return !is_split_brain(problem) && (member.empty() || member == problem.member ||
+                                        problem.kind == problem_kind::no_candidate);
+}
+
+void WatchedCluster::add_planned_work(PlannedWork work) {
+    std::erase_if(planned_work_, [&](const PlannedWork& one) { return one.member == work.member; });
+    planned_work_.push_back(std::move(work));
+    for (TimedProblem& problem : problems_) {
+        problem.work = planned_work_for(problem.what);
+    }
+}
+
+bool WatchedCluster::can_forget(const std::string& member) const {
+    const patroni::MemberHealth* found = status_.find(member);
+    return found != nullptr && found->role == patroni::Role::gone &&
+           found->postgres_listens != true && published_->leader != member;
+}
+
+void WatchedCluster::forget(const std::string& member, WallTime now) {
+    patroni::DiscoveredMember& vanished = vanished_[member];
+    vanished.name = member;
+    vanished.seen_at = now;
+    vanished.is_forgotten = true;
+    std::erase_if(problems_, [&](const TimedProblem& one) { return one.what.member == member; });
+}
+
+std::string WatchedCluster::planned_work_for(const patroni::ClusterProblem& problem) const {
+    const auto work = std::ranges::find_if(
+        planned_work_, [&](const PlannedWork& one) { return one.explains(problem); });
+    return work == planned_work_.end()
+               ? std::string()
+               : work->user + ", until " + patroni::to_iso(work->until).substr(11, 5) + " UTC";
+}
+
+bool WatchedCluster::on_published(std::shared_ptr<const Cluster> now, WallTime at) {
+    leadership_.on_published(published_.get(), *now, at);
+    update_vanished(*now, at);
+    const auto before = std::exchange(published_, std::move(now));
+    const bool had_keys = !std::exchange(keys_lost_at_, std::nullopt);
+    return before == nullptr || !had_keys || !has_same_state(*before, *published_);
+}
+
+void WatchedCluster::on_keys_lost(WallTime at, bool is_store_reset) {
+    if (!keys_lost_at_) {
+        keys_lost_at_ = at;
+        running_until_ = is_store_reset ? at + k_expected : at;
+    }
+}
+
+bool WatchedCluster::is_running(const patroni::Discovery& polled,
+                                const std::vector<patroni::topology::Observation>& responses,
+                                WallTime now) {
+    const auto own = patroni::topology::assign_responses(polled, responses);
+    const bool has_response = std::ranges::any_of(own ? *own : responses, [](const auto& one) {
+        // PostgreSQL may run on purpose where Patroni was stopped (connection refused).
+        return one.answer.has_value() ||
+               (one.postgres_listens.value_or(false) &&
+                patroni::topology::is_silent(one.answer.error()) &&
+                one.answer.error().kind != patroni::ErrorKind::connect_refused);
+    });
+    running_until_ = has_response ? std::max(running_until_, now) : running_until_;
+    return has_response || running_until_ > now;
+}
+
+bool WatchedCluster::is_removed(WallTime now) const {
+    return keys_lost_at_ &&
+           (now - running_until_ >= k_stopped_after || now - *keys_lost_at_ >= k_expected);
+}
+
+void WatchedCluster::update_vanished(const Cluster& now, WallTime at) {
+    if (published_) {
+        for (const PublishedMember& member : published_->members) {
+            if (now.find(member.name) == nullptr) {
+                patroni::DiscoveredMember& vanished = vanished_[member.name];
+                vanished = discovered(member);
+                vanished.seen_at = at;
+                vanished.led_by = patroni::codec::leader_of(*published_, member.name);
+            }
+        }
+    }
+    std::erase_if(vanished_, [&](const auto& one) {
+        return now.find(one.first) != nullptr ||
+               (at - *one.second.seen_at > k_expected && !one.second.is_forgotten);
+    });
+    for (auto& [name, vanished] : vanished_) {
+        vanished.is_forgotten |= patroni::codec::is_renamed(vanished, now.members);
+    }
+    while (vanished_.size() > patroni::Discovery::k_most_vanished) {
+        vanished_.erase(std::ranges::min_element(
+            vanished_, {}, [](const auto& one) { return one.second.seen_at; }));
+    }
+}
+
+patroni::DiscoveredMember WatchedCluster::discovered(const PublishedMember& published) const {
+    patroni::DiscoveredMember member;
+    member.name = published.name;
+    member.scope = name();
+    member.api = published.api;
+    member.postgres = published.postgres;
+    member.silent_since = lost_since(published.name);
+    return member;
+}
+
+std::vector<patroni::DiscoveredMember> WatchedCluster::members() const {
+    std::vector<patroni::DiscoveredMember> members;
+    for (const PublishedMember& published : published_->members) {
+        members.push_back(discovered(published));
+    }
+    for (const auto& [name, vanished] : vanished_) {
+        if (!vanished.is_forgotten) {
+            members.push_back(vanished);
+        }
+    }
+    return members;
+}
+
+ClusterStatus WatchedCluster::update_status(
+    patroni::Discovery polled, const std::vector<patroni::topology::Observation>& responses,
+    bool has_keys) {
+    polled.is_remembered = !has_keys;
+    if (has_keys) {
+        Cluster cluster = *published_;
+        for (const auto& [name, vanished] : vanished_) {
+            patroni::codec::add_vanished(cluster.gone, vanished, cluster.leader);
+        }
+        polled.clusters.emplace(name(), std::move(cluster));
+    } else {
+        polled.configs.emplace(name(), published_->config);
+    }
+    auto clusters = patroni::topology::assemble_report(polled, responses, {}).clusters;
+    // A member of another cluster may respond at one of the addresses.
+    auto own = std::ranges::find_if(clusters, [&](const ClusterStatus& status) {
+        return status.scope == name() &&
+               (!published_->initialize || status.system_identifier == published_->initialize);
+    });
+    own = own == clusters.end() ? clusters.begin() : own;
+    return own == clusters.end() ? ClusterStatus() : std::exchange(status_, std::move(*own));
+}
+
+/// They are reported once per store. Without keys the limits of `lagging` are unknown.
+void WatchedCluster::remove_store_problems(bool has_keys) {
+    std::erase_if(status_.problems, [&](const patroni::ClusterProblem& problem) {
+        return problem.kind == problem_kind::store_silent ||
+               (!has_keys && problem.kind == problem_kind::lagging);
+    });
+    if (status_.verdict == patroni::Verdict::degraded && status_.problems.empty()) {
+        status_.verdict = patroni::Verdict::ok;
+    }
+}
+
+void WatchedCluster::on_poll(patroni::Discovery polled,
+                             const std::vector<patroni::topology::Observation>& responses,
+                             WallTime now, bool is_store_down) {
+    const bool has_keys = !is_store_down && !has_lost_keys();
+    const ClusterStatus before = update_status(std::move(polled), responses, has_keys);
+    remove_store_problems(has_keys);
+    if (has_lost_keys() || (is_store_down && status_.leader() == nullptr)) {
+        clear_candidates();
+    }
+    if (has_lost_keys() && !is_store_down) {
+        add_lost_keys();
+    }
+    leadership_.on_poll(before, status_);
+    roles_.add(status_, now);
+    add_lasting_problems(now);
+    update_lost_members(now);
+    add_lag_sample(now);
+    update_problems(now);
+    update_write_outage(now);
+    checked_at_ = now;
+}
+
+/// Patroni chooses a candidate by keys that cannot be read now.
+void WatchedCluster::clear_candidates() {
+    for (auto& member : status_.members) {
+        member.can_take_over.reset();
+        member.takes_over = member.takes_switchover = false;
+    }
+    status_.takes_switchover = false;
+    status_.succession.clear();
+}
+
+void WatchedCluster::add_lost_keys() {
+    std::vector<std::string> running;
+    for (const auto& member : status_.members) {
+        if (member.observed_at || member.postgres_listens == true) {
+            running.push_back(member.name);
+        }
+    }
+    status_.problems.push_back(
+        {.kind = std::string(k_keys_lost),
+         .member = {},
+         .message =
+             "the DCS has lost all keys of this cluster" +
+             (running.empty()       ? ", and no member responds"
+              : running.size() == 1 ? ", but " + running.front() + " is still running"
+                                    : ", but " + patroni::joined(running) + " are still running") +
+             ". The keys were deleted, or the members use another DCS",
+         .severity = patroni::Severity::critical,
+         .hold = k_keys_return});
+}
+
+void WatchedCluster::add_lasting_problems(WallTime now) {
+    if (status_.paused) {
+        paused_since_ = *status_.paused ? std::optional(paused_since_.value_or(now)) : std::nullopt;
+    }
+    if (paused_since_ && now - *paused_since_ >= k_long_pause) {
+        status_.problems.push_back({std::string(k_paused_long), "",
+                                    "paused for more than a day: there is no automatic failover"});
+    }
+    if (const auto count = leadership_.recent_failovers(now); count >= k_many_failovers) {
+        status_.problems.push_back(
+            {std::string(k_restless), "", std::to_string(count) + " failovers in the last hour"});
+    }
+}
+
+void WatchedCluster::update_problems(WallTime now) {
+    std::vector<TimedProblem> problems;
+    std::erase_if(planned_work_, [&](const PlannedWork& work) { return work.until <= now; });
+    ages_.begin(now);
+    for (auto& problem : status_.problems) {
+        const WallTime since = ages_.update(problem);
+        const LagHistory* lags = lag_history(problem.member);
+        problems.push_back({problem,
+                            since,
+                            now,
+                            lags != nullptr ? lags->forecast(problem.kind) : std::string(),
+                            planned_work_for(problem),
+                            problem.message,
+                            {problem.kind, problem.member}});
+        keep_opening(problems.back());
+    }
+    for (TimedProblem& old : problems_) {
+        const bool is_present = std::ranges::any_of(problems, [&](const TimedProblem& one) {
+            return ProblemAges::identity(one.what) == ProblemAges::identity(old.what);
+        });
+        if (!is_present && old.is_open() && !old.is_critical() &&
+            now - old.seen < ProblemAges::k_gap) {
+            problems.push_back(std::move(old));
+        }
+    }
+    std::ranges::stable_sort(problems, {}, [](const TimedProblem& one) {
+        return std::tuple(one.what.severity != patroni::Severity::critical, !one.is_open());
+    });
+    problems_ = std::move(problems);
+}
+
+void WatchedCluster::update_write_outage(WallTime now) {
+    const auto problem = std::ranges::find_if(
+        problems_, [&](const TimedProblem& one) { return stops_writes(status_, one); });
+    if (problem == problems_.end() || patroni::codec::is_standby_cluster(published_->config)) {
+        writes_down_since_.reset();
+    } else if (!writes_down_since_) {
+        // A leader that was unreachable for longer than its ttl has renewed its lock, so it was
+        // running. The first poll continues the problem of an earlier run.
+        writes_down_since_ =
+            checked_at_ ? std::max(problem->since, now - status_.ttl) : problem->since;
+    }
+}
+
+void WatchedCluster::keep_opening(TimedProblem& problem) const {
+    for (const TimedProblem& open : problems_) {
+        if (open.has_outlasted_delay() &&
+            ProblemAges::identity(open.what) == ProblemAges::identity(problem.what)) {
+            problem.first = open.first;
+            if (open.what.kind == problem.what.kind && open.what.member == problem.what.member) {
+                problem.opening_message = open.opening_message;
+            }
+        }
+    }
+}
+
+void WatchedCluster::update_lost_members(WallTime now) {
+    std::map<std::string, WallTime> lost;
+    for (const auto& member : status_.members) {
+        if (!member.observed_at || published_->find(member.name) == nullptr) {
+            lost[member.name] = lost_since(member.name).value_or(now);
+        }
+    }
+    lost_ = std::move(lost);
+}
+
+std::optional<WallTime> WatchedCluster::lost_since(const std::string& member) const {
+    const auto found = lost_.find(member);
+    return found == lost_.end() ? std::nullopt : std::optional(found->second);
+}
+
+void WatchedCluster::add_lag_sample(WallTime now) {
+    if (now - sampled_at_ < k_sample) {
+        return;
+    }
+    sampled_at_ =
+        std::max(sampled_at_ + k_sample, now - k_sample);  // Polls are not exactly on time.
+    lags_.push_back(worst_lag(status_));
+    if (lags_.size() > k_max_samples) {
+        lags_.erase(lags_.begin());
+    }
+    for (const auto& member : status_.members) {
+        lag_histories_[member.name].add(member, now);
+    }
+    std::erase_if(lag_histories_,
+                  [&](const auto& one) { return status_.find(one.first) == nullptr; });
+}
+
+const LagHistory* WatchedCluster::lag_history(const std::string& member) const {
+    const auto found = lag_histories_.find(member);
+    return found == lag_histories_.end() ? nullptr : &found->second;
+}
+
+bool WatchedCluster::has_critical() const {
+    return std::ranges::any_of(problems_, &TimedProblem::is_critical);
+}
+
+bool WatchedCluster::has_pending_critical() const {
+    return std::ranges::any_of(problems_, [](const TimedProblem& problem) {
+        return problem.what.severity == patroni::Severity::critical && problem.work.empty() &&
+               !problem.is_open();
+    });
+}
+
+bool WatchedCluster::has_open() const {
+    return std::ranges::any_of(problems_, &TimedProblem::is_open);
+}
+
+}  // namespace console

@@ -1,0 +1,167 @@
+#pragma once
+
+#include "console/watch/lag_history.hpp"
+#include "console/watch/leadership.hpp"
+#include "console/watch/role_history.hpp"
+#include "topology/grouping.hpp"
+#include "topology/problem_ages.hpp"
+
+#include <patroni/cluster.hpp>
+#include <patroni/discovery.hpp>
+#include <patroni/status.hpp>
+#include <patroni/timestamp.hpp>
+
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace console {
+
+struct TimedProblem {
+    patroni::ClusterProblem what;
+    patroni::WallTime since{};
+    patroni::WallTime seen{};
+    std::string forecast = {};  ///< "caught up in 11 min".
+    std::string work = {};      ///< The planned work that causes it: "anna, until 14:30 UTC".
+    /// The message when the problem opened. Times and sizes in `what.message` change.
+    std::string opening_message = {};
+    /// As it first opened. The same trouble can change its kind later.
+    struct {
+        std::string kind = {};
+        std::string member = {};
+    } first = {};
+
+    bool is_open() const { return work.empty() && has_outlasted_delay(); }
+    bool has_outlasted_delay() const { return seen - since >= what.hold; }
+    bool is_critical() const { return is_open() && what.severity == patroni::Severity::critical; }
+};
+
+struct PlannedWork {
+    std::string user;
+    std::string member;  ///< Empty: the whole cluster.
+    patroni::WallTime until{};
+
+    /// False for problems that work does not cause, such as a split brain.
+    bool explains(const patroni::ClusterProblem& problem) const;
+};
+
+/// The state of one cluster, derived from its keys in the DCS and from polls of its members. It has
+/// no I/O and no clock.
+class WatchedCluster {
+public:
+    WatchedCluster(std::string scope, std::optional<int> group)
+        : scope_(std::move(scope)), group_(group) {}
+
+    const std::string& scope() const noexcept { return scope_; }
+    const std::optional<int>& group() const noexcept { return group_; }
+    std::string name() const { return group_ ? scope_ + "/" + std::to_string(*group_) : scope_; }
+
+    /// From before a restart of this program.
+    void restore(std::vector<TimedProblem> problems, std::vector<patroni::WallTime> failovers);
+    void restore_vanished(const std::vector<patroni::DiscoveredMember>& members);
+    void add_planned_work(PlannedWork work);
+    /// True for a member that has no member key and does not respond.
+    bool can_forget(const std::string& member) const;
+    /// The member is no longer expected, until it has a member key again.
+    void forget(const std::string& member, patroni::WallTime now);
+
+    /// Returns true if the members should be polled immediately. New WAL positions are no reason.
+    bool on_published(std::shared_ptr<const patroni::Cluster> now, patroni::WallTime at);
+    /// `is_store_reset`: the DCS has lost its data, so the cluster is kept for a day.
+    void on_keys_lost(patroni::WallTime at, bool is_store_reset = false);
+    bool has_lost_keys() const noexcept { return keys_lost_at_.has_value(); }
+    /// For a cluster without keys.
+    bool is_running(const patroni::Discovery& polled,
+                    const std::vector<patroni::topology::Observation>& responses,
+                    patroni::WallTime now);
+    /// True without keys and running members, or after a day without keys.
+    bool is_removed(patroni::WallTime now) const;
+    /// Also those whose keys have expired within a day.
+    std::vector<patroni::DiscoveredMember> members() const;
+    /// While the DCS is down, only the responses count.
+    void on_poll(patroni::Discovery polled,
+                 const std::vector<patroni::topology::Observation>& responses,
+                 patroni::WallTime now, bool is_store_down = false);
+
+    const patroni::Cluster& published() const { return *published_; }
+    /// Only valid after the first poll.
+    const patroni::ClusterStatus& status() const noexcept { return status_; }
+    std::optional<patroni::WallTime> checked_at() const noexcept { return checked_at_; }
+    /// The worst first. Open warnings stay for ten seconds after their end, so that rows do not
+    /// jump.
+    const std::vector<TimedProblem>& problems() const noexcept { return problems_; }
+    bool is_resolved(const TimedProblem& problem) const { return problem.seen < checked_at_; }
+    bool has_critical() const;
+    bool has_open() const;
+    bool has_pending_critical() const;
+    /// nullopt if the cluster accepts writes, if that is unknown, and for a standby cluster.
+    std::optional<patroni::WallTime> writes_down_since() const { return writes_down_since_; }
+
+    /// The highest lag, once a minute in the last hour; nullopt: unknown.
+    const std::vector<std::optional<std::uint64_t>>& lags() const noexcept { return lags_; }
+    const LagHistory* lag_history(const std::string& member) const;
+    std::optional<patroni::WallTime> lost_since(const std::string& member) const;
+    /// The members whose keys have expired within a day, and the forgotten ones.
+    const std::map<std::string, patroni::DiscoveredMember>& vanished() const { return vanished_; }
+    const RoleHistory& roles() const noexcept { return roles_; }
+    const Leadership& leadership() const noexcept { return leadership_; }
+    Leadership& leadership() noexcept { return leadership_; }
+
+private:
+    void update_vanished(const patroni::Cluster& now, patroni::WallTime at);
+    patroni::DiscoveredMember discovered(const patroni::PublishedMember& published) const;
+    patroni::ClusterStatus update_status(
+        patroni::Discovery polled, const std::vector<patroni::topology::Observation>& responses,
+        bool has_keys);
+    void remove_store_problems(bool has_keys);
+    void clear_candidates();
+    void add_lost_keys();
+    void add_lasting_problems(patroni::WallTime now);
+    void update_lost_members(patroni::WallTime now);
+    void add_lag_sample(patroni::WallTime now);
+    void update_problems(patroni::WallTime now);
+    void update_write_outage(patroni::WallTime now);
+    std::string planned_work_for(const patroni::ClusterProblem& problem) const;
+    void keep_opening(TimedProblem& problem) const;
+
+    std::string scope_;
+    std::optional<int> group_;
+    std::shared_ptr<const patroni::Cluster> published_;
+    std::optional<patroni::WallTime> keys_lost_at_;
+    patroni::WallTime running_until_{};
+    /// Members whose keys have expired. PostgreSQL may still run there if Patroni is hung.
+    std::map<std::string, patroni::DiscoveredMember> vanished_;
+    patroni::ClusterStatus status_;
+    std::optional<patroni::WallTime> checked_at_;
+    std::vector<TimedProblem> problems_;
+    std::vector<PlannedWork> planned_work_;
+    patroni::topology::ProblemAges ages_;
+    std::vector<std::optional<std::uint64_t>> lags_;
+    std::map<std::string, LagHistory> lag_histories_;
+    std::map<std::string, patroni::WallTime> lost_;
+    patroni::WallTime sampled_at_{};
+    Leadership leadership_;
+    RoleHistory roles_;
+    std::optional<patroni::WallTime> writes_down_since_;
+    std::optional<patroni::WallTime> paused_since_;
+};
+
+// Kinds of problems that only the console reports, because they need time.
+inline constexpr std::string_view k_restless = "restless";
+inline constexpr std::string_view k_paused_long = "paused_long";
+inline constexpr std::string_view k_keys_lost = "keys_lost";
+inline constexpr std::array k_lasting_problems{k_restless, k_paused_long, k_keys_lost};
+
+/// True if another server than the leader may accept writes.
+bool is_split_brain(const patroni::ClusterProblem& problem);
+/// The highest lag of a running standby; nullopt: unknown.
+std::optional<std::uint64_t> worst_lag(const patroni::ClusterStatus& status);
+
+}  // namespace console

@@ -1,0 +1,450 @@
+#include "console/watch/watched_store.hpp"
+
+#include "base/certificate_expiry.hpp"
+#include "base/logging.hpp"
+#include "base/random_engine.hpp"
+#include "base/wall_now.hpp"
+#include "client/runtime_impl.hpp"
+#include "client/stall_check.hpp"
+#include "dcs/backend.hpp"
+
+#include <algorithm>
+
+namespace console {
+
+using patroni::Error;
+using patroni::StoreEvent;
+using patroni::topology::Observation;
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+namespace {
+
+constexpr milliseconds k_poll_tick{100};
+constexpr std::chrono::seconds k_poll_interval{30};
+constexpr std::chrono::seconds k_problem_poll_interval{5};
+/// For each member, while the DCS does not respond: the request budget of docs/load.md.
+constexpr milliseconds k_outage_poll_interval{2100};
+/// The precision of measured outages.
+constexpr milliseconds k_leader_change_poll_interval{200};
+/// A user who opens a page gets data that is hardly older.
+constexpr std::chrono::seconds k_min_poll_age{2};
+constexpr milliseconds k_response_timeout{1000};
+/// Clusters that are polled at the same time. Members usually respond within milliseconds.
+constexpr std::size_t k_max_polls = 50;
+constexpr milliseconds k_spread{2};
+constexpr std::chrono::seconds k_watch_retry{10};
+/// Shorter outages of a DCS are not reported.
+constexpr std::chrono::seconds k_outage_delay{10};
+/// A DCS that refuses watches can usually be read, which a new watch does first.
+constexpr std::chrono::seconds k_reread_delay{5};
+/// So many clusters do not fail together while their keys are renewed.
+constexpr std::size_t k_min_unresponsive = 10;
+constexpr std::chrono::minutes k_certificate_interval{5};
+constexpr std::chrono::seconds k_certificate_timeout{10};
+
+/// Differs if the pages look different, except for positions and times.
+auto visible_state(const WatchedCluster& cluster) {
+    std::string text(to_string(cluster.status().verdict));
+    for (const TimedProblem& problem : cluster.problems()) {
+        text +=
+            " " + problem.what.kind + "/" + problem.what.member + (problem.is_open() ? "!" : "");
+    }
+    for (const auto& member : cluster.status().members) {
+        text += " " + member.name + std::string(to_string(member.role)) + member.state;
+    }
+    return text;
+}
+
+}  // namespace
+
+struct WatchedStore::Poll {
+    Name name;
+    patroni::Discovery targets;
+    std::vector<Observation> responses;
+    std::size_t waiting = 0;
+};
+
+WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni::Seeds seeds,
+                           patroni::ClientOptions client_options, Changed changed, Restore restore)
+    : name_(std::move(name)),
+      seeds_(std::move(seeds)),
+      changed_(std::move(changed)),
+      restore_(std::move(restore)),
+      member_tls_(
+          std::make_shared<const patroni::TlsSettings>(std::move(client_options.member_tls))),
+      loop_(&runtime, {.log = patroni::log_of(client_options)}),
+      backend_(patroni::dcs::make_backend(loop_.http(), seeds_).value()),
+      poll_timer_(runtime.impl().context),
+      retry_timer_(runtime.impl().context),
+      outage_timer_(runtime.impl().context),
+      certificate_timer_(runtime.impl().context) {}
+
+void WatchedStore::start() {
+    watch();
+    poll_due_clusters();
+}
+
+void WatchedStore::stop() {
+    poll_timer_.stop();
+    retry_timer_.stop();
+    outage_timer_.stop();
+    certificate_timer_.stop();
+    if (watch_) {
+        watch_->cancel();
+    }
+}
+
+void WatchedStore::poll_soon(const WatchedCluster& cluster) {
+    const auto next = next_polls_.find({cluster.scope(), cluster.group()});
+    if (next != next_polls_.end() && cluster.checked_at() &&
+        patroni::wall_now() - *cluster.checked_at() > k_min_poll_age) {
+        next->second = std::min(next->second, steady_clock::now());
+    }
+}
+
+void WatchedStore::forget(const WatchedCluster& cluster, const std::string& member) {
+    const Name name{cluster.scope(), cluster.group()};
+    clusters_.at(name)->forget(member, patroni::wall_now());
+    next_polls_[name] = steady_clock::now();
+    changed_(*this, &cluster, nullptr);
+}
+
+void WatchedStore::watch() {
+    listed_.clear();
+    is_listed_ = false;
+    watch_alive_ = std::make_shared<const char>();
+    if (watch_) {
+        watch_->cancel();
+    }
+    watch_ = std::make_shared<patroni::StoreWatcher>(
+        loop_.http().context(), watch_alive_,
+        patroni::discovery::ClusterMirror(seeds_.name_space, seeds_.scope, false,
+                                          backend_->removal_hold()),
+        patroni::WatchOptions().silence, [weak = weak_from_this()](const StoreEvent& event) {
+            if (const auto self = weak.lock()) {
+                self->on_event(event);
+            }
+        });
+    watch_->start(*backend_);
+}
+
+void WatchedStore::on_event(const StoreEvent& event) {
+    const bool is_snapshot =
+        event.kind == StoreEvent::Kind::gap || event.kind == StoreEvent::Kind::current;
+    if (is_snapshot && event.revision < counts_.revision) {
+        is_store_reset_ = true;  // Revisions restart in an empty store, and in a restored one.
+        counts_.revision = event.revision;
+    }
+    counts_.revision = std::max(counts_.revision, event.revision);
+    switch (event.kind) {
+        case StoreEvent::Kind::cluster:
+            ++counts_.changes;
+            return on_cluster(event);
+        case StoreEvent::Kind::current:
+            return on_current();
+        case StoreEvent::Kind::connected:
+            retry_timer_.stop();
+            return is_current_ ? set_error(std::nullopt) : void();
+        case StoreEvent::Kind::lost:
+            if (is_listed_) {  // Otherwise it is being read, which must not start again and again.
+                retry_timer_.start(k_reread_delay, [this] { watch(); });
+            }
+            return set_error(event.error);
+        case StoreEvent::Kind::gap:
+            ++counts_.gaps;
+            return;
+        case StoreEvent::Kind::ended:
+            // The DCS has unreadable data, which a user may repair.
+            is_current_ = false;
+            set_error(event.error);
+            return retry_timer_.start(k_watch_retry, [this] { watch(); });
+        case StoreEvent::Kind::keys:
+            return;
+    }
+}
+
+void WatchedStore::on_current() {
+    if (!is_current_ && std::ranges::any_of(seeds_.endpoints, &patroni::Origin::tls)) {
+        check_certificate();
+    }
+    is_current_ = is_listed_ = true;
+    for (const auto& [name, cluster] : clusters_) {
+        if (!listed_.contains(name)) {
+            on_keys_lost(name);
+        }
+    }
+    is_store_reset_ = false;
+    set_error(std::nullopt);
+}
+
+void WatchedStore::on_cluster(const StoreEvent& event) {
+    const Name name{event.scope, event.group};
+    if (!event.cluster) {
+        listed_.erase(name);
+        return on_keys_lost(name);
+    }
+    listed_.insert(name);
+    auto& cluster = clusters_[name];
+    const bool is_new = cluster == nullptr;
+    if (is_new) {
+        cluster = std::make_unique<WatchedCluster>(event.scope, event.group);
+        restore_(*this, *cluster);
+    }
+    const bool is_relevant = cluster->on_published(event.cluster, patroni::wall_now());
+    const auto now = steady_clock::now();
+    if (is_new && !is_current_) {
+        next_polls_[name] = now + k_spread * clusters_.size();
+    } else if (is_relevant) {
+        next_polls_[name] = now;  // Also during a poll, which may have been too early.
+    }
+    report_leader_changes(*cluster);
+}
+
+/// Only the members know whether the cluster was removed. A DCS can lose the keys of thousands of
+/// clusters, so they are polled by the timer.
+void WatchedStore::on_keys_lost(const Name& name) {
+    const auto cluster = clusters_.find(name);
+    if (cluster == clusters_.end() || cluster->second->has_lost_keys()) {
+        return;
+    }
+    cluster->second->on_keys_lost(patroni::wall_now(), is_store_reset_);
+    next_polls_[name] = steady_clock::now();
+}
+
+void WatchedStore::remove_cluster(const Name& name) {
+    next_polls_.erase(name);
+    unresponsive_.erase(name);
+    clusters_.erase(name);
+    changed_(*this, nullptr, nullptr);
+}
+
+void WatchedStore::report_leader_changes(WatchedCluster& cluster) {
+    for (const LeaderChange& change : cluster.leadership().pop_finished_changes()) {
+        changed_(*this, &cluster, &change);
+    }
+}
+
+void WatchedStore::set_error(std::optional<Error> error) {
+    const bool had_error = error_.has_value();
+    error_ = std::move(error);
+    if (!error_) {
+        outage_timer_.stop();
+        publish_outage();
+    } else if (!had_error) {
+        const auto previous = std::exchange(outage_since_, patroni::wall_now());
+        outage_timer_.start(k_outage_delay, [this] { publish_outage(); });
+        // The DCS may have failed together with the hosts of primaries.
+        if (outage_since_ - previous >= k_problem_poll_interval) {
+            poll_all();
+        }
+    }
+}
+
+void WatchedStore::poll_all() {
+    for (auto& [name, time] : next_polls_) {
+        time = std::min(time, steady_clock::now());
+    }
+}
+
+void WatchedStore::publish_outage() {
+    outage_.reset();
+    if (error_) {
+        outage_ = "The DCS " + name_ + " cannot be read: " + to_line(*error_);
+        poll_all();  // Primaries may demote themselves now, which only the members report.
+    } else if (is_isolated_) {
+        outage_ =
+            "The members of many clusters of " + name_ +
+            " do not respond to this host, but still have their member keys: " +
+            (seeds_.kubernetes.through_api_server ? "the API server cannot reach the pods, or the "
+                                                    "permission for pods/proxy is missing"
+             : seeds_.kind == patroni::Seeds::Kind::kubernetes
+                 ? "run patctl serve inside Kubernetes, or use --through-api-server"
+                 : "check the network of this host");
+    }
+    changed_(*this, nullptr, nullptr);
+}
+
+/// True if no cluster responds, but one has a leader: outside of Kubernetes, pod addresses are
+/// usually unreachable.
+bool WatchedStore::are_pods_unreachable() const {
+    return seeds_.kind == patroni::Seeds::Kind::kubernetes &&
+           !seeds_.kubernetes.through_api_server && unresponsive_.size() == clusters_.size() &&
+           std::ranges::any_of(clusters_, [](const auto& cluster) {
+               return cluster.second->published().leader.has_value();
+           });
+}
+
+/// Returns true if the poll must be ignored, because this host cannot reach the members.
+bool WatchedStore::detect_isolation(const Poll& poll) {
+    // Members without keys are down, not unreachable.
+    const WatchedCluster& cluster = *clusters_.at(poll.name);
+    const bool is_unresponsive =
+        !poll.responses.empty() && !cluster.has_lost_keys() &&
+        !cluster.published().members.empty() &&
+        std::ranges::none_of(poll.responses, [](const auto& one) {
+            return one.answer || one.answer.error().kind == patroni::ErrorKind::tls;
+        });
+    is_unresponsive ? void(unresponsive_.insert(poll.name)) : void(unresponsive_.erase(poll.name));
+    const bool was_isolated = is_isolated_;
+    is_isolated_ = (unresponsive_.size() >= k_min_unresponsive &&
+                    unresponsive_.size() * 5 >= clusters_.size()) ||
+                   are_pods_unreachable();
+    if (is_isolated_ != was_isolated && !error_) {
+        outage_since_ = patroni::wall_now();
+        publish_outage();
+    }
+    return is_unresponsive && is_isolated_;
+}
+
+bool WatchedStore::is_complete() const {
+    return is_current_ && std::ranges::all_of(clusters_, [](const auto& cluster) {
+               return cluster.second->checked_at().has_value();
+           });
+}
+
+/// A watch can keep its connection for months, so a small read gets the current certificate.
+void WatchedStore::check_certificate() {
+    certificate_timer_.start(k_certificate_interval, [this] { check_certificate(); });
+    if (clusters_.empty()) {
+        return;
+    }
+    backend_->start_read(
+        clusters_.begin()->second->published().path, steady_clock::now() + k_certificate_timeout,
+        [weak = weak_from_this()](const patroni::Result<patroni::dcs::Snapshot>& read) {
+            const auto self = weak.lock();
+            if (self && read && read->certificate) {
+                const std::string expiry = expiry_warning(*read->certificate, patroni::wall_now());
+                self->certificate_warning_ =
+                    expiry.empty() ? ""
+                                   : "The certificate of the DCS " + self->name_ + " at " +
+                                         read->endpoint + " " + expiry + ". Renew it";
+            }
+        });
+}
+
+void WatchedStore::poll_due_clusters() {
+    const auto now = steady_clock::now();
+    std::vector<std::pair<steady_clock::time_point, Name>> due;
+    for (const auto& [name, time] : next_polls_) {
+        if (time <= now) {
+            due.emplace_back(time, name);
+        }
+    }
+    // The longest waiting first, so that unresponsive members do not delay others for long.
+    std::ranges::sort(due);
+    for (const auto& [time, name] : due) {
+        if (active_polls_ == k_max_polls) {
+            break;
+        }
+        next_polls_.erase(name);
+        if (const auto cluster = clusters_.find(name); cluster != clusters_.end()) {
+            poll(name, *cluster->second);
+        }
+    }
+    poll_timer_.start(k_poll_tick, [this] { poll_due_clusters(); });
+}
+
+void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
+    const auto poll = std::make_shared<Poll>();
+    poll->name = name;
+    poll->targets.source = source();
+    poll->targets.members = cluster.members();
+    const auto& members = poll->targets.members;
+    poll->responses.assign(members.size(), {Error{}, {}, {}});
+    poll->waiting = members.size();
+    ++active_polls_;
+    for (std::size_t i = 0; i < members.size(); ++i) {
+        patroni::observe_member(
+            loop_.http(), members[i].api, members[i].postgres,
+            {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + k_response_timeout}},
+            {.for_hang = !unchecked_.contains(members[i].api)},
+            [weak = weak_from_this(), poll, i](Observation response) {
+                if (const auto self = weak.lock()) {
+                    self->on_response(*poll, i, std::move(response));
+                    if (--poll->waiting == 0) {
+                        self->check_stalls(poll);
+                    }
+                }
+            });
+    }
+    if (members.empty()) {
+        loop_.runtime().post([weak = weak_from_this(), poll] {
+            if (const auto self = weak.lock()) {
+                self->finish_poll(*poll);
+            }
+        });
+    }
+}
+
+void WatchedStore::on_response(Poll& poll, std::size_t index, Observation response) {
+    unchecked_.note(poll.targets.members[index].api, response.answer);
+    if (poll.targets.members[index].api) {
+        counts_.response_times.add(std::chrono::duration<double>(response.round_trip).count());
+        ++counts_.responses[response.answer ? "ok"
+                                            : std::string(to_string(response.answer.error().kind))];
+    }
+    if (response.answer) {
+        response.answer->document = {};  // Saves memory: there can be thousands.
+    }
+    poll.responses[index] = std::move(response);
+}
+
+void WatchedStore::check_stalls(const std::shared_ptr<Poll>& poll) {
+    const auto behind = patroni::standbys_behind(poll->targets.members, poll->responses);
+    if (behind.empty()) {
+        return finish_poll(*poll);
+    }
+    patroni::check_for_stalls(
+        loop_.http(),
+        {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + 3 * k_response_timeout}},
+        poll->targets.members, poll->responses, behind,
+        [weak = weak_from_this(), poll](std::size_t /*requests*/) {
+            if (const auto self = weak.lock()) {
+                self->finish_poll(*poll);
+            }
+        });
+}
+
+void WatchedStore::finish_poll(Poll& poll) {
+    --active_polls_;
+    const auto found = clusters_.find(poll.name);
+    if (found == clusters_.end()) {
+        return;
+    }
+    WatchedCluster& cluster = *found->second;
+    const auto now = patroni::wall_now();
+    cluster.leadership().expire_change(cluster.status(), now);
+    const bool is_running =
+        !cluster.has_lost_keys() || cluster.is_running(poll.targets, poll.responses, now);
+    if (!is_isolated_ && cluster.is_removed(now)) {
+        return remove_cluster(poll.name);
+    }
+    if (!detect_isolation(poll) && is_running) {
+        const std::string before = visible_state(cluster);
+        cluster.on_poll(std::move(poll.targets), poll.responses, now, error_ && outage_);
+        if (visible_state(cluster) != before) {
+            changed_(*this, &cluster, nullptr);
+        }
+    }
+    report_leader_changes(cluster);
+    // An event of the DCS may have set an earlier time.
+    next_polls_.try_emplace(poll.name, steady_clock::now() + next_interval(cluster, is_running));
+}
+
+milliseconds WatchedStore::next_interval(const WatchedCluster& cluster, bool is_running) const {
+    const bool is_calm = cluster.problems().empty() && is_running && !error_;
+    milliseconds interval =
+        patroni::with_jitter(is_calm ? k_poll_interval : k_problem_poll_interval);
+    if (error_) {
+        const auto members = static_cast<int>(cluster.published().members.size());
+        interval = std::max(interval, patroni::with_jitter(k_outage_poll_interval * members));
+    }
+    const auto now = patroni::wall_now();
+    const auto change = cluster.leadership().next_leader_change(cluster.published(), now);
+    return change ? std::clamp(std::chrono::duration_cast<milliseconds>(*change - now),
+                               k_leader_change_poll_interval, interval)
+                  : interval;
+}
+
+}  // namespace console

@@ -1,0 +1,133 @@
+#pragma once
+
+#include "client/call_loop.hpp"
+#include "client/observe_member.hpp"
+#include "client/store_watcher.hpp"
+#include "console/watch/watched_cluster.hpp"
+#include "dcs/backend.hpp"
+#include "serve/metrics_page.hpp"
+#include "transport/loop_timer.hpp"
+
+#include <patroni/client.hpp>
+#include <patroni/runtime.hpp>
+#include <patroni/seeds.hpp>
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+namespace console {
+
+/// Watches all clusters of a DCS, and polls their members: every 30 seconds, every 5
+/// while there is a problem, and immediately after a relevant change in the DCS.
+///
+/// If the members of many clusters stop responding but keep their keys, this host is isolated, and
+/// the clusters keep their last state.
+class WatchedStore : public std::enable_shared_from_this<WatchedStore> {
+public:
+    using Name = std::pair<std::string, std::optional<int>>;
+    /// Called for visible changes of a cluster, or of the DCS itself (nullptr).
+    using Changed =
+        std::function<void(const WatchedStore&, const WatchedCluster*, const LeaderChange*)>;
+
+    /// Restores a new cluster from before a restart.
+    using Restore = std::function<void(const WatchedStore&, WatchedCluster&)>;
+
+    /// `runtime` must outlive it. Throws Failure (config unsupported).
+    WatchedStore(patroni::Runtime& runtime, std::string name, patroni::Seeds seeds,
+                 patroni::ClientOptions client_options, Changed changed, Restore restore);
+
+    void start();
+    void stop();
+    /// Unless the cluster was polled within the last two seconds.
+    void poll_soon(const WatchedCluster& cluster);
+    void forget(const WatchedCluster& cluster, const std::string& member);
+
+    const std::string& name() const noexcept { return name_; }
+    std::string options;        ///< Of patctl for this DCS.
+    std::string login_options;  ///< For the commands that change a cluster.
+    std::string source() const { return std::string(to_string(seeds_.kind)); }
+    const std::map<Name, std::unique_ptr<WatchedCluster>>& clusters() const { return clusters_; }
+    /// Connected, and read completely.
+    bool is_current() const noexcept { return is_current_ && !error_; }
+    bool is_complete() const;
+    /// Why the clusters cannot be checked. Set after ten seconds, because a watch moves to another
+    /// server on its own.
+    const std::optional<std::string>& outage() const noexcept { return outage_; }
+    /// True during an outage of the DCS itself.
+    bool is_down() const noexcept { return outage_ && !is_current(); }
+    patroni::WallTime outage_since() const noexcept { return outage_since_; }
+    /// The clusters in which no member responds.
+    const std::set<Name>& unresponsive() const noexcept { return unresponsive_; }
+    /// Empty unless the certificate of the DCS must be renewed.
+    const std::string& certificate_warning() const noexcept { return certificate_warning_; }
+
+    struct Counts {
+        std::uint64_t changes = 0;
+        std::uint64_t gaps = 0;
+        std::uint64_t revision = 0;
+        std::map<std::string, std::uint64_t> responses;  ///< By "ok" or the kind of the error.
+        patroni::serve::Histogram response_times;
+    };
+    const Counts& counts() const noexcept { return counts_; }
+
+private:
+    struct Poll;
+
+    void watch();
+    void on_event(const patroni::StoreEvent& event);
+    void on_cluster(const patroni::StoreEvent& event);
+    void on_current();
+    void on_keys_lost(const Name& name);
+    void remove_cluster(const Name& name);
+    void report_leader_changes(WatchedCluster& cluster);
+    void set_error(std::optional<patroni::Error> error);
+    void publish_outage();
+    void poll_all();
+    bool detect_isolation(const Poll& poll);
+    bool are_pods_unreachable() const;
+    void check_certificate();
+    void poll_due_clusters();
+    void poll(const Name& name, const WatchedCluster& cluster);
+    void on_response(Poll& poll, std::size_t index, patroni::topology::Observation response);
+    void check_stalls(const std::shared_ptr<Poll>& poll);
+    void finish_poll(Poll& poll);
+    std::chrono::milliseconds next_interval(const WatchedCluster& cluster, bool is_running) const;
+
+    std::string name_;
+    patroni::Seeds seeds_;
+    Changed changed_;
+    Restore restore_;
+    std::shared_ptr<const patroni::TlsSettings> member_tls_;
+    patroni::CallLoop loop_;
+    std::shared_ptr<patroni::dcs::Backend> backend_;
+    std::shared_ptr<patroni::StoreWatcher> watch_;
+    /// Expires when the watch is replaced, so that late callbacks are ignored.
+    std::shared_ptr<const char> watch_alive_;
+    patroni::transport::LoopTimer poll_timer_;
+    patroni::transport::LoopTimer retry_timer_;
+    patroni::transport::LoopTimer outage_timer_;
+    patroni::transport::LoopTimer certificate_timer_;
+    std::string certificate_warning_;
+    std::map<Name, std::unique_ptr<WatchedCluster>> clusters_;
+    /// Without the clusters that are being polled.
+    std::map<Name, std::chrono::steady_clock::time_point> next_polls_;
+    std::size_t active_polls_ = 0;
+    patroni::UncheckedMembers unchecked_;
+    std::set<Name> listed_;
+    bool is_listed_ = false;       ///< The current watch has listed all clusters.
+    bool is_store_reset_ = false;  ///< The DCS is being read after it has lost its data.
+    bool is_current_ = false;
+    std::optional<patroni::Error> error_;
+    std::optional<std::string> outage_;
+    std::set<Name> unresponsive_;
+    bool is_isolated_ = false;
+    patroni::WallTime outage_since_{};
+    Counts counts_;
+};
+
+}  // namespace console

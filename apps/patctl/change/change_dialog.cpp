@@ -1,0 +1,203 @@
+#include "patctl/change/change_dialog.hpp"
+
+#include "base/text.hpp"
+#include "patctl/change/pod_change.hpp"
+#include "patctl/exit_code.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/render/change.hpp"
+#include "patctl/render/words.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patctl {
+
+using patroni::Error;
+using patroni::ErrorKind;
+using patroni::Finding;
+using patroni::Outcome;
+using patroni::Reason;
+using patroni::Result;
+
+patroni::maintenance::Changer& ChangeDialog::changer() {
+    if (!changer_) {
+        changer_.emplace(access_.session(),
+                         patroni::maintenance::Changer::Options{
+                             .reports_cluster = access_.reporter().shows_progress(),
+                             .fallback = std::bind_front(&ChangeDialog::change_in_pod, this)});
+    }
+    return *changer_;
+}
+
+Result<void> ChangeDialog::confirm(const std::string& name, bool is_destructive) {
+    if (options_.yes) {
+        access_.catch_signals();
+        return {};
+    }
+    const auto answer = terminal_.ask(is_destructive ? "Type the cluster name (" +
+                                                           render::safe(name) + ") to continue: "
+                                                     : "Continue? [y/N] ");
+    if (!answer) {
+        return misuse("cannot ask for confirmation without a terminal: use --yes");
+    }
+    if (is_destructive ? *answer != name : *answer != "y" && *answer != "yes" && *answer != "Y") {
+        return Error{.kind = ErrorKind::cancelled, .message = "nothing was changed"};
+    }
+    changer().on_confirmed();
+    access_.catch_signals();
+    return {};
+}
+
+std::string ChangeDialog::text_of(const Finding& finding, const std::string& cluster) const {
+    if (!finding.command.empty()) {
+        return finding.message + ":  " + access_.command_line(finding.command, cluster);
+    }
+    const bool is_refusal = finding.severity == Finding::Severity::refusal;
+    if (is_refusal && finding.kind == Finding::Kind::server_files) {
+        return finding.message + ", or use --anyway";
+    }
+    if (is_refusal && finding.kind == Finding::Kind::dcs_quorum) {
+        return finding.message + ". --anyway skips this check";
+    }
+    if (is_refusal && finding.kind == Finding::Kind::no_candidate && options_.rolling) {
+        return finding.message + ". Without --rolling, " + render::safe(finding.member) +
+               " is restarted without a switchover";
+    }
+    if (finding.kind == Finding::Kind::not_checked &&
+        access_.source().seeds.kind == patroni::Seeds::Kind::kubernetes) {
+        return finding.message + ". For others, use -A or -n A,B";
+    }
+    return finding.message;
+}
+
+Result<void> ChangeDialog::print_findings(const std::vector<Finding>& findings,
+                                          const std::string& cluster) {
+    for (const Finding& finding : findings) {
+        if (finding.severity == Finding::Severity::refusal) {
+            return refused(text_of(finding, cluster));
+        }
+        if (finding.severity == Finding::Severity::note) {
+            access_.reporter().say("  " + finding.message + "\n");
+        } else {
+            access_.reporter().warn(cluster, text_of(finding, cluster));
+        }
+    }
+    return {};
+}
+
+patroni::codec::OperationReport ChangeDialog::conclude(std::string_view command,
+                                                       const std::string& cluster,
+                                                       const patroni::ChangeReport& change) {
+    for (const Finding& warning : change.warnings) {
+        if (warning.kind == Finding::Kind::server_files) {
+            access_.reporter().warn("", warning.message);
+        } else {
+            print_warning(terminal_, warning.message);
+        }
+    }
+    patroni::codec::OperationReport report{change, std::string(command),
+                                           std::exchange(terminal_.warnings, {}), ""};
+    if (change.problem && patroni::maintenance::is_unknown(change)) {
+        report.outcome->message = text_of(*change.problem, cluster);
+    } else if (change.problem) {
+        report.advice = text_of(*change.problem, cluster);
+    } else if (change.outcome) {
+        report.advice = advice_for(*change.outcome);
+    }
+    return report;
+}
+
+void ChangeDialog::print_step(const std::string& about, std::string_view command,
+                              const patroni::Progress& progress) {
+    if (progress.kind == patroni::Progress::Kind::skipped) {
+        access_.reporter().say(progress.message + "\n");
+    } else if (progress.kind == patroni::Progress::Kind::refused) {
+        fail(about, command, *progress.step->error);
+    } else {
+        const auto report = conclude(command, progress.cluster, *progress.step);
+        terminal_.out(render::step_line(about, report, access_.reporter().format()));
+        print_advice(terminal_, report.advice);
+    }
+}
+
+int ChangeDialog::fail(const std::string& about, std::string_view command, const Error& error) {
+    const Format format = access_.reporter().format();
+    if (is_document(format) && error.kind != ErrorKind::config) {
+        patroni::ChangeReport step;
+        step.error = error;
+        terminal_.out(render::step_line(about, conclude(command, "", step), format));
+    }
+    return report_failure(error, terminal_, access_.source().tls_advice());
+}
+
+/// Returns which option can prevent this outcome; empty: none.
+std::string ChangeDialog::advice_for(const Outcome& outcome) const {
+    if (outcome.reason == Reason::already_scheduled) {
+        return "patctl status shows the scheduled restart: wait for it, or cancel it with patctl "
+               "flush";
+    }
+    if (outcome.reason == Reason::candidate_behind) {
+        return "to find the cause, run patctl doctor with the same source. To accept the loss, use "
+               "patctl failover --anyway";
+    }
+    if (outcome.reason != Reason::not_authenticated) {
+        return "";
+    }
+    if (access_.source().seeds.kubernetes.through_api_server) {
+        return "members require a password, but the Kubernetes API server removes it. Run the "
+               "change inside the Kubernetes cluster, for example with kubectl exec POD -- "
+               "patronictl";
+    }
+    return options_.api_user
+               ? "the members refused the user " + patroni::in_quotes(*options_.api_user) +
+                     ": check its name and password"
+               : "members require credentials: use --api-user NAME --api-password-file FILE, or "
+                 "-c FILE with restapi.authentication";
+}
+
+/// If members require credentials, a pod of the cluster may have them. Returns true if patronictl
+/// ran there.
+bool ChangeDialog::change_in_pod(const patroni::OperationPlan& plan,
+                                 patroni::OperationResult& result) {
+    const patroni::Seeds& seeds = access_.source().seeds;
+    const auto command = needs_pod(plan, result, seeds)
+                             ? pod_command(plan, seeds, options_.kubeconfig)
+                             : std::nullopt;
+    if (!command) {
+        return false;
+    }
+    const auto& loop = access_.session().loop();
+    loop.report_state(
+        "members require credentials that their pods have: running patronictl in a pod with "
+        "kubectl exec");
+    auto outcome = run_in_pod(*command, loop.time_left());
+    if (!outcome) {
+        result.outcome.message += ". " + outcome.error().message;
+        return false;
+    }
+    result.outcome = *std::move(outcome);
+    if (result.outcome.kind == patroni::OutcomeKind::done && is_scheduled(plan.action)) {
+        result.outcome.kind = patroni::OutcomeKind::scheduled;
+    }
+    return true;
+}
+
+int exit_code(const patroni::ChangeReport& report) {
+    if (report.error) {
+        return exit_code(*report.error);
+    }
+    if (patroni::maintenance::is_unknown(report)) {
+        return exit_unknown;
+    }
+    return report.succeeded() ? exit_done : exit_failed;
+}
+
+int exit_code(const patroni::StepsReport& report) {
+    int code = report.succeeded() ? exit_done : exit_failed;
+    for (const patroni::ChangeReport& step : report.steps) {
+        code = std::max(code, exit_code(step));
+    }
+    return code;
+}
+
+}  // namespace patctl

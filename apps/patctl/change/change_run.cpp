@@ -1,0 +1,256 @@
+#include "patctl/change/change_run.hpp"
+
+#include "advice/cluster_state.hpp"
+#include "base/text.hpp"
+#include "change/plan_match.hpp"
+#include "patctl/change/change_dialog.hpp"
+#include "patctl/change/config_edit.hpp"
+#include "patctl/exit_code.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/render/change.hpp"
+#include "patctl/render/words.hpp"
+#include "postgres/server_settings.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <random>
+#include <utility>
+
+namespace patctl {
+namespace {
+
+using patroni::ClusterStatus;
+using patroni::Error;
+using patroni::OutcomeKind;
+using patroni::Result;
+
+class ChangeRun {
+public:
+    ChangeRun(std::string_view command, const Options& options, Terminal& terminal)
+        : command_(command), options_(options), terminal_(terminal), dialog_(options, terminal) {}
+
+    int run(patroni::Action action, const ActionMaker& make_action) {
+        if (auto done = plan_and_execute(std::move(action), make_action); !done) {
+            return fail(std::move(done).error());
+        }
+        changer().conclude(cluster_, report_);
+        print_result();
+        if (report_.outcome && !report_.plan.refusal && format_ == Format::pretty) {
+            print_next_steps();
+        }
+        const bool has_doubt =
+            std::ranges::count(report_.plan.findings, patroni::Finding::Severity::doubt,
+                               &patroni::Finding::severity) > 0;
+        return !report_.outcome && has_doubt ? exit_failed : patctl::exit_code(report_);
+    }
+
+private:
+    patroni::maintenance::Changer& changer() { return dialog_.changer(); }
+
+    Result<void> plan_and_execute(patroni::Action action, const ActionMaker& make_action) {
+        auto cluster = access_.open_cluster(std::holds_alternative<patroni::RemoveCluster>(action));
+        if (!cluster) {
+            return std::move(cluster).error();
+        }
+        cluster_ = *std::move(cluster);
+        auto planned = plan(std::move(action), make_action);
+        if (!planned) {
+            return std::move(planned).error();
+        }
+        report_.plan = *std::move(planned);
+        if (auto checked = changer().check(report_); !checked) {
+            return checked;
+        }
+        if (report_.plan.refusal && report_.plan.refusal->reason == patroni::Reason::check_failed) {
+            return refused(dialog_.text_of(*find_refusal(report_.plan.findings), cluster_));
+        }
+        print_plan();
+        if (report_.plan.refusal || options_.dry_run) {
+            return {};
+        }
+        const auto confirmed = dialog_.confirm(report_.plan.scope, is_destructive());
+        return confirmed ? changer().execute(report_) : confirmed;
+    }
+
+    Result<patroni::OperationPlan> plan(patroni::Action action, const ActionMaker& make_action) {
+        auto planned = changer().plan(cluster_, std::move(action));
+        if (planned && make_action &&
+            (planned->seen.config.if_object() != nullptr || options_.replace_file)) {
+            const auto begun = std::chrono::steady_clock::now();
+            auto made = make_action(planned->seen);
+            if (!made) {
+                return std::move(made).error();
+            }
+            access_.session().loop().extend_limit(std::chrono::steady_clock::now() - begun);
+            planned = changer().plan(cluster_, *std::move(made));
+        }
+        if (planned && options_.any && planned->requests.size() > 1) {
+            return plan_any_restart(*std::move(planned));
+        }
+        return planned;
+    }
+
+    /// Chooses a random member, or with --if-plan the one that was chosen for that plan.
+    Result<patroni::OperationPlan> plan_any_restart(patroni::OperationPlan all) {
+        std::ranges::shuffle(all.requests, std::random_device());
+        auto restart = std::get<patroni::RestartMembers>(all.action);
+        for (const auto& request : all.requests) {
+            restart.which.names = {request.member};
+            auto one = changer().plan(cluster_, restart);
+            if (!one || options_.approved_plans.empty() || &request == &all.requests.back() ||
+                !patroni::change::find_mismatch(*one, options_.approved_plans)) {
+                return one;
+            }
+        }
+        return all;
+    }
+
+    void print_plan() {
+        if (format_ == Format::pretty && !options_.quiet) {
+            terminal_.out(render::plan_text(report_.plan, is_store(access_.source().seeds.kind)));
+        } else if (!is_document(format_)) {
+            for (const auto& warning : report_.plan.warnings) {
+                print_warning(terminal_, warning);
+            }
+        }
+    }
+
+    void print_result() {
+        auto document = dialog_.conclude(command_, cluster_, report_);
+        document.advice += override_advice();
+        terminal_.out(render::change_result(document, format_));
+        print_advice(terminal_, document.advice);
+    }
+
+    /// Which option skips the refusal; empty: none.
+    std::string override_advice() const {
+        const auto reason =
+            report_.plan.refusal ? report_.plan.refusal->reason : patroni::Reason::none;
+        const bool may_be_intact = std::ranges::count(report_.plan.seen.problems, "config_unread",
+                                                      &patroni::Problem::kind) > 0;
+        if (reason == patroni::Reason::no_config && !options_.replace_file && !may_be_intact) {
+            return "to replace the configuration:  " +
+                   access_.command_line("edit-config", cluster_) + " --replace FILE";
+        }
+        return std::holds_alternative<patroni::RemoveCluster>(report_.plan.action) &&
+                       reason == patroni::Reason::conditions_not_met
+                   ? "to delete the keys anyway:  " + access_.command_line("remove", cluster_) +
+                         " --anyway"
+                   : "";
+    }
+
+    void print_next_steps() {
+        if (report_.outcome->kind == OutcomeKind::unknown) {
+            terminal_.out("Check the cluster before you repeat it:  patctl status" +
+                          access_.source().described + " " +
+                          patroni::shell_word(report_.plan.scope) + "\n");
+        }
+        if (report_.outcome->reason == patroni::Reason::busy &&
+            std::holds_alternative<patroni::ReinitializeMembers>(report_.plan.action)) {
+            terminal_.out("If that does not end, --anyway cancels it and rebuilds the replica\n");
+        }
+        if (const auto* config = std::get_if<patroni::ChangeConfig>(&report_.plan.action);
+            report_.is_verified && config != nullptr) {
+            print_config_state(*config);
+        }
+    }
+
+    void print_config_state(const patroni::ChangeConfig& config) {
+        const auto now = access_.session().status(cluster_);
+        if (!now) {
+            return;
+        }
+        terminal_.out(render::config_lines(*now));
+        print_overridden_settings(*now, parameters_in(config));
+        if (!report_.problem && std::ranges::count(now->members, std::optional(true),
+                                                   &patroni::MemberHealth::pending_restart) > 0) {
+            terminal_.out("Next:  " + (patroni::advice::are_all_running(*now)
+                                           ? access_.command_line("restart", cluster_) +
+                                                 " --pending --rolling\n"
+                                           : access_.command_line("doctor", cluster_) + "\n"));
+        }
+    }
+
+    /// The local configuration of a member takes precedence, and a member omits settings that it
+    /// does not have. Only its PostgreSQL has the real values.
+    void print_overridden_settings(const ClusterStatus& now, const patroni::Value& parameters) {
+        if (parameters.if_object()->empty()) {
+            return;
+        }
+        for (const auto& member : now.members) {
+            // Patroni before 3.3 does not report which settings are pending.
+            const auto& pending = member.pending_restart_reason;
+            if (member.error || (member.pending_restart == true && pending.is_null())) {
+                continue;
+            }
+            const auto settings =
+                patroni::postgres::server_settings(member.postgres, terminal_.environment);
+            if (!settings) {
+                return print_warning(terminal_, settings.error().message);  // Do not wait again.
+            }
+            for (const auto& [name, value] : *parameters.if_object()) {
+                const auto setting = settings->find(patroni::to_lower(name));
+                if (setting != settings->end() && setting->second.differs_from(value) &&
+                    pending.find(setting->first) == nullptr) {
+                    terminal_.out("  " + render::safe(member.name) + "  uses " +
+                                  render::safe(name) + " = " + render::safe(setting->second.text) +
+                                  (setting->second.file.empty()
+                                       ? ": "
+                                       : " (" + render::safe(setting->second.file) + "): ") +
+                                  "its local configuration overrides the value, or it has not read "
+                                  "or accepted it\n");
+                }
+            }
+        }
+    }
+
+    bool is_destructive() const {
+        const auto& action = report_.plan.action;
+        return std::holds_alternative<patroni::ReinitializeMembers>(action) ||
+               std::holds_alternative<patroni::RemoveCluster>(action) ||
+               std::holds_alternative<patroni::FailOver>(action);
+    }
+
+    int fail(const Error& error) {
+        if (is_document(format_) && error.kind != patroni::ErrorKind::config) {
+            report_.error = error;
+            print_result();
+        }
+        if (error.kind == patroni::ErrorKind::connect_refused ||
+            error.kind == patroni::ErrorKind::unreachable ||
+            error.kind == patroni::ErrorKind::timeout) {
+            access_.suggest_api_server();
+        }
+        return report_failure(error, terminal_, access_.source().tls_advice());
+    }
+
+    std::string_view command_;
+    const Options& options_;
+    Terminal& terminal_;
+    ChangeDialog dialog_;
+    ClusterAccess& access_ = dialog_.access();
+    Format format_ = access_.reporter().format();
+    std::string cluster_;
+    patroni::ChangeReport report_;
+};
+
+}  // namespace
+
+int run_change(std::string_view command, patroni::Action action, const Options& options,
+               Terminal& terminal, const ActionMaker& make_action) {
+    try {
+        return ChangeRun(command, options, terminal).run(std::move(action), make_action);
+    } catch (const patroni::Failure& failure) {
+        return report_failure(failure.error(), terminal);
+    }
+}
+
+patroni::WhichMembers selected_members(const Options& options) {
+    patroni::WhichMembers members{.names = options.members_named};
+    if (options.role && *options.role != "any") {
+        members.role = *options.role == "replica" ? patroni::Role::replica : patroni::Role::primary;
+    }
+    return members;
+}
+
+}  // namespace patctl

@@ -1,0 +1,266 @@
+#include "patctl/change/config_edit.hpp"
+
+#include "base/named_file.hpp"
+#include "base/text.hpp"
+#include "codec/postgres_settings.hpp"
+#include "codec/setting_value.hpp"
+#include "codec/yaml.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/reporter.hpp"
+#include "postgres/server_settings.hpp"
+
+#include <patroni/operations.hpp>
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <utility>
+
+namespace patctl {
+namespace {
+
+using patroni::ChangeConfig;
+using patroni::Result;
+using patroni::Value;
+
+struct Draft {
+    Value config;
+    std::map<std::string, std::string, std::less<>> places;  ///< "limits.yml:3", by setting.
+};
+
+Value patch_between(const Value& before, const Value& now) {
+    Value patch = Value::object();
+    for (const auto& [name, value] : *before.if_object()) {
+        if (now.find(name) == nullptr) {
+            patch.set(name, nullptr);
+        }
+    }
+    for (const auto& [name, value] : *now.if_object()) {
+        const Value* old = before.find(name);
+        if (old == nullptr || *old != value) {
+            const bool are_maps =
+                old != nullptr && old->if_object() != nullptr && value.if_object() != nullptr;
+            patch.set(name, are_maps ? patch_between(*old, value) : value);
+        }
+    }
+    return patch;
+}
+
+/// An empty text is an error: it would delete all settings.
+Result<Value> parse_settings(std::string_view text, const std::string& source, Draft& draft) {
+    auto read = patroni::codec::parse_yaml(text, source);
+    if (!read) {
+        return std::move(read).error();
+    }
+    if (read->value.if_object() == nullptr) {
+        return misuse(source + " is not a map of settings");
+    }
+    for (const auto& [path, line] : read->lines) {
+        draft.places[path] = source + ":" + std::to_string(line);
+    }
+    return std::move(read->value);
+}
+
+Result<Value> read_file(const std::string& name, Draft& draft) {
+    auto text = patroni::read_file_or_input(name);
+    return text ? parse_settings(*text, name == "-" ? "standard input" : name, draft)
+                : Result<Value>(std::move(text).error());
+}
+
+/// `pair` is KEY=VALUE with a value in YAML; null removes the setting.
+Result<void> set(const std::string& pair, Draft& draft) {
+    const std::size_t equals = pair.find('=');
+    const std::string name = pair.substr(0, equals);
+    auto read = patroni::codec::parse_yaml(std::string_view(pair).substr(equals + 1), name);
+    if (!read) {
+        return std::move(read).error();
+    }
+    const auto path = setting_path(name);
+    const Value* present = &draft.config;
+    for (const auto& part : path) {
+        present = present != nullptr ? present->find(part) : nullptr;
+    }
+    if (present == nullptr && read->value.is_null()) {
+        return {};
+    }
+    Value patch = std::move(read->value);
+    for (auto part = path.rbegin(); part != path.rend(); ++part) {
+        patch = Value(Value::Object{{*part, std::move(patch)}});
+    }
+    patroni::codec::patch_config(draft.config, patch);
+    return {};
+}
+
+/// Patroni would write a boolean as True, which is another program for `archive_command=true`.
+void write_texts(Value& patch) {
+    const Value* postgres = patch.find("postgresql");
+    const Value* parameters = postgres != nullptr ? postgres->find("parameters") : nullptr;
+    if (parameters == nullptr || parameters->if_object() == nullptr) {
+        return;
+    }
+    Value texts = Value::object();
+    for (const auto& [name, value] : *parameters->if_object()) {
+        const auto rules = patroni::codec::postgres_setting_rules(name);
+        const bool is_text =
+            !rules.empty() && rules.back().type == patroni::codec::SettingType::any;
+        if (is_text && value.if_bool() != nullptr) {
+            texts.set(name, *value.if_bool() ? "true" : "false");
+        }
+    }
+    patroni::codec::patch_config(
+        patch, Value::object({{"postgresql", Value::object({{"parameters", texts}})}}));
+}
+
+/// If the present configuration cannot be read, the draft replaces it.
+ChangeConfig change_of(const patroni::Cluster& seen, const Draft& draft, const Options& options) {
+    const bool is_known = seen.config.if_object() != nullptr;
+    Value patch = is_known ? patch_between(seen.config, draft.config) : draft.config;
+    write_texts(patch);
+    return {.patch = std::move(patch),
+            .anyway = options.anyway,
+            .places = draft.places,
+            .replaces = !is_known};
+}
+
+/// The server also has the parameters of its extensions, and the limits of its build.
+Result<void> check_with_server(const patroni::Cluster& seen, const ChangeConfig& change,
+                               Terminal& terminal) {
+    const auto* leader = seen.leader ? seen.find(*seen.leader) : nullptr;
+    const Value parameters = parameters_in(change);
+    if (change.anyway || leader == nullptr || parameters.if_object()->empty()) {
+        return {};
+    }
+    const auto settings =
+        patroni::postgres::server_settings(leader->postgres, terminal.environment);
+    if (!settings) {
+        print_warning(terminal, settings.error().message);
+        return {};
+    }
+    // Visible only to users that can see all parameters.
+    const bool sees_all = settings->contains("shared_preload_libraries");
+    // Patroni translates these for the version of the server.
+    constexpr std::array<std::string_view, 3> k_translated = {"wal_level", "wal_keep_segments",
+                                                              "wal_keep_size"};
+    std::vector<std::string> faults;
+    for (const auto& [name, value] : *parameters.if_object()) {
+        const std::string known_name = patroni::to_lower(name);
+        if (std::ranges::count(k_translated, known_name) > 0) {
+            continue;
+        }
+        const auto setting = settings->find(known_name);
+        // An extension's parameters have a dot, and exist only when it is loaded. The plan warns
+        // about parameters of other versions.
+        const bool is_unknown = setting == settings->end() && sees_all &&
+                                name.find('.') == std::string::npos &&
+                                patroni::codec::postgres_setting_rules(name).empty();
+        std::string fault = is_unknown ? "PostgreSQL on the leader has no such parameter"
+                            : setting == settings->end() ? std::string()
+                                                         : setting->second.fault_of(value);
+        if (!fault.empty()) {
+            faults.push_back("postgresql.parameters." + patroni::shown_word(name) + ": " + fault);
+        }
+    }
+    return faults.empty() ? Result<void>() : refused(patroni::joined(faults, "; "));
+}
+
+/// Opens the editor again if the text cannot be read or would be refused, so that no work is lost.
+Result<void> edit(const patroni::Cluster& seen, const Options& options, Terminal& terminal,
+                  Draft& draft) {
+    if (!terminal.edit || !terminal.out_is_terminal) {
+        return misuse("no setting to change: use edit-config SCOPE KEY=VALUE, or --apply FILE");
+    }
+    std::string text = patroni::codec::to_yaml(draft.config);
+    while (true) {
+        auto edited = terminal.edit(text, seen.scope);
+        if (!edited) {
+            return std::move(edited).error();
+        }
+        text = *std::move(edited);
+        auto settings = parse_settings(text, "the edited text", draft);
+        patroni::Error problem;
+        if (settings) {
+            draft.config = *std::move(settings);
+            const ChangeConfig change = change_of(seen, draft, options);
+            const auto plan = patroni::Operations::plan(seen, change);
+            const auto checked =
+                plan.refusal && plan.refusal->reason == patroni::Reason::bad_request
+                    ? Result<void>(refused(plan.refusal->message))
+                    : check_with_server(seen, change, terminal);
+            if (checked) {
+                return {};
+            }
+            problem = checked.error();
+        } else {
+            problem = std::move(settings).error();
+        }
+        terminal.err("patctl: " + to_line(problem) + "\n");
+        const auto answer = terminal.ask("Edit it again? [Y/n] ");
+        if (!answer || *answer == "n" || *answer == "no" || *answer == "N") {
+            return problem;
+        }
+    }
+}
+
+}  // namespace
+
+std::vector<std::string> setting_path(std::string_view name) {
+    std::vector<std::string> path;
+    while (true) {
+        const bool is_parameter =
+            path.size() == 2 && path[0] == "postgresql" && path[1] == "parameters";
+        const std::size_t end = is_parameter ? name.size() : std::min(name.find('.'), name.size());
+        path.emplace_back(name.substr(0, end));
+        if (end == name.size()) {
+            return path;
+        }
+        name.remove_prefix(end + 1);
+    }
+}
+
+Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const Options& options,
+                                 Terminal& terminal) {
+    Draft draft{.config = seen.config, .places = {}};
+    if (!options.replace_file && !options.apply_file && options.settings.empty()) {
+        auto edited = edit(seen, options, terminal, draft);
+        return edited ? Result<ChangeConfig>(change_of(seen, draft, options))
+                      : std::move(edited).error();
+    }
+    if (options.replace_file) {
+        auto settings = read_file(*options.replace_file, draft);
+        if (!settings) {
+            return std::move(settings).error();
+        }
+        draft.config = *std::move(settings);
+    }
+    if (options.apply_file) {
+        const auto settings = read_file(*options.apply_file, draft);
+        if (!settings) {
+            return settings.error();
+        }
+        patroni::codec::patch_config(draft.config, *settings);
+    }
+    for (const auto& pair : options.settings) {
+        if (auto done = set(pair, draft); !done) {
+            return std::move(done).error();
+        }
+    }
+    ChangeConfig change = change_of(seen, draft, options);
+    auto checked = check_with_server(seen, change, terminal);
+    return checked ? Result<ChangeConfig>(std::move(change)) : std::move(checked).error();
+}
+
+Value parameters_in(const ChangeConfig& change) {
+    const Value* postgres = change.patch.find("postgresql");
+    const Value* parameters = postgres != nullptr ? postgres->find("parameters") : nullptr;
+    Value set = Value::object();
+    if (parameters != nullptr && parameters->if_object() != nullptr) {
+        for (const auto& [name, value] : *parameters->if_object()) {
+            if (!value.is_null()) {
+                set.set(name, value);
+            }
+        }
+    }
+    return set;
+}
+
+}  // namespace patctl

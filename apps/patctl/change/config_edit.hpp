@@ -1,0 +1,28 @@
+#pragma once
+
+#include "patctl/options/options.hpp"
+#include "patctl/terminal.hpp"
+
+#include <patroni/operation_plan.hpp>
+#include <patroni/result.hpp>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patctl {
+
+/// Splits the name of a setting: "a.b" is b in the map a. The name of a PostgreSQL parameter is one
+/// part, because it may have dots (`pg_stat_statements.max`).
+std::vector<std::string> setting_path(std::string_view name);
+
+/// Returns the change of `edit-config`: from --replace, --apply and KEY=VALUE, in this order, or
+/// from an editor. An Error of kind `config` has the line that cannot be read. With credentials for
+/// PostgreSQL (server_settings.hpp), the leader's server checks the values.
+patroni::Result<patroni::ChangeConfig> edit_config(const patroni::Cluster& seen,
+                                                   const Options& options, Terminal& terminal);
+
+/// The PostgreSQL parameters that a change sets, by name.
+patroni::Value parameters_in(const patroni::ChangeConfig& change);
+
+}  // namespace patctl

@@ -1,0 +1,99 @@
+// Each command here makes an Action from its options. It accepts a loss of data, because the user
+// sees the warning before the confirmation.
+#include "patctl/change/change_run.hpp"
+#include "patctl/change/config_edit.hpp"
+#include "patctl/commands/commands.hpp"
+#include "patctl/failure.hpp"
+
+#include <utility>
+
+namespace patctl {
+
+int run_switchover(const Options& options, Terminal& terminal) {
+    if (options.announced && options.scheduled) {
+        return report_failure(misuse("use either --scheduled or --announce"), terminal);
+    }
+    return run_change(
+        "switchover",
+        patroni::SwitchLeader{
+            .leader = options.leader, .candidate = options.candidate, .at = options.scheduled},
+        options, terminal);
+}
+
+int run_failover(const Options& options, Terminal& terminal) {
+    return run_change("failover",
+                      patroni::FailOver{.candidate = options.candidate.value_or(""),
+                                        .accept_asynchronous = true,
+                                        .accept_data_loss = true,
+                                        .requires_catch_up = !options.anyway},
+                      options, terminal);
+}
+
+int run_reinit(const Options& options, Terminal& terminal) {
+    return run_change("reinit",
+                      patroni::ReinitializeMembers{
+                          .which = selected_members(options),
+                          .how = {.force = options.anyway, .from_leader = options.from_leader},
+                          .accept_data_loss = true},
+                      options, terminal);
+}
+
+int run_reload(const Options& options, Terminal& terminal) {
+    return run_change("reload", patroni::ReloadMembers{.which = selected_members(options)}, options,
+                      terminal);
+}
+
+int run_pause(const Options& options, Terminal& terminal) {
+    return run_change("pause", patroni::SetPause{.on = true}, options, terminal);
+}
+
+int run_resume(const Options& options, Terminal& terminal) {
+    return run_change("resume", patroni::SetPause{.on = false, .accept_data_loss = true}, options,
+                      terminal);
+}
+
+int run_edit_config(const Options& options, Terminal& terminal) {
+    if (!options.explained.empty()) {
+        return options.settings.empty() && !options.apply_file && !options.replace_file
+                   ? run_explain_settings(options, terminal)
+                   : report_failure(misuse("--explain changes nothing: use it without new values"),
+                                    terminal);
+    }
+    return run_change("edit-config", patroni::ChangeConfig{}, options, terminal,
+                      [&](const patroni::Cluster& seen) -> patroni::Result<patroni::Action> {
+                          auto change = edit_config(seen, options, terminal);
+                          if (!change) {
+                              return std::move(change).error();
+                          }
+                          return patroni::Action(*std::move(change));
+                      });
+}
+
+int run_flush(const Options& options, Terminal& terminal) {
+    if (options.words[0] == "switchover") {
+        if (!options.members_named.empty() || options.role) {
+            return report_failure(
+                misuse("flush switchover is for the whole cluster: omit the member and the role"),
+                terminal);
+        }
+        return run_change("flush", patroni::CancelScheduledSwitchover{}, options, terminal);
+    }
+    return run_change("flush", patroni::CancelRestarts{.which = selected_members(options)}, options,
+                      terminal);
+}
+
+int run_remove(const Options& options, Terminal& terminal) {
+    return run_change("remove", patroni::RemoveCluster{.anyway = options.anyway}, options,
+                      terminal);
+}
+
+int run_demote_cluster(const Options& options, Terminal& terminal) {
+    return run_change("demote-cluster", patroni::DemoteCluster{.source = options.standby_source},
+                      options, terminal);
+}
+
+int run_promote_cluster(const Options& options, Terminal& terminal) {
+    return run_change("promote-cluster", patroni::PromoteCluster{}, options, terminal);
+}
+
+}  // namespace patctl

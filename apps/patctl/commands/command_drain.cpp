@@ -1,0 +1,182 @@
+// `drain`: moves the leaders away from a host before its maintenance, and prints which members
+// remain while the host is down.
+#include "base/text.hpp"
+#include "maintenance/drain.hpp"
+#include "patctl/change/change_dialog.hpp"
+#include "patctl/commands/commands.hpp"
+#include "patctl/exit_code.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/render/words.hpp"
+#include "patctl/source/console_client.hpp"
+
+#include <algorithm>
+#include <set>
+#include <span>
+
+namespace patctl {
+namespace {
+
+using patroni::DrainedMember;
+using patroni::DrainReport;
+
+std::string count_text(std::ptrdiff_t count) {
+    return std::to_string(count) + (count == 1 ? " cluster" : " clusters");
+}
+
+std::ptrdiff_t count_of(const DrainReport& report, bool DrainedMember::* flag) {
+    return std::ranges::count(report.members, true, flag);
+}
+
+class DrainCommand {
+public:
+    DrainCommand(const Options& options, Terminal& terminal)
+        : options_(options),
+          terminal_(terminal),
+          dialog_(options, terminal,
+                  [this](const patroni::Progress& progress) {
+                      dialog_.print_step(progress.cluster, "drain", progress);
+                  }),
+          host_(options.words.at(0)) {}
+
+    int run() {
+        const auto named = access_.open_all();
+        if (!named) {
+            return dialog_.fail(host_, "drain", named.error());
+        }
+        patroni::maintenance::Drainer drainer(
+            dialog_.changer(), {host_, options_.scope.value_or(""), options_.group}, *named);
+        if (const auto planned = drainer.plan(); !planned) {
+            return dialog_.fail(host_, "drain", planned.error());
+        }
+        const DrainReport& report = drainer.report();
+        const int code = print_plan(report);
+        if (!drainer.has_work()) {
+            return code;
+        }
+        if (!options_.dry_run) {
+            if (const auto confirmed = dialog_.confirm("", false); !confirmed) {
+                return report_failure(confirmed.error(), terminal_);
+            }
+            suppress_alerts(report);
+        }
+        drainer.execute();
+        print_result(report);
+        return std::max(code, patctl::exit_code(report));
+    }
+
+private:
+    /// Returns the highest exit code of the refusals.
+    int print_plan(const DrainReport& report) {
+        if (!is_store(access_.source().seeds.kind)) {
+            reporter_.warn("", report.findings.front().message);  // The list is incomplete.
+        }
+        print_members(report);
+        if (const auto checked = dialog_.print_findings(report.findings, ""); !checked) {
+            return dialog_.fail(host_, "drain", checked.error());
+        }
+        int code = exit_done;
+        for (const DrainedMember& member : report.members) {
+            const auto checked = dialog_.print_findings(member.findings, member.cluster);
+            if (!checked || member.error) {
+                const auto& error = checked ? *member.error : checked.error();
+                code = std::max(code, dialog_.fail(member.cluster, "drain", error));
+            }
+        }
+        return code;
+    }
+
+    void print_members(const DrainReport& report) const {
+        std::set<std::string> clusters;
+        for (const DrainedMember& member : report.members) {
+            clusters.insert(member.cluster);
+        }
+        const auto leaders = count_of(report, &DrainedMember::is_leader);
+        std::string text =
+            leaders == 0 ? " has no leader" : " has the leader of " + count_text(leaders);
+        if (std::ssize(clusters) > leaders) {
+            text += ", and only replicas of " + count_text(std::ssize(clusters) - leaders);
+        }
+        reporter_.say(render::safe(host_) + text + "\n");
+    }
+
+    /// The host will be down on purpose.
+    void suppress_alerts(const DrainReport& report) {
+        constexpr std::chrono::hours k_maintenance{1};
+        if (!options_.server) {
+            return;
+        }
+        for (const DrainedMember& member : report.members) {
+            const auto until = silence(options_, terminal_, options_.peer_token_file.value_or(""),
+                                       member.cluster, member.member, k_maintenance);
+            if (!until) {
+                reporter_.warn(member.cluster, "alerts were not suppressed in the console: " +
+                                                   to_line(until.error()));
+            }
+        }
+    }
+
+    void print_result(const DrainReport& report) const {
+        for (const patroni::Finding& problem : report.problems) {
+            print_advice(terminal_, problem.message);
+        }
+        if (options_.dry_run) {
+            return reporter_.say("nothing was changed (--dry-run)\n");
+        }
+        const auto replaced = count_of(report, &DrainedMember::was_replaced);
+        const auto left = count_of(report, &DrainedMember::is_leader) - replaced;
+        std::string text = " no longer has a leader";
+        if (report.outcome == patroni::OutcomeKind::unknown) {
+            text = " may still have the leader of " + count_text(left) +
+                   ". Check it:  patctl status" + access_.source().described;
+        } else if (left > 0) {
+            text = " still has the leader of " + count_text(left);
+        }
+        reporter_.say(render::safe(host_) + text + "\n");
+        if (replaced > 0) {
+            print_way_back(report);
+        }
+    }
+
+    void print_way_back(const DrainReport& report) const {
+        if (!report.has_paused_cluster) {
+            reporter_.say(
+                "! While its members are running, Patroni may promote them after a failure. The "
+                "nofailover tag prevents that.\n");
+        }
+        reporter_.say(report.has_synchronous_cluster
+                          ? "To switch back, once the member is a synchronous standby:\n"
+                          : "To switch back:\n");
+        for (const DrainedMember& old : report.members) {
+            if (old.was_replaced) {
+                reporter_.say("  " + access_.command_line("switchover", old.cluster) +
+                              " --candidate " + patroni::shell_word(old.member) +
+                              (options_.announced ? " --announce" : "") + "\n");
+            }
+        }
+    }
+
+    const Options& options_;
+    Terminal& terminal_;
+    ChangeDialog dialog_;
+    ClusterAccess& access_ = dialog_.access();
+    Reporter& reporter_ = access_.reporter();
+    std::string host_;  ///< A host, a member or a Kubernetes node.
+};
+
+}  // namespace
+
+int run_drain(const Options& options, Terminal& terminal) {
+    if (options.announced && options.no_wait) {
+        return report_failure(
+            misuse("--no-wait cannot be used with --announce: the host has the leader until "
+                   "the announced switchover is done"),
+            terminal);
+    }
+    try {
+        return DrainCommand(options, terminal).run();
+    } catch (const patroni::Failure& failure) {
+        return report_failure(failure.error(), terminal);
+    }
+}
+
+}  // namespace patctl

@@ -1,0 +1,211 @@
+#include "base/host.hpp"
+#include "base/text.hpp"
+#include "config/known_members.hpp"
+#include "patctl/commands/commands.hpp"
+#include "patctl/exit_code.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/render/words.hpp"
+#include "patctl/source/cluster_access.hpp"
+
+#include <patroni/member.hpp>
+#include <patroni/monitor.hpp>
+
+#include <algorithm>
+#include <memory>
+#include <mutex>
+
+namespace patctl {
+namespace {
+
+using patroni::Result;
+using patroni::Selection;
+using patroni::Selector;
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+/// Long enough to notice that the DCS does not respond, and to query known members.
+constexpr milliseconds k_default_limit{2500};
+
+/// One WAL segment.
+constexpr std::uint64_t k_segment = 16'777'216;
+
+Selector selector_of(const Options& options, const std::string& scope) {
+    const std::string role =
+        options.role.value_or(options.members_named.empty() ? "leader" : "any");
+    return {.target = role == "replica"          ? Selector::Target::replica
+                      : role == "any"            ? Selector::Target::any
+                      : role == "standby-leader" ? Selector::Target::standby_leader
+                                                 : Selector::Target::primary,
+            .names = options.members_named,
+            .or_primary = false,
+            .scope = scope,
+            .group = options.group};
+}
+
+/// Why the source does not respond, so that known members are queried; empty: it responds. The
+/// thread of the Monitor writes it.
+struct SourceError {
+    std::mutex mutex;
+    std::string reason;
+};
+
+std::shared_ptr<SourceError> watch_source(patroni::Monitor& monitor) {
+    auto error = std::make_shared<SourceError>();
+    monitor.start_events([error](const patroni::TopologyEvent& event) {
+        using Kind = patroni::TopologyEvent::Kind;
+        if (event.kind == Kind::current || event.kind == Kind::store_lost ||
+            event.kind == Kind::store_back) {
+            const std::lock_guard lock(error->mutex);
+            error->reason = event.why;
+        }
+    });
+    return error;
+}
+
+/// Waits for a member, and prints at intervals why there is none yet.
+Result<Selection> wait_for(patroni::Monitor& monitor, const Selector& selector, milliseconds limit,
+                           const Reporter& reporter) {
+    const auto begun = steady_clock::now();
+    while (true) {
+        const auto asked = steady_clock::now();
+        const auto left = std::chrono::ceil<milliseconds>(begun + limit - asked);
+        try {
+            return monitor.select(selector, std::min(left, Reporter::k_progress_interval));
+        } catch (const patroni::Failure& failure) {
+            // An error before the end of the interval does not depend on time.
+            if (left <= Reporter::k_progress_interval ||
+                steady_clock::now() - asked < Reporter::k_progress_interval) {
+                return failure.error();
+            }
+            reporter.progress(begun, "waiting: " + failure.error().message);
+        }
+    }
+}
+
+/// Prefers a replica that is less than a segment behind. In a standby cluster the leader is the
+/// standby leader, and `selector` is changed to it.
+Result<Selection> select_member(patroni::Monitor& monitor, Selector& selector,
+                                const Options& options, const Reporter& reporter) {
+    const milliseconds limit =
+        options.patience.value_or(options.has_timeout ? options.timeout : k_default_limit);
+    auto selection = wait_for(monitor, selector, limit, reporter);
+    if (selection && selector.target == Selector::Target::replica &&
+        selection->member.lag.value_or(0) > k_segment) {
+        Selector fresh = selector;
+        fresh.max_lag_bytes = k_segment;
+        if (auto better = wait_for(monitor, fresh, milliseconds(500), reporter)) {
+            return better;
+        }
+    }
+    if (!selection && selection.error().kind == patroni::ErrorKind::unsupported &&
+        options.role.value_or("leader") == "leader") {
+        selector.target = Selector::Target::standby_leader;
+        return wait_for(monitor, selector, limit, reporter);
+    }
+    return selection;
+}
+
+int report_no_member(patroni::Error error, ClusterAccess& access, Terminal& terminal) {
+    // Without an endpoint, the error is about the state of the cluster.
+    const bool is_timeout = error.kind == patroni::ErrorKind::timeout;
+    if (is_timeout && error.endpoint.empty()) {
+        access.suggest_api_server();
+        return report_failure(refused(error.message), terminal);
+    }
+    if (is_timeout && error.delivery == patroni::Delivery::answered) {
+        error.kind = patroni::ErrorKind::not_found;
+    }
+    return report_failure(error, terminal, access.source().tls_advice());
+}
+
+/// A Monitor selects a member whose PostgreSQL accepts connections, even if its Patroni is hung.
+void warn_of_hung_patroni(const patroni::TopologyMember& member, const ResolvedSource& source,
+                          Terminal& terminal) {
+    if (!member.api || source.seeds.kubernetes.through_api_server) {
+        return;
+    }
+    constexpr milliseconds k_limit{500};
+    try {
+        patroni::Member(*member.api,
+                        {.tls = source.client.member_tls, .trace = source.client.trace})
+            .call(patroni::GetStatus{}, {.timeout = k_limit});
+    } catch (const patroni::Failure& failure) {
+        print_warning(terminal, "Patroni on " + render::safe(member.name) +
+                                    " does not respond, but its PostgreSQL accepts connections: " +
+                                    to_line(failure.error()));
+    }
+}
+
+/// libpq tries the hosts in their order until the role is right, so the URI is correct after a
+/// failover.
+std::string uri(const Selection& selection, const Selector& selector, bool is_pooler) {
+    std::vector<std::string> hosts;
+    std::vector<std::string> ips;  // Each can be empty.
+    for (const patroni::TopologyMember& member : selection.topology->members) {
+        // A former primary may still accept writes.
+        const auto& address = is_pooler ? member.pooler : member.postgres;
+        const bool is_other_primary = member.role == patroni::Role::primary && !member.holds_lock &&
+                                      member.name != selection.member.name;
+        if (address && member.role != patroni::Role::gone && !is_other_primary) {
+            const bool is_first = member.name == selection.member.name;
+            hosts.insert(is_first ? hosts.begin() : hosts.end(), address->text());
+            ips.insert(is_first ? ips.begin() : ips.end(), patroni::ip_of(member.api, *address));
+        }
+    }
+    return "postgresql://" + patroni::joined(hosts, ",") + "/?target_session_attrs=" +
+           (selector.target == Selector::Target::primary   ? "read-write"
+            : selector.target == Selector::Target::replica ? "prefer-standby"
+                                                           : "any") +
+           (std::ranges::all_of(ips, &std::string::empty)
+                ? ""
+                : "&hostaddr=" + patroni::joined(ips, ","));
+}
+
+}  // namespace
+
+int run_dsn(const Options& options, Terminal& terminal) {
+    if (options.format && is_document(*options.format)) {
+        return report_failure(misuse("this command prints one line: it has no JSON or YAML output"),
+                              terminal);
+    }
+    ClusterAccess access(options, terminal);
+    const auto name = access.open_cluster();
+    if (!name) {
+        return report_failure(name.error(), terminal);
+    }
+    const ResolvedSource& source = access.source();
+    patroni::Seeds seeds = source.seeds;
+    seeds.scope = name->substr(0, name->find('/'));
+    patroni::Monitor monitor(seeds, {.member_tls = source.client.member_tls,
+                                     .known = load_known_members(seeds, terminal.environment),
+                                     .trace = source.client.trace});
+    const auto source_error = watch_source(monitor);
+    Selector selector = selector_of(options, seeds.scope);
+    const auto selection = select_member(monitor, selector, options, access.reporter());
+    if (!selection) {
+        return report_no_member(selection.error(), access, terminal);
+    }
+    save_known_members(seeds, {&selection->topology, 1}, terminal.environment);
+    if (const std::lock_guard lock(source_error->mutex); !source_error->reason.empty()) {
+        access.warn_of_unresponsive_source(
+            source_error->reason + "; the members that it listed earlier were queried instead");
+    }
+    warn_of_hung_patroni(selection->member, source, terminal);
+    if (options.pooler && !selection->member.pooler) {
+        return report_failure(
+            refused(
+                patroni::in_quotes(selection->member.name) +
+                " has no known pooler. Set postgresql.proxy_address in its patroni.yml, and use "
+                "the DCS as the source"),
+            terminal);
+    }
+    const patroni::HostPort& address =
+        options.pooler ? *selection->member.pooler : selection->postgres;
+    const std::string ip = patroni::ip_of(selection->member.api, address);
+    terminal.out(options.uri ? uri(*selection, selector, options.pooler) + "\n"
+                             : "host=" + address.host + (ip.empty() ? "" : " hostaddr=" + ip) +
+                                   " port=" + std::to_string(address.port) + "\n");
+    return exit_done;
+}
+
+}  // namespace patctl

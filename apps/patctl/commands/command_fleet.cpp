@@ -1,0 +1,38 @@
+#include "patctl/commands/commands.hpp"
+#include "patctl/exit_code.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/render/command_output.hpp"
+#include "patctl/source/source.hpp"
+
+#include <patroni/store.hpp>
+
+namespace patctl {
+
+int run_fleet(const Options& options, Terminal& terminal) {
+    auto source = resolve_store(options, terminal, "--all reads");
+    if (!source) {
+        return report_read_failure(source.error(), options, terminal);
+    }
+    if (options.repeat && terminal.show_fleet && terminal.out_is_terminal) {
+        return terminal.show_fleet(options, terminal);
+    }
+    const auto format = options.format_for(terminal.out_is_terminal);
+    if (options.scope) {
+        return report_read_failure(misuse("use either SCOPE or --all"), options, terminal);
+    }
+    const std::string kind(to_string(source->seeds.kind));
+    try {
+        patroni::Store store(std::move(source->seeds), {.trace = source->client.trace});
+        const auto fleet = store.fleet(options.timeout);
+        terminal.out(render::fleet_text(fleet, kind, format));
+        if (fleet.clusters.empty()) {
+            return options.check ? int{check_unknown} : int{exit_nothing};
+        }
+        // The worst cluster is first.
+        return options.check ? check_code(fleet.clusters.front().verdict) : int{exit_done};
+    } catch (const patroni::Failure& failure) {
+        return report_read_failure(failure.error(), options, terminal, source->tls_advice());
+    }
+}
+
+}  // namespace patctl

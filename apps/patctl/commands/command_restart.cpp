@@ -1,0 +1,165 @@
+// `restart`: all members at once, or one after the other with --rolling.
+#include "base/text.hpp"
+#include "maintenance/rolling_restart.hpp"
+#include "patctl/change/change_dialog.hpp"
+#include "patctl/change/change_run.hpp"
+#include "patctl/commands/commands.hpp"
+#include "patctl/exit_code.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/render/words.hpp"
+
+namespace patctl {
+namespace {
+
+using patroni::RollingRestartReport;
+using patroni::shell_word;
+
+patroni::RestartMembers restart_action(const Options& options) {
+    return {.which = selected_members(options),
+            .how = {.schedule = options.scheduled,
+                    .postgres_version = options.postgres_version,
+                    .only_if_pending = options.pending,
+                    .timeout = options.restart_timeout}};
+}
+
+class RollingCommand {
+public:
+    RollingCommand(const Options& options, Terminal& terminal)
+        : options_(options),
+          terminal_(terminal),
+          dialog_(options, terminal, std::bind_front(&RollingCommand::print_step, this)) {}
+
+    int run() {
+        if (options_.scheduled) {
+            return fail(
+                misuse("--scheduled cannot be used with --rolling, which starts immediately"));
+        }
+        const auto cluster = access_.open_cluster();
+        if (!cluster) {
+            return fail(cluster.error());
+        }
+        const auto action = restart_action(options_);
+        patroni::maintenance::RollingRestarter restarter(
+            dialog_.changer(), {action.which, action.how, options_.resume, *cluster});
+        const RollingRestartReport& report = restarter.report();
+        const auto planned = restarter.plan();
+        if (!report.summary.empty()) {
+            access_.reporter().say(
+                (report.members.empty() ? "" : render::safe(report.cluster) + ": ") +
+                report.summary + "\n");
+        }
+        const auto checked = dialog_.print_findings(report.findings, report.cluster);
+        if (!planned || !checked) {
+            return fail(planned ? checked.error() : planned.error());
+        }
+        if (report.members.empty()) {
+            return exit_done;
+        }
+        if (!options_.dry_run) {
+            if (const auto confirmed = dialog_.confirm(report.cluster, false); !confirmed) {
+                return report_failure(confirmed.error(), terminal_);
+            }
+        }
+        restarter.execute();
+        print_result(report);
+        return patctl::exit_code(report);
+    }
+
+private:
+    int fail(const patroni::Error& error) { return dialog_.fail("", "restart", error); }
+
+    void print_step(const patroni::Progress& progress) {
+        const auto* switchover = std::get_if<patroni::SwitchLeader>(&progress.step->plan.action);
+        if (switchover == nullptr) {
+            return dialog_.print_step(progress.member, "restart", progress);
+        }
+        const bool is_named = switchover->candidate && !options_.dry_run;
+        dialog_.print_step(is_named ? "switchover to " + *switchover->candidate : progress.member,
+                           "switchover", progress);
+    }
+
+    void print_result(const RollingRestartReport& report) {
+        for (const patroni::Finding& problem : report.problems) {
+            print_advice(terminal_, dialog_.text_of(problem, report.cluster));
+        }
+        if (report.succeeded()) {
+            access_.reporter().say(options_.dry_run ? "nothing was changed (--dry-run)\n"
+                                                    : "all members are running again\n" +
+                                                          switch_back_text(report));
+        } else if (report.has_stopped) {
+            print_stop(report);
+        }
+    }
+
+    void print_stop(const RollingRestartReport& report) {
+        std::string text = "stopped";
+        for (const patroni::Finding& fact : report.state) {
+            text += "; " + dialog_.text_of(fact, report.cluster);
+        }
+        if (!report.remaining.empty()) {
+            text += "; the others were not restarted. To continue:  " + remaining_command(report);
+        }
+        print_advice(terminal_, text);
+    }
+
+    std::string switch_back_text(const RollingRestartReport& report) const {
+        if (report.candidate.empty()) {
+            return {};
+        }
+        return "Another member is the leader now. To switch back:  " +
+               access_.command_line("switchover", report.cluster) + " --candidate " +
+               shell_word(report.old_leader) + (options_.announced ? " --announce" : "") + "\n";
+    }
+
+    std::string remaining_command(const RollingRestartReport& report) const {
+        std::string command = access_.command_line("restart", report.cluster) + " --rolling" +
+                              (options_.announced ? " --announce" : "") +
+                              (options_.pending ? " --pending" : "");
+        if (options_.postgres_version) {
+            command += " --pg-version " + shell_word(*options_.postgres_version);
+        }
+        if (options_.restart_timeout) {
+            command += " --restart-timeout " + std::to_string(options_.restart_timeout->count());
+        }
+        for (const std::string& name : report.remaining) {
+            command += " --member " + shell_word(name);
+        }
+        return command;
+    }
+
+    const Options& options_;
+    Terminal& terminal_;
+    ChangeDialog dialog_;
+    ClusterAccess& access_ = dialog_.access();
+};
+
+}  // namespace
+
+int run_restart(const Options& options, Terminal& terminal) {
+    if (options.any && options.rolling) {
+        return report_failure(
+            misuse("--any restarts one member and --rolling all: use only one of them"), terminal);
+    }
+    if (options.resume && !options.rolling) {
+        return report_failure(misuse("--resume needs --rolling"), terminal);
+    }
+    if (options.announced && options.scheduled) {
+        return report_failure(misuse("use either --scheduled or --announce"), terminal);
+    }
+    if (options.announced && options.rolling && options.no_wait) {
+        return report_failure(
+            misuse("--no-wait cannot be used with --announce: each restart must end "
+                   "before the next one"),
+            terminal);
+    }
+    try {
+        if (options.rolling) {
+            return RollingCommand(options, terminal).run();
+        }
+        return run_change("restart", restart_action(options), options, terminal);
+    } catch (const patroni::Failure& failure) {
+        return report_failure(failure.error(), terminal);
+    }
+}
+
+}  // namespace patctl

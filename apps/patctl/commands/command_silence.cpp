@@ -1,0 +1,29 @@
+#include "patctl/commands/commands.hpp"
+#include "patctl/exit_code.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/options/option_values.hpp"
+#include "patctl/render/words.hpp"
+#include "patctl/source/console_client.hpp"
+
+namespace patctl {
+
+int run_silence(const Options& options, Terminal& terminal) {
+    const auto length = parse_timeout(options.words.at(0)).value();
+    auto members = options.members_named;
+    if (members.empty()) {
+        members.emplace_back();
+    }
+    for (const std::string& member : members) {
+        const auto until = silence(options, terminal, options.token_file.value_or(""),
+                                   *options.scope, member, length);
+        if (!until) {
+            return report_failure(until.error(), terminal);
+        }
+        terminal.out(render::safe(*options.scope) + (member.empty() ? "" : " ") +
+                     render::safe(member) + ": alerts are suppressed until " +
+                     render::safe(*until) + ", except for split brain\n");
+    }
+    return exit_done;
+}
+
+}  // namespace patctl

@@ -1,0 +1,303 @@
+#include "base/text.hpp"
+#include "base/wall_now.hpp"
+#include "config/known_members.hpp"
+#include "patctl/commands/commands.hpp"
+#include "patctl/exit_code.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/render/status_output.hpp"
+#include "patctl/render/words.hpp"
+#include "patctl/source/source.hpp"
+#include "patctl/source/status_client.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <functional>
+#include <string>
+#include <thread>
+#include <utility>
+#include <vector>
+
+namespace patctl {
+
+namespace problem_kind = patroni::problem_kind;
+
+namespace {
+
+using patroni::StatusReport;
+
+constexpr std::chrono::seconds k_repeat{2};
+
+/// A missing leader (2) is worse than an unknown state (3).
+int worst_code(const StatusReport& report) {
+    if (report.clusters.empty()) {
+        return check_unknown;
+    }
+    int worst = check_ok;
+    for (const auto& cluster : report.clusters) {
+        // Two members may accept writes.
+        const bool is_unfenced = cluster.verdict == patroni::Verdict::degraded &&
+                                 std::ranges::count(cluster.problems, problem_kind::unfenced_leader,
+                                                    &patroni::ClusterProblem::kind) > 0;
+        const int code = is_unfenced ? int{check_no_leader} : check_code(cluster.verdict);
+        if (code == check_no_leader) {
+            return code;
+        }
+        worst = std::max(worst, code);
+    }
+    return worst;
+}
+
+/// Depends on how many members responded, not on their health.
+int exit_code(const StatusReport& report) {
+    std::size_t answered = 0;
+    std::size_t silent = 0;
+    for (const auto& cluster : report.clusters) {
+        for (const auto& member : cluster.members) {
+            // It has no member key, so it was not queried.
+            if (member.role == patroni::Role::gone) {
+                continue;
+            }
+            ++(member.error ? silent : answered);
+        }
+    }
+    if (answered == 0) {
+        return exit_nothing;
+    }
+    // New clusters and members are missing.
+    if (report.is_remembered) {
+        return exit_partly;
+    }
+    // Members may be missing.
+    const bool entries_lost =
+        std::any_of(report.problems.begin(), report.problems.end(), [](const auto& problem) {
+            return problem.kind == "not_host_port" || problem.kind == "seed_failed";
+        });
+    return silent > 0 || entries_lost ? exit_partly : exit_done;
+}
+
+/// Prints the status. With -w on a terminal it overwrites the previous one without flickering.
+class Screen {
+public:
+    Screen(Terminal& terminal, bool is_repeated) : terminal_(terminal), is_repeated_(is_repeated) {
+        if (is_in_place()) {
+            terminal_.styled("\x1b[H\x1b[2J");
+        }
+    }
+
+    void show(const std::string& text, Format format) const {
+        const bool is_colored = format == Format::pretty && terminal_.color();
+        if (!is_in_place()) {
+            return is_colored ? terminal_.styled(render::with_colors(text)) : terminal_.out(text);
+        }
+        std::string screen = "\x1b[H";
+        for (const char c : is_colored ? render::with_colors(text) : patroni::escape_lines(text)) {
+            screen += c == '\n' ? "\x1b[K\n" : std::string(1, c);
+        }
+        terminal_.styled(screen + "\x1b[J");
+    }
+
+private:
+    bool is_in_place() const { return is_repeated_ && terminal_.out_is_terminal; }
+
+    Terminal& terminal_;
+    bool is_repeated_;
+};
+
+/// Shows which members have not responded yet, until the result is printed.
+class WaitingLine {
+public:
+    explicit WaitingLine(Terminal& terminal) : terminal_(terminal) {}
+
+    void show(const std::vector<std::string>& names) {
+        std::string line = "waiting for " + patroni::joined(names, " ", [](const auto& name) {
+                               return render::safe(name);
+                           });
+        if (!terminal_.has_controls()) {
+            return terminal_.err(line + "\n");
+        }
+        constexpr std::size_t k_width = 79;  // A second line would not be cleared.
+        if (line.size() > k_width) {
+            line = "waiting for " + std::to_string(names.size()) + " members";
+        }
+        terminal_.styled_err(line);
+        is_shown_ = true;
+    }
+    void clear() {
+        if (std::exchange(is_shown_, false)) {
+            terminal_.styled_err("\r\x1b[K");
+        }
+    }
+
+private:
+    Terminal& terminal_;
+    bool is_shown_ = false;
+};
+
+/// Prints what the table has no column for.
+void print_problems(const StatusReport& report, Terminal& terminal) {
+    const auto print = [&](const std::string& where, const std::string& message) {
+        terminal.err("patctl: " + render::safe(where) + ": " + render::safe(message) + "\n");
+    };
+    for (const auto& problem : report.problems) {
+        print(problem.where, problem.message);
+    }
+    for (const auto& cluster : report.clusters) {
+        for (const auto& problem : cluster.problems) {
+            if (problem.kind == problem_kind::nobody_answered ||
+                problem.kind == problem_kind::tls_failed) {
+                print(cluster.scope, problem.message);
+            }
+        }
+    }
+}
+
+void forget_members(const Options& options, ResolvedSource& source, Terminal& terminal) {
+    StatusReport report;
+    try {
+        report = patroni::Client(source.seeds, source.client).status(options.timeout);
+    } catch (const patroni::Failure&) {
+        report = {};  // Known members can be removed without a report.
+    }
+    for (const std::string& name : options.forgotten) {
+        if (!forget_member(name, options.scope, source.seeds, report, terminal.environment)) {
+            terminal.err("patctl: no missing member is named " + render::safe(name) + "\n");
+        }
+    }
+    source.client.known = load_known_members(source.seeds, terminal.environment);
+}
+
+/// `--check --quiet`: prints the output only if the exit code is not 0.
+int run_quiet_check(Options options, Terminal& terminal) {
+    if (!options.check || options.repeat) {
+        return report_read_failure(
+            misuse(options.check ? "--quiet does not work with --watch" : "--quiet needs --check"),
+            options, terminal);
+    }
+    options.quiet = false;
+    std::vector<std::function<void()>> held;
+    const auto hold = [&held](const auto& print) {
+        return [&held, print](std::string_view text) {
+            held.emplace_back([print, text = std::string(text)] { print(text); });
+        };
+    };
+    Terminal silent = terminal;
+    silent.out = hold(terminal.out);
+    silent.err = hold(terminal.err);
+    silent.styled = hold(terminal.styled);
+    silent.styled_err = hold(terminal.styled_err);
+    const int code = run_status(options, silent);
+    if (code != check_ok) {
+        for (const auto& print : held) {
+            print();
+        }
+    }
+    return code;
+}
+
+class StatusCommand {
+public:
+    StatusCommand(const Options& options, ResolvedSource source, Terminal& terminal)
+        : options_(options), terminal_(terminal), source_(std::move(source)) {
+        style_.format = options.format_for(terminal.out_is_terminal);
+        style_.details = options.verbosity > 0;
+        style_.source = source_.described;
+        style_.scope = options.scope;
+        if (source_.seeds.kind == patroni::Seeds::Kind::kubernetes && !options.through_api_server) {
+            style_.detour = " --through-api-server";
+        }
+        if (terminal.err_is_terminal && options.verbosity < 2) {  // -vv traces every request.
+            source_.client.on_waiting = [this](const auto& names) { waiting_.show(names); };
+        }
+    }
+
+    int run() {
+        try {
+            StatusClient client(source_.seeds, source_.client);
+            const Screen screen(terminal_, options_.repeat);
+            while (options_.repeat) {
+                show_or_fail(client, screen);
+                std::this_thread::sleep_for(
+                    std::max<std::chrono::milliseconds>(k_repeat, client.status_delay()));
+            }
+            return show(client, screen);
+        } catch (const patroni::Failure& failure) {
+            return fail(failure.error());
+        }
+    }
+
+private:
+    int show(StatusClient& client, const Screen& screen) {
+        StatusReport report = client.status(options_.timeout);
+        waiting_.clear();
+        save_known_members(source_.seeds, report, terminal_.environment);
+        select_cluster(report);
+        if (style_.format == Format::tsv) {
+            print_problems(report, terminal_);
+        }
+        screen.show(render::status_text(report, style_), style_.format);
+        return options_.check ? worst_code(report) : exit_code(report);
+    }
+
+    void show_or_fail(StatusClient& client, const Screen& screen) {
+        try {
+            show(client, screen);
+        } catch (const patroni::Failure& failure) {
+            waiting_.clear();
+            screen.show("patctl: " + to_line(failure.error()) + "\n", style_.format);
+        }
+    }
+
+    /// A source that is no DCS can list several clusters.
+    void select_cluster(StatusReport& report) const {
+        const std::string others = patroni::joined(
+            report.clusters, ", ", [](const auto& one) { return patroni::in_quotes(one.scope); });
+        std::erase_if(report.clusters, [&](const patroni::ClusterStatus& cluster) {
+            return !is_wanted(cluster.scope, options_);
+        });
+        if (report.clusters.empty() && options_.scope) {
+            report.problems.push_back({"not_found", std::string(patroni::trim(source_.described)),
+                                       "has no cluster " + patroni::in_quotes(*options_.scope) +
+                                           (others.empty() ? "" : "; it has " + others)});
+        }
+    }
+
+    /// The document has the error as a problem.
+    int fail(const patroni::Error& error) {
+        waiting_.clear();
+        if (is_document(style_.format)) {
+            StatusReport report;
+            report.source = to_string(source_.seeds.kind);
+            report.observed_at = patroni::wall_now();
+            report.problems.push_back(problem_of(error));
+            terminal_.out(render::status_text(report, style_));
+        }
+        return report_read_failure(error, options_, terminal_, source_.tls_advice());
+    }
+
+    const Options& options_;
+    Terminal& terminal_;
+    ResolvedSource source_;
+    render::StatusStyle style_;
+    WaitingLine waiting_{terminal_};
+};
+
+}  // namespace
+
+int run_status(const Options& options, Terminal& terminal) {
+    if (options.quiet) {
+        return run_quiet_check(options, terminal);
+    }
+    if (options.all) {
+        return run_fleet(options, terminal);
+    }
+    auto source = resolve_source(options, terminal);
+    if (!source) {
+        return report_read_failure(source.error(), options, terminal);
+    }
+    if (!options.forgotten.empty()) {
+        forget_members(options, *source, terminal);
+    }
+    return StatusCommand(options, *std::move(source), terminal).run();
+}
+
+}  // namespace patctl

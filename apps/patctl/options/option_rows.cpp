@@ -1,0 +1,454 @@
+#include "base/text.hpp"
+#include "patctl/options/option_values.hpp"
+#include "patctl/options/options.hpp"
+
+#include <algorithm>
+#include <array>
+#include <concepts>
+#include <utility>
+
+namespace patctl {
+namespace {
+
+constexpr ValueKind k_switch{};
+/// An empty value is usually an unset variable of the shell.
+constexpr ValueKind k_text{"TEXT", &empty_problem};
+constexpr ValueKind k_file{"FILE", &file_problem};
+constexpr ValueKind k_seconds{"SECONDS", &timeout_problem};
+constexpr ValueKind k_time{"TIME", &time_problem};
+constexpr ValueKind k_group{"GROUP", &group_problem};
+constexpr ValueKind k_port{"PORT", &port_problem};
+constexpr ValueKind k_setting{"KEY=VALUE", &setting_problem};
+constexpr ValueKind k_awaited{"WHAT", &awaited_problem};
+
+constexpr std::string_view k_question = "Query";
+constexpr std::string_view k_change = "Change";
+constexpr std::string_view k_listening = "Server";
+constexpr std::string_view k_manner = "Execution";
+constexpr std::string_view k_output = "Output";
+
+/// Commands that may need credentials for the members.
+constexpr std::string_view k_login =
+    "serve,api,switchover,failover,drain,restart,reinit,reload,pause,resume,edit-config,flush,"
+    "remove,"
+    "demote-cluster,promote-cluster";
+constexpr std::string_view k_changes = k_login.substr(10);
+
+using patroni::StandbySource;
+using Values = std::vector<std::string>;
+
+// The last value overrides earlier ones.
+void read(const Values& /*switch*/, bool& field) {
+    field = true;
+}
+void read(const Values& values, int& count) {
+    count = static_cast<int>(values.size());
+}
+void read(const Values& values, Values& field) {
+    field.insert(field.end(), values.begin(), values.end());
+}
+void read(const Values& values, std::string& field) {
+    field = values.back();
+}
+void read(const Values& values, std::optional<std::string>& field) {
+    field = values.back();
+}
+template <std::integral T>
+void read(const Values& values, std::optional<T>& field) {
+    field = patroni::parse_integer<T>(values.back());
+}
+void read(const Values& values, std::optional<std::chrono::milliseconds>& field) {
+    field = parse_timeout(values.back());
+}
+void read(const Values& values, std::optional<std::chrono::seconds>& field) {
+    field = std::chrono::ceil<std::chrono::seconds>(*parse_timeout(values.back()));
+}
+void read(const Values& values, std::optional<patroni::WallTime>& field) {
+    field = values.back() == "now" ? std::nullopt : parse_time(values.back());
+}
+void read(const Values& values, std::optional<Format>& field) {
+    const std::string& word = values.back();
+    field = word == "pretty" ? Format::pretty
+            : word == "tsv"  ? Format::tsv
+            : word == "json" ? Format::json
+                             : Format::yaml;
+}
+
+template <auto Field>
+void put(const Values& values, Options& options) {
+    read(values, options.*Field);
+}
+template <auto Field>
+void put_source(const Values& values, Options& options) {
+    read(values, options.standby_source.*Field);
+}
+template <auto Field>
+void put_parts(const Values& lists, Options& options) {
+    for (const std::string& list : lists) {
+        for (const std::string_view part : parts_of(list)) {
+            (options.*Field).emplace_back(part);
+        }
+    }
+}
+/// `-o wide` is that of kubectl: a table with more columns.
+void put_format(const Values& values, Options& options) {
+    const bool is_wide = values.back() == "wide";
+    put<&Options::format>(is_wide ? Values{"pretty"} : values, options);
+    options.verbosity = std::max(options.verbosity, is_wide ? 1 : 0);
+}
+void put_timeout(const Values& values, Options& options) {
+    options.timeout = *parse_timeout(values.back());
+    options.has_timeout = true;
+}
+void put_all_namespaces(const Values&, Options& options) {
+    options.name_space = "*";
+}
+/// Also accepts NAMESPACE/NAME, as kubectl does. A number after the slash is the group of a Citus
+/// cluster.
+void put_scope(const Values& values, Options& options) {
+    std::string scope = values.back();
+    const std::size_t slash = scope.find('/');
+    const std::string_view rest =
+        slash == std::string::npos ? "" : std::string_view(scope).substr(slash + 1);
+    if (!rest.empty() && !patroni::is_digit(rest.front())) {
+        const std::string name(rest.substr(0, rest.find('/')));
+        const std::string group(rest.substr(name.size()));
+        scope = name + "@" + scope.substr(0, slash) + group;
+    }
+    options.scope = std::move(scope);
+}
+void put_parameters(const Values& values, Options& options) {
+    for (const std::string& parameter : values) {
+        options.settings.push_back("postgresql.parameters." + parameter);
+    }
+}
+
+struct Row {
+    void (*put)(const Values& values, Options& options);
+    OptionSpec option;
+};
+
+/// A row is: its field of Options, then key, names, kind, help, choices, metavar, heading,
+/// commands.
+constexpr std::array k_rows = {
+    Row{&put<&Options::registrator>,
+        {"registrator", "--registrator", k_text,
+         "registrator in etcd (etcd://HOST:PORT/DIRECTORY) or Consul", "", "URL", k_source}},
+    Row{&put<&Options::etcd3>,
+        {"etcd3", "--etcd3", k_text, "etcd used by Patroni, v3 API: HOST:PORT[,HOST:PORT...]", "",
+         "HOSTS", k_source}},
+    Row{&put<&Options::etcd2>,
+        {"etcd", "--etcd", k_text, "the same, v2 API", "", "HOSTS", k_source}},
+    Row{&put<&Options::consul>,
+        {"consul", "--consul", k_text, "Consul used by Patroni: HOST:PORT[,HOST:PORT...]", "",
+         "HOSTS", k_source}},
+    Row{&put<&Options::zookeeper>,
+        {"zookeeper", "--zookeeper", k_text,
+         "ZooKeeper used by Patroni: HOST:PORT[,HOST:PORT...][/CHROOT]", "", "HOSTS", k_source}},
+    Row{&put<&Options::kubernetes>,
+        {"kubernetes", "--kubernetes", k_text, "Kubernetes namespace, or several: A,B; '*' for all",
+         "", "NAMESPACE", k_source}},
+    Row{&put<&Options::api>,
+        {"api", "--api", k_text,
+         "any member; it lists the others. Several: the first that responds", "", "URLS",
+         k_source}},
+    Row{&put<&Options::members>,
+        {"members", "--members", k_text,
+         "fixed list of REST API addresses: HOST:PORT[,HOST:PORT...]", "", "LIST", k_source}},
+    Row{&put<&Options::config_file>,
+        {"config-file", "--config-file,-c", k_text,
+         "patroni.yml, patronictl.yaml or a directory (default: see below)", "", "FILE", k_source}},
+    Row{&put<&Options::dcs_url>,
+        {"dcs-url", "--dcs-url,-d", k_text,
+         "DCS URL, as in patronictl: SCHEME://HOST[:PORT][/NAMESPACE]", "", "URL", k_source}},
+    Row{&put<&Options::name_space>,
+        {"namespace", "--namespace,-n", k_text,
+         "Patroni's DCS namespace (default: service), or Kubernetes: A[,B]", "", "NAME", k_access}},
+    Row{&put_all_namespaces,
+        {"all-namespaces", "--all-namespaces,-A", k_switch, "clusters in all Kubernetes namespaces",
+         "", "", k_access}},
+    Row{&put<&Options::context>,
+        {"context", "--context", k_text, "kubeconfig context (default: the current one)", "",
+         "NAME", k_access}},
+    Row{&put<&Options::kubeconfig>,
+        {"kubeconfig", "--kubeconfig", k_file,
+         "kubeconfig file (default: $KUBECONFIG, or ~/.kube/config)", "", "", k_access}},
+    Row{&put<&Options::through_api_server>,
+        {"through-api-server", "--through-api-server", k_switch,
+         "reach pods through the Kubernetes API server", "", "", k_access}},
+    Row{&put<&Options::ca_file>,
+        {"cacert", "--cacert", k_file, "CA file or directory for the DCS and the members", "", "",
+         k_access}},
+    Row{&put<&Options::certificate_file>,
+        {"cert", "--cert", k_file, "client certificate", "", "", k_access}},
+    Row{&put<&Options::key_file>, {"key", "--key", k_file, "its key", "", "", k_access}},
+    Row{&put<&Options::insecure>,
+        {"insecure", "--insecure", k_switch, "do not verify certificates", "", "", k_access}},
+    Row{&put<&Options::user>, {"user", "--user", k_text, "DCS user", "", "NAME", k_access}},
+    Row{&put<&Options::password_file>,
+        {"password-file", "--password-file", k_text,
+         "file with its password on the first line; - for standard input", "", "FILE", k_access}},
+    Row{&put<&Options::token_file>,
+        {"token-file", "--token-file", k_text,
+         "file with the token for Consul or patctl serve; - for standard input", "", "FILE",
+         k_access}},
+    Row{&put<&Options::api_user>,
+        {"api-user", "--api-user", k_text, "REST API user, for commands that change something", "",
+         "NAME", k_access, k_login}},
+    Row{&put<&Options::api_password_file>,
+        {"api-password-file", "--api-password-file", k_text,
+         "file with its password; - for standard input", "", "FILE", k_access, k_login}},
+    Row{&put_timeout,
+        {"timeout", "--timeout", k_seconds, "limit for the whole command (default: 2.5)", "", "",
+         k_access}},
+    Row{&put<&Options::members_named>,
+        {"member", "--member,-m", k_text, "only this member", "", "NAME", k_question,
+         "api,dsn,restart,reinit,reload,flush,silence"}},
+    Row{&put<&Options::role>,
+        {"role", "--role,-r", k_text, "only members with this role",
+         "leader,primary,standby-leader,replica,any", "", k_question, "dsn,restart,reload,flush"}},
+    Row{&put<&Options::data>,
+        {"data", "--data", k_text, "file with the request body; - for standard input", "", "FILE",
+         k_question, "api"}},
+    Row{&put<&Options::awaited>,
+        {"for", "--for", k_awaited, "primary (default), ok, config-applied, member=NAME:STATE", "",
+         "", k_question, "wait"}},
+    Row{&put<&Options::patience>,
+        {"wait", "--wait", k_seconds, "wait this long for a matching member (default: do not wait)",
+         "", "", k_question, "dsn"}},
+    Row{&put<&Options::uri>,
+        {"uri", "--uri", k_switch, "print a URI with all hosts; libpq picks the right one", "", "",
+         k_question, "dsn"}},
+    Row{&put<&Options::pooler>,
+        {"pooler", "--pooler", k_switch, "use the connection pooler (postgresql.proxy_address)", "",
+         "", k_question, "dsn"}},
+    Row{&put<&Options::explained>,
+        {"explain", "--explain", k_text, "show where a setting comes from; change nothing", "",
+         "NAME", k_question, "edit-config"}},
+    Row{&put<&Options::settings>,
+        {"set", "--set,-s", k_setting, "change one setting; --set can be omitted", "", "", k_change,
+         "edit-config"}},
+    Row{&put_parameters,
+        {"pg", "--pg,-p", k_setting, "change one PostgreSQL parameter", "", "NAME=VALUE", k_change,
+         "edit-config"}},
+    Row{&put<&Options::apply_file>,
+        {"apply", "--apply", k_text, "merge the settings in a file; - for standard input", "",
+         "FILE", k_change, "edit-config"}},
+    Row{&put<&Options::replace_file>,
+        {"replace", "--replace", k_text, "replace the whole configuration with a file", "", "FILE",
+         k_change, "edit-config"}},
+    Row{&put<&Options::anyway>,
+        {"anyway", "--anyway", k_switch,
+         "override checks: values, busy member, running cluster, lag, quorum", "", "", k_change,
+         "edit-config,reinit,remove,failover,restart,switchover,drain"}},
+    Row{&put<&Options::group>,
+        {"group", "--group", k_group, "group of a Citus cluster", "", "", k_change, k_changes}},
+    Row{&put<&Options::leader>,
+        {"leader", "--leader,--primary", k_text,
+         "expected current leader; do nothing if it is another one", "", "NAME", k_change,
+         "switchover"}},
+    Row{&put<&Options::candidate>,
+        {"candidate", "--candidate", k_text, "member to promote", "", "NAME", k_change,
+         "switchover,failover"}},
+    Row{&put<&Options::scheduled>,
+        {"scheduled", "--scheduled", k_time, "when: 2030-01-31T03:00+01:00 (default: now)", "", "",
+         k_change, "switchover,restart"}},
+    Row{&put<&Options::announced>,
+        {"announce", "--announce", k_seconds,
+         "announce it this long before, so routers hold clients (3)", "", "", k_change,
+         "switchover,drain,restart", "3"}},
+    Row{&put<&Options::pending>,
+        {"pending", "--pending", k_switch, "only members with a pending restart", "", "", k_change,
+         "restart"}},
+    Row{&put<&Options::postgres_version>,
+        {"pg-version", "--pg-version", k_text, "only members with an older PostgreSQL", "",
+         "VERSION", k_change, "restart"}},
+    Row{&put<&Options::restart_timeout>,
+        {"restart-timeout", "--restart-timeout", k_seconds, "how long PostgreSQL may take to start",
+         "", "", k_change, "restart"}},
+    Row{&put<&Options::any>,
+        {"any", "--any", k_switch, "restart only one of the matching members", "", "", k_change,
+         "restart"}},
+    Row{&put<&Options::rolling>,
+        {"rolling", "--rolling", k_switch,
+         "one at a time: replicas, then a switchover, then the old leader", "", "", k_change,
+         "restart"}},
+    Row{&put<&Options::resume>,
+        {"resume", "--resume", k_switch,
+         "with --rolling: skip members restarted within the last hour", "", "", k_change,
+         "restart"}},
+    Row{&put<&Options::from_leader>,
+        {"from-leader", "--from-leader", k_switch, "copy from the leader (Patroni >= 4.1)", "", "",
+         k_change, "reinit"}},
+    Row{&put_source<&StandbySource::host>,
+        {"host", "--host", k_text, "server to replicate from", "", "", k_change, "demote-cluster"}},
+    Row{&put_source<&StandbySource::port>,
+        {"port", "--port", k_port, "its port", "", "", k_change, "demote-cluster"}},
+    Row{&put_source<&StandbySource::restore_command>,
+        {"restore-command", "--restore-command", k_text, "command that fetches WAL from an archive",
+         "", "COMMAND", k_change, "demote-cluster"}},
+    Row{&put_source<&StandbySource::primary_slot_name>,
+        {"primary-slot-name", "--primary-slot-name", k_text, "replication slot on that server", "",
+         "NAME", k_change, "demote-cluster"}},
+    Row{&put<&Options::stores>,
+        {"store", "--store", k_text, "name and URL of a DCS; can be repeated: eu1=etcd3://10.0.0.1",
+         "", "NAME=URL", k_listening, "serve"}},
+    Row{&put<&Options::listen>,
+        {"listen", "--listen", k_text,
+         "listen on unix:PATH, or for serve on HOST:PORT (127.0.0.1:8010)", "", "ADDRESS",
+         k_listening, "serve,follow"}},
+    Row{&put<&Options::host_names>,
+        {"host-name", "--host-name", k_text, "host name that clients use, behind a reverse proxy",
+         "", "NAME", k_listening, "serve"}},
+    Row{&put<&Options::tls_certificate>,
+        {"tls-cert", "--tls-cert", k_text,
+         "use HTTPS with this certificate, which is reloaded when renewed", "", "FILE", k_listening,
+         "serve"}},
+    Row{&put<&Options::tls_key>,
+        {"tls-key", "--tls-key", k_text, "its key, unless it is in the same file", "", "FILE",
+         k_listening, "serve"}},
+    Row{&put<&Options::public_url>,
+        {"path", "--path", k_text,
+         "URL for links in alerts, such as https://db.example/patroni/, or a proxy's path", "",
+         "PATH", k_listening, "serve"}},
+    Row{&put<&Options::tokens_file>,
+        {"tokens", "--tokens", k_text, "access tokens: NAME and the token's SHA-256 on each line",
+         "", "FILE", k_listening, "serve"}},
+    Row{&put<&Options::history>,
+        {"history", "--history", k_text, "event history (default: $STATE_DIRECTORY/history.db)", "",
+         "FILE", k_listening, "serve"}},
+    Row{&put<&Options::peers>,
+        {"peer", "--peer", k_text, "also show the clusters of this other patctl serve", "", "URL",
+         k_listening, "serve"}},
+    Row{&put<&Options::peer_token_file>,
+        {"peer-token-file", "--peer-token-file", k_text,
+         "file with the token for another patctl serve on the first line", "", "FILE", k_listening,
+         "serve,drain"}},
+    Row{&put<&Options::member_metrics>,
+        {"member-metrics", "--member-metrics", k_switch,
+         "export Patroni's own metrics of all members at /metrics/members", "", "", k_listening,
+         "serve"}},
+    Row{&put_parts<&Options::allowed>,
+        {"allow", "--allow", k_text,
+         "commands that operators may run from the pages: switchover,restart", "", "COMMANDS",
+         k_listening, "serve"}},
+    Row{&put<&Options::proxy>,
+        {"trust-proxy", "--trust-proxy", k_text,
+         "proxy that authenticates users and passes their name", "", "ADDRESS", k_listening,
+         "serve"}},
+    Row{&put<&Options::user_header>,
+        {"user-header", "--user-header", k_text,
+         "header with the user name (default: X-Forwarded-User)", "", "NAME", k_listening,
+         "serve"}},
+    Row{&put_parts<&Options::operators>,
+        {"operators", "--operators", k_text, "users who may change clusters: anna,ben", "", "NAMES",
+         k_listening, "serve"}},
+    Row{&put<&Options::server>,
+        {"server", "--server", k_text, "URL of a running patctl serve: http://127.0.0.1:8010", "",
+         "URL", k_listening, "check fleet,silence,drain"}},
+    Row{&put<&Options::problem>,
+        {"problem", "--problem", k_text, "only problems of this kind: no_leader", "", "KIND",
+         k_question, "check fleet"}},
+    Row{&put<&Options::new_token>,
+        {"new-token", "--new-token", k_text,
+         "create a token for this user or program, and print its line", "", "NAME", k_listening,
+         "serve"}},
+    Row{&put<&Options::lock_grace>,
+        {"lock-grace", "--lock-grace", k_seconds,
+         "keep write connections this long if the lock is deleted (1)", "", "", k_manner,
+         "follow"}},
+    Row{&put<&Options::dry_run>,
+        {"dry-run", "--dry-run", k_switch, "only show what would be done", "", "", k_manner,
+         k_changes}},
+    Row{&put<&Options::approved_plans>,
+        {"if-plan", "--if-plan", k_text, "refuse unless the plan has this fingerprint", "",
+         "FINGERPRINT", k_manner, k_changes}},
+    Row{&put<&Options::yes>,
+        {"yes", "--yes,--force,-y", k_switch, "do not ask for confirmation", "", "", k_manner,
+         k_changes}},
+    Row{&put<&Options::no_wait>,
+        {"no-wait", "--no-wait", k_switch, "return without waiting for the result", "", "",
+         k_manner, k_changes}},
+    Row{&put_format,
+        {"format", "--format,--output,-f,-o", k_text,
+         "pretty (terminal), tsv (elsewhere), json, yaml", "pretty,tsv,json,yaml,wide", "FORMAT",
+         k_output}},
+    Row{&put<&Options::check>,
+        {"check", "--check", k_switch,
+         "exit code: 0 ok, 1 degraded, 2 no leader or split brain, 3 unknown", "", "", k_output,
+         "status"}},
+    Row{&put<&Options::forgotten>,
+        {"forget", "--forget", k_text, "stop reporting a member that was removed for good", "",
+         "NAME", k_output, "status"}},
+    Row{&put<&Options::all>,
+        {"all", "--all", k_switch, "all clusters in the namespace, read from the DCS", "", "",
+         k_output, "status,watch"}},
+    Row{&put<&Options::raw>,
+        {"raw", "--raw", k_switch, "print raw DCS keys", "", "", k_output, "watch"}},
+    Row{&put<&Options::all_changes>,
+        {"all-changes", "--all-changes", k_switch,
+         "also print changes of WAL position, time and tags only", "", "", k_output, "watch"}},
+    Row{&put<&Options::repeat>,
+        {"watch", "--watch,-w", k_switch, "refresh every few seconds", "", "", k_output, "status"}},
+    Row{&put<&Options::quiet>,
+        {"quiet", "--quiet,-q", k_switch,
+         "status --check: print nothing if healthy; edit-config: hide the diff", "", "", k_output,
+         "edit-config,status"}},
+    Row{&put<&Options::verbosity>,
+        {"verbose", "--verbose,-v", k_switch, "more columns; twice: trace every request on stderr",
+         "", "", k_output}},
+    Row{&put<&Options::help>, {"help", "--help,-h", k_switch, "show this help", "", "", k_output}},
+};
+
+constexpr std::pair<std::string_view, void (*)(const Values&, Options&)> k_arguments[] = {
+    {"url", &put<&Options::url>}, {"scope", &put_scope}, {"word", &put<&Options::words>}};
+
+constexpr auto k_options = [] {
+    std::array<OptionSpec, k_rows.size()> options{};
+    std::ranges::transform(k_rows, options.begin(), &Row::option);
+    return options;
+}();
+
+}  // namespace
+
+std::span<const OptionSpec> option_rows() {
+    return k_options;
+}
+
+Options options_of(const Parsed& parsed) {
+    Options options;
+    for (const auto& [key, put] : k_arguments) {
+        if (parsed.flag(key)) {
+            put(parsed.texts(key), options);
+        }
+    }
+    for (const auto& [put, option] : k_rows) {
+        const Values& values = parsed.texts(option.key);
+        if (values.empty()) {
+            continue;
+        }
+        put(values, options);
+        if ((option.heading == k_source || option.heading == k_access) && option.key != "timeout") {
+            for (const std::string& value : values) {
+                options.source_words.push_back("--" + std::string(option.key) +
+                                               (option.takes_value() ? "=" + value : ""));
+            }
+        }
+    }
+    return options;
+}
+
+bool has_option(std::string_view command, const OptionSpec& option) {
+    const auto owners = parts_of(option.commands);
+    if (command == "check fleet" && owners.empty()) {  // It queries `patctl serve`, not a cluster.
+        constexpr std::string_view k_useful = "cacert,insecure,token-file,timeout,verbose,help";
+        return std::ranges::count(parts_of(k_useful), option.key) > 0;
+    }
+    return owners.empty() || std::ranges::find(owners, command) != owners.end();
+}
+
+bool is_about_source(const OptionSpec& option) {
+    return option.commands.empty() && (option.heading == k_source || option.heading == k_access);
+}
+
+}  // namespace patctl

@@ -1,0 +1,232 @@
+#include "patctl/options/options.hpp"
+
+#include "base/closest.hpp"
+#include "base/text.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/options/option_values.hpp"
+
+#include <patroni/url.hpp>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace patctl {
+namespace {
+
+using patroni::Error;
+using patroni::Result;
+
+/// SOURCE, SCOPE and members; `assign_arguments` tells them apart.
+constexpr ArgumentSpec k_places{.key = "place", .metavar = "SCOPE", .many = true};
+constexpr std::array k_default_arguments{k_places};
+constexpr std::array k_api_arguments{ArgumentSpec{"word", "METHOD", true},
+                                     ArgumentSpec{"word", "PATH", true}, k_places};
+constexpr std::array k_health_arguments{ArgumentSpec{"word", "MEMBER", true},
+                                        ArgumentSpec{"word", "PATH", true}, k_places};
+/// The same order as in patronictl.
+constexpr std::array k_flush_arguments{k_places, ArgumentSpec{.key = "word",
+                                                              .metavar = "restart or switchover",
+                                                              .required = true,
+                                                              .choices = "restart,switchover"}};
+
+std::span<const ArgumentSpec> arguments_of(std::string_view command) {
+    return command == "api"      ? std::span<const ArgumentSpec>(k_api_arguments)
+           : command == "health" ? std::span<const ArgumentSpec>(k_health_arguments)
+           : command == "flush"  ? std::span<const ArgumentSpec>(k_flush_arguments)
+                                 : std::span<const ArgumentSpec>(k_default_arguments);
+}
+
+std::string joined(const std::vector<std::string_view>& words, std::string_view last_separator) {
+    std::string text;
+    for (std::size_t i = 0; i < words.size(); ++i) {
+        text += i == 0 ? "" : i + 1 == words.size() ? last_separator : ", ";
+        text += words[i];
+    }
+    return text;
+}
+
+std::string required_arguments(std::string_view command) {
+    std::vector<std::string_view> words;
+    for (const auto& argument : arguments_of(command)) {
+        if (argument.required) {
+            words.push_back(argument.metavar);
+        }
+    }
+    return joined(words, " and ");
+}
+
+std::string unknown_option(const std::string& name) {
+    std::string message = "no such option: " + name;
+    if (name.starts_with("--")) {
+        std::vector<std::string_view> keys;
+        for (const auto& option : option_rows()) {
+            keys.push_back(option.key);
+        }
+        const auto close = patroni::closest(std::string_view(name).substr(2), keys);
+        message += close.empty() ? "" : "; did you mean --" + std::string(close) + "?";
+    }
+    return message;
+}
+
+std::string message_for(const Mistake& mistake, std::string_view command) {
+    const std::string option =
+        mistake.option != nullptr ? "--" + std::string(mistake.option->key) : std::string();
+    switch (mistake.kind) {
+        case Mistake::Kind::no_such_option:
+            return unknown_option(mistake.name);
+        case Mistake::Kind::takes_no_value:
+            return option + " takes no value";
+        case Mistake::Kind::needs_value:
+            return option + " needs a value: " + option + " " + value_word(*mistake.option);
+        case Mistake::Kind::no_choice:
+            if (mistake.option == nullptr) {
+                return "expected " + joined(parts_of(mistake.argument->choices), " or ") +
+                       ", not \"" + mistake.value + "\"";
+            }
+            return option + ": unknown " + std::string(mistake.option->key) + " \"" +
+                   mistake.value + "\"; expected " +
+                   joined(parts_of(mistake.option->choices), " or ");
+        case Mistake::Kind::bad_value:
+            return option + ": " + mistake.problem;
+        case Mistake::Kind::missing:
+            return std::string(command) + " needs " + required_arguments(command);
+        case Mistake::Kind::too_much:
+            break;
+    }
+    return "unexpected argument \"" + mistake.words.front() + "\"";
+}
+
+/// Refuses options of other commands, and names these commands.
+Result<void> check_command(const Parsed& parsed, std::string_view command) {
+    for (const auto& option : option_rows()) {
+        if (parsed.flag(option.key) && !has_option(command, option)) {
+            const auto owners = parts_of(option.commands);
+            if (owners.empty()) {
+                return misuse(std::string(command) + " has no option --" + std::string(option.key));
+            }
+            return misuse("--" + std::string(option.key) + " belongs to the " +
+                          (owners.size() == 1 ? std::string(owners.front()) + " command"
+                                              : "commands " + joined(owners, " and ")));
+        }
+    }
+    return {};
+}
+
+/// True for HOST:PORT. No cluster has such a name.
+bool is_address(const std::string& argument) {
+    return argument.find(':') != std::string::npos && patroni::parse_host_port(argument, 0);
+}
+
+/// Returns the keys of the arguments that are no URL and no setting. "member" can be repeated.
+std::vector<std::string_view> argument_keys(std::string_view command) {
+    if (command == "drain") {
+        return {"word", "scope"};
+    }
+    if (command == "silence") {
+        return {"scope", "word", "member"};
+    }
+    const bool has_members =
+        command != "api" && has_option(command, *find_option(option_rows(), "--member"));
+    return has_members ? std::vector<std::string_view>{"scope", "member"}
+                       : std::vector<std::string_view>{"scope"};
+}
+
+Error too_many(std::string_view command, const std::string& argument, const Parsed& parsed) {
+    return misuse(command == "drain"
+                      ? "drain needs one HOST or MEMBER, optionally followed by a SCOPE"
+                      : "unexpected argument \"" + argument + "\": SCOPE is already \"" +
+                            *parsed.text("scope") + "\"");
+}
+
+/// An argument with "://" is the SOURCE wherever it is.
+Result<void> assign_arguments(std::string_view command, Parsed& parsed) {
+    const auto keys = argument_keys(command);
+    std::size_t next = 0;
+    const std::vector<std::string> arguments = parsed.texts("place");
+    for (const std::string& argument : arguments) {
+        if (argument.empty()) {
+            return misuse("SCOPE is empty: expected the name of a cluster");
+        }
+        const std::size_t url = argument.find("://");
+        if (command == "edit-config" && setting_problem(argument).empty() &&
+            argument.find('=') < url) {
+            parsed.add("set", argument);
+        } else if (url != std::string::npos ||
+                   (next == 0 && !parsed.flag("url") && is_address(argument))) {
+            if (parsed.flag("url")) {
+                return misuse("two sources are given as URLs; give one");
+            }
+            parsed.add("url", (url == std::string::npos ? "http://" : "") + argument);
+        } else if (const auto slash = argument.find(":/"); slash != std::string::npos) {
+            return misuse("did you mean " + std::string(argument).insert(slash + 1, "/") + "?");
+        } else if (next == keys.size()) {
+            return too_many(command, argument, parsed);
+        } else {
+            parsed.add(keys[next], argument);
+            next += keys[next] == "member" ? 0 : 1;
+        }
+    }
+    return {};
+}
+
+Result<void> check_arguments(std::string_view command, const Parsed& parsed) {
+    if (command == "drain" && !parsed.flag("word")) {
+        return misuse("drain needs one HOST or MEMBER, optionally followed by a SCOPE");
+    }
+    if (command == "silence") {
+        if (!parsed.flag("word")) {
+            return misuse("silence needs a SCOPE and a time, such as 30min or 2h");
+        }
+        if (auto problem = silence_problem(*parsed.text("word")); !problem.empty()) {
+            return misuse(std::move(problem));
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+std::size_t command_index(const std::vector<std::string>& arguments) {
+    std::size_t i = 0;
+    while (i < arguments.size() && arguments[i].size() > 1 && arguments[i][0] == '-') {
+        const OptionSpec* option = find_option(option_rows(), arguments[i]);
+        i += option != nullptr && option->takes_value() ? 2 : 1;
+    }
+    return std::min(i, arguments.size());
+}
+
+bool is_wanted(const std::string& scope, const Options& options) {
+    return !options.scope || scope.empty() || scope == *options.scope ||
+           scope.starts_with(*options.scope + "/");
+}
+
+Result<Options> parse_options(std::string_view command, std::span<const std::string> arguments) {
+    const OptionSpec& help = option_rows().back();
+    std::vector<std::string> words(arguments.begin(), arguments.end());
+    if (command == "pause" || command == "resume") {
+        std::erase(words, "--wait");  // Earlier versions had it.
+    }
+    auto read = read_command_line(option_rows(), arguments_of(command), help, words);
+    if (const auto* mistake = std::get_if<Mistake>(&read)) {
+        return misuse(message_for(*mistake, command));
+    }
+    if (std::holds_alternative<HelpWanted>(read)) {
+        Options options;
+        options.help = true;
+        return options;
+    }
+    auto& parsed = std::get<Parsed>(read);
+    if (auto fits = check_command(parsed, command); !fits) {
+        return std::move(fits).error();
+    }
+    if (auto assigned = assign_arguments(command, parsed); !assigned) {
+        return std::move(assigned).error();
+    }
+    if (auto checked = check_arguments(command, parsed); !checked) {
+        return std::move(checked).error();
+    }
+    return options_of(parsed);
+}
+
+}  // namespace patctl

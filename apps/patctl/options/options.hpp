@@ -1,0 +1,179 @@
+#pragma once
+
+#include "patctl/options/grammar.hpp"
+
+#include <patroni/operation_plan.hpp>
+#include <patroni/result.hpp>
+#include <patroni/timestamp.hpp>
+
+#include <chrono>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patctl {
+
+/// How a command prints its result; tsv, JSON and YAML are for programs (docs/cli.md).
+enum class Format { pretty, tsv, json, yaml };
+
+/// True if the output must be a document even after a failure.
+constexpr bool is_document(Format format) {
+    return format == Format::json || format == Format::yaml;
+}
+
+/// The source: at most one of these is given, or `config_file` with `dcs_url`.
+struct SourceOptions {
+    std::optional<std::string> url;
+    std::optional<std::string> registrator;
+    std::optional<std::string> etcd3;
+    std::optional<std::string> zookeeper;
+    std::optional<std::string> etcd2;
+    std::optional<std::string> consul;
+    std::optional<std::string> kubernetes;  ///< The namespace.
+    std::optional<std::string> api;
+    std::optional<std::string> members;
+    std::optional<std::string> config_file;
+    std::optional<std::string> dcs_url;  ///< Replaces the DCS of the configuration.
+
+    bool operator==(const SourceOptions&) const = default;
+};
+
+/// Which clusters of the source, and how to connect to them. Empty file names were not given.
+struct ConnectionOptions {
+    std::optional<std::string> scope;
+    std::optional<int> group;
+    std::optional<std::string> name_space;
+    std::optional<std::string> context;  ///< Of the kubeconfig.
+    std::optional<std::string> kubeconfig;
+    bool through_api_server = false;  ///< Of Kubernetes.
+    std::string ca_file;
+    std::string certificate_file;
+    std::string key_file;
+    bool insecure = false;
+    std::optional<std::string> user;
+    std::optional<std::string> password_file;
+    std::optional<std::string> token_file;
+    std::optional<std::string> api_user;
+    std::optional<std::string> api_password_file;
+    std::chrono::milliseconds timeout{2500};
+    bool has_timeout = false;
+    /// The options for the source and the connection as words for another process, without the URL.
+    std::vector<std::string> source_words;
+};
+
+/// What a command reads.
+struct QueryOptions {
+    /// The required arguments: METHOD and PATH of `api`, MEMBER and PATH of `health`, HOST of
+    /// `drain`, TIME of `silence`, and what `flush` cancels.
+    std::vector<std::string> words;
+    std::vector<std::string> members_named;
+    std::optional<std::string> role;
+    std::string awaited = "primary";                    ///< Of `wait`: also "member=pg2:streaming".
+    std::optional<std::chrono::milliseconds> patience;  ///< Of `dsn --wait`.
+    bool uri = false;
+    bool pooler = false;
+    std::optional<std::string> data;     ///< File of the body; "-": standard input.
+    std::vector<std::string> explained;  ///< Settings of `edit-config --explain`.
+    std::optional<std::chrono::milliseconds> lock_grace;  ///< Of `follow`.
+};
+
+struct ChangeOptions {
+    std::optional<std::string> leader;
+    std::optional<std::string> candidate;
+    std::optional<std::chrono::seconds> announced;  ///< Time between announcement and change.
+    std::optional<patroni::WallTime> scheduled;
+    std::optional<std::string> postgres_version;
+    std::optional<std::chrono::seconds> restart_timeout;
+    bool pending = false;
+    bool from_leader = false;
+    bool any = false;
+    bool rolling = false;
+    bool resume = false;
+    patroni::StandbySource standby_source;
+    std::vector<std::string> settings;  ///< KEY=VALUE of the dynamic configuration.
+    std::optional<std::string> apply_file;
+    std::optional<std::string> replace_file;
+    std::vector<std::string> approved_plans;  ///< Fingerprints; empty: any plan.
+    bool anyway = false;
+    bool yes = false;
+    bool dry_run = false;
+    bool no_wait = false;
+};
+
+/// Options of `patctl serve`, and of the commands that send requests to it.
+struct ServeOptions {
+    std::optional<std::string> listen;
+    std::vector<std::string> stores;  ///< NAME=URL of each DCS.
+    std::vector<std::string> host_names;
+    std::string tls_certificate;
+    std::string tls_key;
+    std::optional<std::string> public_url;  ///< Or only its path.
+    std::vector<std::string> peers;
+    std::optional<std::string> peer_token_file;
+    std::optional<std::string> tokens_file;
+    std::optional<std::string> new_token;
+    std::vector<std::string> allowed;  ///< Commands for the pages.
+    std::optional<std::string> proxy;
+    std::string user_header = "X-Forwarded-User";
+    std::vector<std::string> operators;
+    std::optional<std::string> history;
+    bool member_metrics = false;
+    std::optional<std::string> server;   ///< URL of a running `serve`.
+    std::optional<std::string> problem;  ///< The only kind that `check fleet` reports.
+};
+
+struct OutputOptions {
+    std::optional<Format> format;
+    /// Returns the format of --format, otherwise the usual one.
+    Format format_for(bool out_is_terminal) const {
+        return format.value_or(out_is_terminal ? Format::pretty : Format::tsv);
+    }
+    bool quiet = false;
+    bool check = false;
+    bool all = false;
+    std::vector<std::string> forgotten;  ///< Members that were removed for good.
+    bool raw = false;
+    bool all_changes = false;
+    bool repeat = false;
+    int verbosity = 0;
+    bool help = false;
+};
+
+/// The command line of one of patctl's own commands. `parse_options` refuses options that the
+/// command does not have. `resolve_source` finds the source.
+struct Options : SourceOptions,
+                 ConnectionOptions,
+                 QueryOptions,
+                 ChangeOptions,
+                 ServeOptions,
+                 OutputOptions {};
+
+/// The headings of the options for the source and the connection.
+constexpr std::string_view k_source = "Source (choose one)";
+constexpr std::string_view k_access = "Connection";
+
+/// Returns every option of patctl's own commands, grouped by the headings of the help.
+std::span<const OptionSpec> option_rows();
+/// Converts checked values into fields. Beside the keys of the options there are those of the
+/// arguments: "url", "scope" and "word".
+Options options_of(const Parsed& parsed);
+/// True if the command has this option.
+bool has_option(std::string_view command, const OptionSpec& option);
+/// Returns the index of the command word: the first argument that is neither an option nor the
+/// value of one.
+std::size_t command_index(const std::vector<std::string>& arguments);
+/// True for the options of the source and the connection that all commands have.
+bool is_about_source(const OptionSpec& option);
+
+/// True if SCOPE selects this cluster: by its name, or by that of the Citus cluster whose group it
+/// is. A cluster without a name is selected by any SCOPE.
+bool is_wanted(const std::string& scope, const Options& options);
+
+/// Reads the arguments after the command word. An Error of kind `config` says what is wrong, and
+/// what was probably meant.
+patroni::Result<Options> parse_options(std::string_view command,
+                                       std::span<const std::string> arguments);
+
+}  // namespace patctl

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "patctl/options/options.hpp"
+#include "patctl/terminal.hpp"
+
+#include <patroni/member_queries.hpp>
+#include <patroni/result.hpp>
+#include <patroni/value.hpp>
+
+#include <array>
+#include <chrono>
+#include <string>
+#include <string_view>
+
+namespace patctl {
+
+/// Words of its search (console::Search), which cannot be the name of a cluster.
+inline constexpr std::array<std::string_view, 7> k_search_words{
+    "leads", "paused", "now", "restart", "changed", "mixed", "nowrites"};
+
+/// Sends a request to the `patctl serve` of --server, or on this host, with the token in
+/// `token_file` (empty: none). Returns the document. Error `config` if the request or the token is
+/// refused.
+patroni::Result<patroni::Value> query_console(const Options& options, Terminal& terminal,
+                                              const std::string& token_file,
+                                              patroni::RawRequest request);
+
+/// Suppresses alerts for a cluster or its members. Returns when that ends.
+patroni::Result<std::string> silence(const Options& options, Terminal& terminal,
+                                     const std::string& token_file, const std::string& cluster,
+                                     const std::string& member, std::chrono::milliseconds length);
+
+}  // namespace patctl

@@ -1,0 +1,454 @@
+#include "patctl/source/source.hpp"
+
+#include "base/named_file.hpp"
+#include "base/pem.hpp"
+#include "base/text.hpp"
+#include "codec/seeds_url.hpp"
+#include "config/known_members.hpp"
+#include "config/kubernetes_login.hpp"
+#include "config/load.hpp"
+#include "patctl/failure.hpp"
+#include "patctl/render/words.hpp"
+#include "patctl/reporter.hpp"
+
+#include <patroni/diagnosis.hpp>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+namespace patctl {
+namespace {
+
+using patroni::Error;
+using patroni::Result;
+using patroni::Secret;
+using patroni::Seeds;
+using patroni::Value;
+using patroni::config::Environment;
+
+/// An option that names a source. `read` is nullptr if the source can be Kubernetes, which needs
+/// more options.
+struct SourceOption {
+    const char* name;
+    std::optional<std::string> Options::* value;
+    Result<Seeds> (*read)(std::string_view value);
+};
+
+constexpr std::array k_source_options = {
+    SourceOption{"SOURCE", &Options::url, nullptr},
+    SourceOption{"--registrator", &Options::registrator, &Seeds::registrator},
+    SourceOption{"--etcd3", &Options::etcd3,
+                 [](std::string_view hosts) { return Seeds::etcd3(hosts); }},
+    SourceOption{"--etcd", &Options::etcd2,
+                 [](std::string_view hosts) { return Seeds::etcd2(hosts); }},
+    SourceOption{"--consul", &Options::consul,
+                 [](std::string_view hosts) { return Seeds::consul(hosts); }},
+    SourceOption{"--zookeeper", &Options::zookeeper,
+                 [](std::string_view hosts) { return Seeds::zookeeper(hosts); }},
+    SourceOption{"--kubernetes", &Options::kubernetes, nullptr},
+    SourceOption{"--api", &Options::api, &Seeds::api},
+    SourceOption{"--members", &Options::members, &Seeds::members},
+};
+
+constexpr std::string_view k_default_source = "PATCTL_SOURCE";
+
+/// Returns nullptr if no option names the source.
+Result<const SourceOption*> chosen_option(const Options& options) {
+    const SourceOption* chosen = nullptr;
+    std::vector<std::string> given;
+    for (const auto& option : k_source_options) {
+        if (options.*option.value) {
+            chosen = &option;
+            given.emplace_back(option.name);
+        }
+    }
+    // `-d` replaces the DCS of `-c`, so they can be combined.
+    if (chosen != nullptr && options.config_file) {
+        given.emplace_back("--config-file");
+    }
+    if (chosen != nullptr && options.dcs_url) {
+        given.emplace_back("--dcs-url");
+    }
+    if (given.size() > 1) {
+        return misuse(given[0] + " and " + given[1] + " are two sources; give one");
+    }
+    return chosen;
+}
+
+/// Returns the argument for the command lines in hints, without a password.
+std::string without_password(const std::string& argument, bool has_password, Terminal& terminal) {
+    if (has_password) {
+        print_warning(terminal,
+                      "a password in an argument can be read by every user of this host; use "
+                      "--user and --password-file");
+    }
+    return has_password ? "..." : patroni::shell_word(argument);
+}
+
+Result<Seeds> seeds_of(const SourceOption& option, const std::string& value, const Options& options,
+                       const Environment& environment) {
+    return option.read != nullptr ? option.read(value)
+           : option.value == &Options::kubernetes
+               ? patroni::config::kubernetes_seeds(value, options.context.value_or(""), environment)
+               : patroni::config::seeds_from_url(value, environment, options.context.value_or(""));
+}
+
+Result<ResolvedSource> from_option(const SourceOption& option, const std::string& value,
+                                   const Options& options, Terminal& terminal) {
+    auto seeds = seeds_of(option, value, options, terminal.environment);
+    if (!seeds) {
+        Error error = std::move(seeds).error();
+        if (error.endpoint.empty()) {  // Otherwise the error is about a file that the value names.
+            error.message = std::string(option.name) + ": " + error.message;
+        }
+        return error;
+    }
+    // The credentials for Kubernetes are in a file.
+    const bool has_password = seeds->kind != Seeds::Kind::kubernetes &&
+                              (!seeds->user.empty() || !seeds->password.empty());
+    const std::string name =
+        std::string_view(option.name).starts_with("--") ? std::string(option.name) + " " : "";
+    // The variable is still set when the command in the hint runs.
+    const bool is_hidden = has_password && option.name == k_default_source;
+    return ResolvedSource{
+        .seeds = *std::move(seeds),
+        .client = {},
+        .described = is_hidden ? std::string()
+                               : " " + name + without_password(value, has_password, terminal),
+        .configured = std::nullopt};
+}
+
+std::optional<std::string> default_source(const Options& options, const Terminal& terminal) {
+    return options.config_file || options.dcs_url ? std::nullopt
+                                                  : terminal.environment.set(k_default_source);
+}
+
+Result<ResolvedSource> from_configuration(const Options& options, Terminal& terminal) {
+    auto settings = patroni::config::load({.path = options.config_file, .dcs_url = options.dcs_url},
+                                          terminal.environment, patroni::config::Dialect::patctl);
+    if (!settings) {
+        return std::move(settings).error();
+    }
+    const auto warn = [&](const std::vector<std::string>& sentences) {
+        for (const auto& sentence : sentences) {
+            print_warning(terminal, sentence);
+        }
+    };
+    warn(settings->configuration.warnings());  // They may be the cause of a later error.
+    if (!settings->members || !settings->store) {
+        return !settings->members ? std::move(settings->members).error()
+                                  : std::move(settings->store).error();
+    }
+    warn(settings->members->warnings);
+    warn(settings->store->warnings);
+    ResolvedSource source;
+    source.seeds = settings->store->seeds;
+    source.client.member_tls = settings->members->tls;
+    source.configured = *std::move(settings);
+    if (options.config_file) {
+        source.described = " -c " + patroni::shell_word(*options.config_file);
+    }
+    if (const auto& url = options.dcs_url) {
+        source.described +=
+            " -d " + without_password(*url, url->find('@') != std::string::npos, terminal);
+    }
+    return source;
+}
+
+Result<ResolvedSource> from_context(const Options& options, const Terminal& terminal) {
+    auto seeds =
+        patroni::config::kubernetes_seeds("", options.context.value_or(""), terminal.environment);
+    return seeds ? Result<ResolvedSource>(ResolvedSource{.seeds = *std::move(seeds),
+                                                         .client = {},
+                                                         .described = {},
+                                                         .configured = std::nullopt})
+                 : std::move(seeds).error();
+}
+
+/// Returns why the options do not fit the source or each other, or an empty text. An option without
+/// effect is refused.
+std::string option_conflict(const Options& options, const ResolvedSource& source) {
+    const Seeds& seeds = source.seeds;
+    const bool has_credentials = options.user || options.password_file;
+    const bool is_kubernetes = seeds.kind == Seeds::Kind::kubernetes;
+    const std::pair<bool, const char*> conflicts[] = {
+        {options.name_space && !is_store(seeds.kind),
+         "--namespace needs the DCS as the source (--etcd3, --etcd, --consul, --zookeeper, -c)"},
+        {options.name_space && options.kubernetes,
+         "--kubernetes already has the namespace; leave out --namespace"},
+        {options.name_space == "*" && !is_kubernetes, "--all-namespaces is for Kubernetes"},
+        {options.context && !is_kubernetes, "--context is for --kubernetes"},
+        {options.kubeconfig && !is_kubernetes, "--kubeconfig is for --kubernetes"},
+        {options.context && source.configured,
+         "--context does not work with a configuration file: set kubernetes.context there"},
+        {options.through_api_server && !is_kubernetes,
+         "--through-api-server is for --kubernetes, or for -c FILE with a kubernetes section"},
+        {options.through_api_server && options.api_user,
+         "--api-user does not work with --through-api-server: the Kubernetes API server removes "
+         "passwords. Run the change inside the Kubernetes cluster if members require one"},
+        {is_kubernetes && (has_credentials || options.token_file),
+         "credentials for Kubernetes come from the kubeconfig; choose other ones with --context"},
+        {has_credentials && (seeds.kind == Seeds::Kind::api || seeds.kind == Seeds::Kind::members),
+         "--user and --password-file are for the DCS; reading from Patroni's REST API needs no "
+         "credentials"},
+        {has_credentials && is_consul(seeds),
+         "Consul has no users: use --token-file for its ACL token"},
+        {options.token_file && !is_consul(seeds),
+         "--token-file is for Consul (--consul, or -c FILE with a consul section)"},
+        {options.password_file && !options.user && seeds.user.empty(),
+         "--password-file needs --user"},
+        {!options.key_file.empty() && options.certificate_file.empty(), "--key needs --cert"}};
+    const auto* found = std::ranges::find(conflicts, true, &std::pair<bool, const char*>::first);
+    return found == std::end(conflicts) ? "" : found->second;
+}
+
+/// Returns which file for TLS is unreadable, or an empty text. The CA can be a directory.
+std::string tls_file_problem(const ConnectionOptions& options) {
+    const std::pair<const char*, const std::string*> files[] = {
+        {"--cacert ", &options.ca_file},
+        {"--cert ", &options.certificate_file},
+        {"--key ", &options.key_file}};
+    for (const auto& [option, file] : files) {
+        const auto checked = file->empty() ? Result<void>() : patroni::check_named_file(*file);
+        const bool is_directory = !checked && checked.error().code == std::errc::is_a_directory;
+        if (!checked && !(is_directory && file == &options.ca_file)) {
+            return option + to_line(checked.error());
+        }
+    }
+    return {};
+}
+
+void apply_tls(const ConnectionOptions& options, patroni::TlsSettings& tls) {
+    if (!options.ca_file.empty()) {
+        tls.ca_file = options.ca_file;
+        tls.ca_directory.clear();
+    }
+    // A configured key does not belong to another certificate.
+    if (!options.certificate_file.empty()) {
+        tls.certificate_file = options.certificate_file;
+        tls.key_file = options.key_file;
+    }
+    tls.verify = tls.verify && !options.insecure;
+}
+
+/// The options are for the members. The API server has its own settings in the kubeconfig or the
+/// pod; the options add a CA to them, and replace a missing client certificate.
+Result<void> apply_tls_to_api_server(const ConnectionOptions& options, Seeds& seeds) {
+    patroni::TlsSettings& tls = seeds.tls;
+    const auto& how = seeds.kubernetes;
+    const bool has_login = !tls.certificate_file.empty() || !seeds.token.empty() ||
+                           !how.token_file.empty() || !how.token_command.empty();
+    if (!options.certificate_file.empty() && !has_login) {
+        tls.certificate_file = options.certificate_file;
+        tls.key_file = options.key_file;
+    }
+    if (options.ca_file.empty()) {
+        return {};
+    }
+    if (tls.ca_file.empty()) {
+        tls.ca_file = options.ca_file;
+        tls.adds_system_authorities = true;
+    } else if (std::filesystem::is_directory(options.ca_file)) {
+        tls.ca_directory = options.ca_file;
+    } else {
+        std::string all;
+        for (const std::string& file : {tls.ca_file, options.ca_file}) {
+            auto text =
+                patroni::is_pem(file) ? Result<std::string>(file) : patroni::read_named_file(file);
+            if (!text) {
+                return std::move(text).error();
+            }
+            all += *text + "\n";
+        }
+        tls.ca_file = std::move(all);
+    }
+    return {};
+}
+
+/// The configuration on a host of the cluster has at least its own member.
+void add_own_member(ResolvedSource& source) {
+    const auto text = [&](std::string_view path) {
+        const Value* value =
+            source.configured ? source.configured->configuration.find(path) : nullptr;
+        const std::string* found = value != nullptr ? value->if_string() : nullptr;
+        return found != nullptr ? *found : std::string();
+    };
+    auto address = patroni::parse_host_port(text("restapi.connect_address"), 8008);
+    if (address && !text("scope").empty() && !text("name").empty()) {
+        source.client.known.members.push_back(
+            {.name = text("name"),
+             .scope = text("scope"),
+             .api = patroni::Origin{!text("restapi.certfile").empty(), *std::move(address)},
+             .postgres = {},
+             .registrator = {}});
+    }
+}
+
+/// Returns the connection options for the command lines in hints. Standard input cannot be read
+/// again.
+std::string connection_words(const ConnectionOptions& options) {
+    std::string words;
+    const auto add = [&](const char* option, const std::string& value) {
+        if (!value.empty() && value != "-") {
+            words += " " + std::string(option) + " " + patroni::shell_word(value);
+        }
+    };
+    add("--user", options.user.value_or(""));
+    add("--password-file", options.password_file.value_or(""));
+    add("--token-file", options.token_file.value_or(""));
+    add("--cacert", options.ca_file);
+    add("--cert", options.certificate_file);
+    add("--key", options.key_file);
+    return words + (options.insecure ? " --insecure" : "");
+}
+
+Result<void> read_credentials(const Options& options, Terminal& terminal, Seeds& seeds) {
+    if (options.user || options.password_file) {
+        seeds.user = options.user.value_or(seeds.user);
+        auto password = read_password(
+            {"--user", "--password-file", seeds.user, options.password_file}, terminal);
+        if (!password) {
+            return std::move(password).error();
+        }
+        seeds.password = *std::move(password);
+    }
+    if (options.token_file) {
+        auto token = read_password({"", "--token-file", "", options.token_file}, terminal);
+        if (!token) {
+            return std::move(token).error();
+        }
+        seeds.token = *std::move(token);
+    }
+    return {};
+}
+
+/// Applies the connection options to a source from an option or the configuration.
+Result<void> apply_options(const Options& options, Terminal& terminal, ResolvedSource& source) {
+    std::string problem = option_conflict(options, source);
+    problem = problem.empty() ? tls_file_problem(options) : problem;
+    if (!problem.empty()) {
+        return misuse(std::move(problem));
+    }
+    Seeds& seeds = source.seeds;
+    if (options.name_space) {
+        seeds.name_space = *options.name_space;
+        source.described += " --namespace " + patroni::shell_word(*options.name_space);
+    }
+    if (options.context) {
+        source.described += " --context " + patroni::shell_word(*options.context);
+    }
+    if (options.kubeconfig) {
+        source.described += " --kubeconfig " + patroni::shell_word(*options.kubeconfig);
+    }
+    if (options.through_api_server) {
+        seeds.kubernetes.through_api_server = true;
+        source.described += " --through-api-server";
+    }
+    if (options.scope && is_store(seeds.kind)) {
+        seeds.scope = *options.scope;
+        set_namespace_from_scope(seeds, seeds.scope);
+    }
+    if (auto read = read_credentials(options, terminal, seeds); !read) {
+        return read;
+    }
+    apply_tls(options, source.client.member_tls);
+    source.described += connection_words(options);
+    if (seeds.kind == Seeds::Kind::kubernetes) {
+        return apply_tls_to_api_server(options, seeds);
+    }
+    apply_tls(options, seeds.tls);
+    return {};
+}
+
+}  // namespace
+
+Result<Secret> read_password(const PasswordOption& option, Terminal& terminal) {
+    if (!option.file) {
+        auto typed = terminal.ask_secret("Password for user " + option.user + ": ");
+        if (!typed) {
+            return misuse(std::string(option.user_option) + " needs " + option.file_option +
+                          " FILE, because there is no terminal to ask for the password");
+        }
+        return Secret(*std::move(typed));
+    }
+    auto line = patroni::read_first_line(*option.file);
+    if (!line) {
+        return misuse(std::string(option.file_option) + " " + to_line(line.error()));
+    }
+    if (line->ends_with('\r')) {
+        line->pop_back();
+    }
+    if (line->empty()) {
+        return misuse(std::string(option.file_option) + " " + *option.file +
+                      ": the first line is empty");
+    }
+    return Secret(*std::move(line));
+}
+
+Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal) {
+    if (options.kubeconfig) {
+        terminal.environment.variable =
+            [file = *options.kubeconfig,
+             others = terminal.environment.variable](const std::string& name) {
+                return name == "KUBECONFIG" ? std::optional(file) : others(name);
+            };
+    }
+    const auto named = chosen_option(options);
+    if (!named) {
+        return named.error();
+    }
+    const auto url = default_source(options, terminal);
+    auto source =
+        *named != nullptr ? from_option(**named, *(options.*(*named)->value), options, terminal)
+        : url ? from_option({k_default_source.data(), &Options::url, nullptr}, *url, options,
+                            terminal)
+        : (options.context || options.kubeconfig) && !options.config_file && !options.dcs_url
+            ? from_context(options, terminal)
+            : from_configuration(options, terminal);
+    if (!source) {
+        return source;
+    }
+    if (auto applied = apply_options(options, terminal, *source); !applied) {
+        return std::move(applied).error();
+    }
+    source->client.known = load_known_members(source->seeds, terminal.environment);
+    if (std::ranges::all_of(source->client.known.members,
+                            &patroni::DiscoveredMember::is_forgotten)) {
+        add_own_member(*source);
+    }
+    if (options.verbosity > 1) {
+        source->client.trace = [&terminal](std::string_view line) {
+            terminal.err("trace: " + std::string(line) + "\n");
+        };
+    }
+    return source;
+}
+
+Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
+                                     const std::string& what) {
+    auto source = resolve_source(options, terminal);
+    if (source && !is_store(source->seeds.kind)) {
+        return misuse(what +
+                      " the DCS: give etcd3://HOST, --etcd3, --etcd, --consul, --zookeeper, "
+                      "--kubernetes or -c");
+    }
+    return source;
+}
+
+bool names_source(const SourceOptions& options) {
+    return options != SourceOptions();
+}
+
+Options without_source(Options options) {
+    static_cast<SourceOptions&>(options) = {};
+    std::erase_if(options.source_words, [](const std::string& word) {
+        return find_option(option_rows(), word.substr(0, word.find('=')))->heading == k_source;
+    });
+    return options;
+}
+
+}  // namespace patctl

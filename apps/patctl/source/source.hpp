@@ -1,0 +1,54 @@
+#pragma once
+
+#include "config/settings.hpp"
+#include "patctl/options/options.hpp"
+#include "patctl/terminal.hpp"
+
+#include <patroni/client.hpp>
+#include <patroni/result.hpp>
+
+#include <optional>
+#include <string>
+
+namespace patctl {
+
+/// The source of a command, for patroni::Client or patroni::Store.
+struct ResolvedSource {
+    patroni::Seeds seeds;
+    patroni::ClientOptions client;
+    std::string described;  ///< The options that select this source, for hints. It has no secrets.
+    /// Empty if an option names the source.
+    std::optional<patroni::config::Settings> configured;
+
+    /// Returns the credentials for writes of the REST API; nullptr if the configuration has none.
+    const patroni::config::MemberAuth* member_auth() const {
+        return configured && configured->members->auth ? &*configured->members->auth : nullptr;
+    }
+    /// Returns a sentence for errors about an unknown CA; may be empty.
+    std::string tls_advice() const { return configured ? configured->store->tls_advice : ""; }
+};
+
+/// Sends no request. It may ask for a password on the terminal, and prints warnings. Errors have
+/// the kind `config` or `unsupported`.
+patroni::Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal);
+
+/// The same for a command that needs a DCS. `what` begins the message for other sources: "watch
+/// needs".
+patroni::Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
+                                              const std::string& what);
+
+bool names_source(const SourceOptions& options);
+Options without_source(Options options);
+
+struct PasswordOption {
+    const char* user_option;
+    const char* file_option;
+    std::string user;
+    const std::optional<std::string>& file;
+};
+
+/// Reads the first line of the file ("-": standard input), or asks on the terminal. No option takes
+/// the password itself, because every user of the host can read arguments.
+patroni::Result<patroni::Secret> read_password(const PasswordOption& option, Terminal& terminal);
+
+}  // namespace patctl
