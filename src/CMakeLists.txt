@@ -16,6 +16,8 @@ else()
 endif()
 foreach(library IN LISTS patroni_libraries)
     set_target_properties(${library} PROPERTIES LINKER_LANGUAGE CXX)
+    target_compile_options(${library} INTERFACE ${patroni_public_flags})
+    target_link_options(${library} INTERFACE ${patroni_public_flags})
     target_include_directories(${library} PUBLIC
         $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>
         $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)

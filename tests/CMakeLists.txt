@@ -1,4 +1,9 @@
-find_package(GTest REQUIRED)
+if(PATRONI_GOOGLETEST_SOURCES) # The libraries of the system are for libstdc++.
+    set(INSTALL_GTEST OFF)
+    add_subdirectory("${PATRONI_GOOGLETEST_SOURCES}" googletest EXCLUDE_FROM_ALL SYSTEM)
+else()
+    find_package(GTest REQUIRED)
+endif()
 if(NOT TARGET patctl_console OR NOT TARGET patroni_simulator)
     message(FATAL_ERROR "PATRONI_BUILD_TESTS needs PATRONI_BUILD_APPS and PATRONI_BUILD_SIMULATOR")
 endif()
@@ -13,7 +18,7 @@ target_compile_definitions(patroni_test_support PRIVATE
 target_compile_options(patroni_test_support PRIVATE -O0)
 target_link_libraries(patroni_test_support PUBLIC patroni_whole PRIVATE patroni_compiler)
 # support/idle_clock.cpp replaces steady_clock::now.
-set(wrap_steady_clock "LINKER:--wrap=_ZNSt6chrono3_V212steady_clock3nowEv")
+set(wrap_steady_clock "LINKER:--wrap=_ZNSt6chrono3_V212steady_clock3nowEv,--wrap=_ZNSt3__16chrono12steady_clock3nowEv")
 target_link_options(patroni_test_support INTERFACE ${wrap_steady_clock})
 
 # A program of tests, one library of objects for each folder below unit/ that is named. ctest runs it in PROCESSES

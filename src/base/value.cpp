@@ -1,3 +1,5 @@
+#include "base/read_double.hpp"
+
 #include <patroni/value.hpp>
 
 #include <algorithm>
@@ -31,7 +33,7 @@ bool is_tiny(std::string_view text) {
 
 double Value::Number::as_double() const {
     double value = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+    const auto [end, error] = read_double(text.data(), text.data() + text.size(), value);
     if (error == std::errc::result_out_of_range) {
         const double magnitude = is_tiny(text) ? 0.0 : std::numeric_limits<double>::infinity();
         return text.front() == '-' ? -magnitude : magnitude;

@@ -7,6 +7,7 @@
 #include "transport/connect_limit.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <set>
@@ -164,7 +165,7 @@ Result<Discovery> MemberPoll::fall_back_to_known(Error error) {
         return error;
     }
     Discovery discovery = is_known ? *known : Discovery();
-    std::erase_if(discovery.members, &DiscoveredMember::is_forgotten);
+    std::erase_if(discovery.members, std::mem_fn(&DiscoveredMember::is_forgotten));
     for (DiscoveredMember& member : discovery.members) {
         member.seen_at.reset();  // It may have a member key again.
     }

@@ -102,7 +102,7 @@ Value cluster_problem(const ClusterProblem& problem) {
                           {"message", problem.message},
                           {"severity", to_string(problem.severity)},
                           {"pending", problem.is_pending()},
-                          {"hold", problem.hold.count()}});
+                          {"hold", std::int64_t{problem.hold.count()}}});
 }
 
 Value cluster_of(const ClusterStatus& cluster) {

@@ -1,5 +1,6 @@
 #include "codec/quantity.hpp"
 
+#include "base/read_double.hpp"
 #include "base/text.hpp"
 
 #include <algorithm>
@@ -53,7 +54,7 @@ std::optional<Quantity> parse_quantity(std::string_view text) {
         read = std::from_chars(text.data() + (base == 16 ? 2 : 1), end, number, base);
         quantity.number = static_cast<double>(number);
     } else {
-        read = std::from_chars(text.data(), end, quantity.number);
+        read = read_double(text.data(), end, quantity.number);
     }
     const auto unit = trim(std::string_view(read.ptr, static_cast<std::size_t>(end - read.ptr)));
     quantity.unit = find_unit(unit);

@@ -1,3 +1,4 @@
+#include "base/read_double.hpp"
 #include "base/text.hpp"
 #include "codec/quantity.hpp"
 #include "codec/setting_value.hpp"
@@ -124,7 +125,7 @@ std::optional<double> python_float(const Value& value) {
     const std::size_t sign = text->starts_with('+') ? 1 : 0;
     const char* end = text->data() + text->size();
     double number = 0;
-    const auto read = std::from_chars(text->data() + sign, end, number);
+    const auto read = read_double(text->data() + sign, end, number);
     return read.ptr == end && read.ec != std::errc::invalid_argument ? to_double(*text)
                                                                      : std::nullopt;
 }

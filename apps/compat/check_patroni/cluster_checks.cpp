@@ -1,3 +1,4 @@
+#include "base/read_double.hpp"
 #include "base/text.hpp"
 #include "check_patroni/check_failure.hpp"
 #include "check_patroni/checks.hpp"
@@ -122,7 +123,7 @@ double bytes_of(std::string_view text) {
     const std::string_view trimmed = patroni::trim(text);
     double number = 1;
     const char* end = trimmed.data() + trimmed.size();
-    const auto [rest, error] = std::from_chars(trimmed.data(), end, number);
+    const auto [rest, error] = patroni::read_double(trimmed.data(), end, number);
     const std::string_view unit(error == std::errc() ? rest : trimmed.data(), end);
     const auto found = std::ranges::find(k_units, unit);
     if (unit.empty() ? error != std::errc() : found == k_units.end()) {

@@ -1,6 +1,7 @@
 #include "patctl/options/option_values.hpp"
 
 #include "base/pem.hpp"
+#include "base/read_double.hpp"
 #include "base/text.hpp"
 
 #include <charconv>
@@ -12,7 +13,8 @@ using std::chrono::milliseconds;
 
 std::optional<milliseconds> parse_timeout(const std::string& value) {
     double number = 0;
-    const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
+    const auto [end, error] =
+        patroni::read_double(value.data(), value.data() + value.size(), number);
     const std::string_view unit(end, static_cast<std::size_t>(value.data() + value.size() - end));
     const double factor = unit.empty() || unit == "s" ? 1000
                           : unit == "ms"              ? 1

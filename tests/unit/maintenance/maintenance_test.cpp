@@ -107,7 +107,7 @@ TEST_F(MaintainedCluster, EndsAWaitWhenItIsStopped) {
 }
 
 TEST_F(MaintainedCluster, GetsNoChangeAfterAStop) {
-    const std::stop_source stop;
+    std::stop_source stop;
     stop.request_stop();
     EXPECT_THROW(maintenance_.run(Change{SwitchLeader{}}, {.stop = stop.get_token()}), Failure);
     EXPECT_EQ(sim_.leader(), "pg1");
