@@ -84,9 +84,9 @@ public:
     Monitor(const Monitor&) = delete;
     Monitor& operator=(const Monitor&) = delete;
 
-    /// The latest view of a cluster. An empty `scope` means the only cluster. Without a `group`, a
-    /// Citus cluster returns its coordinator. nullptr if nothing is known about the cluster yet,
-    /// and in a child process.
+    /// The latest view of a cluster. An empty `scope` means the only cluster, or the one that
+    /// `select` has used without a scope. Without a `group`, a Citus cluster returns its
+    /// coordinator. nullptr if nothing is known about the cluster yet, and in a child process.
     std::shared_ptr<const Topology> topology(std::string_view scope = {},
                                              std::optional<int> group = std::nullopt) const;
 

@@ -300,7 +300,10 @@ std::string ClusterWatcher::why_remembered(const Topology& now) const {
 std::shared_ptr<const Topology> ClusterWatcher::topology(const std::string& scope,
                                                          std::optional<int> group) const {
     const std::lock_guard lock(mutex_);
-    const auto* found = find(newest_, scope, group);
+    const auto* found = find(newest_, scope.empty() ? default_scope_ : scope, group);
+    if (found == nullptr && scope.empty()) {  // The default cluster was removed.
+        found = find(newest_, "", group);
+    }
     return found != nullptr ? *found : nullptr;
 }
 

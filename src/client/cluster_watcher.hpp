@@ -189,7 +189,8 @@ private:
     std::size_t probed_clusters_ = 0;
     bool is_complete_ = false;    ///< The initial state of all clusters is known.
     std::string missing_reason_;  ///< Why the requested cluster is missing.
-    /// The cluster of selections without a scope. It stays when another cluster appears.
+    /// The cluster of selections without a scope. It stays when another cluster appears. Only
+    /// the loop writes it, with `mutex_`.
     std::string default_scope_;
 
     bool refuses_selections_ = false;

@@ -110,6 +110,7 @@ std::optional<Result<Selection>> ClusterWatcher::select(const Selector& selector
         return std::nullopt;
     }
     if (selector.scope.empty()) {
+        const std::lock_guard lock(mutex_);
         default_scope_ = topology->scope;
     }
     Selection selection;

@@ -146,6 +146,16 @@ TEST_F(PoolTest, EndsAStatementOnAFormerPrimaryAndRepeatsItsTransaction) {
     EXPECT_THAT(database_.commits, ElementsAre(address_of("pg2")));
 }
 
+TEST_F(PoolTest, KeepsItsClusterWhenAnotherOneAppears) {
+    Monitor all(Seeds::etcd3(sim_.etcd().text()).value());
+    Pool pool(all, FakeDriver{&database_});
+    const HostPort primary = pool.acquire().endpoint();
+    sim_.add_cluster({.scope = "robin", .members = {"r1"}});
+    all.select({.scope = "robin"});
+    EXPECT_EQ(pool.acquire().endpoint(), primary);
+    EXPECT_EQ(database_.opened, 1);
+}
+
 TEST_F(PoolTest, NeverRepeatsACommitWithAnUnknownResult) {
     auto pool = make_pool();
     for (const char* sqlstate : {"", "08006", "57P01", "40003"}) {
