@@ -105,8 +105,9 @@ public:
     /// Otherwise it would deadlock.
     Selection select(Selector selector = {},
                      std::chrono::milliseconds wait = std::chrono::seconds(30));
-    /// Like the other `select`, but also throws Failure (cancelled) when a stop is requested.
-    Selection select(Selector selector, std::chrono::milliseconds wait, std::stop_token stop);
+    /// Like `select`, but also throws Failure (cancelled) when a stop is requested.
+    Selection select_until(std::stop_token stop, Selector selector = {},
+                           std::chrono::milliseconds wait = std::chrono::seconds(30));
 
     /// Asynchronous version of `select`. The callback is called once.
     Operation start_select(Selector selector, std::chrono::milliseconds wait,

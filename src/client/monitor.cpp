@@ -129,10 +129,11 @@ std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
 }
 
 Selection Monitor::select(Selector selector, std::chrono::milliseconds wait) {
-    return select(std::move(selector), wait, std::stop_token());
+    return select_until(std::stop_token(), std::move(selector), wait);
 }
 
-Selection Monitor::select(Selector selector, std::chrono::milliseconds wait, std::stop_token stop) {
+Selection Monitor::select_until(std::stop_token stop, Selector selector,
+                                std::chrono::milliseconds wait) {
     refuse_if_inherited(impl_->owner());
     if (impl_->running_in_this_thread()) {
         throw Failure(Error{.kind = ErrorKind::config,

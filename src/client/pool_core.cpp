@@ -116,7 +116,7 @@ private:
     HostPort select(steady_clock::time_point deadline, const Error& last_error) {
         const auto wait = std::chrono::ceil<milliseconds>(deadline - steady_clock::now());
         try {
-            return monitor_.select(options_.selector, wait, closed_.get_token()).postgres;
+            return monitor_.select_until(closed_.get_token(), options_.selector, wait).postgres;
         } catch (const Failure& failure) {
             Error error = closed_.stop_requested() ? pool_closed() : failure.error();
             if (!last_error.server_text.empty()) {

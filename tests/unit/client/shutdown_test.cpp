@@ -65,7 +65,7 @@ protected:
     static std::future<ErrorKind> select(Monitor& monitor, const std::stop_token& stop = {}) {
         return std::async(std::launch::async, [&monitor, stop] {
             try {
-                monitor.select({}, k_forever, stop);
+                monitor.select_until(stop, {}, k_forever);
             } catch (const Failure& failure) {
                 return failure.error().kind;
             }
