@@ -32,7 +32,7 @@ public:
             seeds.scope = scope;
             monitor_.emplace(std::move(seeds));
             guard_.emplace(*monitor_, patroni::Selector{});
-            // As in examples/08_always_write.cpp.
+            // As patroni::Pool does.
             guard_->on_clear([this](const patroni::PoolClear& clear) {
                 const std::lock_guard lock(mutex_);
                 if (clear.cut_in_use && in_use_ >= 0 && clear.endpoint == endpoint_) {

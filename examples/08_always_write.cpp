@@ -33,7 +33,9 @@ public:
             PQexec(connection_, statement.c_str()), &PQclear);
         const ExecStatusType status = PQresultStatus(result.get());
         if (status != PGRES_COMMAND_OK && status != PGRES_TUPLES_OK) {
-            throw SqlError(connection_, PQresultErrorField(result.get(), PG_DIAG_SQLSTATE));
+            const bool is_open = PQstatus(connection_) == CONNECTION_OK;
+            throw SqlError(connection_,
+                           is_open ? PQresultErrorField(result.get(), PG_DIAG_SQLSTATE) : nullptr);
         }
     }
     void commit() {

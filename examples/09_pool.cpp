@@ -22,6 +22,16 @@ struct Libpqxx {
 #endif
         }
     };
+    struct Transaction {
+        // If the program has caught an error, COMMIT would roll back and report success.
+        void commit() {
+            work.exec("SELECT");
+            work.commit();
+        }
+        operator pqxx::work&() { return work; }
+
+        pqxx::work work;
+    };
 
     Connection connect(const patroni::HostPort& server) const {
         // Without the TCP settings, a statement waits for up to two minutes after a network outage.
@@ -31,7 +41,7 @@ struct Libpqxx {
                           options);
     }
     static int socket(const Connection& connection) { return connection.sock(); }
-    static pqxx::work begin(Connection& connection) { return pqxx::work(connection); }
+    static Transaction begin(Connection& connection) { return {pqxx::work(connection)}; }
     static std::optional<std::string> sqlstate(const std::exception& exception) {
         if (const auto* error = dynamic_cast<const pqxx::sql_error*>(&exception)) {
             return error->sqlstate();
@@ -43,7 +53,7 @@ struct Libpqxx {
         if (dynamic_cast<const pqxx::transaction_rollback*>(&exception) != nullptr) {
             return "40000";
         }
-        if (dynamic_cast<const pqxx::failure*>(&exception) != nullptr) {
+        if (dynamic_cast<const pqxx::broken_connection*>(&exception) != nullptr) {
             return "";
         }
         return std::nullopt;

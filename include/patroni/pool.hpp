@@ -23,7 +23,8 @@ namespace [[gnu::visibility("default")]] patroni {
 /// - `begin` starts a transaction. The result has `commit()`, which throws unless the server has
 ///   confirmed the commit. Its destructor rolls back otherwise.
 /// - `sqlstate` returns the SQLSTATE of an exception, or "" if the connection has failed. It
-///   returns nullopt for any other exception, such as one of your program.
+///   returns nullopt for any other exception, such as one of your program. All exceptions of the
+///   driver must derive from `std::exception`.
 template <class Driver>
 concept PoolDriver = requires(const Driver& driver, typename Driver::Connection& connection,
                               const HostPort& endpoint, const std::exception& exception) {
@@ -38,9 +39,9 @@ concept PoolDriver = requires(const Driver& driver, typename Driver::Connection&
 ///     patroni::Pool pool{monitor, Libpqxx{"dbname=app"}};
 ///     pool.transaction([](pqxx::work& work) { work.exec("insert into orders values (7)"); });
 ///
-/// It opens connections when they are needed. It closes idle ones when they become stale, on any
-/// thread. If the server has lost the leader lock, it also shuts down the sockets that are in use,
-/// because their writes could be lost.
+/// It opens connections when they are needed. It closes idle ones when they become stale, so the
+/// thread of the Monitor can run their destructors. If the server has lost the leader lock, it also
+/// shuts down the sockets that are in use, because their writes could be lost.
 ///
 /// All functions are thread-safe. Do not call them from a callback of the Monitor. The Monitor must
 /// outlive the pool, and the pool must outlive its leases and calls.
@@ -115,7 +116,7 @@ public:
         }
     }
 
-    /// Returns a connection for work that is no transaction. Nothing is repeated. Throws Failure
+    /// Returns a connection for work outside a transaction. Nothing is repeated. Throws Failure
     /// with the delivery `not_sent`:
     /// - `timeout` if no connection was free, or none could be opened. `server_text` then has the
     ///   last message of the driver;

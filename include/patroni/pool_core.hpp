@@ -26,8 +26,8 @@ struct PoolOptions {
     /// This limits each wait for a member or a free connection. Zero selects the default. Set the
     /// limits for connecting and for statements in the driver.
     std::chrono::milliseconds timeout{30'000};
-    /// `Pool::transaction` runs a transaction at most this often, because the transaction itself
-    /// may be what crashes the server.
+    /// `Pool::transaction` runs a transaction at most this many times, because the transaction
+    /// itself may be what crashes the server.
     int max_attempts = 3;
 };
 

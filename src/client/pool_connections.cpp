@@ -1,5 +1,7 @@
 #include "client/pool_connections.hpp"
 
+#include "topology/selection.hpp"
+
 #include <algorithm>
 #include <cerrno>
 #include <fcntl.h>
@@ -21,7 +23,9 @@ bool has_received(const Descriptor& socket) {
 }  // namespace
 
 PoolConnections::PoolConnections(Monitor& monitor, const PoolOptions& options)
-    : max_connections_(options.max_connections),
+    : monitor_(monitor),
+      selector_(options.selector),
+      max_connections_(options.max_connections),
       guard_(monitor, options.selector, {.generation_per_connection = true}) {
     guard_.on_clear([this](const PoolClear& clear) { on_clear(clear); });
 }
@@ -41,7 +45,7 @@ const PoolConnections::Slot* PoolConnections::take_or_reserve(
     }
     while (!idle_.empty()) {
         const auto newest = std::prev(idle_.end());
-        if (is_current(*newest) && !has_received(newest->socket)) {
+        if (is_current(*newest) && is_selected(*newest) && !has_received(newest->socket)) {
             in_use_.splice(in_use_.end(), idle_, newest);
             return &newest->slot;
         }
@@ -64,7 +68,7 @@ const PoolConnections::Slot* PoolConnections::add(Slot slot, std::uint64_t gener
     const Entry& entry = opened.emplace_back(Entry{std::move(socket), std::move(slot), generation});
     // With the mutex, so that `on_clear` finds every connection that was current before it.
     const std::lock_guard lock(mutex_);
-    if (!is_current(entry)) {
+    if (is_closed_ || !is_current(entry)) {
         return nullptr;
     }
     in_use_.splice(in_use_.end(), opened);
@@ -102,6 +106,17 @@ void PoolConnections::close() {
 
 bool PoolConnections::is_current(const Entry& entry) const {
     return guard_.is_current(entry.slot.endpoint, entry.generation);
+}
+
+/// A replica can fall behind, or lose its role. For the primary, the guard decides alone.
+bool PoolConnections::is_selected(const Entry& entry) const {
+    if (selector_.target == Selector::Target::primary) {
+        return true;
+    }
+    const auto now = monitor_.topology(selector_.scope, selector_.group);
+    return now &&
+           std::ranges::count(topology::matching_members(*now, selector_),
+                              std::optional(entry.slot.endpoint), &TopologyMember::postgres) > 0;
 }
 
 /// Idle connections do not count: a new one is opened only if there is none.

@@ -28,8 +28,8 @@ public:
     /// Returns an idle connection. If it returns nullptr, the caller may open one, and must then
     /// call `add` or `cancel_reservation`. Throws Failure (timeout or cancelled).
     const Slot* take_or_reserve(std::chrono::steady_clock::time_point deadline);
-    /// Returns nullptr and keeps the reservation if the connection has become stale while it was
-    /// opened. Throws Failure (limit).
+    /// Returns nullptr and keeps the reservation if the connection has become stale, or the
+    /// pool was closed, while it was opened. Throws Failure (limit).
     const Slot* add(Slot slot, std::uint64_t generation);
     void cancel_reservation() noexcept;
 
@@ -47,10 +47,13 @@ private:
     using Entries = std::list<Entry>;
 
     bool is_current(const Entry& entry) const;
+    bool is_selected(const Entry& entry) const;
     bool is_full() const noexcept;
     Entries::iterator find_in_use(const Slot& slot) noexcept;
     void on_clear(const PoolClear& clear);
 
+    Monitor& monitor_;
+    const Selector selector_;
     const std::size_t max_connections_;
     std::mutex mutex_;
     std::condition_variable changed_;

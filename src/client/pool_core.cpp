@@ -16,19 +16,26 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
-/// The delay between attempts to connect doubles, so that a struggling server gets few of them.
-constexpr milliseconds k_first_connect_delay{50};
-constexpr milliseconds k_max_connect_delay{1000};
+/// The delay between attempts doubles, so that a struggling server gets few of them.
+constexpr milliseconds k_first_delay{50};
+constexpr milliseconds k_max_delay{1000};
 /// As `Error::server_text` promises.
 constexpr std::size_t k_max_driver_text = 1024;
 
 constexpr std::string_view k_read_only_transaction = "25006";
 constexpr std::string_view k_statement_completion_unknown = "40003";
 
-/// The classes are connection exceptions (08), shutdowns (57P) and timeouts of the session (25P).
+/// 08 are connection exceptions, and 57P shutdowns. 25P03 and 25P04 are timeouts of a transaction.
 bool has_ended_session(std::string_view sqlstate) {
     return sqlstate.empty() || sqlstate.starts_with("08") || sqlstate.starts_with("57P") ||
            sqlstate == "25P03" || sqlstate == "25P04";
+}
+
+/// A full disk (53), an I/O error (58) or an internal error (XX) can be a PANIC while the commit
+/// record is written, which recovery may still replay.
+bool has_rejected_commit(std::string_view sqlstate) {
+    return !has_ended_session(sqlstate) && !sqlstate.starts_with("53") &&
+           !sqlstate.starts_with("58") && !sqlstate.starts_with("XX");
 }
 
 Error driver_error(ErrorKind kind, std::string message, const HostPort& endpoint,
@@ -69,22 +76,34 @@ public:
     const Slot& acquire() {
         refuse_if_inherited(owner_);
         const auto deadline = deadline_after(or_default(options_.timeout, PoolOptions().timeout));
-        if (const Slot* idle = connections.take_or_reserve(deadline)) {
-            return *idle;
-        }
-        try {
-            return open(deadline);
-        } catch (...) {
+        Error error{.kind = ErrorKind::timeout,
+                    .message = "the selected member kept changing. Check the cluster"};
+        for (milliseconds delay = k_first_delay;; delay = std::min(2 * delay, k_max_delay)) {
+            // Another caller may have released a connection while the server refuses new ones.
+            if (const Slot* idle = connections.take_or_reserve(deadline)) {
+                return *idle;
+            }
+            try {
+                if (const Slot* opened = try_to_open(select(deadline, error), error)) {
+                    return *opened;
+                }
+            } catch (...) {
+                connections.cancel_reservation();
+                throw;
+            }
             connections.cancel_reservation();
-            throw;
+            if (steady_clock::now() + delay >= deadline) {
+                throw Failure(std::move(error));
+            }
+            pause(delay);
         }
     }
 
     void run_transaction(const Attempt& attempt) {
-        for (int number = 1;; ++number) {
-            if (try_transaction(attempt, number == options_.max_attempts)) {
-                return;
-            }
+        milliseconds delay = k_first_delay;
+        for (int number = 1; !try_transaction(attempt, number == options_.max_attempts); ++number) {
+            pause(delay);  // The monitor queries the member in this time.
+            delay = std::min(2 * delay, k_max_delay);
         }
     }
 
@@ -96,23 +115,7 @@ public:
     PoolConnections connections;
 
 private:
-    const Slot& open(steady_clock::time_point deadline) {
-        Error error{.kind = ErrorKind::timeout,
-                    .message = "the selected member kept changing. Check the cluster"};
-        for (milliseconds delay = k_first_connect_delay;;
-             delay = std::min(2 * delay, k_max_connect_delay)) {
-            const HostPort endpoint = select(deadline, error);
-            if (const Slot* slot = try_to_open(endpoint, error)) {
-                return *slot;
-            }
-            if (steady_clock::now() + delay >= deadline) {
-                throw Failure(std::move(error));
-            }
-            pause(delay);
-        }
-    }
-
-    /// A refused login makes the monitor doubt the member, so its error keeps the driver's text.
+    /// A refused login makes the monitor hold writes, so its error keeps the text of the driver.
     HostPort select(steady_clock::time_point deadline, const Error& last_error) {
         const auto wait = std::chrono::ceil<milliseconds>(deadline - steady_clock::now());
         try {
@@ -175,13 +178,14 @@ private:
                 connections.report_error(used.slot, *sqlstate);
             }
             // An unknown exception of `commit` does not show that the server has rejected it.
-            const bool is_lost = sqlstate ? has_ended_session(*sqlstate) : is_committing;
-            if ((is_lost && is_committing) || sqlstate == k_statement_completion_unknown) {
+            const bool is_rejected = sqlstate && has_rejected_commit(*sqlstate);
+            if ((is_committing && !is_rejected) || sqlstate == k_statement_completion_unknown) {
                 throw Failure(unknown_commit(used.slot.endpoint, exception));
             }
-            const bool is_demoted = sqlstate == k_read_only_transaction &&
-                                    options_.selector.target == Selector::Target::primary;
-            if (!is_lost && !is_demoted) {
+            const bool is_lost = sqlstate && has_ended_session(*sqlstate);
+            const bool may_be_demoted = !is_last && sqlstate == k_read_only_transaction &&
+                                        options_.selector.target == Selector::Target::primary;
+            if (!is_lost && !may_be_demoted) {
                 used.is_reusable = true;
                 throw;
             }

@@ -27,6 +27,7 @@ struct Database {
     std::deque<std::string> connect_errors;
     std::deque<std::string> commit_errors;
     std::vector<HostPort> commits;
+    std::atomic<int> thrown = 0;
     std::atomic<int> opened = 0;
     std::atomic<int> open = 0;
 
@@ -35,6 +36,8 @@ struct Database {
         if (!errors.empty()) {
             const std::string sqlstate = errors.front();
             errors.pop_front();
+            ++thrown;
+            thrown.notify_all();
             throw SqlError(sqlstate);
         }
     }
@@ -158,7 +161,7 @@ TEST_F(PoolTest, KeepsItsClusterWhenAnotherOneAppears) {
 
 TEST_F(PoolTest, NeverRepeatsACommitWithAnUnknownResult) {
     auto pool = make_pool();
-    for (const char* sqlstate : {"", "08006", "57P01", "40003"}) {
+    for (const char* sqlstate : {"", "08006", "57P01", "40003", "53100", "58030", "XX000"}) {
         database_.commit_errors = {sqlstate};
         int attempts = 0;
         const Error error = error_of([&] { pool.transaction([&](Transaction&) { ++attempts; }); });
@@ -178,17 +181,37 @@ TEST_F(PoolTest, PassesOnOtherErrorsAndKeepsTheConnection) {
 
 TEST_F(PoolTest, LimitsTheAttemptsOfATransaction) {
     auto pool = make_pool();
-    for (const char* sqlstate : {"", "25006"}) {
-        int attempts = 0;
-        const Error error = error_of([&] {
-            pool.transaction([&](Transaction&) {
-                ++attempts;
-                throw SqlError(sqlstate);
-            });
+    int attempts = 0;
+    const auto fail_with = [&](const char* sqlstate) {
+        pool.transaction([&](Transaction&) {
+            ++attempts;
+            throw SqlError(sqlstate);
         });
-        EXPECT_EQ(error.delivery, Delivery::not_sent);
-        EXPECT_EQ(attempts, 3);
-    }
+    };
+    EXPECT_EQ(error_of([&] { fail_with(""); }).delivery, Delivery::not_sent);
+    EXPECT_EQ(attempts, 3);
+    EXPECT_THROW(fail_with("25006"), SqlError) << "the transaction itself may be read-only";
+    EXPECT_EQ(attempts, 6);
+}
+
+TEST_F(PoolTest, TakesAReleasedConnectionWhileTheServerRefusesNewOnes) {
+    auto pool = make_pool();
+    std::optional lease(pool.acquire());
+    database_.connect_errors.assign(1000, "");
+    auto waiting = std::async(std::launch::async, [&] { return pool.acquire().endpoint(); });
+    database_.thrown.wait(0);
+    lease.reset();
+    EXPECT_EQ(waiting.get(), address_of("pg1"));
+    EXPECT_EQ(database_.opened, 1);
+}
+
+TEST_F(PoolTest, LeavesAMemberThatNoLongerMatches) {
+    auto pool = make_pool({.selector = {.target = Selector::Target::replica}});
+    const HostPort first = pool.acquire().endpoint();
+    const std::string promoted = first == address_of("pg2") ? "pg2" : "pg3";
+    sim_.promote(promoted);
+    monitor_->select({.names = {promoted}});
+    EXPECT_NE(pool.acquire().endpoint(), first);
 }
 
 TEST_F(PoolTest, ReplacesAnIdleConnectionThatTheServerHasClosed) {
