@@ -61,7 +61,7 @@ struct ClientOptions {
 /// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
 class Client {
 public:
-    /// A timeout of zero also selects it.
+    /// Calls use this if their timeout is omitted or zero.
     static constexpr std::chrono::milliseconds default_timeout{2500};
 
     /// `source` is the REST URL of one member ("http://10.0.0.1:8008") or the URL of the DCS

@@ -13,7 +13,7 @@ namespace [[gnu::visibility("default")]] patroni {
 
 enum class LogLevel {
     trace,    ///< A step of a request, such as connecting.
-    debug,    ///< A request has got its response, or was cancelled.
+    debug,    ///< A request has received its response, or was cancelled.
     info,     ///< A Monitor has observed a change of a cluster.
     warning,  ///< A request has failed, connections are stale, or the DCS is lost.
 };
@@ -38,7 +38,7 @@ struct RequestEvent {
 
 struct LogEvent {
     LogLevel level = LogLevel::info;
-    /// The message is one line for people. It is escaped, and never contains a secret.
+    /// The message is for people. It is escaped, and never contains a secret.
     std::string message = {};
     /// Each request has one event with this field, at its end.
     std::optional<RequestEvent> request = std::nullopt;

@@ -51,7 +51,7 @@ struct StoreOptions {
 /// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
 class Store {
 public:
-    /// A timeout of zero also selects it.
+    /// Calls use this if their timeout is omitted or zero.
     static constexpr std::chrono::milliseconds default_timeout{10000};
 
     /// Needs seeds with is_store(). Their scope is ignored. Throws Failure (config or unsupported).

@@ -15,6 +15,7 @@ namespace {
 
 using codec::Remedy;
 
+/// Several commands are suggested in this order.
 constexpr std::array k_commands = {
     std::pair{Remedy::doctor, "doctor"},
     std::pair{Remedy::explain, "explain"},

@@ -23,7 +23,6 @@ std::string_view to_string(Delivery delivery) noexcept {
     return k_names[static_cast<std::size_t>(delivery)];
 }
 
-// Escapes all text from outside, so the line is safe for terminals and logs.
 std::string_view to_string(ErrorStep step) noexcept {
     constexpr std::array<std::string_view, 7> k_names{"unknown", "name",    "tcp",  "tls",
                                                       "proxy",   "session", "login"};
@@ -36,6 +35,7 @@ std::string_view to_string(TlsCause cause) noexcept {
     return k_names[static_cast<std::size_t>(cause)];
 }
 
+// Escapes all text from outside, so the line is safe for terminals and logs.
 std::string to_line(const Error& error) {
     std::string line;
     if (!error.endpoint.empty()) {

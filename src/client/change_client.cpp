@@ -223,10 +223,8 @@ void ChangeClient::use_scope_of_seeds(std::string& scope) const {
 
 transport::SteadyTime ChangeClient::deadline_of(std::string_view method, std::string_view target,
                                                 milliseconds timeout) const {
-    if (timeout.count() <= 0) {
-        timeout = options_.member_timeout;
-    }
-    return deadline_after(or_default(timeout, timeout_of(method, target)));
+    return deadline_after(
+        or_default(timeout, or_default(options_.member_timeout, timeout_of(method, target))));
 }
 
 milliseconds ChangeClient::store_timeout() const {

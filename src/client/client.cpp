@@ -89,8 +89,7 @@ public:
                 return find_writable_primary(
                     {[this](std::chrono::milliseconds limit,
                             Callback<void(Result<StatusReport>)> on_report) {
-                         return status(std::max(limit, std::chrono::milliseconds(1)),
-                                       std::move(on_report));
+                         return status(limit, std::move(on_report));
                      },
                      [this](std::chrono::milliseconds delay, Callback<void()> on_timer) {
                          return loop_.http().wait(delay, std::move(on_timer));

@@ -46,8 +46,11 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
         std::move(options.known),
         topology::LiveCluster::Options{{options.lock_grace, options.early_hold},
                                        {options.planned_hold, options.hold_limit}});
-    if (loop_.log().is_enabled(LogLevel::warning)) {
-        watcher_->add([this](const TopologyEvent& event) { log_event(loop_.log(), event); });
+    if (options.log.is_enabled(LogLevel::warning)) {  // A trace is only about requests.
+        watcher_->add(user_callback(
+            runtime_, ClusterWatcher::Listener([log = options.log](const TopologyEvent& event) {
+                log_event(log, event);
+            })));
     }
     post([](ClusterWatcher& watcher) { watcher.start(); });
     if (own_) {

@@ -40,7 +40,7 @@ constexpr std::array k_rows = {
     ProblemKind{uninitialized, "No data yet", warning, {1h}},
     ProblemKind{demoted, "Demoted", warning, {60s}},
     ProblemKind{role_unknown, "Role unknown", warning, {60s}},
-    // Doctor knows whether a reinit helps, which deletes the data.
+    // `doctor` checks whether a reinit helps, which deletes the data.
     ProblemKind{other_timeline, "Other timeline", warning, {2min}, Remedy::doctor},
     ProblemKind{not_streaming, "Not streaming", warning, {2min}, Remedy::doctor},
     ProblemKind{lagging, "Receive lag", warning, {60s}},

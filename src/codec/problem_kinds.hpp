@@ -8,7 +8,7 @@
 
 namespace patroni::codec {
 
-/// The command of patctl that helps with a problem. Several are suggested in this order.
+/// The command of patctl that helps with a problem.
 enum class Remedy { none, doctor, explain, end_strict_mode, flush_switchover };
 
 /// Everything that follows from the kind of a problem alone.
@@ -21,7 +21,7 @@ struct ProblemKind {
     std::string_view kind;
     std::string_view title;
     Severity severity;
-    Delay delay;  ///< Of an alert.
+    Delay delay;  ///< This is the alert delay.
     Remedy remedy = Remedy::none;
 };
 

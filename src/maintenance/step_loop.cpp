@@ -23,7 +23,7 @@ StepLoop::StepLoop(RunOptions options, std::string timeout_name)
       timeout_name_(std::move(timeout_name)),
       on_stop_(options_.stop, [this] { runtime_.post([this] { operation_.cancel(); }); }) {
     if (options_.timeout) {
-        options_.timeout = std::clamp(*options_.timeout, milliseconds(0), k_longest_timeout);
+        options_.timeout = std::clamp(*options_.timeout, milliseconds(1), k_longest_timeout);
     }
 }
 

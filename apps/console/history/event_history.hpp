@@ -20,7 +20,7 @@ struct EventFacts {
     bool is_failover = false;
     /// The longest possible time without a primary.
     std::optional<std::chrono::milliseconds> writes_down = {};
-    std::string user = {};  ///< Who has announced the work.
+    std::string user = {};  ///< The user who announced the work.
 
     friend bool operator==(const EventFacts&, const EventFacts&) = default;
 };
