@@ -140,9 +140,7 @@ void read_user(Section& user, const Configuration& entry, Seeds& seeds) {
         refuse_provider(user, entry);
     }
     if (user.has("as")) {
-        user.fail("as",
-                  "impersonation is not supported. Use a context with its own user, or --api "
-                  "http://HOST:8008",
+        user.fail("as", "impersonation is not supported. Use a context with its own user",
                   ErrorKind::unsupported);
     }
     seeds.tls.certificate_file = pem_of(user, entry, "client-certificate");

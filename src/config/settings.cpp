@@ -205,7 +205,7 @@ Error with_advice(Error error, const Configuration& configuration, const StoreSe
                          place_of(configuration, next->name) +
                          ") is used only without this section";
     }
-    if (error.kind == ErrorKind::unsupported && error.message.find("--api") == error.message.npos) {
+    if (error.kind == ErrorKind::unsupported) {
         error.message += ". " + api_advice(configuration);
     }
     return error;

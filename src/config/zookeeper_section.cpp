@@ -65,8 +65,7 @@ void read_access(Section& section, Seeds& seeds) {
     for (auto& [scheme, credential] : section.map("auth_data")) {
         if (to_lower(scheme) == "sasl") {
             section.fail("auth_data." + scheme,
-                         "SASL (Kerberos) is not supported. Use 'digest', a client certificate, "
-                         "or --api http://HOST:8008",
+                         "SASL (Kerberos) is not supported. Use 'digest' or a client certificate",
                          ErrorKind::unsupported);
         }
         if (credential.empty()) {

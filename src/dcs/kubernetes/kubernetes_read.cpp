@@ -166,8 +166,7 @@ Step ReadObjects::resume(const protocol::Response& response) {
     if (response.status == 410 && !std::exchange(is_expired_, true)) {
         return start();
     }
-    Refusal refusal =
-        access_.server()->explain(response, access_.describe("list", kind_, path_.name_space));
+    Refusal refusal = access_.explain(response, "list", kind_, path_.name_space);
     if (response.status == 403 && kind_ == Kind::state) {
         if (!refused_) {
             refused_ = std::move(refusal);

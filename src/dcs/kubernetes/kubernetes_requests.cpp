@@ -83,6 +83,17 @@ std::string Access::describe(const std::string& action, Kind kind,
            (name_space.empty() ? "all namespaces" : name_space);
 }
 
+Refusal Access::explain(const protocol::Response& response, const std::string& action, Kind kind,
+                        const std::string& name_space) const {
+    std::string hint;
+    if (name_space.empty()) {
+        hint = "Name the namespaces instead: -n A,B";
+    } else if (name_space == "default") {
+        hint = "If the cluster is in another namespace, add -n NAME";
+    }
+    return server()->explain(response, describe(action, kind, name_space), hint);
+}
+
 std::string Access::name_of(const Value& object) const {
     const Value metadata = codec::object_field(object, "metadata");
     return (layout().uses_endpoints ? "Endpoints " : "ConfigMap ") +
@@ -149,7 +160,8 @@ std::string reason_of(const protocol::Response& response) {
     return status ? codec::text_field(*status, "reason") : std::string();
 }
 
-Refusal ApiServer::explain(const protocol::Response& response, const std::string& what) const {
+Refusal ApiServer::explain(const protocol::Response& response, const std::string& what,
+                           const std::string& hint) const {
     Refusal refusal;
     Error& error = refusal.error;
     error = failed_request("Kubernetes", response, what);
@@ -170,11 +182,7 @@ Refusal ApiServer::explain(const protocol::Response& response, const std::string
     } else if (response.status == 403) {
         error.kind = ErrorKind::unauthorized;
         error.message =
-            "this Kubernetes user is not allowed to " + what +
-            (what.ends_with("all namespaces") ? ". Name the namespaces instead: -n A,B"
-             : what.ends_with(" in default")
-                 ? ". If the cluster is in another namespace, add -n NAME"
-                 : "") +
+            "this Kubernetes user is not allowed to " + what + (hint.empty() ? "" : ". " + hint) +
             ". Its Role needs get, list and watch on pods and on configmaps or endpoints. Changes "
             "also need patch and create, and removing a cluster needs delete";
     } else if (response.status == 404 &&

@@ -75,7 +75,9 @@ struct ApiServer {
 
     void authorize(protocol::Request& request) const;
     /// The error for users. `what` is the request: "read configmaps". A refused token is renewed.
-    Refusal explain(const protocol::Response& response, const std::string& what) const;
+    /// `hint` is a sentence for a missing permission.
+    Refusal explain(const protocol::Response& response, const std::string& what,
+                    const std::string& hint = "") const;
 };
 
 /// Builds requests.
@@ -102,6 +104,9 @@ public:
     std::string path(const std::string& name_space, Kind kind, const std::string& name = "") const;
     /// For messages: "list pods in default".
     std::string describe(const std::string& action, Kind kind, const std::string& name_space) const;
+    /// Like `ApiServer::explain`, for a request about objects of one kind.
+    Refusal explain(const protocol::Response& response, const std::string& action, Kind kind,
+                    const std::string& name_space) const;
     /// "ConfigMap default/demo-config".
     std::string name_of(const Value& object) const;
     /// The query for the objects of a cluster, or of all clusters without a `scope`.

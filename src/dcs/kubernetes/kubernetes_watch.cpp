@@ -86,8 +86,7 @@ WatchStep WatchObjects::on_response(const protocol::Response& response) {
     if (response.status == 410) {
         return read_again();
     }
-    return {.next = access_.server()->explain(response,
-                                              access_.describe("watch", kind_, path_.name_space))};
+    return {.next = access_.explain(response, "watch", kind_, path_.name_space)};
 }
 
 /// The server accepts the stream even if it no longer has the changes, or was restored and will

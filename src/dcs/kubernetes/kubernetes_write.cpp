@@ -106,8 +106,7 @@ WriteStep WriteKey::resume(const protocol::Response& response) {
     if (response.status == 409 && is_write() && ++conflicts_ <= k_max_conflicts) {
         return read_object();
     }
-    Refusal refusal = access_.server()->explain(
-        response, access_.describe("write", object_.kind, path_.name_space));
+    Refusal refusal = access_.explain(response, "write", object_.kind, path_.name_space);
     // A patch with status 504 was executed half a minute later.
     if (is_write() && may_have_acted(response)) {
         return Lost{std::move(refusal.error)};
@@ -178,9 +177,8 @@ WriteStep RemoveObjects::resume(const protocol::Response& response) {
     if (response.status == 409 && ++conflicts_ <= k_max_conflicts) {
         return start();
     }
-    Refusal refusal = access_.server()->explain(
-        response,
-        access_.describe(is_deleting_ ? "delete" : "list", Kind::state, path_.name_space));
+    Refusal refusal =
+        access_.explain(response, is_deleting_ ? "delete" : "list", Kind::state, path_.name_space);
     if (is_deleting_ && response.status == 500) {
         failed_ = std::move(refusal);
         return start();

@@ -301,7 +301,7 @@ INSTANTIATE_TEST_SUITE_P(
             "since 1.26. Log in again with gke-gcloud-auth-plugin, which writes 'exec' instead"},
         BadKubeconfig{"impersonation", kubeconfig("as: admin"),
                       "~/.kube/config:8: context \"prod\": as: impersonation is not supported. Use "
-                      "a context with its own user, or --api http://HOST:8008"},
+                      "a context with its own user"},
         BadKubeconfig{"exec_without_command", kubeconfig(k_exec + "}"),
                       "~/.kube/config:8: context \"prod\": exec: expected 'command', the program "
                       "that prints the token"},
