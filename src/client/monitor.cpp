@@ -66,13 +66,17 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     }
 }
 
-Monitor::Impl::~Impl() {
+void Monitor::Impl::stop_thread() {
     closed_.request_stop();
     if (thread_.joinable()) {
         // Posted, so that the selections that were started before are ended too.
         runtime_.post([this] { runtime_.stop(); });
         thread_.join();
     }
+}
+
+Monitor::Impl::~Impl() {
+    stop_thread();
     if (own_) {
         own_->impl().on_discarded_exception = nullptr;  // It uses `loop_`, which ends first.
     }
@@ -121,6 +125,10 @@ Monitor::Monitor(Runtime& runtime, Seeds seeds, MonitorOptions options)
 
 Monitor::~Monitor() {
     abandon_if_inherited(impl_);
+    if (impl_) {
+        // A running callback can use `impl_`, which libc++ resets before it destroys the object.
+        impl_->stop_thread();
+    }
 }
 
 std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,

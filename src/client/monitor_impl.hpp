@@ -24,6 +24,8 @@ public:
     ClusterWatcher& watcher() const noexcept { return *watcher_; }
     bool running_in_this_thread() const noexcept { return runtime_.running_in_this_thread(); }
 
+    /// Ends blocked selections, and waits for the thread if there is one.
+    void stop_thread();
     /// Thread-safe.
     void close();
     /// Ends blocked selections without the loop, which may not be running.

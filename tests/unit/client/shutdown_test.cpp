@@ -17,7 +17,9 @@
 
 #include <csignal>
 #include <future>
+#include <optional>
 #include <stop_token>
+#include <thread>
 
 namespace patroni::testing {
 namespace {
@@ -55,6 +57,22 @@ TEST(ThreadOfAMonitor, BlocksSignals) {
     });
     const sigset_t blocked = mask.get_future().get();
     EXPECT_EQ(sigismember(&blocked, SIGTERM), 1);
+}
+
+TEST(CallbackOfAMonitor, CanUseItWhileTheDestructorWaits) {
+    std::promise<void> is_running;
+    std::promise<void> is_ending;
+    std::optional<Monitor> monitor(std::in_place, "etcd3://127.0.0.1:1");
+    Monitor& same = *monitor;
+    monitor->start_select({}, std::chrono::milliseconds(0), [&](const Result<Selection>&) {
+        is_running.set_value();
+        is_ending.get_future().wait();
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));  // Only makes a fault likely.
+        EXPECT_EQ(same.topology(), nullptr);
+    });
+    is_running.get_future().wait();
+    is_ending.set_value();
+    monitor.reset();
 }
 
 class WaitingSelection : public ::testing::Test {
