@@ -9,6 +9,7 @@
 #include "config/load.hpp"
 #include "config/section.hpp"
 #include "patroni-router/patroni_settings.hpp"
+#include "patroni-router/pause_file.hpp"
 #include "patroni-router/router_settings.hpp"
 #include "patroni-router/router_values.hpp"
 
@@ -304,11 +305,10 @@ private:
             section.fail("", "expected exec, haproxy or pgbouncer");
         }
         if (!driver.pgbouncer.empty()) {
-            const auto number = std::hash<std::string>()(driver.pgbouncer + " " + driver.database);
             // The directory of systemd's StateDirectory= also survives a reboot.
             const char* state = std::getenv("STATE_DIRECTORY");
             driver.mark = (state != nullptr ? std::string(state) + "/" : settings_.control + ".") +
-                          "paused-" + std::to_string(number);
+                          pause_file_name(driver.pgbouncer, driver.database);
             driver.pauses_on_stop = section.boolean("pause_on_stop").value_or(true);
             check_pgbouncer(section, driver);
         }
