@@ -2,6 +2,7 @@
 // login.
 #include "patroni-router/router.hpp"
 
+#include "base/system.hpp"
 #include "serve/unix_request.hpp"
 #include "unit/patroni-router/scripted_postgres.hpp"
 
@@ -16,7 +17,9 @@
 #include <csignal>
 #include <future>
 #include <mutex>
+#include <netinet/in.h>
 #include <string>
+#include <sys/socket.h>
 #include <thread>
 #include <unistd.h>
 #include <vector>
@@ -32,9 +35,19 @@ using ::testing::Each;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
-std::uint16_t unused_port() {
-    ScriptedPostgres server;
-    return server.port();
+/// Binds the socket to a free port without listening. The router can still listen there, but no
+/// other socket gets the port in the meantime.
+std::uint16_t reserve_port(const Descriptor& socket) {
+    const int on = 1;
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    auto* any = reinterpret_cast<sockaddr*>(&address);
+    socklen_t size = sizeof address;
+    EXPECT_EQ(::setsockopt(socket.number(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on), 0);
+    EXPECT_EQ(::bind(socket.number(), any, size), 0);
+    EXPECT_EQ(::getsockname(socket.number(), any, &size), 0);
+    return ntohs(address.sin_port);
 }
 
 class RouterWithPostgres : public ::testing::Test {
@@ -102,7 +115,8 @@ protected:
     std::vector<std::string> log_;
     Simulator sim_;
     ScriptedPostgres postgres_;
-    std::uint16_t port_ = unused_port();
+    Descriptor reservation_ = open_stream_socket(AF_INET);
+    std::uint16_t port_ = reserve_port(reservation_);
     Runtime runtime_;
     route::Router router_{runtime_, [this] { return Result<RouterSettings>(settings()); },
                           [this](const std::string& line) {
