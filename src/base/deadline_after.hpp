@@ -14,6 +14,12 @@ constexpr std::chrono::milliseconds or_default(std::chrono::milliseconds timeout
     return timeout.count() == 0 ? default_timeout : timeout;
 }
 
+/// For requests to members, where a negative timeout has always selected the default too.
+constexpr std::chrono::milliseconds positive_or(std::chrono::milliseconds timeout,
+                                                std::chrono::milliseconds default_timeout) {
+    return timeout.count() > 0 ? timeout : default_timeout;
+}
+
 /// Returns the end of a timeout that a user has chosen, even for `milliseconds::max()`.
 inline std::chrono::steady_clock::time_point deadline_after(std::chrono::milliseconds timeout) {
     return std::chrono::steady_clock::now() +

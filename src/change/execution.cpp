@@ -148,7 +148,7 @@ private:
     }
 
     transport::SteadyTime deadline(milliseconds fallback) const {
-        return deadline_after(or_default(member_timeout_, fallback));
+        return deadline_after(positive_or(member_timeout_, fallback));
     }
 
     const Capability& leader_call() const {

@@ -174,7 +174,7 @@ Operation ChangeClient::watch(const OperationPlan& plan,
 Operation ChangeClient::change_leader(LeaderRequest request, milliseconds timeout,
                                       Callback<void(Result<LeaderResult>)> done) {
     use_scope_of_seeds(request.scope);
-    leader_change_deadline_ = deadline_after(or_default(timeout, k_longest_timeout));
+    leader_change_deadline_ = deadline_after(positive_or(timeout, k_longest_timeout));
     const auto deadline = deadline_of("POST", "/" + std::string(to_string(request.kind)),
                                       std::min(timeout, k_longest_timeout) * 3 / 4);
     return loop_.begin<LeaderResult>(
@@ -224,7 +224,7 @@ void ChangeClient::use_scope_of_seeds(std::string& scope) const {
 transport::SteadyTime ChangeClient::deadline_of(std::string_view method, std::string_view target,
                                                 milliseconds timeout) const {
     return deadline_after(
-        or_default(timeout, or_default(options_.member_timeout, timeout_of(method, target))));
+        positive_or(timeout, positive_or(options_.member_timeout, timeout_of(method, target))));
 }
 
 milliseconds ChangeClient::store_timeout() const {

@@ -42,7 +42,7 @@ public:
     /// sends the request.
     Operation start(const rest::AnyRequest& request, CallOptions options, Done done) {
         const auto deadline =
-            deadline_after(or_default(options.timeout, request.default_timeout()));
+            deadline_after(positive_or(options.timeout, request.default_timeout()));
         const int more_attempts = request.may_change() ? 0 : options.attempts - 1;
         return loop_.begin<rest::AnyReply>(
             std::move(done), [this, request, deadline, more_attempts](Done next) {

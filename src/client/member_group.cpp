@@ -57,7 +57,7 @@ public:
                                 .message = "a MemberGroup only reads: use Member::call to write"});
         }
         const auto deadline =
-            deadline_after(or_default(options.timeout, request.default_timeout()));
+            deadline_after(positive_or(options.timeout, request.default_timeout()));
         return loop_.begin<Hedge::Answer>(
             std::move(done),
             [this, request, deadline, hedge_after = options.hedge_after](Done next) {
