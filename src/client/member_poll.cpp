@@ -396,7 +396,7 @@ void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen)
     observations_[index] = std::move(seen);
     has_ended_[index] = true;
     if (--pending_ == 0) {
-        if (discovery_.seed) {
+        if (request_.seeds.kind == Seeds::Kind::api) {
             memory_.further_requests +=
                 memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);
         }
@@ -431,6 +431,7 @@ void MemberPoll::end(std::optional<Error> error) {
         if (request_.store != nullptr) {
             discovery_.store = request_.store->known();
         }
+        memory_.late_members = budget_->late_hosts();
         remember_members();
         done(std::move(error));
     }

@@ -33,6 +33,8 @@ struct PollMemory {
     bool checks_stalls = false;  ///< For a report about the health of the cluster.
     /// Of the last poll: the requests beside one for each server.
     std::size_t further_requests = 0;
+    /// Of the last poll: the members that got a request, but responded too late or never.
+    std::set<HostPort> late_members = {};
 };
 
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time

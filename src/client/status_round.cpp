@@ -26,10 +26,12 @@ constexpr std::size_t k_seed_requests = 2;
 }  // namespace
 
 std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
-    const auto reached = std::ranges::count_if(cluster.members, [](const MemberHealth& member) {
-        return member.observed_at ||
-               (member.error && member.error->delivery != Delivery::not_sent &&
-                member.error->kind != ErrorKind::timeout);
+    const auto reached = std::ranges::count_if(cluster.members, [&](const MemberHealth& member) {
+        if (member.error && member.error->kind == ErrorKind::timeout) {
+            const auto& api = member.discovered.api;
+            return api && poll.late_members.contains(api->address);
+        }
+        return member.observed_at || (member.error && member.error->delivery != Delivery::not_sent);
     });
     return std::max<std::size_t>(
         static_cast<std::size_t>(reached) + overview_requests + poll.further_requests, 1);

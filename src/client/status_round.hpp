@@ -33,8 +33,8 @@ struct RoundMemory {
     std::size_t overview_requests = 0;
     PollMemory poll = {};
 
-    /// The cost of the last round for a cluster of its report. A member without a response costs
-    /// nothing: it is unreachable, or an earlier request is still awaited.
+    /// The cost of the last round for a cluster of its report. A member costs nothing if it is
+    /// unreachable, or if an earlier request is still awaited.
     std::size_t requests_for(const ClusterStatus& cluster) const;
 };
 

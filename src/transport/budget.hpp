@@ -1,10 +1,12 @@
 #pragma once
 
 #include <patroni/error.hpp>
+#include <patroni/url.hpp>
 
 #include <chrono>
 #include <cstddef>
 #include <optional>
+#include <set>
 
 namespace patroni::transport {
 
@@ -36,11 +38,17 @@ public:
     /// Returns why the operation must end (kind `limit` or `timeout`), or nullopt.
     std::optional<Error> refusal(SteadyTime now) const;
 
+    /// The hosts that were sent a new request, and did not respond to it in time. A call that only
+    /// waited for an earlier request does not count.
+    const std::set<HostPort>& late_hosts() const noexcept { return late_hosts_; }
+    void add_late_host(const HostPort& host) { late_hosts_.insert(host); }
+
 private:
     SteadyTime deadline_;
     Limits limits_;
     std::size_t bytes_ = 0;
     std::size_t entries_ = 0;
+    std::set<HostPort> late_hosts_;
 };
 
 }  // namespace patroni::transport

@@ -57,6 +57,7 @@ bool HttpCall::await_earlier_request() {
         return false;
     }
     trace("wait for the response to the same earlier request");
+    awaits_earlier_ = true;
     exchange_.resume(protocol::ExchangeEvent::sent(exchange_.unsent().size()));
     on_kept_stream_ = true;
     use(std::move(stream));
@@ -221,6 +222,7 @@ bool HttpCall::retry(Delivery delivery) {
     trace("the reused connection was closed; try again");
     std::exchange(runner_, nullptr)->close();
     exchange_ = *std::move(again);
+    awaits_earlier_ = false;
     connect();
     return true;
 }
@@ -235,6 +237,9 @@ void HttpCall::on_deadline() {
         const auto connector = connector_;
         connector->on_deadline();
     } else if (phase_ == Phase::exchanging) {
+        if (call_.budget && !awaits_earlier_) {
+            call_.budget->add_late_host(call_.host());
+        }
         finish(exchange_.failure(ErrorKind::timeout, runner_->timeout_message()));
     }
 }

@@ -79,6 +79,7 @@ private:
     std::optional<UnansweredCalls::Key> key_;           ///< With `Call::occupies_server`.
     Phase phase_ = Phase::queued;
     bool on_kept_stream_ = false;
+    bool awaits_earlier_ = false;  ///< It has sent no request of its own.
     bool head_forwarded_ = false;
     std::size_t counted_bytes_ = 0;  ///< In call_.budget.
 };

@@ -1,6 +1,7 @@
 // Which requests the servers get while they are in trouble.
 #include "base/wall_now.hpp"
 #include "client/known_members_writer.hpp"
+#include "client/status_round.hpp"
 #include "config/known_members.hpp"
 #include "discovery/discover.hpp"
 #include "support/idle_clock.hpp"
@@ -176,6 +177,61 @@ TEST(LoadOfMemberUrls, AMemberWithTwoAddressesGetsOneRequest) {
     const auto before = sim.traffic("pg2").requests;
     EXPECT_EQ(client.status(60s).clusters.at(0).members.size(), 3U);
     EXPECT_EQ(sim.traffic("pg2").requests, before + 1);
+}
+
+/// Runs rounds with one memory, as a Monitor does.
+class CostOfARound {
+public:
+    explicit CostOfARound(Seeds seeds) : seeds_(std::move(seeds)) {}
+
+    /// Returns its cost without `GET /cluster`. With `source_error`, the known members are queried.
+    std::size_t next(std::chrono::milliseconds timeout, std::optional<Error> source_error = {}) {
+        discovery::Request request{seeds_, nullptr, std::chrono::steady_clock::now() + timeout};
+        request.known = known_;
+        if (source_error) {
+            memory_->listed.reset();
+            request.listed = *source_error;
+        }
+        std::size_t cost = 0;
+        std::make_shared<StatusRound>(http_, request, memory_, [&](Result<StatusReport> report) {
+            cost =
+                memory_->requests_for(report.value().clusters.at(0)) - memory_->overview_requests;
+        })->start();
+        context_.restart();
+        context_.run();
+        return cost;
+    }
+
+private:
+    IdleClock idle_clock_;
+    Seeds seeds_;
+    boost::asio::io_context context_;
+    transport::HttpClient http_{context_};
+    std::shared_ptr<Discovery> known_ = std::make_shared<Discovery>();
+    std::shared_ptr<RoundMemory> memory_ = std::make_shared<RoundMemory>();
+};
+
+// Found by tests/chaos, seed 329.
+TEST(LoadOfMemberUrls, ARequestWithoutAResponseCountsWhenItIsSent) {
+    Simulator sim;
+    sim.add_cluster({});
+    CostOfARound cost(Seeds::api("http://" + sim.api("pg1").text()).value());
+    cost.next(60s);
+    sim.fault("pg3", Fault::silent());
+    EXPECT_EQ(cost.next(500ms), 3U);
+    EXPECT_EQ(cost.next(500ms), 2U) << "the same request is still awaited";
+}
+
+TEST(LoadOfMemberUrls, BothAddressesOfAKnownMemberCount) {
+    Simulator sim;
+    sim.add_cluster({});
+    const std::string alias = "http://localhost:" + std::to_string(sim.api("pg2").port);
+    CostOfARound cost(Seeds::api("http://" + sim.api("pg1").text() + "," + alias).value());
+    cost.next(60s);
+    const auto before = sim.traffic("pg2").requests;
+    const std::size_t counted = cost.next(60s, Error{.kind = ErrorKind::timeout});
+    ASSERT_GE(sim.traffic("pg2").requests - before, 2U);
+    EXPECT_EQ(counted, 4U);
 }
 
 TEST(LoadOfMemberUrls, AMonitorDoesNotTakeASlowSeedForAHungOne) {
