@@ -217,7 +217,7 @@ def outages_cause_alerts(world):
     console = world.clients.console
     for begin, end in spans(*whole_run(world), lambda at: len(world.postgres.writable(at)) != 1):
         begin = max(begin, console.starts.last(end)[0])
-        for at, alerts in console.alerts.between(begin + ALERT, end):
+        for at, alerts in console.alerts.between(begin + ALERT, end - 1):  # The alert ends with the promotion, before the first commit.
             if not any(severity == "critical" for severity, _ in alerts):
                 yield at, f"{len(world.postgres.writable(at))} servers have accepted writes for {at - begin:.0f} s, but the console has no critical alert"
                 break
