@@ -41,8 +41,10 @@ public:
     /// Only requests that change nothing are retried. The timeout starts now, not when the loop
     /// sends the request.
     Operation start(const rest::AnyRequest& request, CallOptions options, Done done) {
-        const auto deadline =
-            deadline_after(positive_or(options.timeout, request.default_timeout()));
+        // Not `positive_or`, because `default_timeout` encodes the request.
+        const auto timeout =
+            options.timeout.count() > 0 ? options.timeout : request.default_timeout();
+        const auto deadline = deadline_after(timeout);
         const int more_attempts = request.may_change() ? 0 : options.attempts - 1;
         return loop_.begin<rest::AnyReply>(
             std::move(done), [this, request, deadline, more_attempts](Done next) {

@@ -56,8 +56,9 @@ public:
             throw Failure(Error{.kind = ErrorKind::config,
                                 .message = "a MemberGroup only reads: use Member::call to write"});
         }
-        const auto deadline =
-            deadline_after(positive_or(options.timeout, request.default_timeout()));
+        const auto timeout =
+            options.timeout.count() > 0 ? options.timeout : request.default_timeout();
+        const auto deadline = deadline_after(timeout);
         return loop_.begin<Hedge::Answer>(
             std::move(done),
             [this, request, deadline, hedge_after = options.hedge_after](Done next) {
