@@ -10,7 +10,9 @@ std::string UntrustedText::escaped(std::size_t max_bytes) const {
     return escape_untrusted(text_, max_bytes);
 }
 
-std::ostream& operator<<(std::ostream& out, const UntrustedText& text) {
+// A friend declaration does not give it the visibility of its namespace.
+[[gnu::visibility("default")]] std::ostream& operator<<(std::ostream& out,
+                                                        const UntrustedText& text) {
     return out << text.escaped();
 }
 
