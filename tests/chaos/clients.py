@@ -156,8 +156,8 @@ class Router(Client):
 
 class ExamplePool(Writer):
     def may_end(self, code):
-        """In cbba8995, the example ends when one thread has had no primary for a minute. The others can have written a little longer."""
-        return code == 1 and time.time() - self.rows.last(time.time())[0] > 55
+        """In cbba8995, the example gives up after a minute without a primary."""
+        return code == 1 and time.time() - self.rows.last(time.time())[0] > 59
 
 
 class Follower(Client):
