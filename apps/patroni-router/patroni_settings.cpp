@@ -9,18 +9,6 @@
 #include <utility>
 
 namespace patroni::route {
-namespace {
-
-/// The messages of src/config name an option of patctl.
-Error without_patctl_option(Error error) {
-    constexpr std::string_view option = "--api ";
-    if (const auto at = error.message.find(option); at != error.message.npos) {
-        error.message.replace(at, option.size(), "the SOURCE ");
-    }
-    return error;
-}
-
-}  // namespace
 
 Error config_error(std::string message, const std::string& place) {
     return {.kind = ErrorKind::config, .message = std::move(message), .endpoint = place};
@@ -48,7 +36,7 @@ std::optional<Error> use_patroni_settings(Result<config::Settings> settings,
         return settings ? settings->members.error() : settings.error();
     }
     if (has_store && !settings->store) {
-        return without_patctl_option(settings->store.error());
+        return settings->store.error();
     }
     if (warnings != nullptr) {
         std::ranges::copy(settings->members->warnings, std::back_inserter(*warnings));

@@ -45,12 +45,13 @@ enum class Delivery {
 /// The step that has failed, for errors whose kind does not show it.
 enum class ErrorStep {
     unknown,
-    name,     ///< The host name was being resolved.
-    tcp,      ///< The TCP connection was being opened.
-    tls,      ///< The TLS handshake was running.
-    proxy,    ///< A proxy or another service has responded instead of the DCS.
-    session,  ///< ZooKeeper has accepted the connection, but has opened no session.
-    login,    ///< The credentials were being obtained.
+    name,      ///< The host name was being resolved.
+    tcp,       ///< The TCP connection was being opened.
+    tls,       ///< The TLS handshake was running.
+    proxy,     ///< A proxy or another service has responded instead of the DCS.
+    session,   ///< ZooKeeper has accepted the connection, but has opened no session.
+    login,     ///< The credentials were being obtained.
+    response,  ///< The whole request was sent, and its response was awaited.
 };
 
 /// Why TLS has failed.

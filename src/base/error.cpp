@@ -24,8 +24,8 @@ std::string_view to_string(Delivery delivery) noexcept {
 }
 
 std::string_view to_string(ErrorStep step) noexcept {
-    constexpr std::array<std::string_view, 7> k_names{"unknown", "name",    "tcp",  "tls",
-                                                      "proxy",   "session", "login"};
+    constexpr std::array<std::string_view, 8> k_names{"unknown", "name",    "tcp",   "tls",
+                                                      "proxy",   "session", "login", "response"};
     return k_names[static_cast<std::size_t>(step)];
 }
 
@@ -48,9 +48,8 @@ std::string to_line(const Error& error) {
         constexpr std::size_t max_server_text = 1024;
         line += ": \"" + error.server_text.escaped(max_server_text) + '"';
     }
-    // Needed before a switchover or restart is repeated. Most timeout messages say it already.
-    if (error.delivery == Delivery::may_have_been_sent &&
-        error.message.find("the request was sent") == std::string::npos) {
+    // Needed before a switchover or restart is repeated. In the last step, there is no doubt.
+    if (error.delivery == Delivery::may_have_been_sent && error.step != ErrorStep::response) {
         line += " (the request may have been sent)";
     }
     return line;

@@ -34,7 +34,8 @@ std::string api_advice(const Configuration& configuration) {
             }
         }
     }
-    return "Use --api http://" + (address.empty() ? std::string("HOST:8008") : address);
+    return "Use the REST API as the source: http://" +
+           (address.empty() ? std::string("HOST:8008") : address);
 }
 
 void refuse_raft(Section& section, StoreSettings&) {

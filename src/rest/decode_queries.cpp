@@ -27,8 +27,9 @@ Error not_known(const Capability& row, std::string_view version,
 }
 
 /// Explains a response without the requested document. `decoding`: the decoder's error, if any.
-Error refusal(std::string_view path, const protocol::Response& response, Error decoding = {}) {
-    const std::string what = "GET " + std::string(path);
+Error refusal(std::string_view path, const protocol::Response& response, Error decoding = {},
+              std::string_view method = "GET") {
+    const std::string what = std::string(method).append(" ").append(path);
     const std::string status = std::to_string(response.status);
     if (response.status == 401 || response.status == 403) {
         return answered_error(ErrorKind::unauthorized, response,
@@ -127,7 +128,7 @@ Result<History> decode(const GetHistory&, const protocol::Response& response) {
 }
 
 Result<Value> decode(const GetConfig&, const protocol::Response& response) {
-    if (auto missing = missing_key("the DCS has no dynamic configuration", response)) {
+    if (auto missing = missing_key("GET /config: the DCS has no dynamic configuration", response)) {
         return std::move(*missing);
     }
     return document("/config", response, &codec::decode_config);
@@ -138,7 +139,8 @@ Result<Metrics> decode(const GetMetrics&, const protocol::Response& response) {
 }
 
 Result<GetFailsafe::Data> decode(const GetFailsafe&, const protocol::Response& response) {
-    if (auto missing = missing_key("the DCS has no list of failsafe members", response)) {
+    if (auto missing =
+            missing_key("GET /failsafe: the DCS has no list of failsafe members", response)) {
         return std::move(*missing);
     }
     return document("/failsafe", response, &codec::decode_failsafe);
@@ -146,13 +148,14 @@ Result<GetFailsafe::Data> decode(const GetFailsafe&, const protocol::Response& r
 
 Result<CheckHealth::Data> decode(const CheckHealth& request, const protocol::Response& response) {
     const bool has_body = request.method == CheckHealth::Method::get;
+    const bool is_head = request.method == CheckHealth::Method::head;
+    const std::string_view method = has_body ? "GET" : is_head ? "HEAD" : "OPTIONS";
     // HEAD exists since 2.1.5, OPTIONS since 1.0.
     if (!has_body && response.status == 501) {
-        const bool is_head = request.method == CheckHealth::Method::head;
-        return not_known(*find_capability(is_head ? "HEAD" : "OPTIONS", "/"), {}, response);
+        return not_known(*find_capability(method, "/"), {}, response);
     }
     if (response.status != 200 && response.status != 503) {
-        return refusal(path_of(request.check), response);
+        return refusal(path_of(request.check), response, {}, method);
     }
     CheckHealth::Data data{response.status == 200, std::nullopt};
     if (!has_body) {

@@ -82,13 +82,13 @@ private:
     /// Without the version, Patroni might do something else than requested.
     void on_version(Result<protocol::Response> response) {
         auto status = response ? decode(GetStatus{}, *response)
-                               : Result<MemberStatus>(std::move(response).error());
+                               : Result<MemberStatus>(with_call(std::move(response).error()));
         if (status && !status->version) {
-            status =
-                Error{.kind = ErrorKind::decode, .message = "it does not report a valid version"};
+            status = with_call(
+                {.kind = ErrorKind::decode, .message = "it does not report a valid version"});
         }
         if (!status) {
-            Error error = described(std::move(status).error());
+            Error error = with_duration(std::move(status).error());
             error.message = "the member's version is needed first: " + error.message;
             // The actual request was not sent.
             error.delivery = Delivery::not_sent;
@@ -130,7 +130,7 @@ private:
                 if (data.error().kind == ErrorKind::unsupported) {
                     state_->version.reset();
                 }
-                return done_(described(std::move(data).error()));
+                return done_(with_duration(std::move(data).error()));
             }
             reply.data = *std::move(data);
             if (reply.data.status != nullptr) {
@@ -149,7 +149,7 @@ private:
         if (is_gone(error)) {
             state_->version.reset();
         }
-        error = described(std::move(error));
+        error = with_duration(with_call(std::move(error)));
         if (!request_.may_change() || error.delivery == Delivery::not_sent) {
             return done_(std::move(error));
         }
@@ -164,13 +164,15 @@ private:
         done_(std::move(reply));
     }
 
-    /// Adds the call and its duration.
-    Error described(Error error) const {
+    /// Errors of `decode` name their call already.
+    Error with_call(Error error) const {
+        error.message = call_ + ": " + error.message;
+        return error;
+    }
+
+    Error with_duration(Error error) const {
         const auto elapsed =
             std::chrono::round<std::chrono::milliseconds>(steady_clock::now() - begun_);
-        if (!error.message.starts_with(call_)) {
-            error.message = call_ + ": " + error.message;
-        }
         error.message += " (after " + std::to_string(elapsed.count()) + " ms)";
         return located(std::move(error));
     }

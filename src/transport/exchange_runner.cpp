@@ -166,6 +166,14 @@ void ExchangeRunner::yield() {
     });
 }
 
+Error ExchangeRunner::timeout_failure() const {
+    Error error = exchange_.failure(ErrorKind::timeout, timeout_message());
+    if (phase_ == Phase::waiting) {
+        error.step = ErrorStep::response;
+    }
+    return error;
+}
+
 std::string ExchangeRunner::timeout_message() const {
     using std::chrono::milliseconds;
     const milliseconds limit = environment_.deadline.phase_limit();

@@ -47,11 +47,12 @@ public:
     std::unique_ptr<Stream> take_stream() { return std::move(stream_); }
     std::optional<ValidityPeriod> certificate() const { return stream_->certificate(); }
     Error tls_failure() const { return stream_->tls_failure(); }
-    std::string timeout_message() const;
+    Error timeout_failure() const;
 
 private:
     enum class Phase { writing, waiting, reading, ended };
 
+    std::string timeout_message() const;
     void advance();
     bool write_some();
     bool read_some();

@@ -240,7 +240,7 @@ void HttpCall::on_deadline() {
         if (call_.budget && !awaits_earlier_) {
             call_.budget->add_late_host(call_.host());
         }
-        finish(exchange_.failure(ErrorKind::timeout, runner_->timeout_message()));
+        finish(runner_->timeout_failure());
     }
 }
 

@@ -393,13 +393,13 @@ TEST(Settings, UnsupportedDcsHasLineAndAdvice) {
         EXPECT_EQ(read.error().kind, ErrorKind::unsupported);
         EXPECT_EQ(read.error().endpoint, "/etc/patroni.yml:5");
         EXPECT_THAT(read.error().message, HasSubstr("raft"));
-        EXPECT_THAT(read.error().message, HasSubstr("--api http://10.0.0.7:8009"));
+        EXPECT_THAT(read.error().message, HasSubstr("source: http://10.0.0.7:8009"));
         EXPECT_EQ(read.error().delivery, Delivery::not_sent);
     }
     EXPECT_THAT(try_store("raft: {self_addr: 'a:2222', partner_addrs: ['b:2222', 'c:2222']}\n")
                     .error()
                     .message,
-                HasSubstr("--api http://a:8008,b:8008,c:8008"));
+                HasSubstr("source: http://a:8008,b:8008,c:8008"));
 }
 
 struct BadRow {

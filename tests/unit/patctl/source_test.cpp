@@ -114,8 +114,8 @@ TEST_F(Source, AnUnsupportedDcsSuggestsApi) {
     const auto file = write("p.yml", "scope: x\nraft: {self_addr: 'a:2222'}\n");
     const auto printed = patctl({"status", "-c", file});
     EXPECT_EQ(printed.code, 2);
-    EXPECT_THAT(printed.err,
-                AllOf(HasSubstr(file + ":2"), HasSubstr("raft"), HasSubstr("--api http://a:8008")));
+    EXPECT_THAT(printed.err, AllOf(HasSubstr(file + ":2"), HasSubstr("raft"),
+                                   HasSubstr("source: http://a:8008")));
 }
 
 TEST_F(Source, TheKubeconfigSelectsKubernetes) {

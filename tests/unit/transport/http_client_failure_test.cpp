@@ -67,6 +67,8 @@ TEST_F(HttpClientFailure, NoResponse) {
     call.deadlines.first_byte = milliseconds(50);
     const Error error = expect_timeout(std::move(call), milliseconds(50));
     EXPECT_EQ(error.message, "no response in 50 ms after the request was sent");
+    EXPECT_EQ(error.step, ErrorStep::response);
+    EXPECT_TRUE(to_line(error).ends_with(error.message)) << to_line(error);
     EXPECT_EQ(error.delivery, Delivery::may_have_been_sent);
 }
 
