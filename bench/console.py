@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures CPU time, memory and response times of `patctl serve`:  bench/console.py [--patctl FILE] [--only PART]
 
-Starts an etcd on loopback and prints rows for docs/performance.md.
+Starts an etcd on loopback and prints rows for docs/reference/performance.md.
 
 fleet   5,000 clusters, while members update their keys and one client requests the page every second
 pages   1,000 clusters with continuous changes, and 1,000 open pages

@@ -2,7 +2,7 @@
 """Measures fleets and watches with a real DCS:  bench/stores.py [--clusters 10000] [--rounds 5] [--patctl FILE] [--watch FILE]
                                                           [--monitor FILE] [--only PART]
 
-Starts an etcd on loopback, with its data in memory if possible, and prints rows for docs/performance.md.
+Starts an etcd on loopback, with its data in memory if possible, and prints rows for docs/reference/performance.md.
 
 fleet       `patctl status --all` for clusters with 12 keys each, compared with a curl process that requests the same pages
 kubernetes  the same with 1,000 clusters in the objects of a Kubernetes API server

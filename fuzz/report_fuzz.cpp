@@ -118,7 +118,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
             fuzz::check(member.healthy == member.reasons.empty(), "who is not well has a reason");
         }
     }
-    // A server with two addresses has one row and a problem (docs/status.md).
+    // A server with two addresses has one row and a problem (docs/reference/status.md).
     rows += static_cast<std::size_t>(
         std::count_if(report.problems.begin(), report.problems.end(),
                       [](const Problem& problem) { return problem.kind == "same_member"; }));

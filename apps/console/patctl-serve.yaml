@@ -1,4 +1,4 @@
-# Read-only web console for the Patroni clusters in all namespaces. See docs/kubernetes.md.
+# Read-only web console for the Patroni clusters in all namespaces. See docs/operations/kubernetes.md.
 apiVersion: v1
 kind: Namespace
 metadata:

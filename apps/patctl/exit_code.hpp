@@ -2,7 +2,7 @@
 
 namespace patctl {
 
-/// A promise to users (docs/cli.md).
+/// A promise to users (docs/operations/cli.md).
 enum ExitCode : int {
     exit_done = 0,
     exit_failed = 1,   ///< Failed or refused.

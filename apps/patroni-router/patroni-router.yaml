@@ -1,4 +1,4 @@
-# patroni-router for one cluster, as a Service of its own. See docs/kubernetes.md for when to use it. Before use, replace the names
+# patroni-router for one cluster, as a Service of its own. See docs/operations/kubernetes.md for when to use it. Before use, replace the names
 # `demo` (cluster) and `apps` (namespace), the labels in patroni-router.yml, and the image.
 apiVersion: v1
 kind: ServiceAccount

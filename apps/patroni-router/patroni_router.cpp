@@ -1,4 +1,4 @@
-// The program patroni-router; see docs/router.md.
+// The program patroni-router; see docs/operations/router.md.
 #include "base/build_version.hpp"
 #include "base/text.hpp"
 #include "patroni-router/control.hpp"

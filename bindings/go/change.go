@@ -39,7 +39,7 @@ type Plan struct {
 
 // Outcome is the result of a Plan.
 type Outcome struct {
-	ExitCode int    `json:"exit_code"` // Of patctl (docs/cli.md): 0 is success.
+	ExitCode int    `json:"exit_code"` // Of patctl (docs/operations/cli.md): 0 is success.
 	Steps    []Step `json:"steps"`
 	Message  string `json:"message"` // Other output of patctl.
 }
@@ -48,7 +48,7 @@ type Outcome struct {
 //
 //	plan, err := watcher.Prepare(ctx, "switchover", "--candidate=pg2")
 //
-// docs/cli.md has the commands that change a cluster. Omit the cluster name.
+// docs/operations/cli.md has the commands that change a cluster. Omit the cluster name.
 func (w *Watcher) Prepare(ctx context.Context, command ...string) (*Plan, error) {
 	return w.PrepareFor(ctx, "", command...)
 }
@@ -129,7 +129,7 @@ type ClusterStatus struct {
 
 // Problem is a problem of a cluster or member.
 type Problem struct {
-	Kind     string `json:"kind"`     // See docs/status.md.
+	Kind     string `json:"kind"`     // See docs/reference/status.md.
 	Member   string `json:"member"`   // Empty for the whole cluster.
 	Severity string `json:"severity"` // "warning", or "critical" if writes are impossible or can be lost.
 	Message  string `json:"message"`

@@ -9,7 +9,7 @@ import (
 //
 //	if errors.Is(err, patroni.ErrTimeout) { ... }
 //
-// docs/errors.md has the causes, next steps and more kinds, such as patroni.Kind("limit"). New kinds can be added.
+// docs/reference/errors.md has the causes, next steps and more kinds, such as patroni.Kind("limit"). New kinds can be added.
 type Kind string
 
 const (

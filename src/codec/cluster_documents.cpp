@@ -40,7 +40,7 @@ void set_replication(Value& row, const MemberHealth& member) {
     row.set("replay_paused", or_null(member.replay_paused));
 }
 
-/// The fields are described in docs/schema/status-1.json, their values in docs/status.md.
+/// The fields are described in docs/schema/status-1.json, their values in docs/reference/status.md.
 Value member_of(const MemberHealth& member) {
     Value row = Value::object({{"name", member.name}, {"api_url", or_null(member.discovered.api)}});
     set_address(row, member.discovered.api);

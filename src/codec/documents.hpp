@@ -82,7 +82,7 @@ std::string_view to_string(SettingSource::State state);
 /// A cause of trouble or a risk that `patctl doctor` has found. All texts are escaped, and all but
 /// the first two can be empty.
 struct Finding {
-    std::string kind;   ///< A stable identifier: docs/troubleshooting.md.
+    std::string kind;   ///< A stable identifier: docs/operations/troubleshooting.md.
     std::string cause;  ///< Continues the name of the member: "cannot log in to pg1 ...".
     std::optional<Severity> severity = Severity::warning;  ///< nullopt: only a note.
     std::string scope = {};

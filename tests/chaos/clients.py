@@ -94,7 +94,7 @@ class Client:
         pass
 
     def budget(self, begin, end):
-        """Returns the number of requests that docs/load.md allows in this time, without bursts."""
+        """Returns the number of requests that docs/operations/load.md allows in this time, without bursts."""
         return 0.5 * (end - begin) + 1.5 * INTERVAL * sum(map(self.is_waiting, moments(begin, end))) + self.overdraft
 
     def is_waiting(self, _at):

@@ -14,10 +14,10 @@ TTL, LOOP_WAIT = 20, 4  # of the lab
 DETECTION = LOOP_WAIT + 1  # seconds for which a statement may be outdated
 RECOVERY = 10  # seconds until every client must work again
 QUIET = 15  # seconds until every alarm must have ended
-ALERT = 52  # docs/load.md and status.md: 30 s until the next poll, an alert delay of 15 s, and two polls that confirm it
-WINDOW = 20  # docs/load.md: the budget is checked in each span of WINDOW seconds
-LOCK_GRACE = 2  # docs/topology.md: one second, and the delay of the observers
-UNNOTICED_DCS_NODE = 15  # docs/topology.md: so long a client can watch a node that has failed
+ALERT = 52  # docs/operations/load.md and status.md: 30 s until the next poll, an alert delay of 15 s, and two polls that confirm it
+WINDOW = 20  # docs/operations/load.md: the budget is checked in each span of WINDOW seconds
+LOCK_GRACE = 2  # docs/library/topology.md: one second, and the delay of the observers
+UNNOTICED_DCS_NODE = 15  # docs/library/topology.md: so long a client can watch a node that has failed
 
 ALL = {}
 

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Checks that docs/cli.md has the help text and every command of patctl, and docs/output-formats.md every tsv column in order."""
+"""Checks that docs/operations/cli.md has the help text and every command of patctl, and docs/reference/output-formats.md every tsv column in order."""
 
 import re
 
 from documents import Report, patctl, read, rows, section
 
-document = read("docs/cli.md")
-formats = read("docs/output-formats.md")
+document = read("docs/operations/cli.md")
+formats = read("docs/reference/output-formats.md")
 report = Report("check_cli")
 
 help_text = patctl("status", "-h").stdout

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Checks that docs/errors.md has exactly one row for each ErrorKind and each Delivery."""
+"""Checks that docs/reference/errors.md has exactly one row for each ErrorKind and each Delivery."""
 
 from documents import Report, enumerators, read, rows, section
 
-document = read("docs/errors.md")
+document = read("docs/reference/errors.md")
 report = Report("check_errors")
 for title, name in (("Kinds", "ErrorKind"), ("Delivery", "Delivery")):
     table = rows(section(document, title))

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that every relative link has an existing target, and that docs/library.md lists every public header."""
+"""Checks that every relative link has an existing target, and that docs/library/cpp.md lists every public header."""
 
 import re
 
@@ -30,7 +30,7 @@ for document in documents:
         elif anchor and anchor not in anchors(path):
             report.errors.append(f"{document.relative_to(ROOT)}: no heading {target}")
 
-library = read("docs/library.md")
+library = read("docs/library/cpp.md")
 small = re.search(r"^The others \(`([^`]*)`\)", library, re.MULTILINE)
 named = set(re.findall(r"`patroni/(\w+)\.hpp`", library)) | set(small[1].split() if small else [])
 report.same("public header", {path.stem for path in (ROOT / "include/patroni").glob("*.hpp")}, named)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that docs/rest-api.md and docs/openapi.json are up to date. capability_table must be next to $PATCTL."""
+"""Checks that docs/reference/rest-api.md and docs/openapi.json are up to date. capability_table must be next to $PATCTL."""
 
 import json
 import os

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that docs/status.md has exactly the verdicts, roles and sources of the headers, and the kinds of src/ with their severities."""
+"""Checks that docs/reference/status.md has exactly the verdicts, roles and sources of the headers, and the kinds of src/ with their severities."""
 
 import re
 import sys
@@ -23,7 +23,7 @@ def kinds_in_source(pattern):
     return found
 
 
-document = read("docs/status.md")
+document = read("docs/reference/status.md")
 report = Report("check_status")
 
 for what, header, name in (("verdict", "status.hpp", "Verdict"), ("role", "member_status.hpp", "Role")):

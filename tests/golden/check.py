@@ -108,7 +108,7 @@ def differences(case, run):
         pairs.append(("exit", case.parts["exit"], run.exit + "\n"))
     any_count = case.meta.get("requests") == "any-count"
     requests_sent = run.requests
-    if " restart" in case.command:  # the drop-in waits until the replicas are streaming again: docs/deviations.md
+    if " restart" in case.command:  # the drop-in waits until the replicas are streaming again: docs/reference/deviations.md
         requests_sent = [one for one in requests_sent if one["method"] != "GET"]
     requests = [comparable(one, any_count) for one in (case.requests, requests_sent)]
     if requests[0] != requests[1]:

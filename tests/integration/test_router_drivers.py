@@ -1,4 +1,4 @@
-"""patroni-router controls a HAProxy, as in docs/router.md, and runs a program of the user during a switchover."""
+"""patroni-router controls a HAProxy, as in docs/operations/router.md, and runs a program of the user during a switchover."""
 
 import shutil
 import signal

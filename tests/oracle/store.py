@@ -178,7 +178,7 @@ def check(rng):
     drop_in = requests_of(lambda: run_drop_in(variables))
     if drop_in == original:
         return ""
-    # Credentials that Patroni ignores: docs/deviations.md.
+    # Credentials that Patroni ignores: docs/reference/deviations.md.
     without_login = drop_in[0], [one for one in drop_in[1] if one[0] == "keys"]
     if without_login == original:
         return ""

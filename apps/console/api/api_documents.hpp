@@ -16,7 +16,7 @@
 
 namespace console {
 
-// The responses for programs: docs/console.md.
+// The responses for programs: docs/operations/console.md.
 
 struct OwnCounts {
     std::map<std::pair<std::string, int>, std::uint64_t> requests;         ///< By route and status.

@@ -16,7 +16,7 @@ bool accepts_no_writes(const WatchedCluster& cluster);
 /// True if the members have different minor versions of Patroni, or versions of PostgreSQL.
 bool has_mixed_versions(const patroni::ClusterStatus& status);
 
-/// A search for clusters, as docs/console.md describes it. All words must match.
+/// A search for clusters, as docs/operations/console.md describes it. All words must match.
 class Search {
 public:
     static constexpr std::string_view k_syntax =

@@ -9,7 +9,7 @@
 
 namespace console {
 
-/// A search for events, as docs/console.md describes it. All words must match.
+/// A search for events, as docs/operations/console.md describes it. All words must match.
 class EventSearch {
 public:
     static constexpr std::string_view k_syntax =

@@ -33,7 +33,7 @@ struct StoreState {
 };
 
 /// Makes one alert for each cause from the open problems of one DCS. It has no I/O and no clock.
-/// docs/alerts.md has the rules.
+/// docs/operations/alerts.md has the rules.
 class Alerts {
 public:
     struct Cause {

@@ -23,7 +23,7 @@ namespace {
 constexpr milliseconds k_poll_tick{100};
 constexpr std::chrono::seconds k_poll_interval{30};
 constexpr std::chrono::seconds k_problem_poll_interval{5};
-/// For each member, while the DCS does not respond: the request budget of docs/load.md.
+/// For each member, while the DCS does not respond: the request budget of docs/operations/load.md.
 constexpr milliseconds k_outage_poll_interval{2100};
 /// The precision of measured outages.
 constexpr milliseconds k_leader_change_poll_interval{200};

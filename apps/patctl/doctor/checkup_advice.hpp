@@ -31,7 +31,7 @@ std::string member_advice(const patroni::MemberHealth& member, const patroni::Se
 /// For a source that cannot be read. Empty for a DCS, whose endpoints have their own advice.
 std::string source_advice(const patroni::Error& error, const patroni::Seeds& seeds);
 
-/// For a member that responds but is unhealthy. `reason` is one of docs/status.md.
+/// For a member that responds but is unhealthy. `reason` is one of docs/reference/status.md.
 std::string reason_advice(std::string_view reason, const patroni::ClusterStatus& cluster,
                           const patroni::MemberHealth& member);
 

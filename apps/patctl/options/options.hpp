@@ -15,7 +15,7 @@
 
 namespace patctl {
 
-/// How a command prints its result; tsv, JSON and YAML are for programs (docs/cli.md).
+/// How a command prints its result; tsv, JSON and YAML are for programs (docs/operations/cli.md).
 enum class Format { pretty, tsv, json, yaml };
 
 /// True if the output must be a document even after a failure.

@@ -164,7 +164,7 @@ class Follower:
                          response["scope"], response["group"], is_for_writes, self.run)
 
     def is_current(self, selection: Selection) -> bool:
-        """Whether a connection is still valid, by the rules in docs/follow.md, "A pool"."""
+        """Whether a connection is still valid, by the rules in docs/library/follow.md, "A pool"."""
         notice_fork()
         cleared = self._cleared.get((*selection.pool, selection.host, selection.port), 0)
         return selection.run == self.run and selection.generation > cleared and not self._has_other_primary(selection)

@@ -8,7 +8,8 @@
 
 namespace patroni::topology {
 
-// Problems of a cluster whose members may all be healthy. docs/status.md has the conditions.
+// Problems of a cluster whose members may all be healthy. docs/reference/status.md has the
+// conditions.
 
 using Problems = std::vector<ClusterProblem>;
 

@@ -14,7 +14,7 @@ from libpatroni import Monitor
 from libpatroni.psycopg_pool import ConnectionPool
 
 ROWS = itertools.count(1)
-TCP = {"tcp_user_timeout": 10000, "keepalives_idle": 5, "keepalives_interval": 1}  # docs/topology.md
+TCP = {"tcp_user_timeout": 10000, "keepalives_idle": 5, "keepalives_interval": 1}  # docs/library/topology.md
 
 
 def write_row(connection):

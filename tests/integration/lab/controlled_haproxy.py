@@ -1,4 +1,4 @@
-"""A HAProxy that patroni-router controls, with the configuration from docs/router.md."""
+"""A HAProxy that patroni-router controls, with the configuration from docs/operations/router.md."""
 
 CONFIGURATION = """global
     stats socket {socket} level admin
