@@ -1,65 +1,66 @@
 #pragma once
 
-// Boost.Asio completion tokens for Client, Monitor, Member, Store and Maintenance. This is the only
-// public header that needs Boost (1.81 or newer). Link the CMake target patroni::asio.
-//
-//     boost::asio::awaitable<void> watch(patroni::AsioMember& member) {
-//         auto reply = co_await member.async_call(patroni::GetStatus{}, {},
-//                                                 boost::asio::use_awaitable);
-//         if (reply) { use(reply->data.state); } else { log(to_line(reply.error())); }
-//     }
-//     ...
-//     boost::asio::io_context io;
-//     patroni::AsioLoop loop;  // runs libpatroni on its own thread
-//     patroni::AsioMember member(io.get_executor(), loop, origin, options);
-//     boost::asio::co_spawn(io, watch(member), boost::asio::detached);
-//     io.run();
-//
-// Completion
-// - The signature is `void(Result<T>)`. All completion tokens work: callbacks, use_future,
-//   use_awaitable, deferred and others.
-// - A handler is called exactly once, through its executor, or the object's executor if it has
-//   none.
-// - It is never called from within the function that starts the operation.
-// - Until then it counts as outstanding work of its executor.
-//
-// Cancellation
-// - A handler's cancellation slot cancels its operation. The Result is then an Error of kind
-//   `cancelled`. For a write that was sent, it is an `unknown` Outcome.
-// - Reads accept every cancellation type. Writes accept only `terminal` and `partial`, because a
-//   cancelled write may still be carried out.
-//
-// Threads and lifetime
-// - Operations may be started from any thread.
-// - Constructors and destructors wait for the loop's thread. That blocks only while an
-//   AsioMaintenance with a running task is destroyed.
-// - Destroying an object ends its operations with an Error of kind `cancelled` and delivery
-//   `may_have_been_sent`.
-// - Their handlers are posted, so the executor's context must live until they have run.
-// - An AsioLoop may be destroyed before the objects that use it.
-// - Traces and other functions in options are called on the loop's thread. They must not call the
-//   library.
-//
-// Exceptions
-// - An exception from a handler leaves the `run()` of its executor, as usual in Asio. It does not
-//   affect the library.
-// - An exception from a trace or from the function of `PoolGuard::on_clear` is discarded, and the
-//   loop continues.
-//
-// fork
-// - An AsioLoop and its objects belong to the process that created them; see Runtime. A child may
-//   destroy its copies, and create a new AsioLoop.
-// - In the child, a new operation completes with an Error of kind `config`, and a constructor with
-//   an inherited AsioLoop throws that Failure. Operations from before the fork never complete.
-//
-// Boost versions
-// - No Boost type crosses the library's ABI. With a shared libpatroni, the program may use another
-//   Boost version.
-// - A static libpatroni needs the same Boost and the same BOOST_ASIO_ macros as the program.
-//
-// GCC 12 destroys an aggregate with strings twice if it is created within a `co_await` expression.
-// So requests that own memory are accepted only as lvalues: give them a name on the line before. Do
-// the same with your own aggregates.
+/// @file
+/// Boost.Asio completion tokens for Client, Monitor, Member, Store and Maintenance. This is the
+/// only public header that needs Boost (1.81 or newer). Link the CMake target patroni::asio.
+///
+///     boost::asio::awaitable<void> watch(patroni::AsioMember& member) {
+///         auto reply = co_await member.async_call(patroni::GetStatus{}, {},
+///                                                 boost::asio::use_awaitable);
+///         if (reply) { use(reply->data.state); } else { log(to_line(reply.error())); }
+///     }
+///     ...
+///     boost::asio::io_context io;
+///     patroni::AsioLoop loop;  // runs libpatroni on its own thread
+///     patroni::AsioMember member(io.get_executor(), loop, origin, options);
+///     boost::asio::co_spawn(io, watch(member), boost::asio::detached);
+///     io.run();
+///
+/// ### Completion
+/// - The signature is `void(Result<T>)`. All completion tokens work: callbacks, use_future,
+///   use_awaitable, deferred and others.
+/// - A handler is called exactly once, through its executor, or the object's executor if it has
+///   none.
+/// - It is never called from within the function that starts the operation.
+/// - Until then it counts as outstanding work of its executor.
+///
+/// ### Cancellation
+/// - A handler's cancellation slot cancels its operation. The Result is then an Error of kind
+///   `cancelled`. For a write that was sent, it is an `unknown` Outcome.
+/// - Reads accept every cancellation type. Writes accept only `terminal` and `partial`, because a
+///   cancelled write may still be carried out.
+///
+/// ### Threads and lifetime
+/// - Operations may be started from any thread.
+/// - Constructors and destructors wait for the loop's thread. That blocks only while an
+///   AsioMaintenance with a running task is destroyed.
+/// - Destroying an object ends its operations with an Error of kind `cancelled` and delivery
+///   `may_have_been_sent`.
+/// - Their handlers are posted, so the executor's context must live until they have run.
+/// - An AsioLoop may be destroyed before the objects that use it.
+/// - Traces and other functions in options are called on the loop's thread. They must not call the
+///   library.
+///
+/// ### Exceptions
+/// - An exception from a handler leaves the `run()` of its executor, as usual in Asio. It does not
+///   affect the library.
+/// - An exception from a trace or from the function of `PoolGuard::on_clear` is discarded, and the
+///   loop continues.
+///
+/// ### fork
+/// - An AsioLoop and its objects belong to the process that created them; see Runtime. A child may
+///   destroy its copies, and create a new AsioLoop.
+/// - In the child, a new operation completes with an Error of kind `config`, and a constructor with
+///   an inherited AsioLoop throws that Failure. Operations from before the fork never complete.
+///
+/// ### Boost versions
+/// - libpatroni has a private copy of Boost, and no Boost type crosses its ABI. So the program may
+///   use any Boost version and any BOOST_ASIO_ macros, with the static and the shared library.
+///
+/// ### GCC 12
+/// GCC 12 destroys an aggregate with strings twice if it is created within a `co_await` expression.
+/// So requests that own memory are accepted only as lvalues: give them a name on the line before.
+/// Do the same with your own aggregates.
 
 #include <patroni/asio_detail.hpp>
 #include <patroni/client.hpp>
@@ -96,7 +97,7 @@ private:
     std::shared_ptr<asio_detail::Thread> thread_;
 };
 
-/// A Member with completion tokens. The top of this file describes threads and lifetime.
+/// A Member with completion tokens. asio.hpp describes threads and lifetime.
 class AsioMember {
 public:
     using executor_type = boost::asio::any_io_executor;

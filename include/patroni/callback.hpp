@@ -19,6 +19,7 @@ namespace [[gnu::visibility("default")]] patroni {
 template <class Signature>
 class Callback;
 
+/// The Callback for one signature.
 template <class R, class... Args>
 class Callback<R(Args...)> {
 public:
@@ -28,6 +29,7 @@ public:
     template <class F>
         requires(!std::is_same_v<std::remove_cvref_t<F>, Callback> &&
                  std::is_invocable_r_v<R, std::decay_t<F>&, Args...>)
+    /// Stores a copy of the function, or moves it in.
     Callback(F&& function) {
         using Function = std::decay_t<F>;
         auto target = std::make_unique<Target<Function>>(std::forward<F>(function));

@@ -10,6 +10,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// What Patroni requires of a caller.
 enum class Access {
     /// Patroni checks no credentials. Mutual TLS with `verify_client: required` still applies.
     anyone,
@@ -32,9 +33,9 @@ struct Parameter {
     /// True for a query parameter, false for a field of the JSON body.
     bool in_query = false;
     bool required = false;
-    Version since;
-    std::string_view type;  ///< "string", "integer", "boolean", "date-time", "object".
-    std::string_view meaning;
+    Version since;             ///< The first Patroni version that accepts it.
+    std::string_view type;     ///< "string", "integer", "boolean", "date-time", "object".
+    std::string_view meaning;  ///< One line for people.
 };
 
 /// One call of Patroni's REST API. The library takes its default timeouts from this table and
@@ -47,15 +48,15 @@ struct Capability {
     Version since;             ///< The first version where the call works as described.
     /// The first version without the call; nullopt if no version has removed it.
     std::optional<Version> until;
-    Access access = Access::anyone;
+    Access access = Access::anyone;  ///< What a caller needs for it.
     Risk risk = Risk::none;
     /// True if repeating the call has no further effect.
     bool idempotent = true;
-    std::chrono::milliseconds typical{10};      ///< The usual response time of a healthy member.
-    std::chrono::milliseconds timeout{10'000};  ///< The default limit for the whole call.
+    std::chrono::milliseconds typical{10};     ///< The usual response time of a healthy member.
+    std::chrono::milliseconds timeout{10000};  ///< The default limit for the whole call.
     /// The body of a successful response: "status", "json", "text", "metrics" or "nothing".
     std::string_view answers;
-    std::string_view meaning;
+    std::string_view meaning;  ///< One line for people.
     std::span<const Parameter> parameters;
 
     /// True for the health checks of load balancers, which return 200 or 503.
@@ -63,6 +64,7 @@ struct Capability {
         return method == "HEAD" || method == "OPTIONS" ||
                (answers == "status" && path != "/patroni");
     }
+    /// True if this version of Patroni supports the call.
     bool works_in(const Version& version) const {
         return version >= since && (!until || version < *until);
     }

@@ -17,6 +17,7 @@
 #include <memory>
 #include <string_view>
 
+/// Contains all of libpatroni. Start with Client, Monitor or Maintenance.
 namespace [[gnu::visibility("default")]] patroni {
 
 /// Options of a Client. Clusters without TLS need none.
@@ -30,7 +31,7 @@ struct ClientOptions {
     /// Called once if a response takes longer than `waiting_after`. The argument has the names of
     /// the members that have not responded, or the endpoint of the source.
     std::function<void(const std::vector<std::string>&)> on_waiting = {};
-    std::chrono::milliseconds waiting_after{300};
+    std::chrono::milliseconds waiting_after{300};  ///< The delay of `on_waiting`.
     /// Members found earlier, for example by the last run of the program. `status` queries them if
     /// the source does not respond. The client itself remembers the members that it finds.
     Discovery known = {};
@@ -67,6 +68,7 @@ public:
     /// `source` is the REST URL of one member ("http://10.0.0.1:8008") or the URL of the DCS
     /// ("etcd3://10.0.0.1"); see `Seeds::from_url`. Throws Failure (config) if it is invalid.
     explicit Client(std::string_view source, ClientOptions options = {});
+    /// Uses any source. Nothing is sent before the first call.
     explicit Client(Seeds seeds, ClientOptions options = {});
     /// Uses the caller's event loop, which must outlive the client.
     Client(Runtime& runtime, Seeds seeds, ClientOptions options = {});
@@ -91,7 +93,7 @@ public:
     StatusReport status(std::chrono::milliseconds timeout = default_timeout);
 
     /// Returns how long a program that repeats `status` should wait before the next call, so that
-    /// it stays within the request budget of docs/load.md. It can be called on any thread.
+    /// it stays within the request budget of docs/operations/load.md. It is thread-safe.
     std::chrono::milliseconds status_delay() const;
 
     /// Waits for a primary in the cluster `scope`. Empty: `Seeds::scope`, or the only cluster. Each
@@ -107,12 +109,14 @@ public:
     /// (config) without a Runtime.
     Operation start_discover(std::chrono::milliseconds timeout,
                              Callback<void(Result<Discovery>)> done);
+    /// Asynchronous version of `status`; see `start_discover`.
     Operation start_status(std::chrono::milliseconds timeout,
                            Callback<void(Result<StatusReport>)> done);
     /// Like `start_status`, for one cluster that was just read from the DCS, such as
     /// `OperationPlan::seen`. Queries only its members.
     Operation start_status(const Cluster& published, std::chrono::milliseconds timeout,
                            Callback<void(Result<StatusReport>)> done);
+    /// Asynchronous version of `writable_primary`.
     [[deprecated("Monitor::start_select knows it at any time")]]
     Operation start_writable_primary(std::chrono::milliseconds timeout, std::string_view scope,
                                      Callback<void(Result<WritablePrimary>)> done);

@@ -59,8 +59,8 @@ struct Pod {
 /// (30 s by default) has passed. For a member's current status, see `MemberStatus`.
 struct PublishedMember {
     std::string name;
-    std::optional<Origin> api;  ///< The base URL of its REST API.
-    std::optional<HostPort> postgres;
+    std::optional<Origin> api;         ///< The base URL of its REST API.
+    std::optional<HostPort> postgres;  ///< The address for PostgreSQL clients.
     /// As published: "running", "stopped". For a standby it is how it receives WAL, if known:
     /// "streaming".
     std::string state;
@@ -77,10 +77,10 @@ struct PublishedMember {
     std::optional<Lsn> replay_lsn;   ///< Patroni >= 4.1.0.
     /// Bytes behind the leader's last published position; nullopt if either is unknown.
     std::optional<std::uint64_t> lag;
-    std::optional<std::uint64_t> receive_lag;
-    std::optional<std::uint64_t> replay_lag;
+    std::optional<std::uint64_t> receive_lag;  ///< Like `lag`, for `receive_lsn`.
+    std::optional<std::uint64_t> replay_lag;   ///< Like `lag`, for `replay_lsn`.
     bool pending_restart = false;
-    Value tags;
+    Value tags;                   ///< An object, or null.
     std::string patroni_version;  ///< Empty if not published (`/cluster`, Patroni < 1.6).
     /// The state of PostgreSQL itself, even if `state` shows how a standby receives WAL. Empty for
     /// a row of `/cluster`, which has one value for both.
@@ -106,13 +106,13 @@ struct GoneMember {
     std::string name;
     /// The source of the name: a key such as "/service/demo/failsafe", or "GET /history".
     std::string named_by;
-    std::optional<Origin> api;
-    std::optional<HostPort> postgres = {};
+    std::optional<Origin> api;              ///< Its last known REST API.
+    std::optional<HostPort> postgres = {};  ///< Its last known PostgreSQL address.
     /// It was recently the leader, or the last leader is unknown (Patroni < 2.1.1).
     bool may_have_led = false;
     /// True if its PostgreSQL accepted a connection; nullopt if unknown.
     std::optional<bool> postgres_listens = {};
-    /// The IP addresses of the host in `postgres`, if the port was checked.
+    /// Internal: the IP addresses of the host in `postgres`, if the port was checked.
     std::vector<std::string> postgres_addresses = {};
 };
 
@@ -136,8 +136,8 @@ struct ClusterOverview {
 /// Patroni's key `/sync`: the members that can be promoted in synchronous mode without losing a
 /// transaction confirmed to a client.
 struct SyncState {
-    std::string leader;
-    std::vector<std::string> standbys;
+    std::string leader;                 ///< The leader that has written the key.
+    std::vector<std::string> standbys;  ///< The names of the synchronous standbys.
     /// In quorum mode (Patroni >= 4.0.0): how many of the other synchronous members, the leader
     /// included, a candidate must reach. At least one of them then has every confirmed transaction.
     std::optional<std::int64_t> quorum;
@@ -151,8 +151,9 @@ struct SyncState {
 /// themselves.
 struct Cluster {
     std::string scope;
-    std::string path;          ///< The key prefix, such as "/service/demo/" or "/service/demo/0/".
-    std::optional<int> group;  ///< Of a Citus cluster (Patroni >= 3.0.0). 0 is the coordinator.
+    std::string path;  ///< The key prefix, such as "/service/demo/" or "/service/demo/0/".
+    /// The group of a Citus cluster (Patroni >= 3.0.0). 0 is the coordinator.
+    std::optional<int> group;
     /// The cluster's system identifier, which PostgreSQL creates in `initdb`. Empty while the first
     /// member is bootstrapping.
     std::optional<std::string> initialize;
@@ -192,6 +193,7 @@ struct Cluster {
     /// if there is none.
     std::string managed_by = {};
 
+    /// Returns nullptr if the member has no member key.
     const PublishedMember* find(std::string_view member) const;
 };
 

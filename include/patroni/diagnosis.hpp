@@ -40,7 +40,7 @@ std::string_view to_string(DiagnosisStep::State state) noexcept;
 /// The diagnosis of one endpoint of a DCS.
 struct EndpointDiagnosis {
     Origin endpoint;
-    std::vector<DiagnosisStep> steps;
+    std::vector<DiagnosisStep> steps;  ///< All steps, in their order.
     /// The error of the failed step; nullopt if no step failed.
     std::optional<Error> error;
     std::string product;  ///< "etcd", "Consul", "Kubernetes"; empty if unknown.
@@ -51,6 +51,7 @@ struct EndpointDiagnosis {
     std::size_t keys = 0;  ///< How many keys were read.
 };
 
+/// Options of `diagnose_endpoints` and `forecast_quorum`.
 struct DiagnosisOptions {
     std::chrono::milliseconds timeout{2500};  ///< For all endpoints together.
     /// Called with one line for each step of each request. Lines never contain a secret.

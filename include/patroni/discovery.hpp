@@ -17,9 +17,9 @@ namespace [[gnu::visibility("default")]] patroni {
 /// The parts of a registrator key `HOST:CONTAINER:PORT`, which describes a container's published
 /// port.
 struct RegistratorIdentity {
-    std::string host;
-    std::string container;
-    std::uint16_t container_port = 0;
+    std::string host;                  ///< The Docker host.
+    std::string container;             ///< The name of the container.
+    std::uint16_t container_port = 0;  ///< The port inside the container.
 
     friend bool operator==(const RegistratorIdentity&, const RegistratorIdentity&) = default;
 };
@@ -34,16 +34,16 @@ struct DiscoveredMember {
     std::optional<Origin> api;  ///< nullopt if the source has no address for it.
     /// The address for PostgreSQL clients, if the source has it.
     std::optional<HostPort> postgres;
-    std::optional<RegistratorIdentity> registrator;
+    std::optional<RegistratorIdentity> registrator;  ///< Set only if registrator has listed it.
     /// If the source no longer lists it: when it last did. See `ClientOptions::known`.
     std::optional<WallTime> seen_at = {};
-    /// For `ClientOptions::known`: the last known leader of its cluster.
+    /// Internal, for `ClientOptions::known`: the last known leader of its cluster.
     std::string led_by = {};
-    /// For `ClientOptions::known`: when its REST API stopped responding.
+    /// Internal, for `ClientOptions::known`: when its REST API stopped responding.
     std::optional<WallTime> silent_since = {};
-    /// For `ClientOptions::known`: the system identifier of its cluster in the DCS.
+    /// Internal, for `ClientOptions::known`: the system identifier of its cluster in the DCS.
     std::string system_identifier = {};
-    /// For `ClientOptions::known`: it was removed permanently and is not reported as missing.
+    /// Internal, for `ClientOptions::known`: it was removed, and is not reported as missing.
     bool is_forgotten = false;
     /// The name that registrator has for it, usually that of its container; otherwise empty. If
     /// `name` is the same, Patroni may use another one. See `ClientOptions::uses_member_names`.
@@ -58,8 +58,8 @@ struct DiscoveredMember {
 /// The cluster ID and the client addresses of an etcd cluster; empty for any other source. With it
 /// in `ClientOptions::known`, a client finds etcd even if the configured endpoints are down.
 struct KnownStore {
-    std::string id;
-    std::vector<Origin> nodes;
+    std::string id;             ///< The cluster ID, as etcd reports it.
+    std::vector<Origin> nodes;  ///< The client addresses.
 };
 
 /// The result of `Client::discover`: the members listed by the source, and the data of the DCS. The
@@ -70,7 +70,7 @@ struct Discovery {
     std::map<std::string, Cluster> clusters;
     /// If the source is a member (`--api`): its response to `GET /cluster`, and its address.
     std::optional<ClusterOverview> seed_overview;
-    std::optional<Origin> seed;
+    std::optional<Origin> seed;  ///< The member that has sent `seed_overview`.
     /// "registrator", "etcd2", "etcd3", "consul", "zookeeper", "kubernetes", "api" or "members".
     std::string source;
     /// Invalid entries. The others are still in `members`.
@@ -79,10 +79,10 @@ struct Discovery {
     /// The source did not respond. These are the members that it listed at `found_at`. The first of
     /// `problems` describes the error. See `ClientOptions::known`.
     bool is_remembered = false;
-    /// The last known dynamic configuration of each cluster, by scope. Used while the source does
-    /// not respond.
+    /// Internal: the last known dynamic configuration of each cluster, by scope. Used while the
+    /// source does not respond.
     std::map<std::string, Value> configs = {};
-    KnownStore store = {};
+    KnownStore store = {};  ///< The nodes of the DCS, for the next run.
 
     /// Replaces the members with those that a source lists at `now`. Members that are no longer
     /// listed stay for one day, with `seen_at`. They may be dead, and some sources list only
@@ -91,8 +91,8 @@ struct Discovery {
     void remember(std::vector<DiscoveredMember> named, WallTime now);
     /// The limit for members that are no longer listed. The oldest are dropped first.
     static constexpr std::size_t k_most_vanished = 100;
-    /// The members of the last day that are not in `named`, a set of scopes and names. Forgotten
-    /// members are always included.
+    /// Internal: the members of the last day that are not in `named`, a set of scopes and names.
+    /// Forgotten members are always included.
     std::vector<DiscoveredMember> vanished(
         const std::set<std::pair<std::string, std::string>>& named, WallTime now) const;
 };

@@ -10,7 +10,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
-/// The cause of an error. docs/errors.md lists each kind with its cause and next step.
+/// The cause of an error. docs/reference/errors.md lists each kind with its cause and next step.
 enum class ErrorKind {
     resolve,          ///< The host name does not resolve, or the name server did not respond.
     connect_refused,  ///< Nothing listens on the port.
@@ -88,7 +88,9 @@ struct Error {
     int http_status = 0;
     /// The server's error message, at most 1 KiB.
     UntrustedText server_text{};
+    /// For a write, this decides whether it can be repeated.
     Delivery delivery = Delivery::not_sent;
+    /// The step that has failed, if the kind does not show it.
     ErrorStep step = ErrorStep::unknown;
     /// This is also set for a timeout during the handshake.
     TlsCause tls_cause = TlsCause::none;
@@ -101,6 +103,7 @@ std::string to_line(const Error& error);
 /// and `start_` functions throw it for invalid arguments. Callbacks get a Result instead.
 class Failure : public std::runtime_error {
 public:
+    /// `what()` is `to_line(error)`.
     explicit Failure(Error error) : std::runtime_error(to_line(error)), error_(std::move(error)) {}
     const Error& error() const noexcept { return error_; }
 

@@ -59,8 +59,8 @@ struct Finding {
     Severity severity = Severity::warning;
     std::string member = {};   ///< The affected member; empty: the whole cluster.
     std::string message = {};  ///< For people. Text from servers is escaped.
-    /// The `patctl` command that the message recommends, without the source and the cluster:
-    /// "switchover --candidate pg2". It is empty if there is none.
+    /// Internal: the `patctl` command that the message recommends, without the source and the
+    /// cluster: "switchover --candidate pg2". It is empty if there is none.
     std::string command = {};
     /// True if the change would discard commits. Such a finding is a refusal, unless the action
     /// has `accept_data_loss`.

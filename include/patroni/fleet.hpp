@@ -14,16 +14,16 @@ namespace [[gnu::visibility("default")]] patroni {
 /// loop old (`loop_wait`, 10 s by default). `Client::status` detects newer problems.
 struct FleetCluster {
     std::string scope;
-    std::optional<int> group;  ///< Of a Citus cluster (Patroni >= 3.0.0).
+    std::optional<int> group;  ///< The group of a Citus cluster (Patroni >= 3.0.0).
     /// Never `split`: a second primary does not hold the leader lock, so only a query of the member
     /// would reveal it.
     Verdict verdict = Verdict::unknown;
     /// Why the verdict is not ok: no_leader, leader_unseen, gone, not_running, not_streaming,
-    /// lagging, other_timeline (see docs/status.md), or a kind of Cluster::problems. Sorted and
-    /// unique.
+    /// lagging, other_timeline (see docs/reference/status.md), or a kind of Cluster::problems.
+    /// Sorted and unique.
     std::vector<std::string> reasons;
     std::optional<std::string> leader;  ///< The holder of the leader lock.
-    std::size_t members = 0;
+    std::size_t members = 0;            ///< The number of member keys.
     /// The number of members with a running PostgreSQL.
     std::size_t running = 0;
     /// The lag of the standby that is furthest behind.

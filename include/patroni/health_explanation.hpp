@@ -27,6 +27,7 @@ struct HealthFacts {
     std::optional<Lsn> leader_position;
 };
 
+/// One requirement of a health check, and whether the member meets it.
 struct HealthCondition {
     std::string what;           ///< "it holds the leader lock"
     std::optional<bool> holds;  ///< nullopt if the facts do not decide it.
@@ -40,6 +41,7 @@ struct HealthAlternative {
     std::string as;  ///< "primary", "standby leader", "replica", "synchronous standby", ...
     std::vector<HealthCondition> conditions;
 
+    /// False if a condition fails, else nullopt if one is undecided, else true.
     std::optional<bool> holds() const;
 };
 

@@ -28,7 +28,7 @@ struct LeaderRequest {
 
     Kind kind = Kind::switchover;
     std::string scope;                        ///< Empty: `Seeds::scope`.
-    std::optional<int> group = std::nullopt;  ///< Of a Citus cluster.
+    std::optional<int> group = std::nullopt;  ///< The group of a Citus cluster.
     /// The leader at the time of the decision; nullopt if there was none. A switchover names it to
     /// Patroni. The DCS is written only while it is still the leader.
     std::optional<std::string> leader = std::nullopt;

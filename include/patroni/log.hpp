@@ -11,6 +11,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// The importance of a LogEvent, the lowest first.
 enum class LogLevel {
     trace,    ///< A step of a request, such as connecting.
     debug,    ///< A request has received its response, or was cancelled.
@@ -22,20 +23,21 @@ std::string_view to_string(LogLevel level) noexcept;
 
 /// A request to a member or to the DCS that has ended.
 struct RequestEvent {
-    /// This is the server: `scheme://host:port`.
+    /// The server, as `scheme://host:port`.
     UntrustedText endpoint = {};
-    /// This is the HTTP method. For ZooKeeper it is "read" or "write".
+    /// The HTTP method. For ZooKeeper it is "read" or "write".
     std::string method = {};
     /// The path has no query, because that can contain a token. It is empty for ZooKeeper.
     UntrustedText path = {};
     /// The duration includes the wait behind other requests to the same server.
     std::chrono::microseconds duration{0};
-    /// This is 0 without a response, and for ZooKeeper. Patroni's usual responses include 503.
+    /// The status is 0 without a response, and for ZooKeeper. 503 is a usual response.
     int http_status = 0;
-    /// This is the reason if there was no complete response.
+    /// The reason if there was no complete response.
     std::optional<Error> error = std::nullopt;
 };
 
+/// One entry of a Log.
 struct LogEvent {
     LogLevel level = LogLevel::info;
     /// The message is for people. It is escaped, and never contains a secret.
@@ -55,8 +57,10 @@ struct LogEvent {
 struct Log {
     /// Events below this level are not created.
     LogLevel level = LogLevel::info;
+    /// Receives the events. Without it, nothing is logged.
     std::function<void(const LogEvent&)> write = {};
 
+    /// True if `write` would receive an event of this level.
     bool is_enabled(LogLevel event_level) const noexcept { return write && event_level >= level; }
 };
 

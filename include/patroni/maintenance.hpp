@@ -20,6 +20,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// Options of a Maintenance that apply to all its tasks.
 struct MaintenanceOptions {
     /// Credentials and TLS of the REST API. `trace` and `log` also cover the DCS.
     MemberOptions member = {};
@@ -44,12 +45,13 @@ struct Progress {
     std::chrono::milliseconds elapsed{0};
     /// The cluster and the member of a step.
     std::string cluster = {};
-    std::string member = {};
-    std::optional<ChangeReport> step = {};
+    std::string member = {};                ///< Empty if the step concerns no single member.
+    std::optional<ChangeReport> step = {};  ///< Set for the kinds `step` and `refused`.
 };
 
 std::string_view to_string(Progress::Kind kind) noexcept;
 
+/// Options of one call of `Maintenance::run` or `Maintenance::start`.
 struct RunOptions {
     /// The limit for the whole task. nullopt or 0: five minutes for each change and each wait.
     std::optional<std::chrono::milliseconds> timeout = std::nullopt;
@@ -66,6 +68,7 @@ struct RunOptions {
     std::vector<std::string> approved_plans = {};
     /// Cancels the task. A change that was already sent then has an `unknown` outcome.
     std::stop_token stop = {};
+    /// Called after each step, and while the task is waiting.
     std::function<void(const Progress&)> on_progress = {};
 };
 
@@ -85,6 +88,7 @@ struct RunOptions {
 /// Runtime describes `fork`: a child process needs its own object.
 class Maintenance {
 public:
+    /// For `run`. Nothing is sent before the first task.
     explicit Maintenance(Seeds seeds, MaintenanceOptions options = {});
     /// For `start`. The Runtime must outlive this object.
     Maintenance(Runtime& runtime, Seeds seeds, MaintenanceOptions options = {});

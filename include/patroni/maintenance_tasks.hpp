@@ -1,4 +1,5 @@
-// The tasks of `Maintenance::run`, and their reports.
+/// @file
+/// The tasks of `Maintenance::run`, and their reports.
 #pragma once
 
 #include <patroni/error.hpp>
@@ -18,20 +19,20 @@ namespace [[gnu::visibility("default")]] patroni {
 
 /// The result of one change.
 struct ChangeReport {
-    OperationPlan plan;
+    OperationPlan plan;  ///< What was planned, with the findings of the checks.
     /// The responses of the members, in the order of the requests.
     std::vector<OperationResult::Step> steps;
     /// It was observed in the cluster if `is_verified`, and otherwise reported by the members. For
     /// a refused plan it is the refusal. nullopt after a dry run, and with an `error`.
     std::optional<Outcome> outcome;
-    bool is_verified = false;
+    bool is_verified = false;  ///< True if `outcome` was observed in the cluster.
     /// Why a step of a rolling restart or drain was not sent.
     std::optional<Error> error;
     /// Warnings about the state after the change.
     std::vector<Finding> warnings;
     /// What is still wrong although the change was made, such as a second primary.
     std::optional<Finding> problem;
-    std::chrono::milliseconds elapsed{0};
+    std::chrono::milliseconds elapsed{0};  ///< The duration of this change.
     /// Identifies the plan for `RunOptions::approved_plans`. It is empty if the plan was refused.
     std::string fingerprint;
 
@@ -58,13 +59,15 @@ struct StepsReport {
     OutcomeKind outcome = OutcomeKind::done;
     /// The results of the checks before the first change.
     std::vector<Finding> findings;
-    std::vector<ChangeReport> steps;
+    std::vector<ChangeReport> steps;  ///< The changes, in the order in which they were made.
     /// What is wrong in the cluster after the steps.
     std::vector<Finding> problems;
 
+    /// True if `outcome` is `done`.
     bool succeeded() const noexcept { return outcome == OutcomeKind::done; }
 };
 
+/// The result of a RollingRestart.
 struct RollingRestartReport : StepsReport {
     std::string cluster;
     /// The plan in one sentence, or why there is nothing to do.
@@ -73,12 +76,12 @@ struct RollingRestartReport : StepsReport {
     std::vector<std::string> members;
     /// The members that were not restarted. Name them in another task to continue.
     std::vector<std::string> remaining;
-    std::string old_leader;
+    std::string old_leader;  ///< The leader at the start of the task.
     /// The planned new leader. It is empty if there is no switchover.
     std::string candidate;
     /// True if a step has failed. `state` then describes where the cluster is.
     bool has_stopped = false;
-    std::vector<Finding> state;
+    std::vector<Finding> state;  ///< The state of the cluster if `has_stopped`.
 };
 
 /// Restarts the replicas one after the other, and then replaces the leader by a switchover. Each
@@ -108,9 +111,10 @@ struct DrainedMember {
     bool was_replaced = false;  ///< It is no longer the leader.
 };
 
+/// The result of a Drain.
 struct DrainReport : StepsReport {
-    std::vector<DrainedMember> members;
-    bool has_paused_cluster = false;
+    std::vector<DrainedMember> members;  ///< The members on the host.
+    bool has_paused_cluster = false;     ///< True if a cluster with a member there is paused.
     /// True if a replaced leader can be switched back only once it is a synchronous standby.
     bool has_synchronous_cluster = false;
 };
@@ -139,7 +143,7 @@ struct WaitFor {
         member_state,    ///< `member` has `member_state`.
     };
     State state = State::primary;
-    std::string member = {};
+    std::string member = {};  ///< Only for `State::member_state`.
     /// The state of its PostgreSQL or of its replication: "running", "streaming".
     std::string member_state = {};
     std::string cluster = {};

@@ -22,6 +22,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// The credentials, TLS settings and log for requests to members.
 struct MemberOptions {
     /// The credentials in Patroni's `restapi.authentication`. They are sent only with writes. Empty
     /// user: not sent.
@@ -35,6 +36,7 @@ struct MemberOptions {
     Log log = {};
 };
 
+/// Limits of one `Member::call`.
 struct CallOptions {
     /// The limit for the whole call, from the name lookup to the last byte. 0:
     /// `Capability::timeout`, and for a restart its own timeout in addition.
@@ -90,6 +92,7 @@ public:
     Operation start(Request request, CallOptions options,
                     Callback<void(Result<Reply<typename Request::Data>>)> done);
 
+    /// The address of its REST API.
     const Origin& origin() const;
     /// The last version that the member reported. nullopt before that, and after the member was
     /// unreachable, because it may restart with another version.

@@ -13,9 +13,10 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
-// Commands for one member. Pass them to `Member::call`, which returns an Outcome. Fields that are
-// nullopt are not sent. Values that Patroni has renamed, such as `master`, are chosen by the
-// member's version.
+/// @file
+/// Commands for one member. Pass them to `Member::call`, which returns an Outcome. Fields that are
+/// nullopt are not sent. Values that Patroni has renamed, such as `master`, are chosen by the
+/// member's version.
 
 /// `PATCH /config` (Patroni >= 1.0): merges an object into the dynamic configuration. A null
 /// deletes a key. All members apply the result within `loop_wait`. Rejected with `conflict` if the
@@ -49,12 +50,12 @@ struct Restart {
         replica,
     };
 
-    std::optional<WallTime> schedule = std::nullopt;
+    std::optional<WallTime> schedule = std::nullopt;  ///< The time of the restart; nullopt: now.
     /// Restarts only if the member has this role at that time.
     std::optional<Role> role = std::nullopt;
     /// Restarts only if PostgreSQL is older than this: "15.4", "9.6.24" (three parts before 10).
     std::optional<std::string> postgres_version = std::nullopt;
-    bool only_if_pending = false;
+    bool only_if_pending = false;  ///< Restarts only if a changed setting needs it.
     /// How long PostgreSQL may take to start (Patroni >= 1.2); nullopt: `primary_start_timeout`.
     std::optional<std::chrono::seconds> timeout = std::nullopt;
 };
@@ -94,7 +95,7 @@ struct CancelSwitchover {
 /// candidate has not received are lost. Never repeat an unknown outcome.
 struct Failover {
     using Data = Outcome;
-    std::string candidate = {};
+    std::string candidate = {};  ///< The member to promote.
 };
 
 // Patroni's members send the following requests to each other. Only tests of Patroni need them.
@@ -105,9 +106,9 @@ struct Failover {
 struct AnnounceFailsafe {
     using Data = Outcome;
     std::string name = {};
-    std::string postgres_url = {};
-    std::string api_url = {};
-    std::map<std::string, std::int64_t> slots = {};
+    std::string postgres_url = {};                   ///< The URL of the leader's PostgreSQL.
+    std::string api_url = {};                        ///< The URL of the leader's REST API.
+    std::map<std::string, std::int64_t> slots = {};  ///< The position of each replication slot.
 };
 
 /// `POST /citus` (Patroni >= 3.0.0) or `POST /mpp` (>= 3.3.0, without access check): a Citus worker
@@ -120,8 +121,8 @@ struct NotifyCoordinator {
     Event event = Event::after_promote;
     int group = 0;
     std::string leader = {};
-    std::chrono::seconds timeout{30};
-    std::chrono::seconds cooldown{10};
+    std::chrono::seconds timeout{30};   ///< Patroni's `timeout` of the event.
+    std::chrono::seconds cooldown{10};  ///< Patroni's `cooldown` of the event.
     /// Uses `/mpp` instead of `/citus`.
     bool mpp = false;
 };

@@ -15,6 +15,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// Limits of one `MemberGroup::first_good`.
 struct GroupOptions {
     /// The limit for all members together. 0: `Capability::timeout`.
     std::chrono::milliseconds timeout{0};
@@ -26,7 +27,7 @@ struct GroupOptions {
 /// The accepted response with its member.
 template <class T>
 struct GroupReply : Reply<T> {
-    Origin member;
+    Origin member;  ///< The member that has responded.
     /// The errors of members that were queried earlier, each with its endpoint.
     std::vector<Error> failures;
 };

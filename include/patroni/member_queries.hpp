@@ -18,10 +18,11 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
-// Queries for one member. Each struct is one query, and its `Data` is the type of the response.
-// Pass them to `Member::call`, or to `MemberGroup::first_good` if any member can answer. All of
-// them are read-only and safe to repeat. If the member's version does not support a query, the
-// Error is of kind `unsupported`.
+/// @file
+/// Queries for one member. Each struct is one query, and its `Data` is the type of the response.
+/// Pass them to `Member::call`, or to `MemberGroup::first_good` if any member can answer. All of
+/// them are read-only and safe to repeat. If the member's version does not support a query, the
+/// Error is of kind `unsupported`.
 
 /// `GET /patroni`: the member's own status. The library also learns the member's version from it.
 struct GetStatus {
@@ -96,6 +97,7 @@ struct CheckHealth {
     std::vector<std::pair<std::string, std::string>> tags = {};
     Method method = Method::get;
 
+    /// The result of the health check.
     struct Data {
         bool healthy = false;  ///< True for status 200, false for 503.
         /// The member's own status; nullopt for HEAD and OPTIONS.
@@ -108,8 +110,9 @@ std::string_view to_string(CheckHealth::Method method) noexcept;
 /// `GET /liveness` (Patroni >= 2.0.0): true if Patroni's HA loop is running. A supervisor such as
 /// Kubernetes restarts Patroni otherwise. Always true before 2.1.5.
 struct CheckLiveness {
+    /// The result of the check.
     struct Data {
-        bool healthy = false;
+        bool healthy = false;  ///< True for status 200, false for 503.
     };
 };
 
@@ -144,6 +147,7 @@ struct RawRequest {
     /// only once, with the member's credentials.
     bool is_read() const { return method == "GET" || method == "HEAD" || method == "OPTIONS"; }
 
+    /// The Reply has the response itself.
     struct Data {
         /// The result of a write; nullopt for a read. For a call that is not in `capabilities()`,
         /// it is `unknown` unless the server refused the request.

@@ -42,7 +42,7 @@ struct ReplicationConnection {
     std::optional<std::string> client_address;  ///< nullopt: a Unix socket.
     std::string state;                          ///< "streaming", "catchup", ...
     std::string sync_state;                     ///< "async", "potential", "sync", "quorum".
-    std::optional<std::int64_t> sync_priority;
+    std::optional<std::int64_t> sync_priority;  ///< As in `pg_stat_replication`; 0: asynchronous.
 
     friend bool operator==(const ReplicationConnection&, const ReplicationConnection&) = default;
 };
@@ -63,7 +63,7 @@ struct MemberStatus {
     std::optional<std::string> name;               ///< `patroni.name`, Patroni >= 3.2.0.
     std::optional<std::string> system_identifier;  ///< A 64-bit number in decimal.
     std::optional<std::int64_t> server_version;  ///< The version of PostgreSQL, as 90624 or 160004.
-    std::optional<Timestamp> postmaster_start_time;
+    std::optional<Timestamp> postmaster_start_time;  ///< When its PostgreSQL started.
 
     std::optional<Lsn> location;                  ///< The WAL position of a primary.
     std::optional<Lsn> received_location;         ///< The received WAL position of a standby.
@@ -96,7 +96,7 @@ struct MemberStatus {
 
     /// The whole document, including unknown fields.
     Value document;
-    /// Of the certificate of its REST API. Set only by `Client::status`.
+    /// The validity period of the certificate of its REST API. Set only by `Client::status`.
     std::optional<ValidityPeriod> certificate = {};
 
     /// The received or the replayed position, whichever is larger; nullopt if both are missing. WAL

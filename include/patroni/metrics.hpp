@@ -15,7 +15,7 @@ namespace [[gnu::visibility("default")]] patroni {
 
 /// One line of `GET /metrics`: `patroni_primary{scope="demo",name="pg1"} 1`.
 struct MetricSample {
-    using Label = std::pair<std::string, std::string>;
+    using Label = std::pair<std::string, std::string>;  ///< A name and its value.
 
     std::string name;
     std::vector<Label> labels;  ///< In the original order, unescaped.
@@ -31,7 +31,7 @@ struct MetricSample {
 struct MetricFamily {
     std::string name;
     std::string type;  ///< "gauge", "counter", ...; may be empty.
-    std::string help;
+    std::string help;  ///< The text of the `# HELP` line.
 };
 
 /// The metrics of a member as typed fields. Created by `Metrics::member`.
@@ -42,7 +42,7 @@ struct MetricFamily {
 struct MemberMetrics {
     std::string scope;
     std::optional<std::string> name;  ///< Patroni >= 3.2.0.
-    std::optional<Version> version;
+    std::optional<Version> version;   ///< The version of Patroni.
     std::optional<bool> postgres_running;
     std::optional<WallTime> postmaster_start_time;
     std::optional<bool> primary;  ///< `patroni_primary` (>= 3.0.0) or `patroni_master`.
@@ -53,6 +53,7 @@ struct MemberMetrics {
     std::optional<Lsn> location;           ///< The WAL position of a primary.
     std::optional<Lsn> received_location;  ///< The received WAL position of a standby.
     std::optional<Lsn> replayed_location;  ///< The replayed WAL position of a standby.
+    /// The commit time of the last replayed transaction.
     std::optional<WallTime> replayed_timestamp;
     std::optional<bool> replay_paused;
     /// A running standby receives its WAL from another member. Patroni >= 3.0.4 and PostgreSQL >=
@@ -61,7 +62,7 @@ struct MemberMetrics {
     /// It reads its WAL from the archive. Same versions.
     std::optional<bool> in_archive_recovery;
     std::optional<std::int64_t> server_version;  ///< The version of PostgreSQL, as 90624 or 160004.
-    std::optional<bool> cluster_unlocked;
+    std::optional<bool> cluster_unlocked;        ///< No member holds the leader lock.
     std::optional<bool> failsafe_mode_is_active;  ///< Patroni >= 3.0.0.
     std::optional<std::int64_t> timeline;
     std::optional<WallTime> dcs_last_seen;  ///< Patroni >= 2.1.2.
@@ -83,8 +84,10 @@ struct Metrics {
     /// The first sample with this name and all of these labels; nullptr if there is none.
     const MetricSample* find(std::string_view name,
                              const std::vector<MetricSample::Label>& labels = {}) const;
+    /// Returns nullptr if the metric has no `# HELP` or `# TYPE` line.
     const MetricFamily* family(std::string_view name) const;
 
+    /// Returns the known metrics as typed fields.
     MemberMetrics member() const;
 };
 

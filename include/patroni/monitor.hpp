@@ -28,7 +28,7 @@ struct MonitorOptions {
     Discovery known = {};
     /// How long a former leader keeps its connections while no member holds the leader lock, and
     /// its Patroni may still acquire it again. Does not apply if the lock has expired, or if its
-    /// own status confirms that it may remain primary. docs/topology.md has the cases.
+    /// own status confirms that it may remain primary. docs/library/topology.md has the cases.
     std::chrono::milliseconds lock_grace{1000};
     /// If true, writes wait as soon as a switchover is requested, not only when the leader refuses
     /// them. Fewer connections fail, but all clients wait slightly longer.
@@ -55,8 +55,8 @@ struct MonitorOptions {
 ///
 /// It watches the DCS and detects a change within milliseconds. It queries members only if needed:
 /// after a leader change, or while the DCS does not respond. It also works if only the DCS or only
-/// members (`Seeds::api`) are reachable. docs/topology.md describes how it handles each event, and
-/// docs/load.md how many requests it sends.
+/// members (`Seeds::api`) are reachable. docs/library/topology.md describes how it handles each
+/// event, and docs/operations/load.md how many requests it sends.
 ///
 /// A monitor runs on its own thread or on the caller's Runtime. All functions are thread-safe.
 /// Callbacks are called on the monitor's thread, one at a time, and never from within the function
@@ -74,6 +74,7 @@ public:
     /// Runs on its own thread. `source` is a URL as for Client. Throws Failure (config, unsupported
     /// or limit).
     explicit Monitor(std::string_view source, MonitorOptions options = {});
+    /// Runs on its own thread, with any source. Throws like the first constructor.
     explicit Monitor(Seeds seeds, MonitorOptions options = {});
     /// Uses the caller's event loop, which must outlive the monitor. Destroy the monitor on the
     /// loop's thread, or while the loop is not running.

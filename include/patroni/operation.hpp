@@ -11,6 +11,7 @@ namespace [[gnu::visibility("default")]] patroni {
 class Operation {
 public:
     Operation() = default;
+    /// Internal: the library creates the handles.
     explicit Operation(std::function<void()> cancel) : cancel_(std::move(cancel)) {}
 
     /// Ends the operation with an Error of kind `cancelled`. The callback is called soon, but never

@@ -17,7 +17,8 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
-// Actions for `Operations::prepare`.
+/// @file
+/// Actions for `Operations::prepare`.
 
 /// Switches over to another member while the leader is running. No committed transaction is lost if
 /// the candidate receives WAL until the leader has shut down.
@@ -29,22 +30,23 @@ struct SwitchLeader {
 
 /// Promotes a member, with or without a leader. Transactions that it has not received are lost.
 struct FailOver {
-    std::string candidate = {};
+    std::string candidate = {};  ///< The member to promote.
     /// Also allows an asynchronous member in synchronous mode.
     bool accept_asynchronous = false;
     /// Without this, the failover is refused if the candidate is known to lack WAL, or if another
     /// server is known to accept writes.
     bool accept_data_loss = false;
-    /// Even with `accept_data_loss`, a primary that still responds is replaced only after the
-    /// candidate has caught up.
+    /// Internal, for `patctl failover`: even with `accept_data_loss`, a primary that still responds
+    /// is replaced only after the candidate has caught up.
     bool requires_catch_up = false;
 };
 
+/// Cancels a switchover that is scheduled or pending.
 struct CancelScheduledSwitchover {};
 
 /// The members of an action: all, or those with the names and the role.
 struct WhichMembers {
-    std::vector<std::string> names = {};
+    std::vector<std::string> names = {};  ///< Empty: all members.
     /// Role::primary includes the standby leader. Role::replica means every other member.
     std::optional<Role> role = std::nullopt;
 };
@@ -73,7 +75,7 @@ struct ReloadMembers {
 /// Maintenance mode, like `patronictl pause` and `resume`. While the cluster is paused, there is no
 /// automatic failover.
 struct SetPause {
-    bool on = true;
+    bool on = true;  ///< True pauses the cluster, and false resumes it.
     /// Without this, a resume is refused if Patroni would then discard the writes of a primary.
     bool accept_data_loss = false;
 };
@@ -87,8 +89,8 @@ struct ChangeConfig {
     Value patch = {};
     /// Also accepts values that Patroni or PostgreSQL would ignore.
     bool anyway = false;
-    /// Where each setting was written, for error messages: "postgresql.parameters.work_mem" maps to
-    /// "limits.yml:3".
+    /// Internal, for messages: where each setting was written. "postgresql.parameters.work_mem"
+    /// maps to "limits.yml:3".
     std::map<std::string, std::string, std::less<>> places = {};
     /// `patch` is the whole configuration (`PUT /config`). This is the only way to change an
     /// unreadable configuration.
@@ -100,12 +102,14 @@ struct ChangeConfig {
 struct StandbySource {
     std::optional<std::string> host = std::nullopt;
     std::optional<std::uint16_t> port = std::nullopt;
+    /// The command that fetches WAL from the archive.
     std::optional<std::string> restore_command = std::nullopt;
+    /// The replication slot on that server.
     std::optional<std::string> primary_slot_name = std::nullopt;
 };
 /// Turns a cluster into a standby cluster, which is read-only.
 struct DemoteCluster {
-    StandbySource source = {};
+    StandbySource source = {};  ///< The server to replicate from.
 };
 /// Turns a standby cluster into an independent cluster that accepts writes.
 struct PromoteCluster {};
@@ -116,10 +120,12 @@ struct RemoveCluster {
     bool anyway = false;  ///< Also removes a running cluster.
 };
 
+/// Any change of a cluster.
 using Action = std::variant<SwitchLeader, FailOver, CancelScheduledSwitchover, RestartMembers,
                             CancelRestarts, ReinitializeMembers, ReloadMembers, SetPause,
                             ChangeConfig, DemoteCluster, PromoteCluster, RemoveCluster>;
 
+/// One request that `Operations::execute` would send.
 struct PlannedRequest {
     std::string member;
     Origin api;
@@ -133,7 +139,7 @@ struct OperationPlan {
     Action action = SwitchLeader{};
     std::string scope;
     std::optional<int> group;
-    Cluster seen;
+    Cluster seen;  ///< The cluster when the plan was made.
     /// The requests in order. If each member gets one, the leader is last.
     std::vector<PlannedRequest> requests;
     /// True if one response is enough. The other members are then not queried.
@@ -156,6 +162,7 @@ struct OperationPlan {
 /// The result of `Operations::execute`. `outcome` is the overall result, `steps` are those of the
 /// members. Pass it to `Operations::verify` to check the effect on the cluster.
 struct OperationResult {
+    /// The result of one request.
     struct Step {
         std::string member;
         Result<Outcome> outcome;  ///< An Error means that nothing was sent.

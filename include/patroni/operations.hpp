@@ -17,6 +17,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// The credentials and limits of an Operations object.
 struct OperationsOptions {
     /// Credentials and TLS of the REST API. `trace` and `log` also cover the DCS.
     MemberOptions member = {};
@@ -26,11 +27,12 @@ struct OperationsOptions {
     std::chrono::milliseconds member_timeout{0};
     /// The limit for each step before a request is sent: name lookup, connection and TLS handshake.
     std::chrono::milliseconds connect_timeout{1000};
-    /// The number of retries if no connection can be opened. GET and DELETE are also retried if the
-    /// connection is lost later.
+    /// Internal, for the `patronictl` drop-in: the number of retries if no connection can be
+    /// opened. GET and DELETE are also retried if the connection is lost later.
     int more_attempts = 0;
-    bool follow_redirects = false;  ///< Each redirect counts as one of `more_attempts`.
-    std::string user_agent = {};    ///< Empty: "libpatroni/VERSION".
+    /// Internal, for the `patronictl` drop-in. Each redirect counts as one of `more_attempts`.
+    bool follow_redirects = false;
+    std::string user_agent = {};  ///< Empty: "libpatroni/VERSION".
 };
 
 /// Changes to a cluster, like those of `patronictl`: switchover, restart, pause and others. There
@@ -116,8 +118,10 @@ public:
     /// without a Runtime.
     Operation start_prepare(std::string_view scope, Action action, std::optional<int> group,
                             Callback<void(Result<OperationPlan>)> done);
+    /// Asynchronous version of `execute`; see `start_prepare`.
     Operation start_execute(const OperationPlan& plan,
                             Callback<void(Result<OperationResult>)> done);
+    /// Asynchronous version of `verify`; see `start_prepare`.
     Operation start_verify(const OperationPlan& plan, const OperationResult& result,
                            std::chrono::milliseconds timeout, Callback<void(Result<Outcome>)> done);
     /// Calls `on_change` with the plan's cluster in the DCS, and with each later state, until the
@@ -125,8 +129,10 @@ public:
     /// DCS.
     Operation start_watch(const OperationPlan& plan,
                           Callback<void(std::shared_ptr<const Cluster>)> on_change);
+    /// Asynchronous version of `change_leader`.
     [[deprecated("start_prepare and start_execute check a leader change first")]]
     Operation start_change_leader(LeaderRequest request, Callback<void(Result<LeaderResult>)> done);
+    /// Asynchronous version of `ask`.
     [[deprecated("use Member::start")]]
     Operation start_ask(const Origin& member, const RawRequest& request,
                         Callback<void(Result<Reply<RawRequest::Data>>)> done);

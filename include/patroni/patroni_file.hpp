@@ -20,8 +20,8 @@ struct PatroniFile {
 
     /// Reads a `patroni.yml` or `patronictl.yaml`, or a directory of them. As in Patroni,
     /// `PATRONI_*` environment variables override the file. Without a name, it searches the same
-    /// places as `patctl` (docs/configuration.md). Errors: `config` with file and line, or
-    /// `unsupported` for an unsupported DCS.
+    /// places as `patctl` (docs/operations/configuration.md). Errors: `config` with file and line,
+    /// or `unsupported` for an unsupported DCS.
     static Result<PatroniFile> read(std::string_view file = {});
 };
 

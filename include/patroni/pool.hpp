@@ -51,7 +51,8 @@ concept PoolDriver = requires(const Driver& driver, typename Driver::Connection&
 template <PoolDriver Driver>
 class Pool {
 public:
-    using Connection = typename Driver::Connection;
+    using Connection = typename Driver::Connection;  ///< The connection type of the driver.
+    /// The result of the driver's `begin`.
     using Transaction = decltype(std::declval<const Driver&>().begin(std::declval<Connection&>()));
 
     /// A connection that is in use. The destructor returns it to the pool, so end its transaction
@@ -69,6 +70,7 @@ public:
 
         Connection& operator*() const noexcept { return connection_of(*slot_); }
         Connection* operator->() const noexcept { return std::addressof(**this); }
+        /// The server of this connection.
         const HostPort& endpoint() const noexcept { return slot_->endpoint; }
         /// Reports the SQLSTATE of a failed statement, or "" if the connection has failed. The pool
         /// then closes the connections that the error affects.

@@ -1,7 +1,8 @@
 #pragma once
 
-// The part of Pool that does not depend on the driver. Only PoolOptions is for users; PoolCore can
-// change in any release.
+/// @file
+/// The part of Pool that does not depend on the driver. Only PoolOptions is for users; PoolCore can
+/// change in any release.
 
 #include <patroni/monitor.hpp>
 #include <patroni/topology.hpp>
@@ -18,6 +19,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// The members and the limits of a Pool.
 struct PoolOptions {
     /// This selects the members to connect to. The default is the primary.
     Selector selector = {};

@@ -14,7 +14,7 @@ namespace [[gnu::visibility("default")]] patroni {
 
 /// The connections that have become stale.
 struct PoolClear {
-    HostPort endpoint;
+    HostPort endpoint;  ///< The server of the connections.
     /// Connections of this generation and of earlier ones are stale.
     std::uint64_t generation = 0;
     /// If true, also close connections in use, because their writes can be lost. If false, close
@@ -51,6 +51,7 @@ public:
     /// writes. For replicas it only uses reported errors, because read sessions stay valid after a
     /// role change.
     PoolGuard(Monitor& monitor, Selector selector);
+    /// Like the first constructor, with options.
     PoolGuard(Monitor& monitor, Selector selector, PoolGuardOptions options);
     ~PoolGuard();
     PoolGuard(const PoolGuard&) = delete;

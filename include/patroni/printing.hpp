@@ -1,7 +1,8 @@
 #pragma once
 
-// `<<` for the small types of this library, so that streams and GoogleTest can show them. The
-// operators are templates, so an operator that a program has defined itself takes precedence.
+/// @file
+/// `<<` for the small types of this library, so that streams and GoogleTest can show them. The
+/// operators are templates, so an operator that a program has defined itself takes precedence.
 
 #include <patroni/untrusted_text.hpp>
 

@@ -12,10 +12,10 @@ namespace [[gnu::visibility("default")]] patroni {
 /// programs need only `data`.
 template <class T>
 struct Reply {
-    T data{};
+    T data{};  ///< The parsed response.
     /// The HTTP status. 0: there was no response, and `data` is an `unknown` Outcome.
     int status = 0;
-    std::vector<std::pair<std::string, std::string>> headers;
+    std::vector<std::pair<std::string, std::string>> headers;  ///< Names and values, as received.
     /// As received. Untrusted: escape it before you print it.
     std::string body;
     /// From the start of the request to the end of the response.

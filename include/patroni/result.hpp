@@ -27,6 +27,7 @@ public:
     Result(T value) : state_(std::move(value)) {}
     Result(Error error) : state_(std::move(error)) {}
 
+    /// False if there is an Error.
     bool has_value() const noexcept { return state_.index() == 0; }
     explicit operator bool() const noexcept { return has_value(); }
 
@@ -49,6 +50,7 @@ public:
         }
         return std::move(**this);
     }
+    /// Returns the value. Throws Failure if there is an Error.
     const T& value() const& {
         if (!has_value()) {
             throw Failure(error());
@@ -69,10 +71,13 @@ public:
     Result() = default;
     Result(Error error) : error_(std::move(error)) {}
 
+    /// False if there is an Error.
     bool has_value() const noexcept { return !error_; }
     explicit operator bool() const noexcept { return has_value(); }
+    /// Precondition: `!has_value()`.
     const Error& error() const& { return *error_; }
     Error&& error() && { return std::move(*error_); }
+    /// Throws Failure if there is an Error.
     void value() const {
         if (error_) {
             throw Failure(*error_);

@@ -62,7 +62,7 @@ public:
     bool is_inherited() const noexcept;
 
     class Impl;
-    /// Only for the library itself.
+    /// Internal: only the library itself uses this.
     Impl& impl() noexcept { return *impl_; }
 
 private:

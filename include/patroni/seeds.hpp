@@ -58,13 +58,14 @@ struct Seeds {
         bool through_api_server = false;
         /// The path prefix of the API, for example with Rancher: "/k8s/clusters/c-m-abcd".
         std::string path = {};
-        /// For messages: the login ("context west, user anna") and where it was configured.
+        /// Internal, for messages: the login, such as "context west, user admin".
         std::string login = {};
-        std::string login_place = {};
-        /// Only members with pods on this node. Error `not_found` if the node does not exist. Error
-        /// `unauthorized` if it has no members and this user may not check whether the node exists.
+        std::string login_place = {};  ///< Internal, for messages: where the login was configured.
+        /// Internal, for Drain: only members with pods on this node. Error `not_found` if the node
+        /// does not exist. Error `unauthorized` if it has no members and this user may not check
+        /// whether the node exists.
         std::string node = {};
-        std::string context = {};  ///< Of the kubeconfig; empty in a pod.
+        std::string context = {};  ///< Internal: the kubeconfig context; empty in a pod.
     };
 
     Kind kind = Kind::members;
@@ -108,7 +109,7 @@ struct Seeds {
     /// Uses TLS for every endpoint from DNS or Exhibitor, even if the response does not ask for it.
     /// Otherwise a forged DNS response could disable encryption.
     bool found_with_tls = false;
-    KubernetesAccess kubernetes = {};
+    KubernetesAccess kubernetes = {};  ///< Only for Kubernetes.
     /// For a DCS that uses HTTPS. For members, see `ClientOptions::member_tls`.
     TlsSettings tls;
     /// For etcd: the endpoints are proxies. Otherwise, if no endpoint responds, the nodes listed by
@@ -128,6 +129,7 @@ struct Seeds {
     static Result<Seeds> registrator(std::string_view url);
     /// Comma-separated `host[:port]` or URLs. The default port is 2379.
     static Result<Seeds> etcd2(std::string_view hosts, std::string_view scope = {});
+    /// Like `etcd2`, for the v3 API.
     static Result<Seeds> etcd3(std::string_view hosts, std::string_view scope = {});
     /// Comma-separated `host[:port]` or URLs. The default port is 8500.
     static Result<Seeds> consul(std::string_view hosts, std::string_view scope = {});
@@ -136,6 +138,7 @@ struct Seeds {
     static Result<Seeds> zookeeper(std::string_view hosts, std::string_view scope = {});
     /// Comma-separated `host[:port]` or URLs. The default port is 8008.
     static Result<Seeds> api(std::string_view urls);
+    /// Like `api`, but the list has all members.
     static Result<Seeds> members(std::string_view list);
 };
 

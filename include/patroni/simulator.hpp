@@ -108,8 +108,8 @@ struct Fault {
         many_headers,         ///< Adds `bytes` header lines to the response.
     };
     Kind kind = Kind::silent;
-    std::size_t bytes = 0;
-    std::chrono::milliseconds interval{0};
+    std::size_t bytes = 0;                  ///< Its meaning depends on the kind.
+    std::chrono::milliseconds interval{0};  ///< Only for `slow`.
     /// Only requests whose target begins with this; empty: all. It can begin with the method and a
     /// space: "PUT /v2/keys". `refuse` and `reset_on_accept` happen before a request, so they
     /// ignore it.
@@ -199,6 +199,7 @@ enum class SimulatedTls {
 /// copy.
 class Simulator {
 public:
+    /// How the simulated time passes at the start.
     struct Options {
         SimulatedTime time = SimulatedTime::manual;
         double time_scale = 1;  ///< Simulated seconds per real second, with real time.
@@ -226,7 +227,7 @@ public:
     /// The address of the member's REST API, even after `kill`.
     HostPort api(std::string_view member) const;
     /// The member's PostgreSQL address. It accepts connections while PostgreSQL is running, but
-    /// never responds.
+    /// no login.
     HostPort postgres(std::string_view member) const;
     /// The address of a simulated etcd 3.4. It supports `/v2/keys`, `/v2/machines`, `/version` and
     /// `/health`. Below `/v3/` it supports keys, transactions, leases, watches, login and members.
@@ -237,6 +238,7 @@ public:
     /// The traffic of the member's REST API so far. Use it to test how many requests a program
     /// sends.
     SimulatedTraffic traffic(std::string_view member) const;
+    /// Like `traffic`, for etcd.
     SimulatedTraffic etcd_traffic() const;
 
     /// Kills Patroni and PostgreSQL. Open connections are reset, new ones refused. The keys and the
@@ -255,13 +257,16 @@ public:
 
     /// Sets a fault of the member's REST API, or of etcd, for new connections and requests.
     void fault(std::string_view member, const Fault& fault);
+    /// Like `fault`, for etcd.
     void fault_etcd(const Fault& fault);
     /// Ends the fault. Requests held back by `silent` now get their response.
     void clear_fault(std::string_view member);
+    /// Like `clear_fault`, for etcd.
     void clear_etcd_fault();
     /// Uses TLS with this certificate for new connections. Faults then happen within TLS. Members
     /// still publish http URLs, so pass https URLs yourself.
     void tls(std::string_view member, SimulatedTls certificate);
+    /// Like `tls`, for etcd.
     void tls_etcd(SimulatedTls certificate);
     /// The CA certificate as PEM, for `TlsSettings::ca_file`.
     std::string ca_certificate() const;
@@ -370,6 +375,7 @@ public:
     /// when their content changes, or if they are missing in its next HA loop. Throws
     /// std::logic_error without a quorum.
     void put(SimulatedStore store, std::string_view key, std::string_view value);
+    /// Deletes a key; see `put`.
     void remove(SimulatedStore store, std::string_view key);
 
 private:

@@ -42,16 +42,16 @@ std::string_view to_string(FactSource source) noexcept;
 /// by the `_source` fields. A member that does not respond has a row with its `error`. Unknown
 /// facts are nullopt or empty.
 struct MemberHealth {
-    std::string name;
-    DiscoveredMember discovered;
-    std::optional<HostPort> postgres;
+    std::string name;  ///< The name in the source, or that of the member, or `host:port`.
+    DiscoveredMember discovered;       ///< What the source has listed.
+    std::optional<HostPort> postgres;  ///< The address for PostgreSQL clients.
     Role role = Role::unknown;
-    std::string role_reported;  ///< Empty if unknown.
-    FactSource role_source = FactSource::none;
-    std::optional<bool> holds_lock;  ///< nullopt if the leader lock is unknown.
-    std::string state;               ///< Empty if unknown.
-    bool healthy = false;
-    /// Why it is unhealthy: constants of `problem_kind`, see docs/status.md.
+    std::string role_reported;                  ///< Empty if unknown.
+    FactSource role_source = FactSource::none;  ///< The source of role, state, timeline and tags.
+    std::optional<bool> holds_lock;             ///< nullopt if the leader lock is unknown.
+    std::string state;                          ///< Empty if unknown.
+    bool healthy = false;                       ///< True if `reasons` is empty.
+    /// Why it is unhealthy: constants of `problem_kind`, see docs/reference/status.md.
     std::vector<std::string> reasons;
     /// True if it is an eligible failover candidate now. nullopt for the leader itself.
     std::optional<bool> can_take_over = {};
@@ -61,17 +61,21 @@ struct MemberHealth {
     /// True if Patroni accepts a switchover from the leader to this member.
     bool takes_switchover = false;
     std::optional<std::int64_t> timeline;
-    std::optional<Lsn> lsn;  ///< The position of a primary.
-    std::optional<Lsn> received_lsn;
-    std::optional<Lsn> replayed_lsn;
+    std::optional<Lsn> lsn;           ///< The position of a primary.
+    std::optional<Lsn> received_lsn;  ///< The received position of a standby.
+    std::optional<Lsn> replayed_lsn;  ///< The replayed position of a standby.
     /// The WAL that would be lost if this standby became the primary now: neither received nor
-    /// replayed.
+    /// replayed. It is the smaller of the next two lags, so it does not show a slow replay.
     std::optional<std::uint64_t> lag_bytes;
+    /// The WAL of the primary that it has not received. Replayed WAL counts as received.
     std::optional<std::uint64_t> receive_lag_bytes;
+    /// The WAL of the primary that it has not replayed.
     std::optional<std::uint64_t> replay_lag_bytes;
-    FactSource lag_source = FactSource::none;
+    FactSource lag_source = FactSource::none;  ///< Where the positions of the lags come from.
+    /// The commit time of the last replayed transaction. On an idle primary, it ages without a lag.
     std::optional<Timestamp> replayed_at;
     std::optional<bool> replay_paused;
+    /// "streaming" or "in archive recovery". Patroni >= 3.0.4.
     std::optional<std::string> replication_state;
     /// The standbys and backups that are streaming from this member. Patroni >= 1.1.
     std::vector<ReplicationConnection> replication = {};
@@ -87,8 +91,8 @@ struct MemberHealth {
     std::optional<WallTime> store_seen_at = {};
     /// How far the clock of its host is behind the local clock. Negative if it is ahead.
     std::optional<std::chrono::seconds> clock_lag = {};
-    std::optional<std::int64_t> server_version;
-    std::string patroni_version;          ///< Empty if unknown.
+    std::optional<std::int64_t> server_version;  ///< The version of PostgreSQL, as 90624 or 160004.
+    std::string patroni_version;                 ///< Empty if unknown.
     std::optional<WallTime> observed_at;  ///< When the member responded; nullopt if it did not.
     std::optional<std::chrono::microseconds> round_trip = {};  ///< The response time.
     /// Why it did not respond, or which other member responded at its address.
@@ -101,10 +105,11 @@ struct MemberHealth {
     std::string named_by;  ///< For a missing member: the key that names it.
     /// For a missing member: it was recently the leader, or the last leader is unknown.
     bool may_have_led = false;
-    /// The IP addresses of the host in `postgres`, if the port was checked.
+    /// Internal: the IP addresses of the host in `postgres`, if the port was checked.
     std::vector<std::string> postgres_addresses = {};
-    std::optional<ValidityPeriod> certificate = {};  ///< Of the certificate of its REST API.
-    std::optional<Pod> pod = {};                     ///< Only in Kubernetes.
+    /// The validity period of the certificate of its REST API.
+    std::optional<ValidityPeriod> certificate = {};
+    std::optional<Pod> pod = {};  ///< Only in Kubernetes.
     /// True if a failover to this member loses no confirmed commit: it is a healthy synchronous
     /// standby with all WAL, and commits wait for it (`SyncSummary::commits_wait`).
     bool takes_over_without_loss = false;
@@ -116,6 +121,7 @@ struct MemberHealth {
     /// then, because the request would block its REST API. False if that was not checked.
     bool is_postgres_hung = false;
 
+    /// True if `reasons` has this constant of `problem_kind`.
     bool has_reason(std::string_view reason) const noexcept;
     /// The received WAL that is not replayed yet. A promotion waits for it.
     std::uint64_t bytes_to_replay() const noexcept;
@@ -124,6 +130,7 @@ struct MemberHealth {
     bool replays_late() const noexcept;
 };
 
+/// The urgency of a ClusterProblem.
 enum class Severity {
     warning,   ///< The cluster works, but with less safety.
     critical,  ///< The cluster accepts no writes, or writes can be lost.
@@ -132,13 +139,13 @@ enum class Severity {
 /// "warning", "critical".
 std::string_view to_string(Severity severity) noexcept;
 
-/// A problem of a cluster. Its kind is a constant of `problem_kind`; docs/status.md has the
-/// conditions.
+/// A problem of a cluster. Its kind is a constant of `problem_kind`; docs/reference/status.md has
+/// the conditions.
 struct ClusterProblem {
     std::string kind;
     /// The affected member; empty: the whole cluster.
     std::string member;
-    std::string message;
+    std::string message;  ///< For people.
     Severity severity = Severity::warning;
     /// The alert delay. Patroni resolves many problems on its own in this time.
     std::chrono::seconds hold{0};
@@ -151,10 +158,10 @@ struct ClusterProblem {
 
 /// Synchronous replication, from the key `/sync` in the DCS or from the members' own reports.
 struct SyncSummary {
-    bool quorum_mode = false;
-    std::optional<std::string> leader;
-    std::vector<std::string> standbys;
-    std::optional<std::int64_t> quorum;
+    bool quorum_mode = false;            ///< Any of several standbys can confirm a commit.
+    std::optional<std::string> leader;   ///< The leader that has chosen the standbys.
+    std::vector<std::string> standbys;   ///< The names of the synchronous standbys.
+    std::optional<std::int64_t> quorum;  ///< See `SyncState::quorum`.
     /// Commits are blocked without a synchronous standby. Known only with a DCS.
     bool strict = false;
     /// False if the dynamic configuration sets `synchronous_commit` to `local` or `off`, and
@@ -184,7 +191,7 @@ struct ClusterStatus {
     /// Failsafe mode is active: the leader remains primary although it cannot reach the DCS.
     /// Patroni >= 3.0.0.
     std::optional<bool> failsafe;
-    std::optional<SyncSummary> sync;
+    std::optional<SyncSummary> sync;  ///< nullopt unless synchronous mode is known to be on.
     std::optional<ScheduledSwitchover> scheduled_switchover;
     /// The maximum age of published facts, because a member key expires after this time. If the
     /// configuration is unknown, it is Patroni's default of 30 s.
@@ -197,11 +204,12 @@ struct ClusterStatus {
     std::string succession = {};
     /// True if Patroni accepts a switchover without a candidate.
     bool takes_switchover = false;
-    std::vector<ClusterProblem> problems;
-    std::vector<MemberHealth> members;  ///< Sorted by name.
+    std::vector<ClusterProblem> problems;  ///< The problems of the cluster and of its members.
+    std::vector<MemberHealth> members;     ///< Sorted by name.
 
     /// nullptr if there is no such member.
     const MemberHealth* find(std::string_view member) const noexcept;
+    /// True if `problems` has this constant of `problem_kind`.
     bool has_problem(std::string_view kind) const noexcept;
 
     /// The primary, or the standby leader. nullptr if there is none.
@@ -209,6 +217,7 @@ struct ClusterStatus {
     /// The holder of the leader lock while its PostgreSQL is starting. Patroni keeps it as the
     /// leader for `primary_start_timeout`. nullptr if there is none.
     const MemberHealth* starting_leader() const noexcept;
+    /// True if this member is `leader()`.
     bool is_led_by(std::string_view member) const noexcept;
 
     /// All members except the leader, the best failover candidate first. The order is: Patroni's
@@ -225,16 +234,16 @@ struct ClusterStatus {
 std::string to_line(const ClusterStatus& cluster);
 
 /// The result of `Client::status`: the status of every cluster at one moment (`observed_at`).
-/// docs/status.md explains each term.
+/// docs/reference/status.md explains each term.
 struct StatusReport {
     std::vector<ClusterStatus> clusters;  ///< Sorted by scope, then system identifier.
     /// Problems of the source. Those of a cluster are in `ClusterStatus::problems`.
     std::vector<Problem> problems;
-    std::string source;          ///< `Discovery::source`.
-    bool is_remembered = false;  ///< `Discovery::is_remembered`.
-    WallTime observed_at{};
-    std::chrono::microseconds elapsed{};
-    KnownStore store = {};  ///< `Discovery::store`.
+    std::string source;                   ///< `Discovery::source`.
+    bool is_remembered = false;           ///< `Discovery::is_remembered`.
+    WallTime observed_at{};               ///< When the report was made.
+    std::chrono::microseconds elapsed{};  ///< How long that took.
+    KnownStore store = {};                ///< `Discovery::store`.
 };
 
 }  // namespace patroni

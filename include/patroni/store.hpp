@@ -22,6 +22,7 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// Options of a Store.
 struct StoreOptions {
     /// Enables writes. Otherwise they throw Failure (config), which protects clusters from mistakes
     /// of programs that only read.
@@ -103,9 +104,12 @@ public:
     /// Runtime.
     Operation start_clusters(std::string_view scope, std::chrono::milliseconds timeout,
                              Callback<void(Result<std::vector<Cluster>>)> done);
+    /// Asynchronous version of `fleet`; see `start_clusters`.
     Operation start_fleet(std::chrono::milliseconds timeout, Callback<void(Result<Fleet>)> done);
+    /// Asynchronous version of `write`; see `start_clusters`.
     Operation start_write(StoreWrite write, std::chrono::milliseconds timeout,
                           Callback<void(Result<StoreOutcome>)> done);
+    /// Asynchronous version of `remove_cluster`; see `start_clusters`.
     Operation start_remove_cluster(std::string_view scope, std::optional<int> group,
                                    std::chrono::milliseconds timeout,
                                    Callback<void(Result<StoreOutcome>)> done);

@@ -44,7 +44,7 @@ struct StoreEvent {
     Kind kind = Kind::connected;
     /// The scope of a `cluster` event, even if the cluster was removed.
     std::string scope;
-    std::optional<int> group;  ///< Of a Citus cluster (Patroni >= 3.0.0).
+    std::optional<int> group;  ///< The group of a Citus cluster (Patroni >= 3.0.0).
     /// The whole cluster after the changes, with its keys. Immutable, so it can be kept and shared.
     std::shared_ptr<const Cluster> cluster;
     /// The changes of one transaction in this cluster, in the order of the DCS.
@@ -60,6 +60,7 @@ struct StoreEvent {
 /// "connected", "lost", "gap", "cluster", "keys", "current", "ended".
 std::string_view to_string(StoreEvent::Kind kind) noexcept;
 
+/// Options of `Store::start_watch`.
 struct WatchOptions {
     /// Reports each change of a key immediately (`keys`) instead of clusters. `cluster` events are
     /// slightly delayed after a key was removed. Some DCS remove and restore the keys of a running

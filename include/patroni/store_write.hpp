@@ -26,6 +26,7 @@ struct StoreWrite {
     /// always.
     std::optional<std::uint64_t> expected;
 
+    /// Writes the key, even if another client has changed it.
     static StoreWrite put(std::string key, std::string value) {
         return {Kind::put, std::move(key), std::move(value), std::nullopt};
     }
@@ -37,9 +38,11 @@ struct StoreWrite {
     static StoreWrite create(std::string key, std::string value) {
         return {Kind::put, std::move(key), std::move(value), 0};
     }
+    /// Removes the key, even if another client has changed it.
     static StoreWrite remove(std::string key) {
         return {Kind::remove, std::move(key), {}, std::nullopt};
     }
+    /// Removes the key only if it has this revision.
     static StoreWrite remove_if(std::string key, std::uint64_t revision) {
         return {Kind::remove, std::move(key), {}, revision};
     }
@@ -64,6 +67,7 @@ struct StoreOutcome : Outcome {
     /// If `current_known`, nullopt means that the key does not exist.
     std::optional<StoredKey> current;
 
+    /// True if another client has changed the key.
     bool conflict() const noexcept { return reason == Reason::conflict; }
 };
 

@@ -36,7 +36,7 @@ struct TlsSettings {
     bool verify = true;
     /// If false, the certificate chain is verified but not the host name.
     bool verify_name = true;
-    /// Where the file names were configured, such as "patroni.yml:5", for messages.
+    /// Internal, for messages: where the file names were configured, such as "patroni.yml:5".
     std::map<std::string, std::string> named_at = {};
     /// Also trusts the system's CAs if ca_file or ca_directory is set.
     bool adds_system_authorities = false;

@@ -16,16 +16,17 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// One member of a Topology. Its facts are published ones, completed by the queries of the Monitor.
 struct TopologyMember {
     std::string name;
     /// The published role. The holder of the leader lock is the leader, even before its promotion
     /// is complete.
     Role role = Role::unknown;
-    std::string state;  ///< As published: "running", "streaming", "stopped", ...
-    std::optional<HostPort> postgres;
+    std::string state;                 ///< As published: "running", "streaming", "stopped", ...
+    std::optional<HostPort> postgres;  ///< The address for PostgreSQL clients.
     std::optional<Origin> api;
-    bool holds_lock = false;
-    bool writable = false;  ///< True for `Topology::writable`.
+    bool holds_lock = false;  ///< It holds the leader lock.
+    bool writable = false;    ///< True for `Topology::writable`.
     std::optional<std::int64_t> timeline;
     /// Bytes behind the leader's last published position: the receive lag or the replay lag,
     /// whichever is larger. Both positions can be one HA loop old (`loop_wait`, 10 s by default).
@@ -61,7 +62,7 @@ struct Topology {
     Kind kind = Kind::unknown;
     std::uint64_t version = 0;  ///< Increases by 1 with each group of events.
     std::string scope;
-    std::optional<int> group;      ///< Of a Citus cluster (Patroni >= 3.0.0).
+    std::optional<int> group;      ///< The group of a Citus cluster (Patroni >= 3.0.0).
     bool standby_cluster = false;  ///< It replicates from another cluster and is read-only.
     bool paused = false;           ///< Maintenance mode.
     /// The primary continues without the leader lock, in Patroni's failsafe mode.
@@ -74,6 +75,7 @@ struct Topology {
     std::optional<ScheduledSwitchover> scheduled_switchover;
     std::vector<TopologyMember> members;  ///< Sorted by name.
 
+    /// Returns nullptr if there is no such member.
     const TopologyMember* find(std::string_view member) const noexcept;
     /// The holder of the leader lock; nullptr if there is none.
     const TopologyMember* lock_holder() const noexcept;
@@ -112,9 +114,9 @@ struct TopologyEvent {
     Kind kind = Kind::current;
     /// The cluster before and after the event; never nullptr. Simultaneous events share both.
     std::shared_ptr<const Topology> before;
-    std::shared_ptr<const Topology> now;
-    std::string member;  ///< Empty for events of the whole cluster.
-    std::string why;     ///< For people, safe to print; may be empty.
+    std::shared_ptr<const Topology> now;  ///< The cluster after the event; never nullptr.
+    std::string member;                   ///< Empty for events of the whole cluster.
+    std::string why;                      ///< For people, safe to print; may be empty.
 };
 
 /// The name of the kind: "lock_moved".
@@ -149,8 +151,10 @@ struct Selector {
 /// "primary", "replica", "sync", "async", "standby_leader", "any".
 std::string_view to_string(Selector::Target target) noexcept;
 
+/// The result of `Monitor::select`. The member was suitable at that time, so connect soon, and
+/// select again for the next connection.
 struct Selection {
-    TopologyMember member;
+    TopologyMember member;                     ///< The selected member.
     HostPort postgres;                         ///< Where to connect.
     std::shared_ptr<const Topology> topology;  ///< The cluster at the time of the selection.
 };

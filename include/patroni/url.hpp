@@ -34,16 +34,16 @@ struct Url;
 /// The scheme, host and port of a member's REST API or an endpoint of a DCS. Create it from user
 /// input with `parse_origin`.
 struct Origin {
-    bool tls = false;
+    bool tls = false;  ///< True for HTTPS.
     HostPort address;
-    /// Forwards the requests if the host is not directly reachable; see
+    /// Internal: forwards the requests if the host is not directly reachable; see
     /// `Seeds::KubernetesAccess::through_api_server`. Ignored in comparisons.
     std::shared_ptr<const Proxy> proxy = nullptr;
-    /// The HTTP, HTTPS or SOCKS5 proxy for the connection, with its credentials: `http://`,
-    /// `https://` or `socks5://`. Ignored in comparisons.
+    /// Internal: the HTTP, HTTPS or SOCKS5 proxy for the connection, with its credentials:
+    /// `http://`, `https://` or `socks5://`. Ignored in comparisons.
     std::shared_ptr<const Url> way = nullptr;
-    /// The IP address of the host if its name can be resolved only there, as that of a pod. The
-    /// certificate must still have the name. Ignored in comparisons.
+    /// Internal: the IP address of the host if its name can be resolved only there, as that of a
+    /// pod. The certificate must still have the name. Ignored in comparisons.
     std::string ip = {};
 
     /// `http://host:port` or `https://host:port`.

@@ -22,13 +22,14 @@ namespace [[gnu::visibility("default")]] patroni {
 /// numbers keep their text. The `if_` functions return nullptr if the value has another type.
 class Value {
 public:
-    using Array = std::vector<Value>;
-    using Field = std::pair<std::string, Value>;
+    using Array = std::vector<Value>;             ///< The elements of an array.
+    using Field = std::pair<std::string, Value>;  ///< A key and its value.
     /// In the order of the document. A repeated key keeps its first position and its last value.
     using Object = std::vector<Field>;
     /// A number that is not a 64-bit integer, as written ("1.4", "1e3", "18446744073709551616").
     struct Number {
         std::string text;
+        /// The nearest `double`.
         double as_double() const;
         friend bool operator==(const Number&, const Number&) = default;
     };
@@ -48,8 +49,11 @@ public:
     Value(Array value) : data_(std::move(value)) {}
     Value(Object value) : data_(std::move(value)) {}
 
+    /// Returns an empty array.
     static Value array() { return Value(Array{}); }
+    /// Returns an empty object.
     static Value object() { return Value(Object{}); }
+    /// Returns an object with these fields.
     static Value object(std::initializer_list<Field> fields);
 
     /// Parses one JSON document in UTF-8. The Error is `decode` with the byte offset, or `limit`
