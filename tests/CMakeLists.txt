@@ -126,6 +126,14 @@ add_test(NAME documented_tests COMMAND documented_tests)
 set_tests_properties(documented_tests PROPERTIES LABELS unit)
 add_dependencies(test_unit documented_tests)
 
+# The README shows this program with its output.
+add_executable(01_status "${PROJECT_SOURCE_DIR}/examples/01_status.cpp")
+target_link_libraries(01_status PRIVATE patroni::patroni patroni_compiler program_idle_clock)
+add_test(NAME readme_program
+    COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/readme_output.py" $<TARGET_FILE:cluster-demo> $<TARGET_FILE:01_status>)
+set_tests_properties(readme_program PROPERTIES LABELS unit)
+add_dependencies(test_unit cluster-demo 01_status)
+
 # The demo ends at once when it cannot start.
 add_test(NAME console_demo_refuses_options COMMAND patctl-console-demo --nonsense)
 set_tests_properties(console_demo_refuses_options PROPERTIES LABELS unit TIMEOUT 10

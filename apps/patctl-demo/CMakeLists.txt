@@ -9,3 +9,13 @@ foreach(demo IN ITEMS "patctl-demo|patctl_demo.cpp|patctl_commands" "patctl-cons
     set_target_properties(${program} PROPERTIES
         RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 endforeach()
+
+# scripts/demo FILE.cpp builds the file as demo-program, and runs it with cluster-demo.
+add_executable(cluster-demo cluster_demo.cpp)
+target_link_libraries(cluster-demo PRIVATE patroni::simulator patroni_compiler)
+set_target_properties(cluster-demo PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
+if(DEFINED ENV{PATRONI_DEMO_SOURCE})
+    add_executable(demo-program EXCLUDE_FROM_ALL "$ENV{PATRONI_DEMO_SOURCE}")
+    target_link_libraries(demo-program PRIVATE patroni::patroni)
+    set_target_properties(demo-program PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
+endif()

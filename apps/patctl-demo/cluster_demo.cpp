@@ -1,0 +1,31 @@
+// Runs a program with the URL of a simulated cluster as its argument; see scripts/demo.
+#include <patroni/simulator.hpp>
+
+#include <array>
+#include <iostream>
+#include <spawn.h>
+#include <string>
+#include <sys/wait.h>
+#include <system_error>
+#include <unistd.h>
+
+int main(int argc, char** argv) try {
+    if (argc != 2) {
+        std::cerr << "usage: cluster-demo PROGRAM\n";
+        return 2;
+    }
+    patroni::Simulator simulator{{.time = patroni::SimulatedTime::real}};
+    simulator.add_cluster({.scope = "batman", .members = {"pg1", "pg2", "pg3"}});
+    simulator.lag("pg3", 5U << 20);
+    std::string url = "http://" + simulator.api("pg1").text();
+    const std::array<char*, 3> words{argv[1], url.data(), nullptr};
+    pid_t program = 0;
+    if (const int code = posix_spawn(&program, argv[1], nullptr, nullptr, words.data(), environ)) {
+        throw std::system_error(code, std::generic_category(), argv[1]);
+    }
+    int status = 0;
+    return waitpid(program, &status, 0) == program && WIFEXITED(status) ? WEXITSTATUS(status) : 1;
+} catch (const std::exception& error) {
+    std::cerr << "cluster-demo: " << error.what() << '\n';
+    return 1;
+}
