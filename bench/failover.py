@@ -11,7 +11,7 @@ controlled_haproxy  through a HAProxy that patroni-router controls
 hosts        with libpq's host list
 haproxy      through HAProxy, configured as in Patroni's documentation
 
-Each scenario runs N times. Prints rows for docs/reference/performance.md. Fails if one of the first five programs lost a row that PostgreSQL had
+Each scenario runs N times. Prints the figures for docs/reference/performance.md. Fails if one of the first five programs lost a row that PostgreSQL had
 acknowledged. Needs haproxy, pgbouncer, nft (as root) and scripts/lab-install.
 """
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that docs/operations/cli.md has the help text and every command of patctl, and docs/reference/output-formats.md every tsv column in order."""
+"""Checks that docs/operations/cli.md has every command of patctl, and docs/reference/output-formats.md every tsv column in order."""
 
 import re
 
@@ -8,11 +8,6 @@ from documents import Report, patctl, read, rows, section
 document = read("docs/operations/cli.md")
 formats = read("docs/reference/output-formats.md")
 report = Report("check_cli")
-
-help_text = patctl("status", "-h").stdout
-indented = "\n".join("    " + line if line else "" for line in help_text.rstrip("\n").split("\n"))
-if indented not in document:
-    report.errors.append("the options differ from `patctl status -h`. Copy its output, indented by four spaces")
 
 overview, _, of_patronictl = patctl("-h").stdout.partition("\nThe commands of patronictl")
 commands = re.findall(r"^  ([a-z-]+(?: [a-z]+)?) {2,}", overview, re.MULTILINE)

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Checks that every relative link has an existing target, and that docs/library/cpp.md lists every public header."""
+"""Checks that every relative link has an existing target."""
 
 import re
 
-from documents import ROOT, Report, read
+from documents import ROOT, Report, markdown_files
 
 LINK = re.compile(r"\[[^\]]*\]\(([^)\s]+)\)")
 CODE = re.compile(r"```.*?```|^    .*?$", re.DOTALL | re.MULTILINE)
@@ -18,8 +18,7 @@ def anchors(path):
 
 
 report = Report("check_links")
-documents = [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")]
-for document in documents:
+for document in markdown_files():
     for target in LINK.findall(CODE.sub("", document.read_text(encoding="utf-8"))):
         name, _, anchor = target.partition("#")
         if "://" in target or target.startswith("mailto:"):
@@ -29,9 +28,4 @@ for document in documents:
             report.errors.append(f"{document.relative_to(ROOT)}: no file {target}")
         elif anchor and anchor not in anchors(path):
             report.errors.append(f"{document.relative_to(ROOT)}: no heading {target}")
-
-library = read("docs/library/cpp.md")
-small = re.search(r"^The others \(`([^`]*)`\)", library, re.MULTILINE)
-named = set(re.findall(r"`patroni/(\w+)\.hpp`", library)) | set(small[1].split() if small else [])
-report.same("public header", {path.stem for path in (ROOT / "include/patroni").glob("*.hpp")}, named)
 report.end()

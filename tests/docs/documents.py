@@ -14,6 +14,13 @@ def read(path):
     return (ROOT / path).read_text(encoding="utf-8")
 
 
+def markdown_files():
+    """Returns the pages of the project, without those of build directories."""
+    folders = ("bench", "bindings", "conformance", "docs", "fuzz", "src", "tests")
+    pages = [path for folder in folders for path in (ROOT / folder).rglob("*.md") if "build" not in path.relative_to(ROOT).parts]
+    return sorted([*ROOT.glob("*.md"), *pages])
+
+
 def enumerators(header, name):
     """Returns the enumerators of `enum class NAME` in a header of include/patroni/."""
     text = re.sub(r"//[^\n]*", "", read(f"include/patroni/{header}"))
