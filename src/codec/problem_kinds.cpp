@@ -13,6 +13,9 @@ using enum Severity;
 
 constexpr bool k_plus_ttl = true;
 
+constexpr std::string_view k_wrong_address =
+    "restapi.connect_address of that member must be the address of its own REST API.";
+
 // A switchover leaves a cluster without a leader for about 2 s. Patroni's HA loop runs every 10 s.
 constexpr std::array k_rows = {
     ProblemKind{two_primaries, "Split brain", critical, {2s}},
@@ -35,7 +38,12 @@ constexpr std::array k_rows = {
     ProblemKind{cluster_unread, "Leader lock unknown", warning, {60s}},
     ProblemKind{tls_failed, "TLS to leader fails", warning, {60s}, Remedy::doctor},
     ProblemKind{no_answer, "Not responding", warning, {60s}, Remedy::doctor},
-    ProblemKind{gone, "No member key", warning, {5min}, Remedy::doctor},
+    ProblemKind{gone,
+                "No member key",
+                warning,
+                {5min},
+                Remedy::doctor,
+                "The Patroni log on that host shows whether it reaches this DCS."},
     ProblemKind{not_running, "PostgreSQL not running", warning, {60s}},
     ProblemKind{uninitialized, "No data yet", warning, {1h}},
     ProblemKind{demoted, "Demoted", warning, {60s}},
@@ -44,11 +52,28 @@ constexpr std::array k_rows = {
     ProblemKind{other_timeline, "Other timeline", warning, {2min}, Remedy::doctor},
     ProblemKind{not_streaming, "Not streaming", warning, {2min}, Remedy::doctor},
     ProblemKind{lagging, "Receive lag", warning, {60s}},
-    ProblemKind{replay_lag, "Replay lag", warning, {5min}, Remedy::doctor},
-    ProblemKind{replay_paused, "Replay paused", warning, {10min}},
+    ProblemKind{
+        replay_lag,
+        "Replay lag",
+        warning,
+        {5min},
+        Remedy::doctor,
+        "A long query on the replica can delay the replay: pg_stat_activity there shows it."},
+    ProblemKind{replay_paused,
+                "Replay paused",
+                warning,
+                {10min},
+                Remedy::none,
+                "SELECT pg_wal_replay_resume() on the replica continues the replay."},
     // After a member was renamed, its old key remains until it expires.
-    ProblemKind{scope_mismatch, "Scope mismatch", warning, {10s, k_plus_ttl}},
-    ProblemKind{name_mismatch, "Name mismatch", warning, {10s, k_plus_ttl}},
+    ProblemKind{scope_mismatch,
+                "Scope mismatch",
+                warning,
+                {10s, k_plus_ttl},
+                Remedy::none,
+                k_wrong_address},
+    ProblemKind{
+        name_mismatch, "Name mismatch", warning, {10s, k_plus_ttl}, Remedy::none, k_wrong_address},
     // These do not recover on their own.
     ProblemKind{no_address, "No REST API address", warning, {0s}},
     ProblemKind{unlisted_member, "Unlisted member", warning, {0s}},

@@ -23,6 +23,7 @@ struct ProblemKind {
     Severity severity;
     Delay delay;  ///< This is the alert delay.
     Remedy remedy = Remedy::none;
+    std::string_view advice = {};  ///< Empty if it depends on the state of the cluster.
 };
 
 std::span<const ProblemKind> problem_kinds() noexcept;

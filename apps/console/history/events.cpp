@@ -33,14 +33,6 @@ std::string work_note(const TimedProblem& problem) {
     return problem.work.empty() ? "" : " (planned work by " + problem.work + ")";
 }
 
-/// This decides only the punctuation: "pg2 is late", but "pg2: replay is paused".
-bool begins_with_verb(std::string_view message) {
-    constexpr std::array<std::string_view, 11> k_verbs{"is",   "was",      "has",      "holds",
-                                                       "may",  "does",     "reports",  "receives",
-                                                       "uses", "responds", "publishes"};
-    return std::ranges::count(k_verbs, message.substr(0, message.find_first_of(" ,"))) > 0;
-}
-
 /// Events are logged in the order in which they become known.
 void sort_newest_first(std::vector<Event>& events) {
     std::ranges::stable_sort(events, std::greater<>(), &Event::at);
@@ -86,11 +78,7 @@ std::string summary(const patroni::ClusterStatus& status, const TimedProblem& pr
     if (is_silent && what.kind == patroni::problem_kind::no_answer) {
         return what.member + " has not responded for " + time + work_note(problem);
     }
-    std::string text = sentence(problem);
-    if (!what.member.empty() && begins_with_verb(what.message)) {
-        text.erase(what.member.size(), 1);  // The colon.
-    }
-    return text;
+    return sentence(problem);
 }
 
 std::string sentence(const TimedProblem& problem) {

@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
+#include "codec/problem_kinds.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/change.hpp"
 #include "patctl/render/words.hpp"
@@ -19,8 +20,6 @@ using patroni::Seeds;
 using patroni::TlsCause;
 
 constexpr std::string_view k_api_port = "Patroni's REST API usually uses port 8008.";
-constexpr std::string_view k_wrong_address =
-    "restapi.connect_address of that member must be the address of its own REST API.";
 
 /// A wrong port is the most common mistake.
 std::string port_advice(const Seeds& seeds) {
@@ -369,7 +368,8 @@ std::string member_advice(const patroni::MemberHealth& member, const Seeds& seed
             return "A proxy in front of Patroni requires credentials. Patroni itself answers reads "
                    "without them.";
         case ErrorKind::conflict:
-            return std::string(k_wrong_address);
+            return std::string(
+                patroni::codec::find_problem_kind(problem_kind::name_mismatch)->advice);
         default:
             return error.delivery == patroni::Delivery::answered
                        ? "Another web server listens there. " + std::string(k_api_port)
@@ -406,11 +406,9 @@ std::string replication_advice(const patroni::MemberHealth& member) {
 
 std::string reason_advice(std::string_view reason, const patroni::ClusterStatus& cluster,
                           const patroni::MemberHealth& member) {
-    if (reason == problem_kind::scope_mismatch || reason == problem_kind::name_mismatch) {
-        return std::string(k_wrong_address);
-    }
-    if (reason == problem_kind::gone) {
-        return "The Patroni log on that host shows whether it reaches this DCS.";
+    const auto* kind = patroni::codec::find_problem_kind(reason);
+    if (kind != nullptr && !kind->advice.empty()) {
+        return std::string(kind->advice);
     }
     if (reason == problem_kind::not_running) {
         return stopped_advice(cluster, member);
@@ -418,12 +416,6 @@ std::string reason_advice(std::string_view reason, const patroni::ClusterStatus&
     if (reason == problem_kind::not_streaming || reason == problem_kind::other_timeline ||
         reason == problem_kind::lagging) {
         return replication_advice(member);
-    }
-    if (reason == problem_kind::replay_lag) {
-        return "A long query on the replica can delay the replay: pg_stat_activity there shows it.";
-    }
-    if (reason == problem_kind::replay_paused) {
-        return "SELECT pg_wal_replay_resume() on the replica continues the replay.";
     }
     if (reason == problem_kind::uninitialized && cluster.leader() != nullptr) {
         return "Patroni copies the data from another member. If that does not end, the Patroni log "
