@@ -440,6 +440,19 @@ TEST_F(ChangeCommands, ADrainOfAReplicaShowsTheRemainingMembers) {
     EXPECT_THAT(refused.err, HasSubstr("synchronous_mode_strict then blocks all commits"));
 }
 
+TEST_F(ChangeCommands, ADrainInStrictModeNeedsAStandbyThatReceivesWal) {
+    const Words store{"etcd3://" + sim_.etcd().text()};
+    sim_.sync_mode(SimulatedSync::sync);
+    patctl(with({"edit-config", "synchronous_mode_strict=true", "--yes"}, with(store, {"demo"})));
+    const Words drain = with({"drain", "pg2", "--dry-run"}, store);
+    EXPECT_EQ(patctl(drain).code, 0);
+    sim_.stall_replication("pg3");
+    sim_.write(1024);
+    const auto refused = patctl(drain);
+    EXPECT_EQ(refused.code, 1) << refused.out << refused.err;
+    EXPECT_THAT(refused.err, HasSubstr("there is no standby that receives WAL"));
+}
+
 TEST_F(ChangeCommands, ACandidateThatStopsNoStandbyIsPreferred) {
     // pg2 was restarted with a higher max_connections, pg3 was not.
     sim_.pending_restart("pg1");
