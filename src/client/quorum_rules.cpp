@@ -161,7 +161,8 @@ QuorumForecast quorum_without_host(const std::vector<EtcdNode>& nodes,
                 "etcd may lose its quorum if a node runs there under another address. " + details};
     }
     if (tally.healthy.size() >= majority) {
-        return {State::kept, "etcd keeps its quorum. " + details};
+        return {State::kept,
+                "a majority of the etcd nodes remains, if they reach each other. " + details};
     }
     if (tally.healthy.size() + tally.unchecked.size() >= majority) {
         return {State::unknown, "the quorum of etcd is unknown. " + details};
