@@ -55,7 +55,7 @@ int run_remove(Session& session, const Parsed& parsed) {
         const WriteUnderWay write;
         const auto outcome = store.remove_cluster(name, group, session.store_timeout());
         if (outcome.kind != patroni::OutcomeKind::done) {
-            session.warn("The keys of " + name + " may not have been removed: " + outcome.message);
+            session.warn("The keys of " + name + " may not have been removed: " + to_line(outcome));
         }
     } catch (const patroni::Failure& failure) {
         session.warn("The keys of " + name + " were not removed: " + to_line(failure.error()));
