@@ -17,7 +17,7 @@ bool is_starting(const MemberHealth& member) {
 const MemberHealth* last_resort(const ClusterStatus& cluster) {
     const auto successors = cluster.successors();
     const auto alive = std::ranges::find_if(successors, [](const MemberHealth* member) {
-        return is_responding(*member) && member->state == "running" &&
+        return is_responding(*member) && member->state == "running" && !member->watchdog_failed &&
                codec::allows_promotion(member->tags);
     });
     const bool has_no_successor = cluster.verdict == Verdict::no_leader && !cluster.lock_holder &&

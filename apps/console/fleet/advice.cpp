@@ -41,7 +41,8 @@ bool has_lost_store(const Row& row) {
 const MemberHealth* best_candidate(const Row& row, bool is_allowed = true) {
     const auto others = row.cluster->status().successors();
     const auto next = std::ranges::find_if(others, [&](const MemberHealth* one) {
-        return one->observed_at && patroni::codec::allows_promotion(one->tags) == is_allowed;
+        return one->observed_at && !one->watchdog_failed &&
+               patroni::codec::allows_promotion(one->tags) == is_allowed;
     });
     return has_open(row, problem_kind::no_leader) && row.cluster->status().leader() == nullptr &&
                    !has_lost_store(row) && next != others.end()
