@@ -55,6 +55,11 @@ Result<Value> parse_settings(std::string_view text, const std::string& source, D
     if (read->value.if_object() == nullptr) {
         return misuse(source + " is not a map of settings");
     }
+    if (!read->warnings.empty()) {
+        const auto& warning = read->warnings.front();
+        return misuse(source + ":" + std::to_string(warning.line) + ": " +
+                      patroni::shown_word(warning.path) + " " + warning.message);
+    }
     for (const auto& [path, line] : read->lines) {
         draft.places[path] = source + ":" + std::to_string(line);
     }
@@ -73,6 +78,8 @@ Result<void> set(const std::string& pair, Draft& draft) {
     const std::string name = pair.substr(0, equals);
     auto read = patroni::codec::parse_yaml(std::string_view(pair).substr(equals + 1), name);
     if (!read) {
+        read.error().message +=
+            ". The value is YAML: put a text in single quotes, such as \"NAME='TEXT'\"";
         return std::move(read).error();
     }
     const auto path = setting_path(name);
