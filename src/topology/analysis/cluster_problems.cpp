@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <string>
 
 namespace patroni::topology {
@@ -122,6 +123,22 @@ bool waits_for_data(const MemberHealth& member) {
            (member.state == "stopped" || member.state.find("failed") != std::string::npos);
 }
 
+/// Patroni cannot tell such connections apart, so it may choose no synchronous standby.
+std::string shared_names_text(const MemberHealth& primary) {
+    std::map<std::string, std::vector<std::string>> addresses;
+    for (const ReplicationConnection& connection : primary.replication) {
+        addresses[connection.application_name].push_back(
+            shown_word(connection.client_address.value_or("a Unix socket")));
+    }
+    std::string text;
+    for (const auto& [name, from] : addresses) {
+        if (from.size() > 1) {
+            text += ". Several standbys use the name " + shown_word(name) + ": " + joined(from);
+        }
+    }
+    return text;
+}
+
 }  // namespace
 
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published) {
@@ -162,7 +179,8 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     }
     return {{problem_kind::not_synchronous, "",
              "synchronous_mode is on, but there is no synchronous standby: new commits may exist "
-             "on the primary only"}};
+             "on the primary only" +
+                 shared_names_text(*leader)}};
 }
 
 bool waits_for_unconfirmed_standby(const ClusterStatus& cluster) {
