@@ -1,5 +1,8 @@
 #include "config/config_file.hpp"
 
+#include "base/named_file.hpp"
+#include "codec/yaml.hpp"
+
 #include <algorithm>
 #include <filesystem>
 #include <system_error>
@@ -21,6 +24,18 @@ std::vector<std::string> yaml_files(const std::string& folder, std::error_code& 
     }
     std::sort(files.begin(), files.end());
     return files;
+}
+
+/// Debian's package puts `dcs.yml`, a piece of its template, beside the file of the cluster. A file
+/// that cannot be read may have a scope.
+bool lacks_scope(const std::string& file) {
+    std::error_code failed;
+    if (!fs::is_regular_file(file, failed)) {
+        return false;
+    }
+    const auto text = read_named_file(file);
+    const auto document = text ? codec::parse_yaml(*text, file) : text.error();
+    return document && document->value.find("scope") == nullptr;
 }
 
 Error several(const std::string& folder, const std::vector<std::string>& files) {
@@ -49,7 +64,10 @@ Result<std::optional<std::string>> find_config_file(const Environment& environme
     looked_for.push_back(personal);
     const std::string folder = environment.etc + "/patroni";
     std::error_code failed;
-    const auto files = yaml_files(folder, failed);
+    auto files = yaml_files(folder, failed);
+    if (files.size() > 1 && !std::ranges::all_of(files, lacks_scope)) {
+        std::erase_if(files, lacks_scope);
+    }
     if (files.size() == 1) {
         return std::optional(files.front());
     }

@@ -42,6 +42,10 @@ public:
                 return std::move(done).error();
             }
         }
+        // Spilo writes the name of the member there.
+        if (const Value* name = made_.find("postgresql.name"); name && !made_.find("name")) {
+            made_.set_derived("name", *name);
+        }
         made_.set_derived("ttl", 30);
         made_.set_derived("loop_wait", 10);
         made_.set_derived("retry_timeout", 10);

@@ -77,6 +77,10 @@ constexpr std::array k_raft_variables = {Variable{"DATA_DIR"}, Variable{"SELF_AD
                                          Variable{"PARTNER_ADDRS", Kind::list},
                                          Variable{"PASSWORD"}, Variable{"BIND_ADDR"}};
 
+/// Only `doctor` reads these.
+constexpr std::array k_postgresql_variables = {Variable{"LISTEN"}, Variable{"DATA_DIR"},
+                                               Variable{"CONFIG_DIR"}, Variable{"BIN_DIR"}};
+
 /// Raft has its own variables.
 constexpr std::array<std::string_view, 6> k_store_sections = {
     "consul", "etcd", "etcd3", "exhibitor", "kubernetes", "zookeeper"};
@@ -329,6 +333,10 @@ Result<Configuration> read_variables(const Environment& environment, Dialect dia
     for (const auto& variable : k_raft_variables) {
         reader.read("raft", variable, false);
     }
+    for (const auto& variable : k_postgresql_variables) {
+        reader.read("postgresql", variable, false);
+    }
+    reader.read("log", {"DIR"}, false);
     for (const auto* section : {"ctl", "restapi"}) {
         reader.read_authentication(section);
     }

@@ -49,6 +49,12 @@ TEST_F(ConfigFile, MissingFileListsThePlaces) {
                                        root_ + "/etc/patroni/*.yml", root_ + "/etc/patroni.yml"));
 }
 
+TEST_F(ConfigFile, APieceWithoutAScopeIsNoCluster) {
+    write("etc/patroni/dcs.yml", "etcd3: {host: a}\n");
+    const auto cluster = write("etc/patroni/16-main.yml", "scope: demo\n");
+    EXPECT_EQ(find().value(), cluster);
+}
+
 TEST_F(ConfigFile, EarlierPlacesTakePrecedence) {
     const auto single = write("etc/patroni.yml");
     EXPECT_EQ(find().value(), single);
