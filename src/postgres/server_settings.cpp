@@ -198,17 +198,22 @@ Result<ServerFiles> server_files(const std::optional<HostPort>& postgres,
     if (!connection) {
         return connection.error();
     }
+    return server_files(*connection, *postgres, environment);
+}
+
+Result<ServerFiles> server_files(Connection& connection, const HostPort& postgres,
+                                 const config::Environment& environment) {
     // This query comes first: it updates `pending_restart` in its own session.
-    const auto answer = connection->query(R"(
+    const auto answer = connection.query(R"(
         SELECT lower(name), sourcefile || ':' || sourceline, setting, error
         FROM pg_catalog.pg_file_settings
         ORDER BY seqno)");
     if (answer.failure || answer.result.columns.size() != 4) {
-        return query_error(*postgres,
+        return query_error(postgres,
                            answer.failure ? answer.failure->text : "its response has no files",
                            environment);
     }
-    auto settings = read_settings(*connection, *postgres, environment);
+    auto settings = read_settings(connection, postgres, environment);
     if (!settings) {
         return std::move(settings).error();
     }
@@ -217,12 +222,12 @@ Result<ServerFiles> server_files(const std::optional<HostPort>& postgres,
         files.lines.push_back(
             {row[0].value_or(""), {row[1].value_or(""), row[2].value_or("")}, row[3].value_or("")});
     }
-    const auto rules = connection->query(R"(
+    const auto rules = connection.query(R"(
         SELECT line_number
         FROM pg_catalog.pg_hba_file_rules
         WHERE type IS NULL)");
     if (rules.failure) {
-        files.hba_error = query_error(*postgres, rules.failure->text, environment).message;
+        files.hba_error = query_error(postgres, rules.failure->text, environment).message;
     }
     for (const auto& row : rules.result.rows) {
         files.invalid_hba_lines.push_back(row.at(0).value_or(""));

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "config/environment.hpp"
+#include "postgres/connection.hpp"
 
 #include <patroni/result.hpp>
 #include <patroni/url.hpp>
@@ -77,6 +78,9 @@ struct ServerFiles {
 /// Queries a server like `server_settings`. Both parts are empty without PGUSER. It is an Error if
 /// the user may not read `pg_file_settings`.
 Result<ServerFiles> server_files(const std::optional<HostPort>& postgres,
+                                 const config::Environment& environment);
+/// The same on an open connection. The other arguments are for messages.
+Result<ServerFiles> server_files(Connection& connection, const HostPort& postgres,
                                  const config::Environment& environment);
 
 }  // namespace patroni::postgres

@@ -9,7 +9,7 @@ from documents import ROOT, Report, read, section
 found = set()
 for path in sorted(ROOT.glob("apps/patctl/doctor/*.cpp")):
     text = path.read_text(encoding="utf-8")
-    found |= set(re.findall(r'\bKnownError\{"([a-z_]+)"', text))
+    found |= set(re.findall(r'\bKnownError\{\s*"([a-z_]+)"', text))
     for expression in re.findall(r"\.kind = ([^,]+),", text):
         found |= set(re.findall(r'"([a-z_]+)"', expression))
     found |= set(re.findall(r'stopped_server\(\s*host, "([a-z_]+)"', text))

@@ -55,7 +55,7 @@ int run_doctor(const Options& options, Terminal& terminal) {
     try {
         Checkup checkup = examine(*source, options.timeout, terminal.environment);
         add_options(options, checkup);
-        terminal.out(render::checkup_text(checkup, format));
+        terminal.out(render::checkup_text(checkup, format, options.verbosity > 0));
         return exit_code(checkup);
     } catch (const patroni::Failure& failure) {
         return report_failure(failure.error(), terminal, source->tls_advice());

@@ -60,9 +60,9 @@ constexpr std::array k_commands = {
                "patctl dsn batman --role replica --wait 30",
                run_dsn},
     CommandRow{"doctor", "[SOURCE] [SCOPE]", "find configuration, DCS and member problems",
-               "Checks the configuration (each value and where it comes from), each endpoint of\n"
-               "the DCS, the cluster in its namespace, and the REST API of each member from this\n"
-               "host. Each failure has a next step. Takes at most three times the timeout.",
+               "Checks the DCS, the REST API and PostgreSQL of each member, and the files of this\n"
+               "host. The first line has the cause, and each failure has a next step. -v also\n"
+               "shows each value of the configuration, and where it comes from.",
                "patctl doctor -c /etc/patroni.yml\n"
                "patctl doctor --etcd3 10.0.0.1:2379 batman -f json",
                run_doctor},

@@ -268,6 +268,22 @@ void add_wraparound(const ServerFacts& leader, std::vector<Finding>& findings) {
                                   "database with the largest age(datfrozenxid)"});
 }
 
+void add_multixact_wraparound(const ServerFacts& leader, std::vector<Finding>& findings) {
+    constexpr std::int64_t k_warning = 1'500'000'000;
+    if (leader.oldest_multixact_age >= k_warning) {
+        findings.push_back({.kind = "wraparound",
+                            .cause = "has not frozen old rows for " +
+                                     std::to_string(leader.oldest_multixact_age / 1'000'000) +
+                                     " million multixacts",
+                            .severity = Severity::critical,
+                            .member = leader.member,
+                            .effect = "At 2,144 million, PostgreSQL refuses shared row locks, such "
+                                      "as those of foreign keys",
+                            .remedy = "End old transactions. Then run VACUUM as a superuser in the "
+                                      "database with the largest mxid_age(datminmxid)"});
+    }
+}
+
 void add_crashes(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     for (const ServerFacts& server : cluster.servers) {
         for (const LogError& error : server.log.value_or(std::vector<LogError>())) {
@@ -304,6 +320,7 @@ std::vector<Finding> capacity_findings(const ClusterFacts& cluster) {
     add_crashes(cluster, findings);
     if (const ServerFacts* leader = cluster.leader()) {
         add_wraparound(*leader, findings);
+        add_multixact_wraparound(*leader, findings);
         add_connections(*leader, findings);
         add_commit_wait(cluster, *leader, findings);
         add_checksum_failures(*leader, findings);

@@ -294,20 +294,46 @@ void add_silent_source(const patroni::Problem& problem, const Seeds& seeds, Chec
 
 constexpr std::chrono::milliseconds k_server_limit{2500};
 
-/// A finding names the cause, and the advice for a member only possible ones.
-void leave_advice_to_findings(Checkup& checkup) {
+/// The remedy of a finding replaces the advice for its member, which names only possible causes.
+void combine_advice(Checkup& checkup) {
     for (Checkup::Member& member : checkup.members) {
-        if (std::ranges::any_of(checkup.findings, [&](const patroni::codec::Finding& finding) {
-                return finding.severity && finding.member == member.name;
-            })) {
+        const auto finding = std::ranges::find_if(checkup.findings, [&](const auto& one) {
+            return one.severity && one.member == member.name;
+        });
+        if (finding == checkup.findings.end()) {
+            continue;
+        }
+        if (finding->remedy.empty()) {
+            finding->remedy = render::safe(member.advice);
+        } else {
             member.advice.clear();
         }
     }
 }
 
+/// Only the member on this host needs it, for the place of its log.
+patroni::Value dynamic_config(patroni::Client& client, const patroni::StatusReport& report,
+                              const ResolvedSource& source, std::chrono::milliseconds timeout) {
+    const bool is_on_host = source.configured &&
+                            source.configured->configuration.find("postgresql.data_dir") != nullptr;
+    if (is_on_host && !report.is_remembered && report.clusters.size() == 1 &&
+        !report.clusters.front().problems.empty()) {
+        try {
+            for (const auto& [name, cluster] : client.discover(timeout).clusters) {
+                if (cluster.config.if_object() != nullptr) {
+                    return cluster.config;
+                }
+            }
+        } catch (const patroni::Failure&) {
+            return patroni::Value::object();
+        }
+    }
+    return patroni::Value::object();
+}
+
 /// The groups of a Citus cluster belong together.
-void examine_servers(const patroni::StatusReport& report, const ResolvedSource& source,
-                     const patroni::config::Environment& environment,
+void examine_servers(const patroni::StatusReport& report, const patroni::Value& dynamic,
+                     const ResolvedSource& source, const patroni::config::Environment& environment,
                      std::chrono::milliseconds limit, Checkup& checkup) {
     for (const auto& problem : report.problems) {
         if (problem.kind == problem_kind::certificate_expires) {
@@ -327,9 +353,9 @@ void examine_servers(const patroni::StatusReport& report, const ResolvedSource& 
         return;
     }
     for (const auto& cluster : report.clusters) {
-        doctor::examine_cluster(cluster, source, environment, limit, checkup);
+        doctor::examine_cluster(cluster, dynamic, source, environment, limit, checkup);
     }
-    leave_advice_to_findings(checkup);
+    combine_advice(checkup);
 }
 
 void check_members(const ResolvedSource& source, std::chrono::milliseconds timeout,
@@ -344,7 +370,8 @@ void check_members(const ResolvedSource& source, std::chrono::milliseconds timeo
                 checkup.members.push_back(check_member(cluster, member, source));
             }
         }
-        examine_servers(report, source, environment, std::min(timeout, k_server_limit), checkup);
+        examine_servers(report, dynamic_config(client, report, source, timeout), source,
+                        environment, std::min(timeout, k_server_limit), checkup);
         check_credentials(source, timeout, checkup.members);
         scope.found = !report.clusters.empty();
         check_clusters(report, checkup);
@@ -394,7 +421,10 @@ Checkup examine(const ResolvedSource& source, std::chrono::milliseconds timeout,
         is_store(source.seeds.kind) || source.seeds.kind == Seeds::Kind::registrator;
     if (has_store) {
         check_endpoints(source, timeout, checkup);
-        if (!checkup.is_store_read()) {
+        // On a database host, the member's own REST API shows the state without the DCS.
+        const bool is_on_host = source.configured && source.configured->configuration.find(
+                                                         "restapi.connect_address") != nullptr;
+        if (!checkup.is_store_read() && !is_on_host) {
             return checkup;
         }
     }

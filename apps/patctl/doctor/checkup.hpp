@@ -15,7 +15,8 @@ namespace patctl {
 
 using patroni::codec::Checkup;
 
-/// Checks the endpoints of the DCS, the cluster, and each member. Ends if the DCS is unreadable.
+/// Checks the endpoints of the DCS, the cluster, and each member. Ends if the DCS is unreadable,
+/// except on a database host.
 /// Each part can take the whole timeout. With PGUSER, the leader's PostgreSQL is queried too.
 Checkup examine(const ResolvedSource& source, std::chrono::milliseconds timeout,
                 const patroni::config::Environment& environment);

@@ -397,9 +397,7 @@ std::string replication_advice(const patroni::MemberHealth& member) {
     return member.replication_state == "streaming" && member.is_stalled != true
                ? "It is streaming and may catch up. If the lag grows, its network or disk is too "
                  "slow."
-               : "The PostgreSQL log on that host shows the reason. Run patctl doctor there as "
-                 "user "
-                 "postgres.";
+               : "The PostgreSQL log on that host shows the reason.";
 }
 
 }  // namespace

@@ -54,6 +54,7 @@ std::optional<patroni::postgres::Parameters> login(
 
 std::vector<std::future<ServerFacts>> start_reading(const patroni::ClusterStatus& status,
                                                     const patroni::postgres::Parameters& login,
+                                                    const Configuration* own,
                                                     const patroni::config::Environment& environment,
                                                     std::chrono::milliseconds limit) {
     std::vector<std::future<ServerFacts>> answers;
@@ -62,8 +63,13 @@ std::vector<std::future<ServerFacts>> start_reading(const patroni::ClusterStatus
             continue;
         }
         patroni::postgres::Parameters parameters = login;
-        parameters.emplace_back("host", member.postgres->host);
-        if (auto ip = patroni::ip_of(member.discovered.api, *member.postgres); !ip.empty()) {
+        // The superuser of patroni.yml may be admitted only where Patroni connects.
+        const bool is_here =
+            own != nullptr && !login.empty() && text_at(*own, "name") == member.name;
+        const std::string socket = is_here ? socket_directory(*own) : "";
+        parameters.emplace_back("host", socket.empty() ? member.postgres->host : socket);
+        if (auto ip = patroni::ip_of(member.discovered.api, *member.postgres);
+            !ip.empty() && socket.empty()) {
             parameters.emplace_back("hostaddr", std::move(ip));
         }
         parameters.emplace_back("port", std::to_string(member.postgres->port));
@@ -153,14 +159,18 @@ void add_unexamined(const ClusterFacts& cluster, const std::string& password, Ch
 }
 
 void add_findings(const ClusterFacts& cluster, Checkup& checkup) {
-    constexpr std::array k_groups = {&startup_findings, &patroni_findings, &replication_findings,
-                                     &replay_findings, &capacity_findings};
+    constexpr std::array k_groups = {&startup_findings, &patroni_findings,  &replication_findings,
+                                     &replay_findings,  &capacity_findings, &setting_findings};
     std::vector<Finding> findings;
     for (const auto group : k_groups) {
         std::ranges::move(group(cluster), std::back_inserter(findings));
     }
     // The highest severity first; a note has none.
     std::ranges::stable_sort(findings, std::greater(), &Finding::severity);
+    // Causes stand before the problems that they may have caused, and notes are last.
+    add_status_findings(cluster, findings);
+    std::ranges::stable_partition(findings,
+                                  [](const Finding& one) { return one.severity.has_value(); });
     for (Finding& finding : findings) {
         finding.scope = cluster.status.scope;
         checkup.findings.push_back(std::move(finding));
@@ -168,14 +178,15 @@ void add_findings(const ClusterFacts& cluster, Checkup& checkup) {
 }
 
 /// Runs `postgres` only if the member on this host has a problem.
-void examine_host(const Configuration& configuration, ClusterFacts& cluster) {
+void examine_host(const Configuration& configuration, const patroni::Value& dynamic,
+                  ClusterFacts& cluster) {
     HostFacts& host = cluster.host;
     host = read_host(configuration);
     const auto* member = cluster.status.find(host.member);
     if (host.member.empty() || (member != nullptr && member->healthy)) {
         return;
     }
-    host.postgres_log = read_postgres_log(configuration, host.installation());
+    read_postgres_log(configuration, dynamic, host);
     if (cluster.is_down(host.member)) {
         host.start = check_start(host.installation());
     }
@@ -189,15 +200,18 @@ std::string scope_of(const Configuration& configuration) {
 
 }  // namespace
 
-void examine_cluster(const patroni::ClusterStatus& status, const ResolvedSource& source,
-                     const patroni::config::Environment& environment,
+void examine_cluster(const patroni::ClusterStatus& status, const patroni::Value& dynamic,
+                     const ResolvedSource& source, const patroni::config::Environment& environment,
                      std::chrono::milliseconds limit, Checkup& checkup) {
     ClusterFacts cluster{.status = status, .servers = {}, .host = {}, .source = source.described};
     std::string password = environment.set("PGPASSWORD").value_or("");
+    const bool is_own_cluster =
+        source.configured && scope_of(source.configured->configuration) == status.scope;
+    const Configuration* own = is_own_cluster ? &source.configured->configuration : nullptr;
     // An unresponsive server takes the whole limit, so this host is examined in the meantime.
     std::vector<std::future<ServerFacts>> servers;
     if (const auto credentials = login(source, environment)) {
-        servers = start_reading(status, *credentials, environment, limit);
+        servers = start_reading(status, *credentials, own, environment, limit);
         for (const auto& [name, value] : *credentials) {
             password = name == "password" ? value : password;
         }
@@ -208,8 +222,8 @@ void examine_cluster(const patroni::ClusterStatus& status, const ResolvedSource&
              .reason = "PostgreSQL itself, because there are no credentials",
              .remedy = "Set PGUSER and PGPASSWORD, or pass Patroni's own file with -c"});
     }
-    if (source.configured && scope_of(source.configured->configuration) == status.scope) {
-        examine_host(source.configured->configuration, cluster);
+    if (own != nullptr) {
+        examine_host(*own, dynamic, cluster);
     }
     std::ranges::transform(servers, std::back_inserter(cluster.servers),
                            &std::future<ServerFacts>::get);

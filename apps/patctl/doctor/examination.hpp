@@ -13,8 +13,8 @@ namespace patctl::doctor {
 /// server gets one connection, at the same time, for `limit` at most.
 ///
 /// The login is that of libpq (PGUSER, PGSERVICE), or else that of the superuser in patroni.yml.
-void examine_cluster(const patroni::ClusterStatus& status, const ResolvedSource& source,
-                     const patroni::config::Environment& environment,
+void examine_cluster(const patroni::ClusterStatus& status, const patroni::Value& dynamic,
+                     const ResolvedSource& source, const patroni::config::Environment& environment,
                      std::chrono::milliseconds limit, patroni::codec::Checkup& checkup);
 
 }  // namespace patctl::doctor

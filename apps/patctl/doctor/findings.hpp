@@ -56,6 +56,11 @@ std::vector<Finding> startup_findings(const ClusterFacts& cluster);
 std::vector<Finding> capacity_findings(const ClusterFacts& cluster);
 /// What Patroni waits for: a pause, a synchronous standby, a scheduled change.
 std::vector<Finding> patroni_findings(const ClusterFacts& cluster);
+/// Settings that have no effect, or with which PostgreSQL would not start.
+std::vector<Finding> setting_findings(const ClusterFacts& cluster);
+
+/// Adds each problem of `status` that the findings do not explain, with the deciding log lines.
+void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& findings);
 
 /// Returns user, database, state and age of a transaction.
 std::string description_of(const Transaction& transaction);

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "codec/setting_value.hpp"
 #include "patctl/doctor/log_errors.hpp"
+#include "patctl/doctor/log_evidence.hpp"
 
 #include <algorithm>
 #include <array>
@@ -47,7 +48,9 @@ fs::path newest_file(const fs::path& directory, std::string_view prefix) {
 
 /// Returns how the names of the files begin. With csvlog and jsonlog they have another extension.
 std::string_view prefix_of(std::string_view log_filename) {
-    return log_filename.substr(0, std::min(log_filename.find('%'), log_filename.rfind(".log")));
+    const std::size_t extension = log_filename.rfind(".log");
+    const std::size_t end = extension == std::string_view::npos ? extension : extension + 1;
+    return log_filename.substr(0, std::min(log_filename.find('%'), end));
 }
 
 /// The system identifier is the first field of pg_control, in the byte order of the host.
@@ -60,11 +63,47 @@ std::string read_system_identifier(const fs::path& data) {
     return std::to_string(std::bit_cast<std::uint64_t>(bytes));
 }
 
+/// Has the pid, the data directory, the start time, the port and the socket directory, in lines.
+std::vector<std::string> read_postmaster_file(const fs::path& data) {
+    std::vector<std::string> lines(5);
+    std::ifstream file(data / "postmaster.pid");
+    for (std::string& line : lines) {
+        std::getline(file, line);
+    }
+    return lines;
+}
+
+bool is_listening(std::uint16_t port) {
+    std::string local = ":";
+    patroni::append_hex(local, port, 4);
+    for (const char* table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
+        std::ifstream file(table);
+        for (std::string number, from, to, state, rest;
+             std::getline(file >> number >> from >> to >> state, rest);) {
+            if (state == "0A" && patroni::to_lower(from).ends_with(patroni::to_lower(local))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/// postmaster.pid survives a crash, and another process can get its pid.
+bool runs_as_primary(const fs::path& data) {
+    const auto lines = read_postmaster_file(data);
+    const auto pid = patroni::parse_integer<std::uint32_t>(lines[0]);
+    const auto port = patroni::parse_integer<std::uint16_t>(patroni::trim(lines[3]));
+    std::error_code error;
+    const auto has = [&](const char* file) { return fs::exists(data / file, error); };
+    return pid && port && fs::exists("/proc/" + lines[0], error) && is_listening(*port) &&
+           !has("standby.signal") && !has("recovery.signal") && !has("recovery.conf");
+}
+
 void read_parameters(const Configuration& configuration, HostFacts& host) {
     const patroni::Value* parameters = configuration.find("postgresql.parameters");
     if (parameters != nullptr && parameters->if_object() != nullptr) {
         for (const auto& [name, value] : *parameters->if_object()) {
-            host.parameters.insert(name);
+            host.parameters.emplace(name, value);
         }
     }
     std::ifstream altered(fs::path(host.data_directory) / "postgresql.auto.conf");
@@ -108,36 +147,57 @@ HostFacts read_host(const Configuration& configuration) {
     constexpr auto k_forbidden = fs::perms::group_write | fs::perms::others_all;
     host.is_exposed = (fs::status(data, error).permissions() & k_forbidden) != fs::perms::none &&
                       fs::exists(data, error);
+    host.runs_as_primary = runs_as_primary(data);
+    host.lacks_programs = !host.programs.empty() &&
+                          configuration.find("postgresql.bin_name") == nullptr &&
+                          !fs::exists(fs::path(host.programs) / "postgres", error) && !error;
     host.system_identifier = read_system_identifier(data);
     if (const auto space = fs::space(data / "pg_wal", error); !error) {
         host.disk_bytes = space.capacity;
         host.free_bytes = space.available;
     }
     if (const std::string directory = text_at(configuration, "log.dir"); !directory.empty()) {
-        const std::string log = read_end(fs::path(directory) / "patroni.log");
-        host.patroni_log = find_errors(log);
+        const fs::path file = fs::path(directory) / "patroni.log";
+        const std::string log = read_end(file);
+        host.patroni_log = find_patroni_errors(log);
+        host.patroni_evidence = patroni_evidence(log, file.string());
         host.paused_since = paused_since(log);
     }
     return host;
 }
 
-// The file `current_logfiles` exists only while PostgreSQL is running. patroni.yml does not have
-// the parameters of the dynamic configuration, so it is only the second choice.
-std::optional<std::vector<LogError>> read_postgres_log(const Configuration& configuration,
-                                                       const Installation& installation) {
-    std::string directory = read_parameter(installation, "log_directory");
-    std::string name;
-    if (directory.empty()) {
-        directory = text_at(configuration, "postgresql.parameters.log_directory");
-    } else {
-        name = read_parameter(installation, "log_filename");
+// The file `current_logfiles` exists only while PostgreSQL is running.
+void read_postgres_log(const Configuration& configuration, const patroni::Value& dynamic,
+                       HostFacts& host) {
+    const Configuration shared(dynamic, {}, configuration.dialect());
+    const auto parameter = [&](const char* name) {
+        const std::string path = std::string("postgresql.parameters.") + name;
+        std::string value = read_parameter(host.installation(), name);
+        for (const Configuration* fallback : {&configuration, &shared}) {
+            value = value.empty() ? text_at(*fallback, path) : value;
+        }
+        return value;
+    };
+    const std::string directory = parameter("log_directory");
+    const fs::path file =
+        newest_file(fs::path(host.data_directory) / (directory.empty() ? "log" : directory),
+                    prefix_of(parameter("log_filename")));
+    if (!file.empty()) {
+        const std::string log = read_end(file);
+        host.postgres_log = find_errors(log);
+        host.postgres_evidence = postgres_evidence(log, file.string());
     }
-    const fs::path log = newest_file(
-        fs::path(installation.data) / (directory.empty() ? "log" : directory), prefix_of(name));
-    if (log.empty()) {
-        return std::nullopt;
+}
+
+std::string socket_directory(const Configuration& configuration) {
+    if (!patroni::codec::is_set(configuration.find("postgresql.use_unix_socket"))) {
+        return {};
     }
-    return find_errors(read_end(log));
+    const std::string used = read_postmaster_file(text_at(configuration, "postgresql.data_dir"))[4];
+    const std::string set = text_at(configuration, "postgresql.parameters.unix_socket_directories");
+    const std::string_view first =
+        used.empty() ? patroni::trim(patroni::split(set, ',').front()) : used;
+    return std::string(first.starts_with('/') ? first : "");
 }
 
 }  // namespace patctl::doctor

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,8 +26,8 @@ struct HostFacts {
     std::string programs = {};  ///< The directory of PostgreSQL's programs; empty: the search path.
     /// False if the data directory exists but belongs to another user.
     bool is_readable = true;
-    /// The names of the PostgreSQL parameters in the configuration file.
-    std::set<std::string, std::less<>> parameters = {};
+    /// The PostgreSQL parameters in the configuration file.
+    std::map<std::string, patroni::Value, std::less<>> parameters = {};
     std::set<std::string, std::less<>> altered_parameters = {};  ///< By ALTER SYSTEM.
     std::string system_identifier = {};  ///< Of the data directory; empty if there is no data.
     std::uint64_t disk_bytes = 0;        ///< Of the disk of pg_wal; 0 if unknown.
@@ -35,6 +36,12 @@ struct HostFacts {
     bool is_exposed = false;
     std::optional<std::vector<LogError>> postgres_log = {};  ///< nullopt: it was not read.
     std::vector<LogError> patroni_log = {};
+    /// The deciding lines of both logs; see log_evidence.hpp.
+    std::string postgres_evidence = {};
+    std::string patroni_evidence = {};
+    /// True if a postmaster listens, and the data directory has no signal file of a standby.
+    bool runs_as_primary = false;
+    bool lacks_programs = false;    ///< `programs` has no `postgres`.
     std::string paused_since = {};  ///< By the log of Patroni; empty if unknown.
     StartCheck start = {};          ///< Only if its PostgreSQL is not running.
 
@@ -48,8 +55,11 @@ std::string text_at(const patroni::config::Configuration& configuration, std::st
 /// Runs no program, and therefore fills neither `postgres_log` nor `start`.
 HostFacts read_host(const patroni::config::Configuration& configuration);
 
-/// Returns the known errors in the newest log file of PostgreSQL; nullopt: there is no such file.
-std::optional<std::vector<LogError>> read_postgres_log(
-    const patroni::config::Configuration& configuration, const Installation& installation);
+/// Reads the newest log file of PostgreSQL into `host`. `dynamic` is the dynamic configuration.
+void read_postgres_log(const patroni::config::Configuration& configuration,
+                       const patroni::Value& dynamic, HostFacts& host);
+
+/// Returns the directory of the Unix socket if Patroni connects through it; otherwise "".
+std::string socket_directory(const patroni::config::Configuration& configuration);
 
 }  // namespace patctl::doctor

@@ -1,11 +1,13 @@
 #include "patctl/doctor/log_errors.hpp"
 
 #include "base/text.hpp"
+#include "patctl/doctor/log_records.hpp"
 
 #include <algorithm>
 #include <array>
 #include <optional>
 #include <string>
+#include <utility>
 
 namespace patctl::doctor {
 namespace {
@@ -47,6 +49,20 @@ constexpr std::array k_errors = {
                "On the host of {member}, correct postgresql.authentication.rewind in {file}, and "
                "restart Patroni. Or delete its data and copy {size} from {upstream}",
                true},
+    KnownError{"rewind_pg_hba", rewind,
+               "OperationalError: {}no pg_hba.conf entry for host \"{}\", user \"{}\"",
+               "has WAL that {upstream} does not have, and pg_rewind cannot connect: pg_hba.conf "
+               "there has no line for user {3} from {2}",
+               "Add that line to postgresql.pg_hba in the configuration of Patroni, and restart "
+               "Patroni on the host of {member}"},
+    // A failed pg_rewind can leave the data unusable.
+    KnownError{
+        "rewind_permission", rewind, "pg_rewind: error: {}permission denied for function ",
+        "has WAL that {upstream} does not have, and pg_rewind fails: its user lacks the "
+        "permission for a function",
+        "On {upstream}, grant it EXECUTE on pg_ls_dir, pg_stat_file and pg_read_binary_file, "
+        "and restart Patroni on the host of {member}. Or delete its data and copy {size}",
+        true},
     KnownError{"other_system_identifier", patroni, "system ID mismatch, node {} belongs to",
                "has the data of another cluster: the system identifiers differ",
                "On the host of {member}, move the data directory away. Then start Patroni, which "
@@ -81,11 +97,13 @@ constexpr std::array k_errors = {
         "could not receive data from WAL stream: ERROR:  requested WAL segment {} has already "
         "been removed",
         "needs WAL that {upstream} has removed (segment {1})", k_copy_again, true},
-    KnownError{"wal_removed", replication,
-               "could not start WAL streaming: ERROR:  can no longer access replication slot "
-               "\"{}\"",
-               "needs WAL that {upstream} has removed (slot {1} exceeded max_slot_wal_keep_size)",
-               k_copy_again, true},
+    // A limit of size or of idle time invalidates a slot. The WAL may still exist.
+    KnownError{
+        "slot_invalidated", replication,
+        "could not start WAL streaming: ERROR:  can no longer access replication slot "
+        "\"{}\"",
+        "cannot stream from {upstream}: its replication slot {1} there was invalidated",
+        "On {upstream}, drop that slot with pg_drop_replication_slot. Patroni creates it again"},
     KnownError{"other_system_identifier", replication,
                "database system identifier differs between the primary and standby",
                "has the data of another cluster: its system identifier differs from that of "
@@ -217,61 +235,10 @@ constexpr std::array k_recoveries = {
     Recovery{replication, "started streaming WAL from primary"},
     Recovery{startup, "database system is ready to accept"},
     Recovery{startup, "starting PostgreSQL "},  // Each start logs its own errors.
-    Recovery{patroni, "no action."},
 };
 
 constexpr bool is_of_patroni(LogArea area) {
     return area == patroni || area == rewind;
-}
-
-struct Message {
-    std::string text;
-    bool is_error = false;  ///< Of a statement. The server itself logs LOG, FATAL and PANIC.
-};
-
-/// Returns a text up to its closing quote. In CSV a quote is doubled, in JSON it has a backslash.
-std::string unquoted(std::string_view text, char escape) {
-    std::string result;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const bool is_escaped =
-            text[i] == escape && i + 1 < text.size() && (escape != '"' || text[i + 1] == '"');
-        if (text[i] == '"' && !is_escaped) {
-            break;
-        }
-        result += text[is_escaped ? ++i : i];
-    }
-    return result;
-}
-
-/// Reads a line in one of PostgreSQL's formats: stderr, csvlog, jsonlog. nullopt: it continues
-/// another line, or is none of PostgreSQL.
-std::optional<Message> read_message(std::string_view line) {
-    if (line.starts_with('\t')) {
-        return std::nullopt;
-    }
-    constexpr std::string_view k_json = "\"message\":\"";
-    if (const auto found = line.find(k_json); found != std::string_view::npos) {
-        return Message{unquoted(line.substr(found + k_json.size()), '\\'),
-                       line.find("\"error_severity\":\"ERROR\"") != std::string_view::npos};
-    }
-    std::size_t first = std::string_view::npos;
-    std::optional<Message> message;
-    for (const std::string_view severity : {"LOG", "FATAL", "PANIC", "ERROR"}) {
-        const std::string plain = std::string(severity) + ":  ";
-        const std::string csv = "," + std::string(severity) + ",";
-        constexpr std::size_t k_state_size = 7;  // An SQLSTATE, a comma and a quote.
-        if (const auto found = line.find(plain); found < first) {
-            first = found;
-            message = {std::string(line.substr(found + plain.size())), severity == "ERROR"};
-        }
-        if (const auto found = line.find(csv);
-            found < first && found + csv.size() + k_state_size < line.size()) {
-            first = found;
-            message = {unquoted(line.substr(found + csv.size() + k_state_size), '"'),
-                       severity == "ERROR"};
-        }
-    }
-    return message;
 }
 
 /// Returns the values of a pattern; nullopt if the text does not fit.
@@ -299,49 +266,45 @@ std::optional<std::vector<std::string>> match(std::string_view text, std::string
 }
 
 /// A client can put any text into a later part of a message.
-std::optional<std::vector<std::string>> match(const std::optional<Message>& message,
-                                              const KnownError& known) {
+std::optional<std::vector<std::string>> match(const LogRecord& record, const KnownError& known) {
     const bool is_of_server = known.area == startup || known.area == disk || known.area == crash;
-    if (!message || (is_of_server && message->is_error) ||
-        !message->text.starts_with(known.pattern.substr(0, known.pattern.find("{}")))) {
+    const bool is_error = record.severity == "ERROR";
+    if (is_of_patroni(known.area) || (is_of_server && is_error) ||
+        !record.message.starts_with(known.pattern.substr(0, known.pattern.find("{}")))) {
         return std::nullopt;
     }
-    return match(message->text, known.pattern);
+    return match(record.message, known.pattern);
 }
 
-/// Returns "2026-12-23 05:08:01" or "05:08:01.123" at the beginning of a line, without the rest.
-std::string time_of(std::string_view line) {
-    constexpr std::string_view k_json = "{\"timestamp\":\"";
-    line.remove_prefix(line.starts_with(k_json) ? k_json.size() : 0);
-    const std::size_t end = line.find_first_not_of("0123456789-:. ");
-    const std::string_view time = patroni::trim(line.substr(0, end));
-    return std::ranges::count(time, ':') == 2 ? std::string(time.substr(0, 23)) : std::string();
+void end_errors(LogArea area, std::vector<LogError>& errors) {
+    std::erase_if(errors, [&](const LogError& error) { return error.known->area == area; });
 }
 
-void read_line(std::string_view line, std::vector<LogError>& errors) {
-    auto message = read_message(line);
+void add_error(LogError added, std::vector<LogError>& errors) {
+    std::erase_if(errors, [&](const LogError& error) {
+        return error.known->kind == added.known->kind && error.known->area == added.known->area;
+    });
+    errors.insert(errors.begin(), std::move(added));
+}
+
+void read_record(LogRecord record, std::vector<LogError>& errors) {
+    constexpr std::array<std::string_view, 4> k_severities = {"LOG", "FATAL", "PANIC", "ERROR"};
+    if (std::ranges::count(k_severities, record.severity) == 0) {
+        return;
+    }
     // Newer versions of PostgreSQL put the name of the receiver before it.
     constexpr std::string_view k_connect = "could not connect to the primary server: ";
-    if (message && message->text.starts_with("streaming replication receiver \"")) {
-        message->text.erase(0, std::min(message->text.find(k_connect), message->text.size()));
+    if (record.message.starts_with("streaming replication receiver \"")) {
+        record.message.erase(0, record.message.find(k_connect));
     }
     for (const Recovery& recovery : k_recoveries) {
-        if (is_of_patroni(recovery.area) ? line.find(recovery.text) != std::string_view::npos
-                                         : message && message->text.starts_with(recovery.text)) {
-            std::erase_if(
-                errors, [&](const LogError& error) { return error.known->area == recovery.area; });
-            return;
+        if (record.message.starts_with(recovery.text)) {
+            return end_errors(recovery.area, errors);
         }
     }
     for (const KnownError& known : k_errors) {
-        auto values =
-            is_of_patroni(known.area) ? match(line, known.pattern) : match(message, known);
-        if (values) {
-            std::erase_if(errors, [&](const LogError& error) {
-                return error.known->kind == known.kind && error.known->area == known.area;
-            });
-            errors.insert(errors.begin(), {&known, *std::move(values), time_of(line)});
-            return;
+        if (auto values = match(record, known)) {
+            return add_error({&known, *std::move(values), record.time}, errors);
         }
     }
 }
@@ -349,10 +312,28 @@ void read_line(std::string_view line, std::vector<LogError>& errors) {
 }  // namespace
 
 std::vector<LogError> find_errors(std::string_view log) {
+    std::vector<LogError> errors;
+    for (LogRecord& record : read_records(log)) {
+        read_record(std::move(record), errors);
+    }
+    return errors;
+}
+
+std::vector<LogError> find_patroni_errors(std::string_view log) {
     constexpr std::size_t k_max_line = 2000;
     std::vector<LogError> errors;
     for (const std::string_view line : patroni::split(log, '\n')) {
-        read_line(line.substr(0, k_max_line), errors);
+        if (patroni::contains(line, "no action.")) {
+            end_errors(patroni, errors);
+        }
+        for (const KnownError& known : k_errors) {
+            auto values = is_of_patroni(known.area)
+                              ? match(line.substr(0, k_max_line), known.pattern)
+                              : std::nullopt;
+            if (values) {
+                add_error({&known, *std::move(values), time_of(line)}, errors);
+            }
+        }
     }
     return errors;
 }

@@ -35,9 +35,11 @@ struct KnownError {
 /// Only this much of the end of a log is read.
 inline constexpr std::size_t k_log_bytes = std::size_t{256} * 1024;
 
-/// Finds the known errors in a log, the newest first, each kind once. Errors that a later message
-/// shows to be over are left out. No other line is returned, because logs contain customer data.
+/// Finds the known errors in the log of PostgreSQL, the newest first, each kind once. Errors that a
+/// later message shows to be over are left out.
 std::vector<LogError> find_errors(std::string_view log);
+/// The same for the log of Patroni.
+std::vector<LogError> find_patroni_errors(std::string_view log);
 
 /// Returns the time since which the log of a Patroni reports that the cluster is paused; empty if
 /// it does not.

@@ -32,6 +32,42 @@ Finding blocked_replay(const ClusterFacts& cluster, const ServerFacts& server) {
                             pid + ")")};
 }
 
+/// PostgreSQL itself pauses a standby with a lower limit than its primary, and shuts it down if the
+/// replay is resumed.
+Finding paused_replay(const ClusterFacts& cluster, const ServerFacts& server) {
+    Finding finding{.kind = "replay_paused",
+                    .cause = "does not replay WAL, because its replay was paused",
+                    .member = server.member,
+                    .evidence = "pg_is_wal_replay_paused() is true",
+                    .effect = effect_of(*server.replay),
+                    .remedy =
+                        "Continue the replay with pg_wal_replay_resume(), unless its log has "
+                        "\"insufficient parameter settings\""};
+    const ServerFacts* leader = cluster.leader();
+    if (leader == nullptr) {
+        return finding;
+    }
+    for (const std::string name :
+         {"max_connections", "max_prepared_transactions", "max_locks_per_transaction",
+          "max_wal_senders", "max_worker_processes"}) {
+        const auto own = patroni::parse_integer<int>(server.setting(name));
+        const auto needed = patroni::parse_integer<int>(leader->setting(name));
+        if (own && own < needed) {
+            finding.kind = "lower_limit";
+            finding.cause =
+                "has paused its replay, because its " + name + " is lower than that of the leader";
+            finding.evidence = std::to_string(*own) + " instead of " + std::to_string(*needed);
+            finding.remedy = "Restart it. Resuming the replay would shut it down";
+            finding.command =
+                cluster.command("restart", patroni::shell_word(server.member) + " --dry-run");
+            return finding;
+        }
+    }
+    finding.remedy = "Continue the replay";
+    finding.command = cluster.psql(server, "SELECT pg_wal_replay_resume()");
+    return finding;
+}
+
 /// One delayed standby protects against mistakes. If all are delayed, a failover takes as long.
 void add_delay(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     std::vector<std::string> delayed;
@@ -72,13 +108,7 @@ std::vector<Finding> replay_findings(const ClusterFacts& cluster) {
         }
         const Replay& replay = *server.replay;
         if (replay.is_paused) {
-            findings.push_back({.kind = "replay_paused",
-                                .cause = "does not replay WAL, because its replay was paused",
-                                .member = server.member,
-                                .evidence = "pg_is_wal_replay_paused() is true",
-                                .effect = effect_of(replay),
-                                .remedy = "Continue the replay",
-                                .command = cluster.psql(server, "SELECT pg_wal_replay_resume()")});
+            findings.push_back(paused_replay(cluster, server));
         } else if (!replay.blockers.empty() && replay.waiting_bytes >= k_min_waiting_bytes) {
             findings.push_back(blocked_replay(cluster, server));
         }

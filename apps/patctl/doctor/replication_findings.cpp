@@ -18,8 +18,10 @@ constexpr std::array k_reasons = {problem_kind::not_streaming, problem_kind::oth
                                   problem_kind::lagging, problem_kind::uninitialized};
 
 bool is_behind(const MemberHealth& member) {
-    return std::ranges::any_of(k_reasons,
-                               [&](const char* reason) { return member.has_reason(reason); });
+    // A standby is "starting" until it has replayed enough WAL to be consistent.
+    return member.state == "starting" || std::ranges::any_of(k_reasons, [&](const char* reason) {
+               return member.has_reason(reason);
+           });
 }
 
 std::optional<LogError> find_error(const std::vector<LogError>& log, LogArea area) {
@@ -54,7 +56,9 @@ std::optional<LogError> cause_for(const MemberHealth& member, const ClusterFacts
     if (error && error->known->kind == "diverged") {
         // Patroni logs each failed login in this way.
         const auto rewind = find_error(log, LogArea::rewind);
-        return rewind && rewind->values.back() == cluster.host.rewind_user ? rewind : error;
+        const bool is_of_rewind = rewind && (rewind->known->kind == "rewind_permission" ||
+                                             rewind->values.back() == cluster.host.rewind_user);
+        return is_of_rewind ? rewind : error;
     }
     const ServerFacts* server = cluster.server(member.name);
     if (!error && server != nullptr) {

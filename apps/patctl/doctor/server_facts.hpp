@@ -1,6 +1,7 @@
 #pragma once
 
 #include "postgres/connection.hpp"
+#include "postgres/server_settings.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -103,6 +104,7 @@ struct ServerFacts {
     std::optional<Archiver> archiver = {};
     std::vector<Transaction> old_transactions = {};  ///< Older than an hour, the oldest first.
     std::int64_t oldest_xid_age = 0;
+    std::int64_t oldest_multixact_age = 0;
     std::vector<LockWait> lock_waits = {};
     CommitWait commit_wait = {};
     std::int64_t checksum_failures = 0;
@@ -111,10 +113,12 @@ struct ServerFacts {
     ClientGroup largest_group = {};    ///< Of the connections.
 
     std::optional<Replay> replay = {};
+    patroni::postgres::ServerFiles files = {};  ///< Only for a superuser.
 
     /// nullopt if the log was not readable.
     std::optional<std::vector<LogError>> log = {};
-    std::string log_read_at = {};  ///< In the time zone of the log.
+    std::string log_evidence = {};  ///< See log_evidence.hpp.
+    std::string log_read_at = {};   ///< In the time zone of the log.
 
     /// Returns an empty text if this user may not read the setting.
     std::string setting(const std::string& name) const {

@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "patctl/doctor/log_errors.hpp"
+#include "patctl/doctor/log_evidence.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -51,6 +52,7 @@ public:
         read_connections();
         facts_.is_standby ? read_replay() : read_primary();
         read_log();
+        read_files();
         // This can take long with many tables.
         for (const auto& row : rows("SELECT sum(pg_database_size(oid)) FROM pg_database WHERE "
                                     "has_database_privilege(oid, 'CONNECT')",
@@ -75,11 +77,14 @@ private:
     /// The role pg_monitor exists since PostgreSQL 10, so this fails before.
     void read_identity() {
         for (const auto& row :
-             rows("SELECT current_user, rolsuper, pg_has_role('pg_monitor', 'MEMBER'), "
+             rows("SELECT current_user, rolsuper, pg_has_role('pg_monitor', 'USAGE'), "
                   "pg_is_in_recovery(), current_setting('server_version_num'), "
-                  "(SELECT max(age(datfrozenxid)) FROM pg_database) FROM pg_roles "
+                  "(SELECT max(age(datfrozenxid)) FROM pg_database), "
+                  "(SELECT max(mxid_age(datminmxid)) FROM pg_database WHERE datminmxid <> '0') "
+                  "FROM pg_roles "
                   "WHERE rolname = current_user",
-                  6)) {
+                  7)) {
+            facts_.oldest_multixact_age = integer_of(row[6]);
             facts_.user = text_of(row[0]);
             facts_.is_superuser = is_true(row[1]);
             facts_.can_monitor = is_true(row[2]);
@@ -94,7 +99,9 @@ private:
              rows("SELECT name, setting FROM pg_settings WHERE name IN ('archive_command', "
                   "'archive_library', 'archive_mode', 'data_directory', 'log_directory', "
                   "'logging_collector', 'max_slot_wal_keep_size', 'recovery_min_apply_delay', "
-                  "'shared_preload_libraries', 'synchronous_standby_names')",
+                  "'shared_preload_libraries', 'synchronous_standby_names', "
+                  "'max_connections', 'max_prepared_transactions', 'max_locks_per_transaction', "
+                  "'max_wal_senders', 'max_worker_processes')",
                   2)) {
             facts_.settings.emplace(text_of(row[0]), text_of(row[1]));
         }
@@ -257,6 +264,15 @@ private:
         std::ranges::transform(found, std::back_inserter(replay.blockers), transaction_of);
     }
 
+    void read_files() {
+        if (!facts_.is_superuser) {
+            return;
+        }
+        if (auto files = patroni::postgres::server_files(connection_, {}, {})) {
+            facts_.files = *std::move(files);
+        }
+    }
+
     /// 'escape' returns ASCII, whatever the encoding of the log is, and doubles backslashes.
     void read_log() {
         const std::string size = std::to_string(k_log_bytes);
@@ -269,6 +285,7 @@ private:
                       "pg_stat_file(pg_current_logfile())) AS size) log WHERE name IS NOT NULL",
                   2)) {
             facts_.log = find_errors(text_of(row[0]));
+            facts_.log_evidence = postgres_evidence(text_of(row[0]), "log of PostgreSQL");
             facts_.log_read_at = text_of(row[1]);
         }
     }

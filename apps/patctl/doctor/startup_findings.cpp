@@ -32,6 +32,30 @@ std::vector<Finding> data_of_other_cluster(const ClusterFacts& cluster) {
                        " away. Then start Patroni, which copies the data from the leader"}};
 }
 
+/// The files of this host show it, even if no other source knows the address of that server.
+std::vector<Finding> second_primary(const ClusterFacts& cluster) {
+    const HostFacts& host = cluster.host;
+    const auto* leader = cluster.status.leader();
+    const auto* own = cluster.status.find(host.member);
+    const bool is_managed = own != nullptr && own->observed_at;
+    if (!host.runs_as_primary || is_managed || leader == nullptr || leader == own) {
+        return {};
+    }
+    const std::string program = host.programs.empty() ? "pg_ctl" : host.programs + "/pg_ctl";
+    return {{.kind = "second_primary",
+             .cause = "still runs PostgreSQL as a primary, but its Patroni does not respond, and " +
+                      render::safe(leader->name) + " is the leader",
+             .severity = patroni::Severity::critical,
+             .member = host.member,
+             .evidence = render::safe(host.data_directory) +
+                         " has a running postmaster and no standby.signal",
+             .effect = "This is a split brain. Writes on this host will be lost",
+             .remedy = "Stop PostgreSQL on this host. Copy its data directory if you need those "
+                       "writes, and then start Patroni",
+             .command = patroni::shell_word(program) + " stop -m immediate -D " +
+                        patroni::shell_word(host.data_directory)}};
+}
+
 std::vector<Finding> starting_leader(const ClusterFacts& cluster) {
     const auto* leader = cluster.status.starting_leader();
     if (leader == nullptr) {
@@ -132,8 +156,20 @@ std::vector<Finding> startup_findings(const ClusterFacts& cluster) {
     if (auto other = data_of_other_cluster(cluster); !other.empty()) {
         return other;
     }
+    if (auto second = second_primary(cluster); !second.empty()) {
+        return second;
+    }
     std::vector<Finding> findings = starting_leader(cluster);
-    const std::string& member = cluster.host.member;
+    const HostFacts& host = cluster.host;
+    const std::string& member = host.member;
+    if (const auto* own = cluster.status.find(member);
+        host.lacks_programs && (own == nullptr || !own->healthy)) {
+        return {stopped_server(host, "missing_programs",
+                               "the program postgres does not exist in postgresql.bin_dir, " +
+                                   render::safe(host.programs),
+                               "Install PostgreSQL, or correct bin_dir in " + host.config_file +
+                                   ". Then restart Patroni")};
+    }
     if (!findings.empty() || member.empty() || !cluster.is_down(member)) {
         return findings;
     }

@@ -98,10 +98,12 @@ std::string scope_lines(const Checkup& checkup) {
 std::string member_lines(const Checkup& checkup) {
     std::string text;
     for (const auto& member : checkup.members) {
+        const bool is_shown = std::ranges::count(checkup.findings, safe(member.advice),
+                                                 &patroni::codec::Finding::remedy) > 0;
         text += result_line(
             member.ok,
             safe(member.name) + "  " + (member.api_url.empty() ? std::string("?") : member.api_url),
-            safe(member.message), member.advice);
+            safe(member.message), is_shown ? "" : member.advice);
     }
     return text.empty() ? text : "Members, as seen from this host\n" + text + "\n";
 }
@@ -116,7 +118,7 @@ std::string finding_lines(const patroni::codec::Finding& finding) {
     if (!finding.effect.empty()) {
         text += "       " + finding.effect + ".\n";
     }
-    text += finding.remedy.empty() ? "" : "       -> " + finding.remedy + ".\n";
+    text += finding.remedy.empty() ? "" : "       -> " + finding.remedy + "\n";
     return text + (finding.command.empty() ? "" : "       -> " + finding.command + "\n");
 }
 
@@ -137,32 +139,46 @@ std::string unexamined_text(const Checkup& checkup) {
     return text.empty() ? text : "Not examined\n" + text + "\n";
 }
 
-/// A cluster often fails because of its members, so they come first.
+/// The order is that of the causes: the DCS, the findings, the members, the cluster.
 std::string first_failure(const Checkup& checkup) {
+    if (!checkup.store_message.empty()) {
+        return safe(checkup.store_message);
+    }
+    const auto& findings = checkup.findings;
+    const bool has_finding = !findings.empty() && findings.front().severity;
     for (const auto& endpoint : checkup.endpoints) {
-        if (endpoint.diagnosis.error) {
-            return endpoint.diagnosis.endpoint.text();
+        if (endpoint.diagnosis.error && !(has_finding && checkup.is_store_read())) {
+            return endpoint.diagnosis.endpoint.text() + " " + describe(endpoint);
         }
     }
-    if (!checkup.store_message.empty()) {
-        return "the DCS";
-    }
-    if (!checkup.findings.empty() && checkup.findings.front().severity) {
-        const std::string& member = checkup.findings.front().member;
-        return member.empty() ? "the cluster" : safe(member);
+    if (has_finding) {
+        const auto& first = findings.front();
+        return (first.member.empty() ? "" : safe(first.member) + " ") + first.cause;
     }
     const auto member = std::ranges::find(checkup.members, false, &Checkup::Member::ok);
-    return member != checkup.members.end() ? safe(member->name)
-           : checkup.scope.name.empty()    ? "the cluster"
-                                           : safe(checkup.scope.name);
+    if (member != checkup.members.end()) {
+        return safe(member->name) + " " + safe(member->message);
+    }
+    return (checkup.scope.name.empty() ? "" : safe(checkup.scope.name) + ": ") +
+           safe(checkup.scope.message);
 }
 
-std::string pretty(const Checkup& checkup) {
-    return settings_lines(checkup) + store_lines(checkup) + scope_lines(checkup) +
-           member_lines(checkup) + unexamined_text(checkup) + findings_text(checkup) +
-           (!checkup.is_healthy()         ? "FAIL  start with " + first_failure(checkup) + "\n"
-            : !checkup.unexamined.empty() ? "INCOMPLETE  no problems found in what was examined\n"
-                                          : "OK  no problems found\n");
+std::string headline(const Checkup& checkup) {
+    if (!checkup.is_healthy()) {
+        return "FAIL  " + first_failure(checkup);
+    }
+    return checkup.unexamined.empty() ? "OK  no problems found"
+                                      : "INCOMPLETE  no problems found in what was examined";
+}
+
+/// If the cluster was not found, the configuration may be the problem.
+std::string pretty(const Checkup& checkup, bool is_verbose) {
+    const bool shows_settings = is_verbose || checkup.scope.found != true;
+    std::string text = headline(checkup) + "\n\n" + findings_text(checkup) + store_lines(checkup) +
+                       scope_lines(checkup) + member_lines(checkup) + unexamined_text(checkup) +
+                       (shows_settings ? settings_lines(checkup) : "");
+    text.pop_back();  // Each part ends with an empty line.
+    return text;
 }
 
 std::string tsv(const Checkup& checkup) {
@@ -204,11 +220,11 @@ std::string tsv(const Checkup& checkup) {
 
 }  // namespace
 
-std::string checkup_text(const Checkup& checkup, Format format) {
+std::string checkup_text(const Checkup& checkup, Format format, bool is_verbose) {
     if (is_document(format)) {
         return document_text(patroni::codec::doctor_document(checkup), format);
     }
-    return format == Format::pretty ? pretty(checkup) : tsv(checkup);
+    return format == Format::pretty ? pretty(checkup, is_verbose) : tsv(checkup);
 }
 
 }  // namespace patctl::render

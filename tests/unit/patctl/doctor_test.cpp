@@ -84,7 +84,7 @@ TEST_F(Doctor, AHealthyClusterPassesAndEveryValueHasItsPlace) {
     const auto file = write("p.yml", "scope: batman\netcd3:\n  hosts: ['" + store_.text() +
                                          "']\n  password: hush\nctl:\n  authentication:\n"
                                          "    username: admin\n    password: hush\n");
-    const auto printed = patctl({"doctor", "-c", file, "-f", "pretty"},
+    const auto printed = patctl({"doctor", "-c", file, "-f", "pretty", "-v"},
                                 {.variables = {{"PATRONI_CTL_CACERT", "/ca.pem"}}});
     EXPECT_EQ(printed.code, 0) << printed.out << printed.err;
     EXPECT_THAT(printed.out,
@@ -352,6 +352,15 @@ TEST_F(Doctor, MembersAloneAreASource) {
     EXPECT_THAT(printed.out, AllOf(HasSubstr("pg1"), Not(HasSubstr("DCS ("))));
 }
 
+TEST_F(Doctor, AMemberThatTheSourceLacksIsANote) {
+    Simulator simulator;
+    simulator.add_cluster({});
+    const auto printed = patctl({"doctor", "--members", simulator.api("pg1").text(), "-fpretty"});
+    EXPECT_EQ(printed.code, 0) << printed.out;
+    EXPECT_THAT(printed.out,
+                AllOf(HasSubstr("pg2 is a member of the cluster"), Not(HasSubstr("FAIL"))));
+}
+
 TEST_F(Doctor, AWrongConfigurationSendsNoRequest) {
     const auto file = write("p.yml", "scope: x\netcd3:\n  hosts: [h]\n  port: http\n");
     const auto printed = patctl({"doctor", "-c", file});
@@ -388,14 +397,14 @@ TEST_F(Doctor, AnAddressThatRefusesConnectionsIsAFailure) {
     EXPECT_THAT(patctl({"doctor", member, "-fpretty"}, around).out, HasSubstr("FAIL localhost:"));
 }
 
-TEST_F(Doctor, TheLastLineNamesTheFirstFailure) {
+TEST_F(Doctor, TheFirstLineNamesTheFirstFailure) {
     member_url_ = "http://127.0.0.1:1";
     EXPECT_THAT(patctl({"doctor", "--etcd3", store_.text(), "batman", "-fpretty"}).out,
-                HasSubstr("\nFAIL  start with pg1\n"));
+                ::testing::StartsWith("FAIL  pg1 "));
     EXPECT_THAT(patctl({"doctor", "--etcd3", store_.text(), "robin", "-fpretty"}).out,
-                HasSubstr("\nFAIL  start with robin\n"));
+                ::testing::StartsWith("FAIL  robin: "));
     EXPECT_THAT(patctl({"doctor", "--etcd3", "127.0.0.1:1", "batman", "-fpretty"}).out,
-                HasSubstr("\nFAIL  start with http://127.0.0.1:1\n"));
+                ::testing::StartsWith("FAIL  http://127.0.0.1:1 "));
 }
 
 TEST_F(Doctor, AnOpenPortIsNoFirewall) {
@@ -421,8 +430,8 @@ TEST_F(Doctor, AWebServerIsNoPatroni) {
     ScriptedServer nginx(
         [](const SeenRequest&) { return python_answer(404, "<html>nginx</html>", "text/html"); });
     const auto printed = patctl({"doctor", "http://" + nginx.text(), "-fpretty"});
-    EXPECT_THAT(printed.out, AllOf(HasSubstr("-> "), HasSubstr("port 8008"),
-                                   HasSubstr("FAIL  start with " + nginx.text())))
+    EXPECT_THAT(printed.out,
+                AllOf(HasSubstr("-> "), HasSubstr("port 8008"), HasSubstr("FAIL  " + nginx.text())))
         << printed.err;
 }
 

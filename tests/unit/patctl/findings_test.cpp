@@ -202,5 +202,56 @@ TEST_F(Findings, APauseIsCriticalWithoutALeader) {
     EXPECT_EQ(patroni_findings(cluster).at(0).severity, patroni::Severity::critical);
 }
 
+TEST_F(Findings, AStandbyWithALowerLimitIsRestartedAndNotResumed) {
+    replica().replay = Replay{.is_paused = true};
+    replica().settings = {{"max_connections", "100"}};
+    primary().settings = {{"max_connections", "200"}};
+    EXPECT_THAT(replay_findings(cluster).at(0).command, HasSubstr("patctl restart"));
+}
+
+TEST_F(Findings, AnInvalidatedSlotNeedsNoReinit) {
+    status.members[1].state = "starting";
+    replica().log = find_errors(
+        "FATAL:  could not start WAL streaming: ERROR:  can no longer access replication slot "
+        "\"pg2\"\n");
+    const auto findings = replication_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_EQ(findings[0].kind, "slot_invalidated");
+    EXPECT_THAT(findings[0].command, IsEmpty());
+}
+
+TEST_F(Findings, APrimaryWithoutItsPatroniMustStop) {
+    cluster.host = {.member = "pg9", .data_directory = "/data", .runs_as_primary = true};
+    EXPECT_EQ(startup_findings(cluster).at(0).command, "pg_ctl stop -m immediate -D /data");
+    cluster.host.member = "pg1";
+    EXPECT_THAT(startup_findings(cluster), IsEmpty());
+}
+
+TEST_F(Findings, AnUnexplainedProblemHasItsLogLine) {
+    status.problems = {{.kind = "not_streaming", .member = "pg2", .message = "is not streaming"}};
+    replica().log_evidence = "FATAL: new";
+    std::vector<Finding> findings;
+    add_status_findings(cluster, findings);
+    add_status_findings(cluster, findings);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_EQ(findings[0].evidence, "FATAL: new");
+}
+
+TEST_F(Findings, AlterSystemOverridesWithoutShowingTheValue) {
+    primary().files.lines = {
+        {"archive_command", {"/d/postgresql.conf:3", "cp"}},
+        {"archive_command", {"/d/postgresql.auto.conf:3", "tiger"}},
+        {"default_transaction_read_only", {"/d/postgresql.auto.conf:4", "on"}}};
+    const auto findings = setting_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(2));
+    EXPECT_THAT(findings[0].cause + findings[0].evidence, Not(HasSubstr("tiger")));
+    EXPECT_EQ(findings[1].kind, "read_only");
+}
+
+TEST_F(Findings, OldMultixactsAreAWraparound) {
+    primary().oldest_multixact_age = 2'000'000'000;
+    EXPECT_EQ(capacity_findings(cluster).at(0).kind, "wraparound");
+}
+
 }  // namespace
 }  // namespace patctl::doctor

@@ -38,8 +38,11 @@ case $5 in --config-file=*) read -r value < "${5#*=}.$2" && echo "$value" ;; esa
     }
 
     /// Returns the kind of the newest error in the log.
-    static std::string logged_kind(const patroni::config::Configuration& configuration) {
-        const auto log = read_postgres_log(configuration, read_host(configuration).installation());
+    static std::string logged_kind(const patroni::config::Configuration& configuration,
+                                   const char* dynamic = "{}") {
+        HostFacts host = read_host(configuration);
+        read_postgres_log(configuration, patroni::Value::parse(dynamic).value(), host);
+        const auto& log = host.postgres_log;
         return log && !log->empty() ? std::string(log->front().known->kind) : "none";
     }
 
@@ -75,6 +78,23 @@ TEST_F(HostReader, ANewerLogOfAnotherProgramIsIgnored) {
         set("log_filename", name);
         EXPECT_EQ(logged_kind(configuration()), "port_in_use") << name;
     }
+}
+
+TEST_F(HostReader, TheDynamicConfigurationIsTheLastChoice) {
+    write("data/shared/postgresql-Mon.log", port_in_use_);
+    EXPECT_EQ(logged_kind(configuration(),
+                          R"({"postgresql": {"parameters": {"log_directory": "shared"}}})"),
+              "port_in_use");
+}
+
+TEST_F(HostReader, TheLogOfAnotherClusterIsIgnored) {
+    write("data/log/pg-demo2.log", port_in_use_);
+    EXPECT_EQ(logged_kind(configuration(R"({"log_filename": "pg-demo.log"})")), "none");
+}
+
+TEST_F(HostReader, ALeftOverPidFileIsNoPrimary) {
+    write("data/postmaster.pid", "1\n/data\n1700000000\n1\n");
+    EXPECT_FALSE(read_host(configuration()).runs_as_primary);
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include "patctl/doctor/log_errors.hpp"
 
+#include "patctl/doctor/log_evidence.hpp"
+
 #include <gmock/gmock.h>
 
 namespace patctl::doctor {
@@ -107,7 +109,7 @@ TEST(LogErrors, TextOfClientsIsNoError) {
 
 // Patroni prints the error of PostgreSQL.
 TEST(LogErrors, AFailedLoginOfPatroniIsNoRefusedClient) {
-    const auto errors = find_errors(
+    const auto errors = find_patroni_errors(
         "psycopg2.OperationalError: connection to server at \"10.0.0.1\", port 5432 failed: FATAL: "
         " "
         "password authentication failed for user \"rewind_user\"\n");
@@ -138,6 +140,50 @@ TEST(LogErrors, ARefusedClientHasItsOwnArea) {
     const auto errors = find_errors("FATAL:  password authentication failed for user \"app\"\n");
     ASSERT_EQ(errors.size(), 1U);
     EXPECT_EQ(errors[0].known->area, LogArea::client);
+}
+
+TEST(LogErrors, AreFoundInAVerboseLog) {
+    std::string log(k_wrong_password);
+    log.insert(log.find("could not connect"), "08006: ");
+    EXPECT_THAT(kinds_in(log), ElementsAre("replication_password"));
+}
+
+TEST(LogErrors, AStatementCannotForgeOne) {
+    EXPECT_THAT(find_errors("STATEMENT:  SELECT 'FATAL:  could not load pg_hba.conf'\n"),
+                IsEmpty());
+    EXPECT_THAT(
+        find_errors(
+            "2026-12-23 05:17:16 UTC,,,7,,a.b,1,,,,0,ERROR,42601,\"syntax error\",,,,,,\"SELECT\n"
+            "FATAL:  could not load pg_hba.conf\n\",,,\"\",\"client backend\"\n"),
+        IsEmpty());
+}
+
+TEST(LogEvidence, IsTheLastFatalErrorOfTheServer) {
+    const std::string log =
+        "2026-12-23 05:17:16 UTC [7] LOG:  entering standby mode\n"
+        "2026-12-23 05:17:17 UTC [7] FATAL:  a new \x1b error\n"
+        "2026-12-23 05:17:17 UTC [7] DETAIL:  Its reason.\n"
+        "2026-12-23 05:17:18 UTC [9] FATAL:  role \"customer\" does not exist\n";
+    EXPECT_EQ(postgres_evidence(log, "pg.log"),
+              "pg.log 2026-12-23 05:17:17: FATAL: a new \\x1b error. Its reason.");
+    EXPECT_EQ(postgres_evidence(log + std::string(k_streams), "pg.log"), "");
+}
+
+TEST(LogEvidence, HasNoLineOfAClientSession) {
+    EXPECT_EQ(
+        postgres_evidence(
+            R"({"pid":7,"error_severity":"FATAL","message":"highest timeline of a customer","backend_type":"client backend"})",
+            "pg.json"),
+        "");
+}
+
+TEST(LogEvidence, HasTheExceptionOfPatroniWithoutItsPassword) {
+    const std::string log =
+        "2026-12-23 05:08:01,123 ERROR: Failed\nTraceback (most recent call last):\n  File \"x\"\n"
+        "ValueError: host=a password='two words'\n"
+        "2026-12-23 05:08:02,123 INFO: no action.\n";
+    EXPECT_EQ(patroni_evidence(log, "patroni.log"),
+              "patroni.log 2026-12-23 05:08:01: ERROR: Failed. ValueError: host=a password=***");
 }
 
 }  // namespace
