@@ -361,7 +361,7 @@ std::string member_advice(const patroni::MemberHealth& member, const Seeds& seed
             return "This host cannot resolve the name. Set restapi.connect_address of that member "
                    "to an address that all hosts can reach.";
         case ErrorKind::connect_refused:
-            return "Check that Patroni is running there. If it is, check restapi.listen and "
+            return "Start Patroni there. If it is already running, check restapi.listen and "
                    "restapi.connect_address. The member key of a stopped Patroni expires after "
                    "ttl.";
         case ErrorKind::unauthorized:
