@@ -2,12 +2,12 @@
 
 #include "base/build_version.hpp"
 #include "base/closest.hpp"
+#include "codec/usage_hint.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/options/completion.hpp"
 #include "patctl/options/help.hpp"
-#include "patctl/usage_hint.hpp"
 
 #include <algorithm>
 #include <array>
@@ -43,7 +43,7 @@ int unknown_command(const std::string& name, const std::vector<std::string>& arg
     const auto close = patroni::closest(name, names);
     terminal.err("patctl: no such command: " + name +
                  (close.empty() ? std::string() : "; did you mean " + std::string(close) + "?") +
-                 std::string(k_usage_hint) + "patctl -h\n");
+                 std::string(patroni::codec::k_usage_hint) + "patctl -h\n");
     return usage_exit(arguments);
 }
 
@@ -111,7 +111,8 @@ int dispatch(const std::vector<std::string>& arguments, Terminal& terminal,
             terminal.out(overview(further));
             return exit_done;
         }
-        terminal.err("patctl: no command given" + std::string(k_usage_hint) + "patctl -h\n");
+        terminal.err("patctl: no command given" + std::string(patroni::codec::k_usage_hint) +
+                     "patctl -h\n");
         return usage_exit(arguments);
     }
     const CommandRow* command = find_command(word);
@@ -137,7 +138,8 @@ int run_command(const CommandRow& command, const std::vector<std::string>& argum
     const auto options = parse_options(command.name, rest);
     if (!options) {
         terminal.err("patctl " + std::string(command.name) + ": " + options.error().message +
-                     std::string(k_usage_hint) + "patctl " + std::string(command.name) + " -h\n");
+                     std::string(patroni::codec::k_usage_hint) + "patctl " +
+                     std::string(command.name) + " -h\n");
         // For a monitoring system, 2 means critical.
         return command.name == "check fleet" ? int{check_unknown} : usage_exit(arguments);
     }

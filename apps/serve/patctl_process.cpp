@@ -4,7 +4,7 @@
 #include "base/start_program.hpp"
 #include "base/text.hpp"
 #include "codec/json.hpp"
-#include "patctl/usage_hint.hpp"
+#include "codec/usage_hint.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <boost/asio/buffer.hpp>
@@ -122,7 +122,7 @@ std::vector<Value> PatctlResult::documents() const {
 
 std::string PatctlResult::last_message() const {
     std::string_view text = trim(messages);
-    text = text.substr(0, text.rfind(patctl::k_usage_hint));
+    text = text.substr(0, text.rfind(patroni::codec::k_usage_hint));
     text = text.substr(text.rfind('\n') + 1);
     constexpr std::string_view k_name = "patctl: ";
     return std::string(text.starts_with(k_name) ? text.substr(k_name.size()) : text);
