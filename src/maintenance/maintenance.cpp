@@ -106,6 +106,8 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
     return carry_out(changer, task, seeds);
 }
 
+}  // namespace
+
 /// The thread of a task of `Maintenance::start`. Only the Runtime's thread uses this object.
 class TaskThread {
 public:
@@ -133,7 +135,6 @@ private:
     std::thread thread_;
 };
 
-}  // namespace
 }  // namespace maintenance
 
 std::string_view to_string(Progress::Kind kind) noexcept {

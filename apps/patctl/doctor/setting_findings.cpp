@@ -1,11 +1,10 @@
 #include "base/text.hpp"
+#include "codec/dynamic_config.hpp"
 #include "codec/setting_value.hpp"
 #include "maintenance/server_files.hpp"
 #include "patctl/doctor/findings.hpp"
 #include "patctl/render/words.hpp"
 
-#include <algorithm>
-#include <array>
 #include <map>
 
 namespace patctl::doctor {
@@ -13,17 +12,11 @@ namespace {
 
 using patroni::postgres::SettingLine;
 
-/// Patroni takes these only from the dynamic configuration.
-constexpr std::array<std::string_view, 10> k_dynamic_only = {"max_connections",
-                                                             "max_locks_per_transaction",
-                                                             "max_prepared_transactions",
-                                                             "max_replication_slots",
-                                                             "max_wal_senders",
-                                                             "max_worker_processes",
-                                                             "track_commit_timestamp",
-                                                             "wal_keep_size",
-                                                             "wal_level",
-                                                             "wal_log_hints"};
+/// True if Patroni takes this parameter only from the dynamic configuration. Paths can be local.
+bool is_dynamic_only(const std::string& name) {
+    const auto* setting = patroni::codec::find_dynamic_setting("postgresql.parameters." + name);
+    return setting != nullptr && setting->reading != patroni::codec::Reading::text;
+}
 
 bool is_altered(const SettingLine& line) {
     return patroni::contains(line.place, "postgresql.auto.conf:");
@@ -62,8 +55,7 @@ void add_overrides(const ServerFacts& server, std::vector<Finding>& findings) {
                                 .effect = "Writes fail, unless a session turns it off",
                                 .remedy = "Remove the setting, and reload PostgreSQL"});
         } else if (lines.size() > 1 && is_altered(last) &&
-                   lines[lines.size() - 2].value != last.value &&
-                   std::ranges::count(k_dynamic_only, name) == 0) {
+                   lines[lines.size() - 2].value != last.value && !is_dynamic_only(name)) {
             findings.push_back({.kind = "overridden_setting",
                                 .cause = "overrides " + render::safe(name) + " with ALTER SYSTEM",
                                 .severity = std::nullopt,
@@ -83,8 +75,8 @@ void add_ignored_parameters(const ClusterFacts& cluster, std::vector<Finding>& f
     }
     for (const auto& [name, value] : cluster.host.parameters) {
         const auto running = server->files.settings.find(name);
-        if (std::ranges::count(k_dynamic_only, name) > 0 &&
-            running != server->files.settings.end() && running->second.differs_from(value)) {
+        if (is_dynamic_only(name) && running != server->files.settings.end() &&
+            running->second.differs_from(value)) {
             findings.push_back(
                 {.kind = "ignored_setting",
                  .cause = "has " + name + " in " + cluster.host.config_file +
