@@ -17,5 +17,7 @@ set_target_properties(cluster-demo PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJEC
 if(DEFINED ENV{PATRONI_DEMO_SOURCE})
     add_executable(demo-program EXCLUDE_FROM_ALL "$ENV{PATRONI_DEMO_SOURCE}")
     target_link_libraries(demo-program PRIVATE patroni::patroni)
-    set_target_properties(demo-program PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
+    # A user's program does not get the options of this project, which the precompiled header needs.
+    set_target_properties(demo-program PROPERTIES
+        RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" DISABLE_PRECOMPILE_HEADERS ON)
 endif()

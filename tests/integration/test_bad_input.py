@@ -128,7 +128,7 @@ class BadInput(LabTestCase):
         result = self.patctl("status", "-c", file)
         self.assert_exit(result, 2)
         self.assertIn("raft.yml:4", result.err)
-        self.assertIn("--api", result.err)
+        self.assertIn("http://127.0.0.1:8008", result.err)
 
     # ---- the command line
 
