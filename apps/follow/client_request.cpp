@@ -86,7 +86,7 @@ public:
         const Value value = pop(name);
         std::vector<std::pair<std::string, std::string>> tags;
         for (const auto& [tag, one] : value.if_object() ? *value.if_object() : Value::Object()) {
-            tags.emplace_back(tag, patctl::render::plain_text(one));
+            tags.emplace_back(tag, patroni::codec::plain_text(one));
         }
         expect(value.is_null() || value.if_object() != nullptr, name, "an object");
         return tags;

@@ -8,7 +8,7 @@
 namespace patroni::codec {
 namespace {
 
-Value endpoint_value(const Checkup::Endpoint& endpoint) {
+Value endpoint_value(const DoctorReport::Endpoint& endpoint) {
     const EndpointDiagnosis& diagnosis = endpoint.diagnosis;
     Value steps = Value::object();
     for (const DiagnosisStep& step : diagnosis.steps) {
@@ -33,12 +33,12 @@ Value endpoint_value(const Checkup::Endpoint& endpoint) {
                           {"advice", or_null(endpoint.advice)}});
 }
 
-Value setting_value(const Checkup::Setting& setting) {
+Value setting_value(const DoctorReport::Setting& setting) {
     return Value::object(
         {{"key", setting.key}, {"value", setting.value}, {"place", or_null(setting.place)}});
 }
 
-Value scope_value(const Checkup::Scope& scope) {
+Value scope_value(const DoctorReport::Scope& scope) {
     return Value::object({{"name", or_null(scope.name)},
                           {"namespace", scope.name_space},
                           {"found", or_null(scope.found)},
@@ -47,7 +47,7 @@ Value scope_value(const Checkup::Scope& scope) {
                           {"advice", or_null(scope.advice)}});
 }
 
-Value checked_member(const Checkup::Member& member) {
+Value checked_member(const DoctorReport::Member& member) {
     return Value::object({{"name", member.name},
                           {"scope", or_null(member.scope)},
                           {"api_url", or_null(member.api_url)},
@@ -57,7 +57,7 @@ Value checked_member(const Checkup::Member& member) {
                           {"advice", or_null(member.advice)}});
 }
 
-Value finding_value(const Finding& finding) {
+Value finding_value(const DoctorFinding& finding) {
     return Value::object(
         {{"kind", finding.kind},
          {"severity", finding.severity ? to_string(*finding.severity) : std::string_view("note")},
@@ -70,7 +70,7 @@ Value finding_value(const Finding& finding) {
          {"command", or_null(finding.command)}});
 }
 
-Value unexamined_value(const Unexamined& part) {
+Value unexamined_value(const DoctorReport::Unexamined& part) {
     return Value::object({{"scope", or_null(part.scope)},
                           {"member", or_null(part.member)},
                           {"reason", part.reason},
@@ -79,33 +79,37 @@ Value unexamined_value(const Unexamined& part) {
 
 }  // namespace
 
-bool Checkup::is_store_read() const {
+Value doctor_document(const DoctorReport& report) {
+    return Value::object({{"format", "patroni.doctor/1"},
+                          {"healthy", report.is_healthy()},
+                          {"source", report.source},
+                          {"configuration", array_of(report.settings, setting_value)},
+                          {"endpoints", array_of(report.endpoints, endpoint_value)},
+                          {"store", Value::object({{"message", or_null(report.store_message)},
+                                                   {"advice", or_null(report.store_advice)}})},
+                          {"scope", scope_value(report.scope)},
+                          {"members", array_of(report.members, checked_member)},
+                          {"findings", array_of(report.findings, finding_value)},
+                          {"not_examined", array_of(report.unexamined, unexamined_value)}});
+}
+
+}  // namespace patroni::codec
+
+namespace patroni {
+
+bool DoctorReport::is_store_read() const {
     return std::any_of(endpoints.begin(), endpoints.end(),
                        [](const auto& each) { return !each.diagnosis.error; });
 }
 
 // A single failed endpoint is unhealthy, even if the cluster is readable.
-bool Checkup::is_healthy() const {
+bool DoctorReport::is_healthy() const {
     return store_message.empty() && scope.found.value_or(false) && scope.message.empty() &&
            std::none_of(endpoints.begin(), endpoints.end(),
                         [](const auto& each) { return each.diagnosis.error.has_value(); }) &&
            std::all_of(members.begin(), members.end(), [](const auto& each) { return each.ok; }) &&
            std::none_of(findings.begin(), findings.end(),
-                        [](const Finding& each) { return each.severity.has_value(); });
+                        [](const DoctorFinding& each) { return each.severity.has_value(); });
 }
 
-Value doctor_document(const Checkup& checkup) {
-    return Value::object({{"format", "patroni.doctor/1"},
-                          {"healthy", checkup.is_healthy()},
-                          {"source", checkup.source},
-                          {"configuration", array_of(checkup.settings, setting_value)},
-                          {"endpoints", array_of(checkup.endpoints, endpoint_value)},
-                          {"store", Value::object({{"message", or_null(checkup.store_message)},
-                                                   {"advice", or_null(checkup.store_advice)}})},
-                          {"scope", scope_value(checkup.scope)},
-                          {"members", array_of(checkup.members, checked_member)},
-                          {"findings", array_of(checkup.findings, finding_value)},
-                          {"not_examined", array_of(checkup.unexamined, unexamined_value)}});
-}
-
-}  // namespace patroni::codec
+}  // namespace patroni

@@ -2,8 +2,8 @@
 // They are public: fields can be added but never changed.
 #pragma once
 
-#include <patroni/diagnosis.hpp>
 #include <patroni/discovery.hpp>
+#include <patroni/doctor_report.hpp>
 #include <patroni/fleet.hpp>
 #include <patroni/health_explanation.hpp>
 #include <patroni/maintenance_tasks.hpp>
@@ -79,78 +79,13 @@ struct SettingSource {
 
 std::string_view to_string(SettingSource::State state);
 
-/// A cause of trouble or a risk that `patctl doctor` has found. All texts are escaped, and all but
-/// the first two can be empty.
-struct Finding {
-    std::string kind;   ///< A stable identifier: docs/operations/troubleshooting.md.
-    std::string cause;  ///< Continues the name of the member: "cannot log in to pg1 ...".
-    std::optional<Severity> severity = Severity::warning;  ///< nullopt: only a note.
-    std::string scope = {};
-    std::string member = {};    ///< Empty: the whole cluster.
-    std::string evidence = {};  ///< One line without secrets.
-    std::string effect = {};
-    std::string remedy = {};
-    std::string command = {};  ///< The remedy as a complete command.
-};
-
-/// What `patctl doctor` could not examine, so that "OK" does not include it.
-struct Unexamined {
-    std::string scope;
-    std::string member;
-    std::string reason;
-    std::string remedy;
-};
-
-/// The results of `patctl doctor`. An `advice` is empty if there is nothing to do.
-struct Checkup {
-    struct Setting {
-        std::string key;
-        std::string value;  ///< "(set)" for a secret.
-        std::string place;
-    };
-    struct Endpoint {
-        EndpointDiagnosis diagnosis;
-        std::string advice;
-    };
-    struct Member {
-        std::string scope, name;
-        std::string api_url;
-        bool ok = false;
-        std::string message;  ///< Role and state, or why there is no response.
-        std::string error;
-        std::string advice;
-    };
-    struct Scope {
-        std::string name;  ///< Empty for all clusters.
-        std::string name_space;
-        std::optional<bool> found;          ///< nullopt if the DCS is not readable.
-        std::vector<std::string> clusters;  ///< Those found, or else all existing names.
-        std::string message;
-        std::string advice;
-    };
-
-    std::string source;  ///< Such as "etcd3".
-    std::vector<Setting> settings;
-    std::vector<Endpoint> endpoints;
-    std::string store_message;  ///< A problem of all endpoints together, or empty.
-    std::string store_advice;
-    Scope scope;
-    std::vector<Member> members;
-    std::vector<Finding> findings;
-    std::vector<Unexamined> unexamined;
-
-    /// True if at least one endpoint works.
-    bool is_store_read() const;
-    bool is_healthy() const;
-};
-
 Value api_document(const MemberCall& call);
 Value operation_document(const OperationReport& report);
 /// All keys below `prefix`. `store` is the kind of DCS, such as "consul".
 Value dcs_dump_document(const std::string& prefix, const std::string& store,
                         const std::map<std::string, StoredKey>& keys);
 Value discover_document(const Discovery& discovery);
-Value doctor_document(const Checkup& checkup);
+Value doctor_document(const DoctorReport& report);
 /// `source` is the kind of DCS.
 Value fleet_document(const Fleet& fleet, const std::string& source);
 Value health_document(const HealthAnswer& answer);

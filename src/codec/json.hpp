@@ -27,4 +27,7 @@ std::string to_json(const Value& value, JsonStyle style = JsonStyle::line);
 /// stay. Takes O(n log n), because hostile objects can have a million keys.
 void make_keys_unique(Value::Object& fields);
 
+/// Returns a text unchanged, and other values as JSON.
+std::string plain_text(const Value& value);
+
 }  // namespace patroni::codec

@@ -124,4 +124,9 @@ std::string to_json(const Value& value, JsonStyle style) {
     return std::move(writer).text();
 }
 
+std::string plain_text(const Value& value) {
+    const std::string* text = value.if_string();
+    return text != nullptr ? *text : to_json(value);
+}
+
 }  // namespace patroni::codec

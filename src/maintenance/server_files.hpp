@@ -3,7 +3,6 @@
 #pragma once
 
 #include "config/environment.hpp"
-#include "postgres/server_settings.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 
@@ -11,9 +10,6 @@
 #include <vector>
 
 namespace patroni::maintenance {
-
-/// Returns the reasons why this server would not start, escaped.
-std::vector<std::string> start_faults(const postgres::ServerFiles& files);
 
 /// Queries members before their PostgreSQL is restarted. Returns warnings, or a refusal if a member
 /// would not start. With `anyway`, that is a warning too.

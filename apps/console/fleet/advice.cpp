@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
+#include "advice/words.hpp"
 #include "base/text.hpp"
 #include "codec/setting_value.hpp"
 #include "console/pages/shapes.hpp"
@@ -293,8 +294,9 @@ std::vector<Step> next_steps(const Row& row) {
         steps.push_back(step_of(std::move(command)));
     }
     if (const MemberHealth* next = best_candidate(row); next != nullptr && !has_failover) {
-        steps.push_back(step_of(command_text("failover", row.store->options, row.cluster->name()) +
-                                " --candidate " + patroni::shell_word(next->name) + " --dry-run"));
+        steps.push_back(step_of(
+            patroni::advice::command_text("failover", row.store->options, row.cluster->name()) +
+            " --candidate " + patroni::shell_word(next->name) + " --dry-run"));
     }
     for (Step& step : steps) {
         if (const auto at = step.command.rfind(" --dry-run"); at != std::string::npos) {

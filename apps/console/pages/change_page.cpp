@@ -1,4 +1,5 @@
 #include "advice/state_text.hpp"
+#include "advice/words.hpp"
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "codec/fields.hpp"
@@ -57,7 +58,7 @@ Html member_choices(const Row& row, const ChangeKind& kind, const Change* change
                 ? one->name != status.lock_holder
                 : *one->can_take_over || (kind.can_lose_data && one->observed_at &&
                                           patroni::codec::allows_promotion(one->tags));
-        std::string about = patctl::render::role_text(*one) + ", ";
+        std::string about = patroni::advice::role_text(*one) + ", ";
         about += kind.target == Target::candidate && !*one->can_take_over
                      ? one->obstacle
                      : patroni::advice::missing_wal_text(*one);

@@ -1,3 +1,4 @@
+#include "advice/words.hpp"
 #include "codec/fields.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
@@ -98,7 +99,7 @@ Page diagnosis_page(const Row& row, const Value& document) {
         html << finding_card(finding);
     }
     html << unexamined_card(document) << "<p class=lead>The same in a terminal:</p>"_html
-         << command_box(without_file_options(patctl::render::command_text(
+         << command_box(without_file_options(patroni::advice::command_text(
                 "doctor", row.store->options, cluster.substr(0, cluster.find('/')))))
          << "</main>"_html;
     return page;

@@ -1,4 +1,5 @@
 #include "advice/state_text.hpp"
+#include "advice/words.hpp"
 #include "base/postgres_version.hpp"
 #include "base/url_encoding.hpp"
 #include "codec/json.hpp"
@@ -78,7 +79,7 @@ void add_member(Html& html, const Row& row, const MemberHealth& one, bool is_ope
 std::string role_label(const patroni::ClusterStatus& status, const MemberHealth& member) {
     const Sign sign = sign_of(status, member);
     return sign == Sign::leader          ? "leader"
-           : sign != Sign::other_primary ? patctl::render::role_text(member)
+           : sign != Sign::other_primary ? patroni::advice::role_text(member)
            : member.observed_at          ? "primary, no lock"
                                          : "old primary";
 }

@@ -1,5 +1,6 @@
 #include "console/site/changes.hpp"
 
+#include "advice/words.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
@@ -105,8 +106,8 @@ std::shared_ptr<Change> new_change(const Row& row, const ChangeKind& kind, std::
     change->planned_at = patroni::wall_now();
     using patroni::shell_word;
     change->command =
-        patctl::render::command_text(kind.command, row.store->options + row.store->login_options,
-                                     change->cluster) +
+        patroni::advice::command_text(kind.command, row.store->options + row.store->login_options,
+                                      change->cluster) +
         (kind.target == Target::any_member && change->member.empty() ? " --rolling"
          : change->member.empty()                                    ? ""
          : kind.target == Target::candidate ? " --candidate " + shell_word(change->member)

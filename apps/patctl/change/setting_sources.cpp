@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "codec/dynamic_config.hpp"
+#include "codec/json.hpp"
 #include "codec/setting_value.hpp"
 #include "patctl/change/config_edit.hpp"
 #include "patctl/render/words.hpp"
@@ -25,7 +26,7 @@ std::optional<std::string> shown(const Value* value) {
     if (value == nullptr || value->is_null()) {
         return std::nullopt;
     }
-    const std::string text = render::plain_text(*value);
+    const std::string text = patroni::codec::plain_text(*value);
     return patroni::to_lower(text).find("password") == std::string::npos ? text : "(set)";
 }
 

@@ -1,45 +1,48 @@
+#include "doctor/doctor.hpp"
 #include "patctl/commands/commands.hpp"
-#include "patctl/doctor/checkup.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/command_output.hpp"
+#include "patctl/source/source.hpp"
 
 #include <algorithm>
 
 namespace patctl {
 namespace {
 
-void add_options(const Options& options, Checkup& checkup) {
+using patroni::DoctorReport;
+
+void add_options(const Options& options, DoctorReport& report) {
     const std::pair<const char*, const std::string*> files[] = {
         {"--cacert", &options.ca_file},
         {"--cert", &options.certificate_file},
         {"--key", &options.key_file}};
     for (const auto& [option, file] : files) {
         if (!file->empty()) {
-            checkup.settings.push_back({"tls", *file, option});
+            report.settings.push_back({"tls", *file, option});
         }
     }
     if (options.user) {
-        checkup.settings.push_back({"user", *options.user, "--user"});
-        checkup.settings.push_back(
+        report.settings.push_back({"user", *options.user, "--user"});
+        report.settings.push_back(
             {"password", "(set)", options.password_file ? "--password-file" : "typed"});
     }
     if (options.insecure) {
-        checkup.settings.push_back({"insecure", "true", "--insecure"});
+        report.settings.push_back({"insecure", "true", "--insecure"});
     }
     if (options.name_space) {
-        checkup.settings.push_back({"namespace", *options.name_space, "--namespace"});
+        report.settings.push_back({"namespace", *options.name_space, "--namespace"});
     }
     if (options.scope) {
-        checkup.settings.push_back({"scope", *options.scope, "SCOPE"});
+        report.settings.push_back({"scope", *options.scope, "SCOPE"});
     }
 }
 
-int exit_code(const Checkup& checkup) {
-    if (checkup.is_healthy()) {
+int exit_code(const DoctorReport& report) {
+    if (report.is_healthy()) {
         return exit_done;
     }
-    const bool any_member = std::any_of(checkup.members.begin(), checkup.members.end(),
+    const bool any_member = std::any_of(report.members.begin(), report.members.end(),
                                         [](const auto& member) { return member.ok; });
     return any_member ? exit_partly : exit_nothing;
 }
@@ -53,10 +56,15 @@ int run_doctor(const Options& options, Terminal& terminal) {
     }
     const auto format = options.format_for(terminal.out_is_terminal);
     try {
-        Checkup checkup = examine(*source, options.timeout, terminal.environment);
-        add_options(options, checkup);
-        terminal.out(render::checkup_text(checkup, format, options.verbosity > 0));
-        return exit_code(checkup);
+        DoctorReport report =
+            patroni::doctor::run({.seeds = source->seeds,
+                                  .options = {.client = source->client, .timeout = options.timeout},
+                                  .configured = source->configured,
+                                  .environment = terminal.environment,
+                                  .source = source->described});
+        add_options(options, report);
+        terminal.out(render::doctor_text(report, format, options.verbosity > 0));
+        return exit_code(report);
     } catch (const patroni::Failure& failure) {
         return report_failure(failure.error(), terminal, source->tls_advice());
     }

@@ -1,6 +1,7 @@
 #include "patctl/render/change.hpp"
 
 #include "advice/state_text.hpp"
+#include "advice/words.hpp"
 #include "base/text.hpp"
 #include "codec/json.hpp"
 #include "codec/setting_value.hpp"
@@ -69,7 +70,7 @@ std::string candidate_lines(const patroni::ClusterStatus& cluster) {
         table.add_column("");
     }
     for (const auto* member : cluster.successors()) {
-        table.add_row({safe(member->name), role_text(*member),
+        table.add_row({safe(member->name), patroni::advice::role_text(*member),
                        *member->can_take_over
                            ? "eligible, " + patroni::advice::missing_wal_text(*member)
                            : "not eligible: " + safe(member->obstacle)});

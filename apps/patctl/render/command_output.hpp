@@ -19,8 +19,8 @@ std::string call_text(const patroni::codec::MemberCall& call, Format format);
 std::string head_text(const patroni::codec::MemberCall& call);
 
 /// `doctor`.
-std::string checkup_text(const patroni::codec::Checkup& checkup, Format format,
-                         bool is_verbose = false);
+std::string doctor_text(const patroni::DoctorReport& report, Format format,
+                        bool is_verbose = false);
 
 /// `discover`. tsv has all columns for every source.
 std::string discovery_text(const patroni::Discovery& discovery, Format format);

@@ -1,4 +1,4 @@
-#include "patctl/doctor/checkup_advice.hpp"
+#include "doctor/connection_advice.hpp"
 #include "patctl/render/command_output.hpp"
 #include "patctl/render/table.hpp"
 #include "patctl/render/words.hpp"
@@ -8,7 +8,7 @@
 namespace patctl::render {
 namespace {
 
-using patroni::codec::Checkup;
+using patroni::DoctorReport;
 
 /// The endpoint is printed before the message.
 std::string reason(const patroni::Error& error) {
@@ -17,10 +17,10 @@ std::string reason(const patroni::Error& error) {
     return to_line(bare);
 }
 
-std::string describe(const Checkup::Endpoint& endpoint) {
+std::string describe(const DoctorReport::Endpoint& endpoint) {
     const auto& diagnosis = endpoint.diagnosis;
     if (diagnosis.error) {
-        return failed_step(endpoint.diagnosis) + ": " + reason(*diagnosis.error);
+        return patroni::doctor::failed_step(endpoint.diagnosis) + ": " + reason(*diagnosis.error);
     }
     std::string text = diagnosis.product.empty() ? std::string("responds") : diagnosis.product;
     if (!diagnosis.version.empty()) {
@@ -42,34 +42,34 @@ std::string result_line(bool ok, const std::string& subject, const std::string& 
            (message.empty() ? std::string() : "  " + message) + "\n" + advice_line(advice);
 }
 
-std::string settings_lines(const Checkup& checkup) {
-    if (checkup.settings.empty()) {
+std::string settings_lines(const DoctorReport& report) {
+    if (report.settings.empty()) {
         return {};
     }
     Table table;
     table.add_column("KEY");
     table.add_column("VALUE");
     table.add_column("FROM");
-    for (const auto& setting : checkup.settings) {
+    for (const auto& setting : report.settings) {
         table.add_row({safe(setting.key), safe(setting.value), safe(setting.place)});
     }
     return "Configuration\n" + table.text("  ") + "\n";
 }
 
-std::string store_lines(const Checkup& checkup) {
+std::string store_lines(const DoctorReport& report) {
     std::string text;
-    for (const auto& endpoint : checkup.endpoints) {
+    for (const auto& endpoint : report.endpoints) {
         text += result_line(!endpoint.diagnosis.error, endpoint.diagnosis.endpoint.text(),
                             describe(endpoint), endpoint.advice);
     }
-    if (!checkup.store_message.empty()) {
-        text += result_line(false, safe(checkup.store_message), "", checkup.store_advice);
+    if (!report.store_message.empty()) {
+        text += result_line(false, safe(report.store_message), "", report.store_advice);
     }
-    return text.empty() ? text : "DCS (" + checkup.source + ")\n" + text + "\n";
+    return text.empty() ? text : "DCS (" + report.source + ")\n" + text + "\n";
 }
 
 /// A namespace can have thousands of clusters.
-std::string cluster_names(const Checkup::Scope& scope) {
+std::string cluster_names(const DoctorReport::Scope& scope) {
     constexpr std::size_t k_most = 20;
     std::string names;
     for (std::size_t i = 0; i < scope.clusters.size() && i < k_most; ++i) {
@@ -80,8 +80,8 @@ std::string cluster_names(const Checkup::Scope& scope) {
                : names;
 }
 
-std::string scope_lines(const Checkup& checkup) {
-    const auto& scope = checkup.scope;
+std::string scope_lines(const DoctorReport& report) {
+    const auto& scope = report.scope;
     if (!scope.found && scope.message.empty()) {
         return {};
     }
@@ -95,11 +95,11 @@ std::string scope_lines(const Checkup& checkup) {
            result_line(ok, subject, message, scope.advice) + "\n";
 }
 
-std::string member_lines(const Checkup& checkup) {
+std::string member_lines(const DoctorReport& report) {
     std::string text;
-    for (const auto& member : checkup.members) {
-        const bool is_shown = std::ranges::count(checkup.findings, safe(member.advice),
-                                                 &patroni::codec::Finding::remedy) > 0;
+    for (const auto& member : report.members) {
+        const bool is_shown = std::ranges::count(report.findings, safe(member.advice),
+                                                 &patroni::DoctorFinding::remedy) > 0;
         text += result_line(
             member.ok,
             safe(member.name) + "  " + (member.api_url.empty() ? std::string("?") : member.api_url),
@@ -108,7 +108,7 @@ std::string member_lines(const Checkup& checkup) {
     return text.empty() ? text : "Members, as seen from this host\n" + text + "\n";
 }
 
-std::string finding_lines(const patroni::codec::Finding& finding) {
+std::string finding_lines(const patroni::DoctorFinding& finding) {
     std::string text = (finding.severity ? "  FAIL " : "  note ") +
                        (finding.member.empty() ? "" : safe(finding.member) + " ") + finding.cause +
                        "\n";
@@ -122,17 +122,17 @@ std::string finding_lines(const patroni::codec::Finding& finding) {
     return text + (finding.command.empty() ? "" : "       -> " + finding.command + "\n");
 }
 
-std::string findings_text(const Checkup& checkup) {
+std::string findings_text(const DoctorReport& report) {
     std::string text;
-    for (const auto& finding : checkup.findings) {
+    for (const auto& finding : report.findings) {
         text += finding_lines(finding);
     }
     return text.empty() ? text : "Causes and risks\n" + text + "\n";
 }
 
-std::string unexamined_text(const Checkup& checkup) {
+std::string unexamined_text(const DoctorReport& report) {
     std::string text;
-    for (const auto& part : checkup.unexamined) {
+    for (const auto& part : report.unexamined) {
         text += "  " + (part.member.empty() ? "" : safe(part.member) + "  ") + part.reason + "\n" +
                 advice_line(part.remedy);
     }
@@ -140,14 +140,14 @@ std::string unexamined_text(const Checkup& checkup) {
 }
 
 /// The order is that of the causes: the DCS, the findings, the members, the cluster.
-std::string first_failure(const Checkup& checkup) {
-    if (!checkup.store_message.empty()) {
-        return safe(checkup.store_message);
+std::string first_failure(const DoctorReport& report) {
+    if (!report.store_message.empty()) {
+        return safe(report.store_message);
     }
-    const auto& findings = checkup.findings;
+    const auto& findings = report.findings;
     const bool has_finding = !findings.empty() && findings.front().severity;
-    for (const auto& endpoint : checkup.endpoints) {
-        if (endpoint.diagnosis.error && !(has_finding && checkup.is_store_read())) {
+    for (const auto& endpoint : report.endpoints) {
+        if (endpoint.diagnosis.error && !(has_finding && report.is_store_read())) {
             return endpoint.diagnosis.endpoint.text() + " " + describe(endpoint);
         }
     }
@@ -155,63 +155,63 @@ std::string first_failure(const Checkup& checkup) {
         const auto& first = findings.front();
         return (first.member.empty() ? "" : safe(first.member) + " ") + first.cause;
     }
-    const auto member = std::ranges::find(checkup.members, false, &Checkup::Member::ok);
-    if (member != checkup.members.end()) {
+    const auto member = std::ranges::find(report.members, false, &DoctorReport::Member::ok);
+    if (member != report.members.end()) {
         return safe(member->name) + " " + safe(member->message);
     }
-    return (checkup.scope.name.empty() ? "" : safe(checkup.scope.name) + ": ") +
-           safe(checkup.scope.message);
+    return (report.scope.name.empty() ? "" : safe(report.scope.name) + ": ") +
+           safe(report.scope.message);
 }
 
-std::string headline(const Checkup& checkup) {
-    if (!checkup.is_healthy()) {
-        return "FAIL  " + first_failure(checkup);
+std::string headline(const DoctorReport& report) {
+    if (!report.is_healthy()) {
+        return "FAIL  " + first_failure(report);
     }
-    return checkup.unexamined.empty() ? "OK  no problems found"
-                                      : "INCOMPLETE  no problems found in what was examined";
+    return report.unexamined.empty() ? "OK  no problems found"
+                                     : "INCOMPLETE  no problems found in what was examined";
 }
 
 /// If the cluster was not found, the configuration may be the problem.
-std::string pretty(const Checkup& checkup, bool is_verbose) {
-    const bool shows_settings = is_verbose || checkup.scope.found != true;
-    std::string text = headline(checkup) + "\n\n" + findings_text(checkup) + store_lines(checkup) +
-                       scope_lines(checkup) + member_lines(checkup) + unexamined_text(checkup) +
-                       (shows_settings ? settings_lines(checkup) : "");
+std::string pretty(const DoctorReport& report, bool is_verbose) {
+    const bool shows_settings = is_verbose || report.scope.found != true;
+    std::string text = headline(report) + "\n\n" + findings_text(report) + store_lines(report) +
+                       scope_lines(report) + member_lines(report) + unexamined_text(report) +
+                       (shows_settings ? settings_lines(report) : "");
     text.pop_back();  // Each part ends with an empty line.
     return text;
 }
 
-std::string tsv(const Checkup& checkup) {
+std::string tsv(const DoctorReport& report) {
     std::string text = tsv_line({"part", "subject", "state", "step", "message", "advice", "place"});
-    for (const auto& setting : checkup.settings) {
+    for (const auto& setting : report.settings) {
         text += tsv_line({"configuration", setting.key, "", "", setting.value, "", setting.place});
     }
-    for (const auto& endpoint : checkup.endpoints) {
+    for (const auto& endpoint : report.endpoints) {
         const bool failed = endpoint.diagnosis.error.has_value();
-        text +=
-            tsv_line({"store", endpoint.diagnosis.endpoint.text(), failed ? "failed" : "ok",
-                      failed_step(endpoint.diagnosis), describe(endpoint), endpoint.advice, ""});
+        text += tsv_line({"store", endpoint.diagnosis.endpoint.text(), failed ? "failed" : "ok",
+                          patroni::doctor::failed_step(endpoint.diagnosis), describe(endpoint),
+                          endpoint.advice, ""});
     }
-    if (!checkup.store_message.empty()) {
+    if (!report.store_message.empty()) {
         text +=
-            tsv_line({"store", "", "failed", "", checkup.store_message, checkup.store_advice, ""});
+            tsv_line({"store", "", "failed", "", report.store_message, report.store_advice, ""});
     }
-    if (const auto& scope = checkup.scope; scope.found || !scope.message.empty()) {
+    if (const auto& scope = report.scope; scope.found || !scope.message.empty()) {
         const bool ok = scope.found.value_or(false) && scope.message.empty();
         text += tsv_line(
             {"scope", scope.name, ok ? "ok" : "failed", "", scope.message, scope.advice, ""});
     }
-    for (const auto& member : checkup.members) {
+    for (const auto& member : report.members) {
         text += tsv_line({"member", member.name, member.ok ? "ok" : "failed", member.error,
                           member.message, member.advice, member.api_url});
     }
-    for (const auto& finding : checkup.findings) {
+    for (const auto& finding : report.findings) {
         text += tsv_line({"finding", finding.member, finding.severity ? "failed" : "ok",
                           finding.kind, finding.cause,
                           finding.remedy + (finding.command.empty() ? "" : ": " + finding.command),
                           finding.evidence});
     }
-    for (const auto& unexamined : checkup.unexamined) {
+    for (const auto& unexamined : report.unexamined) {
         text += tsv_line(
             {"not_examined", unexamined.member, "", "", unexamined.reason, unexamined.remedy, ""});
     }
@@ -220,11 +220,11 @@ std::string tsv(const Checkup& checkup) {
 
 }  // namespace
 
-std::string checkup_text(const Checkup& checkup, Format format, bool is_verbose) {
+std::string doctor_text(const DoctorReport& report, Format format, bool is_verbose) {
     if (is_document(format)) {
-        return document_text(patroni::codec::doctor_document(checkup), format);
+        return document_text(patroni::codec::doctor_document(report), format);
     }
-    return format == Format::pretty ? pretty(checkup, is_verbose) : tsv(checkup);
+    return format == Format::pretty ? pretty(report, is_verbose) : tsv(report);
 }
 
 }  // namespace patctl::render

@@ -24,7 +24,7 @@ std::string brief(std::string_view text) {
 }
 
 std::string word(const Value* value) {
-    return value == nullptr || value->is_null() ? "none" : plain_text(*value);
+    return value == nullptr || value->is_null() ? "none" : patroni::codec::plain_text(*value);
 }
 
 /// Returns "old -> new". Long values are cut where they begin to differ.

@@ -1,6 +1,7 @@
 #include "patctl/render/status_output.hpp"
 
 #include "advice/state_text.hpp"
+#include "advice/words.hpp"
 #include "base/text.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
@@ -136,7 +137,7 @@ std::string member_table(const ClusterStatus& cluster, const StatusStyle& style,
     for (const auto& member : cluster.members) {
         std::vector<std::string> cells = {mark(member, cluster),
                                           safe(member.name),
-                                          role_text(member),
+                                          patroni::advice::role_text(member),
                                           address(member),
                                           state(member),
                                           number(member.timeline),
@@ -234,7 +235,7 @@ std::string pretty(const StatusReport& report, const StatusStyle& style) {
     }
     bool bad = false;
     for (const auto* cluster : clusters) {
-        text += tables ? cluster_block(*cluster, style, store_name(report.source))
+        text += tables ? cluster_block(*cluster, style, patroni::advice::store_name(report.source))
                        : to_line(*cluster) + "\n";
         text += tables && clusters.size() > 1 ? "\n" : "";
         bad = bad || cluster->verdict != Verdict::ok;

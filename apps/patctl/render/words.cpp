@@ -40,40 +40,8 @@ std::string size_text(const std::optional<std::uint64_t>& bytes) {
     return bytes ? patroni::byte_size_text(*bytes) : "?";
 }
 
-/// "sync_standby" is printed as "sync standby".
-std::string role_text(const patroni::MemberHealth& member) {
-    if (member.role == patroni::Role::unknown) {
-        return member.role_reported.empty() ? "?" : safe(member.role_reported);
-    }
-    std::string text(to_string(member.role));
-    std::replace(text.begin(), text.end(), '_', ' ');
-    return text;
-}
-
-std::string store_name(std::string_view source) {
-    return source == "zookeeper"    ? "ZooKeeper"
-           : source == "consul"     ? "Consul"
-           : source == "kubernetes" ? "Kubernetes"
-                                    : "etcd";
-}
-
 std::string safe(std::string_view text) {
     return patroni::escape_untrusted(text);
-}
-
-std::string plain_text(const patroni::Value& value) {
-    const std::string* text = value.if_string();
-    return text != nullptr ? *text : patroni::codec::to_json(value);
-}
-
-std::string command_text(std::string_view command, const std::string& options,
-                         const std::string& cluster) {
-    const std::size_t slash = cluster.find('/');
-    return "patctl " + std::string(command) + options +
-           (cluster.empty() ? "" : " " + patroni::shell_word(cluster.substr(0, slash))) +
-           (slash == std::string::npos
-                ? ""
-                : " --group " + patroni::shell_word(cluster.substr(slash + 1)));
 }
 
 std::string complete_command(std::string_view command, const std::string& target) {

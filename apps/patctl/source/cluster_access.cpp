@@ -1,5 +1,6 @@
 #include "patctl/source/cluster_access.hpp"
 
+#include "advice/words.hpp"
 #include "base/text.hpp"
 #include "config/known_members.hpp"
 #include "patctl/failure.hpp"
@@ -196,7 +197,8 @@ void ClusterAccess::catch_signals() {
 std::string ClusterAccess::command_line(std::string_view command,
                                         const std::string& cluster) const {
     const std::size_t end = std::min(command.find(' '), command.size());
-    std::string line = render::command_text(command.substr(0, end), source_.described, cluster);
+    std::string line =
+        patroni::advice::command_text(command.substr(0, end), source_.described, cluster);
     if (options_.api_user) {
         line += " --api-user " + patroni::shell_word(*options_.api_user);
     }

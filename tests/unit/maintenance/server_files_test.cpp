@@ -1,5 +1,7 @@
 #include "maintenance/server_files.hpp"
 
+#include "postgres/start_faults.hpp"
+
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -46,7 +48,7 @@ TEST(StartFaults, NameTheLine) {
 }
 
 TEST(StartFaults, IgnoreErrorsWithWhichTheServerStarts) {
-    EXPECT_THAT(start_faults({}), IsEmpty()) << "there is no login";
+    EXPECT_THAT(postgres::start_faults({}), IsEmpty()) << "there is no login";
     EXPECT_THAT(faults_of_line("shared_buffers", "1GB", k_not_applied), IsEmpty());
     EXPECT_THAT(faults_of_line("default_tablespace", "x", k_not_applied), IsEmpty());
     EXPECT_THAT(faults_of_line("auto_explain.log_format", "x", k_not_applied), IsEmpty());

@@ -1,6 +1,6 @@
 #include "base/base64.hpp"
 #include "codec/json.hpp"
-#include "patctl/doctor/checkup_advice.hpp"
+#include "doctor/connection_advice.hpp"
 #include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/test_with_folder.hpp"
@@ -194,9 +194,9 @@ TEST_F(Doctor, ReportsTheProblemsOfStatus) {
 TEST(DoctorsAdvice, DoesNotBlameAFirewallForAHungPatroni) {
     auto member = silent("pg1", 1, ErrorKind::timeout);
     member.error->delivery = Delivery::not_sent;
-    EXPECT_THAT(::patctl::member_advice(member, {}), HasSubstr("a firewall blocks it, or"));
+    EXPECT_THAT(patroni::doctor::member_advice(member, {}), HasSubstr("a firewall blocks it, or"));
     member.postgres_listens = true;
-    EXPECT_THAT(::patctl::member_advice(member, {}),
+    EXPECT_THAT(patroni::doctor::member_advice(member, {}),
                 AllOf(HasSubstr("Patroni is hung"), HasSubstr("Patroni log")));
 }
 

@@ -1,4 +1,4 @@
-#include "patctl/doctor/findings.hpp"
+#include "doctor/findings.hpp"
 #include "patctl/render/status_output.hpp"
 #include "unit/patctl/reports.hpp"
 
@@ -14,8 +14,8 @@ TEST(SharedAddress, IsNamedByStatusAndDoctor) {
     status.problems.push_back({"shared_address", "pg1", "", Severity::critical});
     EXPECT_THAT(to_line(status),
                 ::testing::HasSubstr("primary pg1, but writes may go to another member"));
-    const auto findings = ::patctl::doctor::patroni_findings(
-        {.status = status, .servers = {}, .host = {}, .source = ""});
+    const auto findings =
+        doctor::patroni_findings({.status = status, .servers = {}, .host = {}, .source = ""});
     ASSERT_EQ(findings.size(), 1);
     EXPECT_EQ(findings[0].member, "pg1");
     EXPECT_THAT(findings[0].remedy, ::testing::HasSubstr("postgresql.connect_address"));

@@ -1,0 +1,29 @@
+#pragma once
+
+#include <patroni/client.hpp>
+#include <patroni/doctor_report.hpp>
+#include <patroni/seeds.hpp>
+
+#include <chrono>
+#include <optional>
+#include <string>
+
+namespace [[gnu::visibility("default")]] patroni {
+
+/// Options of `run_doctor`.
+struct DoctorOptions {
+    ClientOptions client = {};  ///< TLS of the members, known members, and the log.
+    /// For the DCS and the REST APIs. The whole call takes about twice as long at most.
+    std::chrono::milliseconds timeout{2500};
+    /// A file for `PatroniFile::read`. That of a member lets `run_doctor` examine this host.
+    std::optional<std::string> config_file = {};
+};
+
+/// Finds out what is wrong with a cluster, as `patctl doctor` does. It changes nothing.
+///
+/// It logs in to PostgreSQL with libpq's variables, such as PGUSER, or as the superuser of
+/// Patroni's configuration. A failure of a server is part of the report. Throws Failure (config) if
+/// the seeds or the file are invalid.
+DoctorReport run_doctor(const Seeds& seeds, const DoctorOptions& options = {});
+
+}  // namespace patroni

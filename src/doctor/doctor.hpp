@@ -1,0 +1,32 @@
+#pragma once
+
+#include "config/environment.hpp"
+#include "config/settings.hpp"
+
+#include <patroni/doctor.hpp>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::doctor {
+
+/// The arguments of `run_doctor`, after the configuration was loaded.
+struct Request {
+    Seeds seeds;
+    DoctorOptions options = {};
+    /// Has a DCS and valid settings for the members.
+    std::optional<config::Settings> configured = {};
+    config::Environment environment = {};
+    std::string source = {};  ///< The options of `patctl` that select the source, for commands.
+};
+
+/// Checks the endpoints of the DCS, the cluster, and each member.
+DoctorReport run(const Request& request);
+
+/// Returns the configured values for the DCS and the members, with their places. `store` is the
+/// section of the DCS. Secrets are "(set)".
+std::vector<DoctorReport::Setting> used_settings(const config::Configuration& configuration,
+                                                 const std::string& store);
+
+}  // namespace patroni::doctor

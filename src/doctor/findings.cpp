@@ -1,0 +1,193 @@
+#include "doctor/findings.hpp"
+
+#include "advice/cluster_state.hpp"
+#include "advice/words.hpp"
+#include "base/byte_size.hpp"
+#include "base/text.hpp"
+#include "doctor/log_errors.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <utility>
+
+namespace patroni::doctor {
+namespace {
+
+using Words = std::map<std::string, std::string, std::less<>>;
+
+/// Replaces "{name}" by its word.
+std::string filled(std::string_view text, const Words& words) {
+    std::string result;
+    for (std::size_t open = text.find('{'); open != std::string_view::npos; open = text.find('{')) {
+        const std::size_t close = text.find('}', open);
+        const auto word = words.find(text.substr(open + 1, close - open - 1));
+        result += std::string(text.substr(0, open)) + (word != words.end() ? word->second : "");
+        text.remove_prefix(close + 1);
+    }
+    return result + std::string(text);
+}
+
+}  // namespace
+
+const ServerFacts* ClusterFacts::server(std::string_view member) const {
+    const auto found = std::ranges::find(servers, member, &ServerFacts::member);
+    return found != servers.end() ? &*found : nullptr;
+}
+
+const ServerFacts* ClusterFacts::leader() const {
+    const auto* leader = status.leader();
+    const ServerFacts* found = leader != nullptr ? server(leader->name) : nullptr;
+    return found != nullptr && !found->failure ? found : nullptr;
+}
+
+bool ClusterFacts::has_waiting_commits() const {
+    constexpr std::chrono::seconds k_min_time{3};
+    const ServerFacts* server = leader();
+    return server != nullptr && server->commit_wait.longest >= k_min_time;
+}
+
+bool ClusterFacts::is_blocked_by_strict_mode() const {
+    const auto is_strict_wait = [](const ClusterProblem& problem) {
+        return advice::is_blocked_by_strict_mode(problem);
+    };
+    if (std::ranges::any_of(status.problems, is_strict_wait)) {
+        return true;
+    }
+    // After a host has failed, the leader lists its connection for wal_sender_timeout.
+    const bool is_alone = std::ranges::all_of(status.members, [this](const MemberHealth& member) {
+        return status.is_led_by(member.name) || member.error || member.role == Role::gone;
+    });
+    return is_alone && status.sync && status.sync->strict && has_waiting_commits();
+}
+
+bool ClusterFacts::has_problem(std::string_view kind) const {
+    return std::ranges::any_of(
+        status.problems, [kind](const ClusterProblem& problem) { return problem.kind == kind; });
+}
+
+std::vector<LogError> ClusterFacts::log_of(std::string_view member) const {
+    const ServerFacts* found = server(member);
+    std::vector<LogError> errors;
+    if (found != nullptr && found->log) {
+        errors = *found->log;
+    } else if (member == host.member) {
+        errors = host.postgres_log.value_or(std::vector<LogError>());
+    }
+    if (member == host.member) {
+        std::ranges::copy(host.patroni_log, std::back_inserter(errors));
+    }
+    return errors;
+}
+
+bool ClusterFacts::is_down(std::string_view member) const {
+    const ServerFacts* reached = server(member);
+    const MemberHealth* found = status.find(member);
+    if ((reached != nullptr && !reached->failure) ||
+        (found != nullptr && found->postgres_listens == true)) {
+        return false;
+    }
+    return found == nullptr || found->error || found->role == Role::gone ||
+           found->has_reason(problem_kind::not_running);
+}
+
+std::string ClusterFacts::upstream_of(std::string_view member) const {
+    const MemberHealth* found = status.find(member);
+    const Value* tag = found != nullptr ? found->tags.find("replicatefrom") : nullptr;
+    if (tag != nullptr && tag->if_string() != nullptr) {
+        return escape_untrusted(*tag->if_string());
+    }
+    if (status.is_led_by(member)) {
+        return status.upstream.empty() ? "its upstream server" : escape_untrusted(status.upstream);
+    }
+    const MemberHealth* leader = status.leader();
+    return leader != nullptr ? escape_untrusted(leader->name) : "the leader";
+}
+
+std::string ClusterFacts::command(std::string_view name, std::string_view arguments) const {
+    return advice::command_text(name, source, status.scope) + " " + std::string(arguments);
+}
+
+std::string ClusterFacts::psql(const ServerFacts& server, const std::string& statement) const {
+    const auto* member = status.find(server.member);
+    if (member == nullptr || !member->postgres) {
+        return {};
+    }
+    return "psql -h " + shell_word(member->postgres->host) + " -p " +
+           std::to_string(member->postgres->port) + " -U " +
+           (server.is_superuser ? shell_word(server.user) : "postgres") + " -d postgres -c '" +
+           statement + "'";
+}
+
+bool is_recent(const LogError& error, const ServerFacts& server, std::chrono::minutes time) {
+    const auto now = Timestamp::parse(server.log_read_at + "+00");
+    const auto logged = Timestamp::parse(error.time + "+00");
+    return now && now->time && logged && logged->time && *now->time - *logged->time < time;
+}
+
+std::string description_of(const Transaction& transaction) {
+    return "user " + escape_untrusted(transaction.user) +
+           (transaction.application.empty()
+                ? ""
+                : ", application " + escape_untrusted(transaction.application)) +
+           ", database " + escape_untrusted(transaction.database) + ", " +
+           escape_untrusted(transaction.state) + ", open for " + duration_text(transaction.age);
+}
+
+namespace {
+
+Words words_for(const LogError& error, std::string_view member, const ClusterFacts& cluster) {
+    const ServerFacts* leader = cluster.leader();
+    const bool is_here = member == cluster.host.member && !cluster.host.config_file.empty();
+    Words words{{"member", escape_untrusted(member)},
+                {"upstream", cluster.upstream_of(member)},
+                {"file", is_here ? cluster.host.config_file : "its patroni.yml"},
+                {"size", leader != nullptr ? byte_size_text(leader->database_bytes) : "it"}};
+    for (std::size_t i = 0; i < error.values.size(); ++i) {
+        words.emplace(std::to_string(i + 1), shown_word(error.values[i]));
+    }
+    return words;
+}
+
+/// Patroni refuses to reinitialize a leader. A member on a newer timeline may have the only copy of
+/// some commits.
+std::string reason_against_reinit(std::string_view member, const ClusterStatus& status) {
+    const auto* found = status.find(member);
+    const auto* leader = status.leader();
+    if (leader == nullptr) {
+        return "Save its data directory: it may be the newest copy. First the cluster needs "
+               "another leader";
+    }
+    if (status.is_led_by(member)) {
+        return "The standby cluster needs a new base backup";
+    }
+    return found != nullptr && found->timeline > leader->timeline
+               ? "It may have commits that no other member has. Save its data directory before you "
+                 "reinitialize it"
+               : "";
+}
+
+}  // namespace
+
+Finding finding_of(const LogError& error, std::string_view member, const ClusterFacts& cluster) {
+    const KnownError& known = *error.known;
+    const Words words = words_for(error, member, cluster);
+    Finding finding{
+        .kind = std::string(known.kind),
+        .cause = filled(known.cause, words),
+        .member = std::string(member),
+        .evidence = (known.area == LogArea::client ? "log of " + words.at("upstream") : "log") +
+                    (error.time.empty() ? "" : " " + error.time) + ": " + message_of(error),
+        .remedy = filled(known.remedy, words)};
+    if (!known.needs_copy) {
+        return finding;
+    }
+    if (std::string reason = reason_against_reinit(member, cluster.status); !reason.empty()) {
+        finding.remedy = std::move(reason);
+    } else {
+        finding.command = cluster.command("reinit", shell_word(member) + " --dry-run");
+    }
+    return finding;
+}
+
+}  // namespace patroni::doctor

@@ -1,0 +1,74 @@
+#pragma once
+
+#include "doctor/host_reader.hpp"
+#include "doctor/server_facts.hpp"
+
+#include <patroni/doctor_report.hpp>
+#include <patroni/status.hpp>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patroni::doctor {
+
+using Finding = DoctorFinding;
+
+/// Everything that is known about one cluster.
+struct ClusterFacts {
+    const ClusterStatus& status;
+    std::vector<ServerFacts> servers;  ///< Of the members with a known address.
+    HostFacts host;
+    std::string source;  ///< The options that select the source, for commands.
+
+    /// nullptr if there is none.
+    const ServerFacts* server(std::string_view member) const;
+    /// nullptr if there is no leader, or its PostgreSQL was not examined.
+    const ServerFacts* leader() const;
+    /// True if `status` has a problem of this kind.
+    bool has_problem(std::string_view kind) const;
+    /// True if commits on the leader have been waiting for a synchronous standby for some seconds.
+    bool has_waiting_commits() const;
+    /// True if synchronous_mode_strict blocks commits, and there is no standby to confirm them.
+    bool is_blocked_by_strict_mode() const;
+    /// The known errors in the logs of a member: PostgreSQL's, and on this host Patroni's as well.
+    std::vector<LogError> log_of(std::string_view member) const;
+    /// True if its PostgreSQL is not running, as far as this host knows.
+    bool is_down(std::string_view member) const;
+    /// Returns the server from which a member replicates.
+    std::string upstream_of(std::string_view member) const;
+    /// Returns "patctl reinit demo pg3 --dry-run" for "reinit", "pg3 --dry-run".
+    std::string command(std::string_view name, std::string_view arguments) const;
+    /// Returns a psql command for one statement, as a superuser. `statement` must not contain text
+    /// of a server.
+    std::string psql(const ServerFacts& server, const std::string& statement) const;
+};
+
+// Each function returns the findings of one subject, the most important first. They have no I/O.
+
+/// Why a replica does not stream.
+std::vector<Finding> replication_findings(const ClusterFacts& cluster);
+/// What blocks or delays the replay.
+std::vector<Finding> replay_findings(const ClusterFacts& cluster);
+/// Why a PostgreSQL is not running, and what a starting one waits for.
+std::vector<Finding> startup_findings(const ClusterFacts& cluster);
+/// What will stop the cluster soon: WAL that piles up, old transactions, full disks.
+std::vector<Finding> capacity_findings(const ClusterFacts& cluster);
+/// What Patroni waits for: a pause, a synchronous standby, a scheduled change.
+std::vector<Finding> patroni_findings(const ClusterFacts& cluster);
+/// Settings that have no effect, or with which PostgreSQL would not start.
+std::vector<Finding> setting_findings(const ClusterFacts& cluster);
+
+/// Adds each problem of `status` that the findings do not explain, with the deciding log lines.
+void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& findings);
+
+/// Returns user, database, state and age of a transaction.
+std::string description_of(const Transaction& transaction);
+
+/// True if the error was logged less than `time` before the log was read.
+bool is_recent(const LogError& error, const ServerFacts& server, std::chrono::minutes time);
+
+/// Makes a finding from an error in the log of a member.
+Finding finding_of(const LogError& error, std::string_view member, const ClusterFacts& cluster);
+
+}  // namespace patroni::doctor

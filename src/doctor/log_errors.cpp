@@ -1,0 +1,364 @@
+#include "doctor/log_errors.hpp"
+
+#include "base/text.hpp"
+#include "doctor/log_records.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace patroni::doctor {
+namespace {
+
+using enum LogArea;
+
+constexpr std::string_view k_copy_again =
+    "Delete its data and copy {size} from {upstream}. Until then, {member} cannot take over";
+constexpr std::string_view k_copy_diverged =
+    "Delete its data and copy {size} from {upstream}. Commits that only {member} has are lost";
+constexpr std::string_view k_correct_password =
+    "On the host of {member}, correct postgresql.authentication.replication in {file}, and reload "
+    "Patroni there. Check the patroni.yml of the other members, too";
+constexpr std::string_view k_correct_pg_hba =
+    "Correct postgresql.pg_hba in the configuration of Patroni on the host of {upstream}, and "
+    "reload it. If there is no such list yet, first copy all lines of pg_hba.conf into it";
+constexpr std::string_view k_check_network =
+    "Check the network and the firewall between the hosts of {member} and {upstream}";
+constexpr std::string_view k_close_connections = "Close connections of clients to {upstream}";
+constexpr std::string_view k_no_wal_sender =
+    "cannot connect to {upstream}: all of its max_wal_senders are in use";
+constexpr std::string_view k_free_wal_sender =
+    "Stop other replication clients of {upstream}, such as backups, or raise max_wal_senders with "
+    "patctl edit-config and restart {upstream}";
+constexpr std::string_view k_killed =
+    "has closed all connections and recovered, because one of its processes (pid {1}) was killed";
+constexpr std::string_view k_find_killer =
+    "On the host of {member}, run journalctl -k. If it has \"Out of memory\", lower work_mem or "
+    "max_connections, or set vm.overcommit_memory to 2";
+
+// In the words of PostgreSQL 10 to 18 and of Patroni 2 to 4. The first fitting row counts. Errors
+// before PostgreSQL has opened its log are found by start_check.cpp.
+constexpr std::array k_errors = {
+    // In the log of Patroni.
+    KnownError{"rewind_password", rewind,
+               "OperationalError: {}password authentication failed for user \"{}\"",
+               "has WAL that {upstream} does not have, and pg_rewind fails: the password of user "
+               "{2} is wrong",
+               "On the host of {member}, correct postgresql.authentication.rewind in {file}, and "
+               "restart Patroni. Or delete its data and copy {size} from {upstream}",
+               true},
+    KnownError{"rewind_pg_hba", rewind,
+               "OperationalError: {}no pg_hba.conf entry for host \"{}\", user \"{}\"",
+               "has WAL that {upstream} does not have, and pg_rewind cannot connect: pg_hba.conf "
+               "there has no line for user {3} from {2}",
+               "Add that line to postgresql.pg_hba in the configuration of Patroni, and restart "
+               "Patroni on the host of {member}"},
+    // A failed pg_rewind can leave the data unusable.
+    KnownError{
+        "rewind_permission", rewind, "pg_rewind: error: {}permission denied for function ",
+        "has WAL that {upstream} does not have, and pg_rewind fails: its user lacks the "
+        "permission for a function",
+        "On {upstream}, grant it EXECUTE on pg_ls_dir, pg_stat_file and pg_read_binary_file, "
+        "and restart Patroni on the host of {member}. Or delete its data and copy {size}",
+        true},
+    KnownError{"other_system_identifier", patroni, "system ID mismatch, node {} belongs to",
+               "has the data of another cluster: the system identifiers differ",
+               "On the host of {member}, move the data directory away. Then start Patroni, which "
+               "copies the data again"},
+
+    // In the log of a standby.
+    KnownError{"replication_password", replication,
+               "could not connect to the primary server: {}password authentication failed for user "
+               "\"{}\"",
+               "cannot log in to {upstream} for replication: the password of user {2} is wrong",
+               k_correct_password},
+    KnownError{"replication_pg_hba", replication,
+               "could not connect to the primary server: {}no pg_hba.conf entry for replication "
+               "connection from host \"{}\", user \"{}\"",
+               "cannot connect to {upstream}: its pg_hba.conf has no line for replication by user "
+               "{3} from {2}",
+               k_correct_pg_hba},
+    KnownError{
+        "replication_pg_hba", replication,
+        "could not connect to the primary server: {}pg_hba.conf rejects replication "
+        "connection for host \"{}\", user \"{}\"",
+        "cannot connect to {upstream}: a line of its pg_hba.conf rejects replication by user "
+        "{3} from {2}",
+        k_correct_pg_hba},
+    KnownError{"replication_role", replication,
+               "could not connect to the primary server: {}role \"{}\" does not exist",
+               "cannot log in to {upstream} for replication: user {2} does not exist there",
+               "Create the user on {upstream} (CREATE ROLE ... REPLICATION LOGIN), or correct "
+               "postgresql.authentication.replication in {file}"},
+    KnownError{
+        "wal_removed", replication,
+        "could not receive data from WAL stream: ERROR:  requested WAL segment {} has already "
+        "been removed",
+        "needs WAL that {upstream} has removed (segment {1})", k_copy_again, true},
+    // A limit of size or of idle time invalidates a slot. The WAL may still exist.
+    KnownError{
+        "slot_invalidated", replication,
+        "could not start WAL streaming: ERROR:  can no longer access replication slot "
+        "\"{}\"",
+        "cannot stream from {upstream}: its replication slot {1} there was invalidated",
+        "On {upstream}, drop that slot with pg_drop_replication_slot. Patroni creates it again"},
+    KnownError{"other_system_identifier", replication,
+               "database system identifier differs between the primary and standby",
+               "has the data of another cluster: its system identifier differs from that of "
+               "{upstream}",
+               k_copy_again, true},
+    KnownError{"diverged", replication,
+               "new timeline {} forked off current database system timeline {} before current "
+               "recovery point",
+               "has WAL that {upstream} does not have: it diverged before timeline {1}",
+               k_copy_diverged, true},
+    KnownError{"diverged", replication,
+               "could not start WAL streaming: ERROR:  requested starting point {} on timeline {} "
+               "is not in this server's history",
+               "has WAL that {upstream} does not have: it diverged on timeline {2}",
+               k_copy_diverged, true},
+    KnownError{"diverged", replication,
+               "highest timeline {} of the primary is behind recovery timeline {}",
+               "is on timeline {2}, but {upstream} is still on timeline {1}", k_copy_diverged,
+               true},
+    KnownError{"diverged", replication,
+               "requested timeline {} is not a child of this server's history",
+               "has WAL that {upstream} does not have: it diverged before timeline {1}",
+               k_copy_diverged, true},
+    KnownError{"diverged", startup, "requested timeline {} does not contain minimum recovery point",
+               "cannot start PostgreSQL: it has WAL that {upstream} does not have", k_copy_diverged,
+               true},
+    KnownError{"wal_senders_used_up", replication,
+               "could not connect to the primary server: {}number of requested standby connections "
+               "exceeds max_wal_senders",
+               k_no_wal_sender, k_free_wal_sender},
+    KnownError{"wal_senders_used_up", replication,
+               "could not connect to the primary server: {}number of requested standby connections "
+               "exceeds \"max_wal_senders\"",
+               k_no_wal_sender, k_free_wal_sender},
+    KnownError{"connections_used_up", replication,
+               "could not connect to the primary server: {}too many clients already",
+               "cannot connect to {upstream}: all of its max_connections are in use",
+               k_close_connections},
+    KnownError{"connections_used_up", replication,
+               "could not connect to the primary server: {}remaining connection slots are reserved",
+               "cannot connect to {upstream}: all of its max_connections are in use",
+               k_close_connections},
+    KnownError{"replication_certificate", replication,
+               "could not connect to the primary server: {}certificate verify failed",
+               "does not trust the certificate of {upstream}",
+               "Correct sslrootcert of postgresql.authentication.replication in {file}, or replace "
+               "the certificate of {upstream}"},
+    KnownError{"replication_name", replication,
+               "could not connect to the primary server: {}could not translate host name \"{}\"",
+               "cannot resolve the host name {2} of {upstream}",
+               "Correct DNS or /etc/hosts on the host of {member}, or "
+               "postgresql.connect_address of {upstream}"},
+    KnownError{"replication_network", replication,
+               "could not connect to the primary server: {}Connection refused",
+               "cannot connect to {upstream}: the connection is refused",
+               "Check that PostgreSQL on {upstream} listens on its postgresql.connect_address"},
+    KnownError{"replication_network", replication,
+               "could not connect to the primary server: {}timeout expired",
+               "cannot connect to {upstream}: there is no response", k_check_network},
+    KnownError{"replication_network", replication,
+               "could not connect to the primary server: {}Connection timed out",
+               "cannot connect to {upstream}: there is no response", k_check_network},
+    KnownError{"replication_network", replication,
+               "could not connect to the primary server: {}No route to host",
+               "cannot connect to {upstream}: there is no route to its host", k_check_network},
+
+    // In the log of the primary.
+    KnownError{"replication_password", client, "password authentication failed for user \"{}\"",
+               "cannot log in to {upstream} for replication: the password of user {1} is wrong",
+               k_correct_password},
+    KnownError{"replication_pg_hba", client,
+               "no pg_hba.conf entry for replication connection from host \"{}\"",
+               "cannot connect to {upstream}: its pg_hba.conf has no line for replication from {1}",
+               k_correct_pg_hba},
+    KnownError{"replication_pg_hba", client,
+               "pg_hba.conf rejects replication connection for host \"{}\"",
+               "cannot connect to {upstream}: a line of its pg_hba.conf rejects replication from "
+               "{1}",
+               k_correct_pg_hba},
+    KnownError{"wal_senders_used_up", client,
+               "number of requested standby connections exceeds max_wal_senders", k_no_wal_sender,
+               k_free_wal_sender},
+    KnownError{"wal_senders_used_up", client,
+               "number of requested standby connections exceeds \"max_wal_senders\"",
+               k_no_wal_sender, k_free_wal_sender},
+
+    KnownError{"port_in_use", startup, "could not bind {}: Address already in use",
+               "cannot start PostgreSQL: another process uses its port",
+               "Stop the other process on the host of {member}; ss -ltnp shows it"},
+    KnownError{"wrong_listen_address", startup,
+               "could not bind {}: Cannot assign requested address",
+               "cannot start PostgreSQL: its host does not have the address in postgresql.listen",
+               "On the host of {member}, correct postgresql.listen in {file}, and restart Patroni"},
+    KnownError{"invalid_pg_hba", startup, "could not load {}pg_hba.conf",
+               "cannot start PostgreSQL: pg_hba.conf has an error",
+               "Correct postgresql.pg_hba in {file} on the host of {member}, or with patctl "
+               "edit-config"},
+    KnownError{"unknown_parameter", startup,
+               "unrecognized configuration parameter \"{}\" in file \"{}\"",
+               "cannot start PostgreSQL: there is no parameter {1}",
+               "Remove it from the configuration: patctl edit-config --explain shows where it is"},
+    KnownError{"invalid_parameter", startup, "invalid value for parameter \"{}\": ",
+               "cannot start PostgreSQL: the value of {1} is not valid",
+               "Correct it: patctl edit-config --explain shows where it is"},
+    KnownError{"invalid_checkpoint", startup, "could not locate a valid checkpoint record",
+               "cannot start PostgreSQL: its data is damaged (there is no valid checkpoint)",
+               k_copy_again, true},
+    KnownError{"invalid_checkpoint", startup, "could not locate required checkpoint record",
+               "cannot start PostgreSQL: its data is damaged (a checkpoint is missing)",
+               k_copy_again, true},
+
+    KnownError{"process_killed", crash, "server process (PID {}) was terminated by signal 9",
+               k_killed, k_find_killer},
+    KnownError{"process_killed", crash, "client backend (PID {}) was terminated by signal 9",
+               k_killed, k_find_killer},
+
+    KnownError{"disk_full", disk, "could not write to file \"{}\": No space left on device",
+               "cannot write {1}: no space is left on its disk",
+               "On the host of {member}, free space on the disk of pg_wal. Never delete files in "
+               "pg_wal itself"},
+};
+
+/// A message that ends the errors of an area.
+struct Recovery {
+    LogArea area;
+    std::string_view text;
+};
+constexpr std::array k_recoveries = {
+    Recovery{replication, "started streaming WAL from primary"},
+    Recovery{startup, "database system is ready to accept"},
+    Recovery{startup, "starting PostgreSQL "},  // Each start logs its own errors.
+};
+
+constexpr bool is_of_patroni(LogArea area) {
+    return area == patroni || area == rewind;
+}
+
+/// Returns the values of a pattern; nullopt if the text does not fit.
+std::optional<std::vector<std::string>> match(std::string_view text, std::string_view pattern) {
+    std::vector<std::string> values;
+    std::size_t position = 0;
+    bool is_first = true;
+    while (true) {
+        const std::size_t end = pattern.find("{}");
+        const std::string_view piece = pattern.substr(0, end);
+        const std::size_t found = text.find(piece, position);
+        if (found == std::string_view::npos) {
+            return std::nullopt;
+        }
+        if (!is_first) {
+            values.emplace_back(text.substr(position, found - position));
+        }
+        position = found + piece.size();
+        if (end == std::string_view::npos) {
+            return values;
+        }
+        pattern.remove_prefix(end + 2);
+        is_first = false;
+    }
+}
+
+/// A client can put any text into a later part of a message.
+std::optional<std::vector<std::string>> match(const LogRecord& record, const KnownError& known) {
+    const bool is_of_server = known.area == startup || known.area == disk || known.area == crash;
+    const bool is_error = record.severity == "ERROR";
+    if (is_of_patroni(known.area) || (is_of_server && is_error) ||
+        !record.message.starts_with(known.pattern.substr(0, known.pattern.find("{}")))) {
+        return std::nullopt;
+    }
+    return match(record.message, known.pattern);
+}
+
+void end_errors(LogArea area, std::vector<LogError>& errors) {
+    std::erase_if(errors, [&](const LogError& error) { return error.known->area == area; });
+}
+
+void add_error(LogError added, std::vector<LogError>& errors) {
+    std::erase_if(errors, [&](const LogError& error) {
+        return error.known->kind == added.known->kind && error.known->area == added.known->area;
+    });
+    errors.insert(errors.begin(), std::move(added));
+}
+
+void read_record(LogRecord record, std::vector<LogError>& errors) {
+    constexpr std::array<std::string_view, 4> k_severities = {"LOG", "FATAL", "PANIC", "ERROR"};
+    if (std::ranges::count(k_severities, record.severity) == 0) {
+        return;
+    }
+    // Newer versions of PostgreSQL put the name of the receiver before it.
+    constexpr std::string_view k_connect = "could not connect to the primary server: ";
+    if (record.message.starts_with("streaming replication receiver \"")) {
+        record.message.erase(0, record.message.find(k_connect));
+    }
+    for (const Recovery& recovery : k_recoveries) {
+        if (record.message.starts_with(recovery.text)) {
+            return end_errors(recovery.area, errors);
+        }
+    }
+    for (const KnownError& known : k_errors) {
+        if (auto values = match(record, known)) {
+            return add_error({&known, *std::move(values), record.time}, errors);
+        }
+    }
+}
+
+}  // namespace
+
+std::vector<LogError> find_errors(std::string_view log) {
+    std::vector<LogError> errors;
+    for (LogRecord& record : read_records(log)) {
+        read_record(std::move(record), errors);
+    }
+    return errors;
+}
+
+std::vector<LogError> find_patroni_errors(std::string_view log) {
+    constexpr std::size_t k_max_line = 2000;
+    std::vector<LogError> errors;
+    for (const std::string_view line : split(log, '\n')) {
+        if (contains(line, "no action.")) {
+            end_errors(patroni, errors);
+        }
+        for (const KnownError& known : k_errors) {
+            auto values = is_of_patroni(known.area)
+                              ? match(line.substr(0, k_max_line), known.pattern)
+                              : std::nullopt;
+            if (values) {
+                add_error({&known, *std::move(values), time_of(line)}, errors);
+            }
+        }
+    }
+    return errors;
+}
+
+std::string paused_since(std::string_view log) {
+    std::string time;
+    for (const std::string_view line : split(log, '\n')) {
+        if (contains(line, " PAUSE: ")) {
+            time = time.empty() ? time_of(line) : time;
+        } else if (contains(line, " no action. ")) {
+            time.clear();
+        }
+    }
+    return time;
+}
+
+std::string message_of(const LogError& error) {
+    std::string text;
+    std::string_view pattern = error.known->pattern;
+    for (const std::string& value : error.values) {
+        const std::size_t gap = pattern.find("{}");
+        text += std::string(pattern.substr(0, gap)) + value;
+        pattern.remove_prefix(gap + 2);
+    }
+    return escape_untrusted(text + std::string(pattern), 300);
+}
+
+}  // namespace patroni::doctor

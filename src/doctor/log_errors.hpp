@@ -1,0 +1,51 @@
+#pragma once
+
+#include "doctor/server_facts.hpp"
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patroni::doctor {
+
+/// A later message can show that the errors of an area are over.
+enum class LogArea {
+    replication,  ///< A standby receives no WAL.
+    client,       ///< A server has refused a connection, perhaps that of a standby.
+    startup,      ///< PostgreSQL does not start.
+    disk,         ///< No message shows that this is over.
+    crash,        ///< PostgreSQL has restarted all its processes.
+    patroni,      ///< In the log of Patroni: it does not start PostgreSQL.
+    rewind,       ///< In the log of Patroni. Matters only while the member has diverged.
+};
+
+/// An error that PostgreSQL or Patroni logs, with its meaning. In the texts, {1} and {2} are the
+/// values in the message, {member} is the affected member, {upstream} the server from which it
+/// replicates, {size} the size of its data, and {file} the configuration file of its Patroni.
+struct KnownError {
+    std::string_view kind;  ///< A stable identifier: docs/operations/troubleshooting.md.
+    LogArea area;
+    std::string_view pattern;  ///< The beginning of a message. {} is any text, which is a value.
+    std::string_view cause;    ///< Continues a sentence about the member.
+    std::string_view remedy;
+    bool needs_copy = false;  ///< `patctl reinit` is the remedy.
+};
+
+/// Only this much of the end of a log is read.
+inline constexpr std::size_t k_log_bytes = std::size_t{256} * 1024;
+
+/// Finds the known errors in the log of PostgreSQL, the newest first, each kind once. Errors that a
+/// later message shows to be over are left out.
+std::vector<LogError> find_errors(std::string_view log);
+/// The same for the log of Patroni.
+std::vector<LogError> find_patroni_errors(std::string_view log);
+
+/// Returns the time since which the log of a Patroni reports that the cluster is paused; empty if
+/// it does not.
+std::string paused_since(std::string_view log);
+
+/// Returns the message without the rest of its line.
+std::string message_of(const LogError& error);
+
+}  // namespace patroni::doctor

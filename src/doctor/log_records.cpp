@@ -1,0 +1,144 @@
+#include "doctor/log_records.hpp"
+
+#include "base/text.hpp"
+#include "codec/json.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+namespace patroni::doctor {
+namespace {
+
+constexpr std::size_t k_max_message = 2000;
+
+constexpr std::array<std::string_view, 13> k_labels = {
+    "LOG",   "FATAL",  "PANIC", "ERROR",   "WARNING",   "NOTICE", "INFO",
+    "DEBUG", "DETAIL", "HINT",  "CONTEXT", "STATEMENT", "QUERY"};
+
+std::int64_t number_of(std::string_view text) {
+    return parse_integer<std::int64_t>(text).value_or(0);
+}
+
+/// The usual prefixes have "[123]" or "[123-4]".
+std::int64_t pid_in(std::string_view prefix) {
+    const std::size_t begin = prefix.find('[');
+    if (begin == std::string_view::npos) {
+        return 0;
+    }
+    prefix.remove_prefix(begin + 1);
+    return number_of(prefix.substr(0, prefix.find_first_of("]-")));
+}
+
+std::string_view without_sqlstate(std::string_view message) {
+    constexpr std::size_t k_size = 5;
+    const auto is_of_state = [](char c) { return is_digit(c) || (c >= 'A' && c <= 'Z'); };
+    const bool has_state = message.size() > k_size && message.substr(k_size).starts_with(": ") &&
+                           std::ranges::all_of(message.substr(0, k_size), is_of_state);
+    return message.substr(has_state ? k_size + 2 : 0);
+}
+
+/// The first label counts, because a client can put a later one into its statement.
+std::optional<LogRecord> plain_record(std::string_view line) {
+    constexpr std::string_view k_after_label = ":  ";
+    for (std::size_t end = line.find(k_after_label); end != std::string_view::npos;
+         end = line.find(k_after_label, end + 1)) {
+        const std::string_view prefix = line.substr(0, end);
+        const auto* label = std::ranges::find_if(
+            k_labels, [&](std::string_view one) { return prefix.ends_with(one); });
+        if (label != k_labels.end()) {
+            const auto message = without_sqlstate(line.substr(end + k_after_label.size()));
+            return LogRecord{.severity = std::string(*label),
+                             .message = std::string(message),
+                             .time = time_of(line),
+                             .pid = pid_in(prefix)};
+        }
+    }
+    return std::nullopt;
+}
+
+std::vector<std::string> csv_fields(std::string_view line) {
+    std::vector<std::string> fields(1);
+    bool is_quoted = false;
+    char before = 0;
+    for (const char c : line) {
+        is_quoted = is_quoted != (c == '"');
+        if (c == ',' && !is_quoted) {
+            fields.emplace_back();
+        } else if (c != '"' || (is_quoted && before == '"')) {  // A quote in a field is doubled.
+            fields.back() += c;
+        }
+        before = c;
+    }
+    return fields;
+}
+
+std::optional<LogRecord> csv_record(std::string_view line) {
+    enum Column : std::size_t { pid = 3, severity = 11, message = 13, detail = 14, process = 23 };
+    auto fields = csv_fields(line);
+    if (fields.size() <= message || std::ranges::count(k_labels, fields[severity]) == 0 ||
+        contains(fields.front(), ":  ")) {
+        return std::nullopt;
+    }
+    fields.resize(process + 1);
+    return LogRecord{fields[severity],       fields[message], time_of(line),
+                     number_of(fields[pid]), fields[process], fields[detail]};
+}
+
+std::optional<LogRecord> json_record(std::string_view line) {
+    const auto document = codec::parse_json(line);
+    if (!document) {
+        return std::nullopt;
+    }
+    const auto text = [&](std::string_view key) {
+        const Value* value = document->find(key);
+        return value != nullptr && value->if_string() != nullptr ? *value->if_string() : "";
+    };
+    const Value* pid = document->find("pid");
+    return LogRecord{
+        text("error_severity"),     text("message"),
+        time_of(text("timestamp")), pid != nullptr && pid->if_int() != nullptr ? *pid->if_int() : 0,
+        text("backend_type"),       text("detail")};
+}
+
+void add(LogRecord record, std::vector<LogRecord>& records) {
+    record.message.resize(
+        std::min({record.message.size(), record.message.find('\n'), k_max_message}));
+    if (record.severity == "DETAIL" && !records.empty() && records.back().pid == record.pid) {
+        records.back().detail = std::move(record.message);
+    } else {
+        records.push_back(std::move(record));
+    }
+}
+
+}  // namespace
+
+std::vector<LogRecord> read_records(std::string_view log) {
+    std::vector<LogRecord> records;
+    bool is_in_field = false;  // A field of csvlog can have several lines.
+    for (const std::string_view line : split(log, '\n')) {
+        const bool has_open_quote = std::ranges::count(line, '"') % 2 == 1;
+        if (is_in_field || line.starts_with('\t')) {
+            is_in_field = is_in_field && !has_open_quote;
+            continue;
+        }
+        auto record = csv_record(line);
+        is_in_field = record && has_open_quote;
+        if (!record) {
+            record = line.starts_with('{') ? json_record(line) : plain_record(line);
+        }
+        if (record) {
+            add(*std::move(record), records);
+        }
+    }
+    return records;
+}
+
+std::string time_of(std::string_view line) {
+    const std::size_t end = line.find_first_not_of("0123456789-:. ");
+    const std::string_view time = trim(line.substr(0, end));
+    return std::ranges::count(time, ':') == 2 ? std::string(time.substr(0, 23)) : std::string();
+}
+
+}  // namespace patroni::doctor

@@ -1,0 +1,26 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patroni::doctor {
+
+/// One message in the log of PostgreSQL. All texts are untrusted.
+struct LogRecord {
+    std::string severity;      ///< "LOG", "FATAL"; also "STATEMENT" and other parts of a message.
+    std::string message;       ///< Its first line, without the SQLSTATE of a verbose log.
+    std::string time = {};     ///< As in the log; empty if the line does not begin with one.
+    std::int64_t pid = 0;      ///< 0 if the line has none.
+    std::string process = {};  ///< "startup", "client backend"; only in csvlog and jsonlog.
+    std::string detail = {};
+};
+
+/// Reads stderr with any `log_line_prefix`, csvlog and jsonlog. Other lines are left out.
+std::vector<LogRecord> read_records(std::string_view log);
+
+/// Returns "2026-12-23 05:08:01" or "05:08:01.123" at the beginning of a line, without the rest.
+std::string time_of(std::string_view line);
+
+}  // namespace patroni::doctor

@@ -1,0 +1,158 @@
+#include "advice/cluster_state.hpp"
+#include "base/certificate_expiry.hpp"
+#include "base/text.hpp"
+#include "codec/setting_value.hpp"
+#include "doctor/findings.hpp"
+
+#include <algorithm>
+
+namespace patroni::doctor {
+namespace {
+
+void add_pause(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    const auto& status = cluster.status;
+    if (status.paused != true) {
+        return;
+    }
+    if (const MemberHealth* stopped = advice::stopped_leader(status)) {
+        findings.push_back(
+            {.kind = "paused",
+             .cause = "is the leader, and its PostgreSQL is stopped. Patroni does "
+                      "not start it, because the cluster is paused",
+             .severity = Severity::critical,
+             .member = stopped->name,
+             .effect = "The cluster accepts no writes",
+             .remedy = "Start it",
+             .command = cluster.command("restart", shell_word(stopped->name) + " --dry-run")});
+        return;
+    }
+    const bool is_led = status.leader() != nullptr || !status.primaries_seen.empty();
+    findings.push_back({.kind = "paused",
+                        .cause = "The cluster is paused: Patroni does not fail over",
+                        .severity = is_led ? std::nullopt : std::optional(Severity::critical),
+                        .evidence = cluster.host.paused_since.empty()
+                                        ? ""
+                                        : "log of Patroni: paused since " +
+                                              cluster.host.paused_since + " or earlier",
+                        .effect = is_led ? "If the leader fails, the cluster accepts no writes"
+                                         : "The cluster accepts no writes",
+                        .remedy = "End the pause when the maintenance is over",
+                        .command = cluster.command("resume", "--dry-run")});
+}
+
+void add_strict_mode(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    if (!cluster.is_blocked_by_strict_mode()) {
+        return;
+    }
+    findings.push_back(
+        {.kind = "synchronous_mode_strict",
+         .cause = "Commits wait, because synchronous_mode_strict is on and no synchronous standby "
+                  "responds",
+         .severity = Severity::critical,
+         .effect = "Clients hang in COMMIT",
+         .remedy = "Bring a standby back. If that takes too long, let commits continue without "
+                   "one. A failover can then lose them",
+         .command = cluster.command("edit-config", "synchronous_mode_strict=false --dry-run")});
+}
+
+void add_shared_addresses(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    for (const ClusterProblem& problem : cluster.status.problems) {
+        if (problem.kind == problem_kind::shared_address) {
+            findings.push_back(
+                {.kind = "shared_address",
+                 .cause = "publishes the PostgreSQL address of another member",
+                 .severity = problem.severity,
+                 .member = problem.member,
+                 .effect = "Clients and replicas can connect to the wrong server",
+                 .remedy = "On the host of " + escape_untrusted(problem.member) +
+                           ", correct postgresql.connect_address in its patroni.yml, "
+                           "and reload Patroni (systemctl reload patroni)"});
+        }
+    }
+}
+
+void add_schedule(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    const auto& planned = cluster.status.scheduled_switchover;
+    if (planned) {
+        findings.push_back(
+            {.kind = "scheduled_switchover",
+             .cause = "A switchover is scheduled for " + escape_untrusted(planned->at),
+             .severity = std::nullopt,
+             .effect = "All connections to the leader are closed then",
+             .remedy = "If it is not intended, cancel it",
+             .command = cluster.command("flush", "switchover --dry-run")});
+    }
+}
+
+void add_clocks(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    constexpr std::chrono::seconds k_max_difference{10};
+    for (const MemberHealth& member : cluster.status.members) {
+        const auto lag = member.clock_lag.value_or(std::chrono::seconds(0));
+        if (std::chrono::abs(lag) > k_max_difference) {
+            findings.push_back(
+                {.kind = "clock_differs",
+                 .cause = "has a clock that is " + duration_text(std::chrono::abs(lag)) +
+                          (lag.count() > 0 ? " behind" : " ahead of") + " the clock of this host",
+                 .member = member.name,
+                 .effect = "Scheduled changes happen at another time, and "
+                           "certificates can seem to be expired",
+                 .remedy = "Synchronize the clocks, for example with chrony"});
+        }
+    }
+}
+
+void add_certificates(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    for (const MemberHealth& member : cluster.status.members) {
+        const std::string expiry = member.certificate && member.observed_at
+                                       ? expiry_warning(*member.certificate, *member.observed_at)
+                                       : "";
+        if (!expiry.empty()) {
+            findings.push_back(
+                {.kind = "certificate_expires",
+                 .cause = "has a certificate for its REST API that " + expiry,
+                 .member = member.name,
+                 .effect = "Programs that verify certificates then reject its REST API",
+                 .remedy = "On the host of " + escape_untrusted(member.name) +
+                           ", renew restapi.certfile, and run: systemctl reload patroni"});
+        }
+    }
+}
+
+/// Without a leader, a member that Patroni does not promote needs a change or a manual failover.
+void add_obstacles(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    const auto& status = cluster.status;
+    if (status.leader() != nullptr || status.starting_leader() != nullptr ||
+        status.heir() != nullptr) {
+        return;
+    }
+    for (const MemberHealth& member : status.members) {
+        if (member.can_take_over == false && member.role_source == FactSource::live &&
+            !codec::allows_promotion(member.tags)) {
+            const std::string name = escape_untrusted(member.name);
+            findings.push_back({.kind = "no_candidate",
+                                .cause = "cannot be promoted: it " + member.obstacle,
+                                .severity = Severity::critical,
+                                .member = member.name,
+                                .effect = "The cluster accepts no writes",
+                                .remedy = "On the host of " + name +
+                                          ", remove nofailover from the tags in its patroni.yml, "
+                                          "and reload Patroni (systemctl reload patroni)"});
+        }
+    }
+}
+
+}  // namespace
+
+std::vector<Finding> patroni_findings(const ClusterFacts& cluster) {
+    std::vector<Finding> findings;
+    add_shared_addresses(cluster, findings);
+    add_strict_mode(cluster, findings);
+    add_pause(cluster, findings);
+    add_obstacles(cluster, findings);
+    add_schedule(cluster, findings);
+    add_clocks(cluster, findings);
+    add_certificates(cluster, findings);
+    return findings;
+}
+
+}  // namespace patroni::doctor

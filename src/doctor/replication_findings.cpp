@@ -1,0 +1,83 @@
+#include "doctor/findings.hpp"
+#include "doctor/log_errors.hpp"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <optional>
+
+namespace patroni::doctor {
+
+namespace {
+
+constexpr std::array k_reasons = {problem_kind::not_streaming, problem_kind::other_timeline,
+                                  problem_kind::lagging, problem_kind::uninitialized};
+
+bool is_behind(const MemberHealth& member) {
+    // A standby is "starting" until it has replayed enough WAL to be consistent.
+    return member.state == "starting" || std::ranges::any_of(k_reasons, [&](const char* reason) {
+               return member.has_reason(reason);
+           });
+}
+
+std::optional<LogError> find_error(const std::vector<LogError>& log, LogArea area) {
+    const auto found =
+        std::ranges::find(log, area, [](const LogError& error) { return error.known->area; });
+    return found != log.end() ? std::optional(*found) : std::nullopt;
+}
+
+/// A standby tries again every 5 s.
+constexpr std::chrono::minutes k_recent{1};
+
+std::optional<LogError> full_disk_of(const ServerFacts& server) {
+    auto error = find_error(server.log.value_or(std::vector<LogError>()), LogArea::disk);
+    return error && is_recent(*error, server, k_recent) ? error : std::nullopt;
+}
+
+/// Returns why the leader refuses a standby.
+std::optional<LogError> refusal_of(const ServerFacts& leader, const std::string& replication_user) {
+    for (const LogError& error : leader.log.value_or(std::vector<LogError>())) {
+        const bool is_login = error.known->kind == "replication_password";
+        if (error.known->area == LogArea::client && is_recent(error, leader, k_recent) &&
+            (!is_login || error.values.front() == replication_user)) {
+            return error;
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<LogError> cause_for(const MemberHealth& member, const ClusterFacts& cluster) {
+    const auto log = cluster.log_of(member.name);
+    auto error = find_error(log, LogArea::replication);
+    if (error && error->known->kind == "diverged") {
+        // Patroni logs each failed login in this way.
+        const auto rewind = find_error(log, LogArea::rewind);
+        const bool is_of_rewind = rewind && (rewind->known->kind == "rewind_permission" ||
+                                             rewind->values.back() == cluster.host.rewind_user);
+        return is_of_rewind ? rewind : error;
+    }
+    const ServerFacts* server = cluster.server(member.name);
+    if (!error && server != nullptr) {
+        error = full_disk_of(*server);
+    }
+    const ServerFacts* leader = cluster.leader();
+    return error || leader == nullptr ? error : refusal_of(*leader, cluster.host.replication_user);
+}
+
+}  // namespace
+
+std::vector<Finding> replication_findings(const ClusterFacts& cluster) {
+    std::vector<Finding> findings;
+    if (cluster.status.leader() == nullptr) {
+        return findings;  // The replicas cannot stream then.
+    }
+    for (const MemberHealth& member : cluster.status.members) {
+        const auto error = is_behind(member) ? cause_for(member, cluster) : std::nullopt;
+        if (error) {
+            findings.push_back(finding_of(*error, member.name, cluster));
+        }
+    }
+    return findings;
+}
+
+}  // namespace patroni::doctor

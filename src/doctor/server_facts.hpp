@@ -1,0 +1,130 @@
+#pragma once
+
+#include "postgres/connection.hpp"
+#include "postgres/server_settings.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::doctor {
+
+struct KnownError;
+
+/// A known error in the log of PostgreSQL or Patroni.
+struct LogError {
+    const KnownError* known;  ///< Never nullptr.
+    std::vector<std::string> values =
+        {};                 ///< Values in the message, such as a user name. Untrusted.
+    std::string time = {};  ///< As in the log; empty if the line does not begin with one.
+};
+
+struct Slot {
+    std::string name = {};
+    bool is_logical = false;
+    bool is_active = false;
+    std::uint64_t retained_bytes = 0;  ///< WAL that the server keeps for it.
+    std::string wal_status = {};       ///< "reserved", "lost"; empty before PostgreSQL 13.
+};
+
+struct Archiver {
+    std::string failed_file = {};
+    std::string failed_at = {};  ///< Empty if it never failed.
+    std::int64_t waiting_files = 0;
+    std::chrono::seconds longest_wait{0};  ///< Of a file. A hung command does not count as failed.
+    bool is_failing = false;               ///< The last attempt failed.
+    std::string command = {};  ///< `archive_command`. Untrusted, and may contain a password.
+};
+
+/// A client connection with an open transaction.
+struct Transaction {
+    std::int64_t pid = 0;  ///< 0 for a prepared transaction.
+    std::string user = {};
+    std::string database = {};
+    std::string application = {};
+    std::string state = {};  ///< "active", "idle in transaction".
+    std::string name = {};   ///< Of a prepared transaction (its gid).
+    std::chrono::seconds age{0};
+};
+
+/// A transaction with a lock for which others wait. A prepared one that locks a whole table is
+/// listed even if no session is waiting now.
+struct LockWait {
+    Transaction holder;
+    std::int64_t sessions = 0;
+    std::chrono::seconds longest{0};
+};
+
+/// Commits that wait for a synchronous standby.
+struct CommitWait {
+    std::int64_t sessions = 0;
+    std::chrono::seconds longest{0};
+};
+
+/// The connections of one application.
+struct ClientGroup {
+    std::string user = {};
+    std::string application = {};
+    std::string host = {};
+    std::int64_t connections = 0;
+};
+
+/// The replay of a standby.
+struct Replay {
+    bool is_paused = false;
+    std::uint64_t waiting_bytes = 0;     ///< Received but not replayed.
+    std::chrono::milliseconds delay{0};  ///< `recovery_min_apply_delay`.
+    /// What the startup process waits for, such as "RecoveryConflictSnapshot".
+    std::string wait_event = {};
+    /// The transactions that block it, the oldest first.
+    std::vector<Transaction> blockers = {};
+};
+
+/// What the PostgreSQL of one member reports. Each part is empty if this user may not read it.
+struct ServerFacts {
+    std::string member;
+    /// Why there is no connection. Then the other fields are empty.
+    std::optional<postgres::QueryFailure> failure = {};
+
+    std::string user = {};
+    bool is_superuser = false;
+    bool can_monitor = false;  ///< The user has the rights of pg_monitor.
+    bool is_standby = false;
+    bool is_interrupted = false;  ///< Some queries did not end in time.
+    std::int64_t version = 0;
+    std::map<std::string, std::string> settings = {};
+    std::uint64_t database_bytes = 0;
+
+    /// How much WAL is written per second, since the last checkpoint.
+    std::optional<double> wal_rate = {};
+    std::vector<Slot> slots = {};
+    std::optional<Archiver> archiver = {};
+    std::vector<Transaction> old_transactions = {};  ///< Older than an hour, the oldest first.
+    std::int64_t oldest_xid_age = 0;
+    std::int64_t oldest_multixact_age = 0;
+    std::vector<LockWait> lock_waits = {};
+    CommitWait commit_wait = {};
+    std::int64_t checksum_failures = 0;
+    std::int64_t connections = 0;
+    std::int64_t max_connections = 0;  ///< Without those that are reserved for superusers.
+    ClientGroup largest_group = {};    ///< Of the connections.
+
+    std::optional<Replay> replay = {};
+    postgres::ServerFiles files = {};  ///< Only for a superuser.
+
+    /// nullopt if the log was not readable.
+    std::optional<std::vector<LogError>> log = {};
+    std::string log_evidence = {};  ///< See log_evidence.hpp.
+    std::string log_read_at = {};   ///< In the time zone of the log.
+
+    /// Returns an empty text if this user may not read the setting.
+    std::string setting(const std::string& name) const {
+        const auto found = settings.find(name);
+        return found != settings.end() ? found->second : std::string();
+    }
+};
+
+}  // namespace patroni::doctor

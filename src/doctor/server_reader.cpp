@@ -1,0 +1,317 @@
+#include "doctor/server_reader.hpp"
+
+#include "base/text.hpp"
+#include "doctor/log_errors.hpp"
+#include "doctor/log_evidence.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+namespace patroni::doctor {
+namespace {
+
+using Rows = std::vector<postgres::QueryResult::Row>;
+
+std::string text_of(const std::optional<std::string>& cell) {
+    return cell.value_or("");
+}
+std::int64_t integer_of(const std::optional<std::string>& cell) {
+    return parse_integer<std::int64_t>(text_of(cell)).value_or(0);
+}
+/// Sizes can be negative for a moment, because positions are read one after the other.
+std::uint64_t size_of(const std::optional<std::string>& cell) {
+    return static_cast<std::uint64_t>(std::max(integer_of(cell), std::int64_t{0}));
+}
+bool is_true(const std::optional<std::string>& cell) {
+    return cell == "t";
+}
+
+/// The first columns of each query for transactions.
+Transaction transaction_of(const postgres::QueryResult::Row& row) {
+    return {.pid = integer_of(row[0]),
+            .user = text_of(row[1]),
+            .database = text_of(row[2]),
+            .application = text_of(row[3]),
+            .state = text_of(row[4]),
+            .name = text_of(row[5]),
+            .age = std::chrono::seconds(integer_of(row[6]))};
+}
+
+class Reader {
+public:
+    Reader(postgres::Connection connection, ServerFacts& facts)
+        : connection_(std::move(connection)), facts_(facts) {}
+
+    void read() {
+        read_identity();
+        if (facts_.version == 0) {
+            return;
+        }
+        read_settings();
+        read_connections();
+        facts_.is_standby ? read_replay() : read_primary();
+        read_log();
+        read_files();
+        // This can take long with many tables.
+        for (const auto& row : rows("SELECT sum(pg_database_size(oid)) FROM pg_database WHERE "
+                                    "has_database_privilege(oid, 'CONNECT')",
+                                    1)) {
+            facts_.database_bytes = size_of(row[0]);
+        }
+    }
+
+private:
+    /// Returns no rows if the query fails, for example because this user may not run it.
+    Rows rows(const std::string& query, std::size_t columns) {
+        auto answer = connection_.query(query);
+        // Class 57: PostgreSQL has ended the query, for example after statement_timeout.
+        if (answer.failure &&
+            (answer.failure->sqlstate.empty() || answer.failure->sqlstate.starts_with("57"))) {
+            facts_.is_interrupted = true;
+        }
+        const bool is_valid = !answer.failure && answer.result.columns.size() == columns;
+        return is_valid ? std::move(answer.result.rows) : Rows();
+    }
+
+    /// The role pg_monitor exists since PostgreSQL 10, so this fails before.
+    void read_identity() {
+        for (const auto& row :
+             rows("SELECT current_user, rolsuper, pg_has_role('pg_monitor', 'USAGE'), "
+                  "pg_is_in_recovery(), current_setting('server_version_num'), "
+                  "(SELECT max(age(datfrozenxid)) FROM pg_database), "
+                  "(SELECT max(mxid_age(datminmxid)) FROM pg_database WHERE datminmxid <> '0') "
+                  "FROM pg_roles "
+                  "WHERE rolname = current_user",
+                  7)) {
+            facts_.oldest_multixact_age = integer_of(row[6]);
+            facts_.user = text_of(row[0]);
+            facts_.is_superuser = is_true(row[1]);
+            facts_.can_monitor = is_true(row[2]);
+            facts_.is_standby = is_true(row[3]);
+            facts_.version = integer_of(row[4]);
+            facts_.oldest_xid_age = integer_of(row[5]);
+        }
+    }
+
+    void read_settings() {
+        for (const auto& row :
+             rows("SELECT name, setting FROM pg_settings WHERE name IN ('archive_command', "
+                  "'archive_library', 'archive_mode', 'data_directory', 'log_directory', "
+                  "'logging_collector', 'max_slot_wal_keep_size', 'recovery_min_apply_delay', "
+                  "'shared_preload_libraries', 'synchronous_standby_names', "
+                  "'max_connections', 'max_prepared_transactions', 'max_locks_per_transaction', "
+                  "'max_wal_senders', 'max_worker_processes')",
+                  2)) {
+            facts_.settings.emplace(text_of(row[0]), text_of(row[1]));
+        }
+    }
+
+    /// `reserved_connections` exists since PostgreSQL 16.
+    void read_connections() {
+        for (const auto& row :
+             rows("SELECT usename, application_name, coalesce(client_addr::text, 'local'), "
+                  "count(*), sum(count(*)) OVER (), current_setting('max_connections')::int - "
+                  "current_setting('superuser_reserved_connections')::int - "
+                  "coalesce(current_setting('reserved_connections', true), '0')::int FROM "
+                  "pg_stat_activity WHERE backend_type = 'client backend' AND pid <> "
+                  "pg_backend_pid() GROUP BY 1, 2, 3 ORDER BY 4 DESC LIMIT 1",
+                  6)) {
+            facts_.largest_group = {text_of(row[0]), text_of(row[1]), text_of(row[2]),
+                                    integer_of(row[3])};
+            facts_.connections = integer_of(row[4]);
+            facts_.max_connections = integer_of(row[5]);
+        }
+    }
+
+    /// The holder that does not wait itself, with the most waiting sessions. If there is only one,
+    /// all sessions wait for it, directly or not. `waitstart` exists since PostgreSQL 14; before
+    /// that, the time is that of the whole statement.
+    void read_lock_waits() {
+        add_lock_waits(
+            "WITH waiting AS (SELECT pid, unnest(pg_blocking_pids(pid)) AS holder, now() - "
+            "coalesce((SELECT min((to_jsonb(l) ->> 'waitstart')::timestamptz) FROM pg_locks l "
+            "WHERE l.pid = a.pid AND NOT granted), query_start) AS time FROM pg_stat_activity a "
+            "WHERE wait_event_type = 'Lock'), blocking AS (SELECT holder, CASE count(*) OVER () "
+            "WHEN 1 THEN (SELECT count(DISTINCT pid) FROM waiting) ELSE count(*) END AS sessions, "
+            "max(time) AS longest FROM waiting WHERE NOT EXISTS (SELECT FROM pg_locks WHERE pid = "
+            "holder AND NOT granted) GROUP BY 1) SELECT pid, usename, datname, application_name, "
+            "state, '', trunc(extract(epoch FROM now() - xact_start)), sessions, "
+            "trunc(extract(epoch FROM longest)) FROM blocking JOIN pg_stat_activity ON pid = "
+            "holder ORDER BY sessions DESC LIMIT 1");
+        // A prepared transaction has no process: its pid is 0. Its locks have the virtual
+        // transaction of the lock for its own number.
+        add_lock_waits(
+            "SELECT 0, owner, database, '', 'prepared', gid, trunc(extract(epoch FROM now() - "
+            "prepared)), (SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND "
+            "0 = ANY(pg_blocking_pids(pid))), 0 FROM pg_prepared_xacts x WHERE EXISTS (SELECT FROM "
+            "pg_locks WHERE transactionid = x.transaction AND NOT granted) OR EXISTS (SELECT FROM "
+            "pg_locks own JOIN pg_locks held USING (virtualtransaction) WHERE own.pid IS NULL AND "
+            "held.pid IS NULL AND own.transactionid = x.transaction AND held.relation IS NOT NULL "
+            "AND held.mode IN ('ExclusiveLock', 'AccessExclusiveLock')) ORDER BY prepared LIMIT 1");
+    }
+    void add_lock_waits(const std::string& query) {
+        for (const auto& row : rows(query, 9)) {
+            facts_.lock_waits.push_back({transaction_of(row), integer_of(row[7]),
+                                         std::chrono::seconds(integer_of(row[8]))});
+        }
+    }
+
+    void read_primary() {
+        read_lock_waits();
+        for (const auto& row : rows("SELECT pg_wal_lsn_diff(pg_current_wal_lsn(), redo_lsn) / "
+                                    "greatest(extract(epoch FROM now() - checkpoint_time), 1) "
+                                    "FROM pg_control_checkpoint()",
+                                    1)) {
+            facts_.wal_rate = std::strtod(text_of(row[0]).c_str(), nullptr);
+        }
+        // `wal_status` exists since PostgreSQL 13.
+        for (const auto& row :
+             rows("SELECT slot_name, slot_type = 'logical', active, "
+                  "trunc(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)), "
+                  "row_to_json(s) ->> 'wal_status' FROM pg_replication_slots s WHERE NOT temporary",
+                  5)) {
+            facts_.slots.push_back({text_of(row[0]), is_true(row[1]), is_true(row[2]),
+                                    size_of(row[3]), text_of(row[4])});
+        }
+        read_archiver();
+        for (const auto& row :
+             rows("SELECT count(*), trunc(extract(epoch FROM max(now() - query_start))), (SELECT "
+                  "sum((to_jsonb(d) ->> 'checksum_failures')::bigint) FROM pg_stat_database d) "
+                  "FROM pg_stat_activity WHERE wait_event = 'SyncRep'",
+                  3)) {
+            facts_.commit_wait = {integer_of(row[0]), std::chrono::seconds(integer_of(row[1]))};
+            facts_.checksum_failures = integer_of(row[2]);
+        }
+        // Without a snapshot and changes of its own, a transaction does not hold back VACUUM.
+        for (const auto& row :
+             rows("SELECT pid, usename, datname, application_name, state, '', "
+                  "trunc(extract(epoch FROM now() - xact_start)) FROM pg_stat_activity WHERE "
+                  "xact_start < now() - interval '1 hour' AND backend_type = 'client backend' AND "
+                  "(backend_xid IS NOT NULL OR backend_xmin IS NOT NULL) "
+                  "UNION ALL SELECT 0, owner, database, '', 'prepared', gid, "
+                  "trunc(extract(epoch FROM now() - prepared)) FROM pg_prepared_xacts WHERE "
+                  "prepared < now() - interval '5 minutes' ORDER BY 7 DESC LIMIT 5",
+                  7)) {
+            facts_.old_transactions.push_back(transaction_of(row));
+        }
+    }
+
+    void read_archiver() {
+        if (facts_.setting("archive_mode") == "off") {
+            return;
+        }
+        for (const auto& row :
+             rows("SELECT last_failed_wal, last_failed_time, last_failed_time > "
+                  "coalesce(last_archived_time, '-infinity') FROM pg_stat_archiver",
+                  3)) {
+            const bool has_library = !facts_.setting("archive_library").empty();
+            facts_.archiver = {.failed_file = text_of(row[0]),
+                               .failed_at = text_of(row[1]),
+                               .is_failing = is_true(row[2]),
+                               .command = has_library ? "" : facts_.setting("archive_command")};
+        }
+        // Since PostgreSQL 12.
+        for (const auto& row :
+             rows("SELECT count(*), trunc(extract(epoch FROM now() - min(modification))) FROM "
+                  "pg_ls_archive_statusdir() WHERE name LIKE '%.ready'",
+                  2)) {
+            if (facts_.archiver) {
+                facts_.archiver->waiting_files = integer_of(row[0]);
+                facts_.archiver->longest_wait = std::chrono::seconds(integer_of(row[1]));
+            }
+        }
+    }
+
+    void read_replay() {
+        Replay replay;
+        for (const auto& row :
+             rows("SELECT pg_is_wal_replay_paused(), trunc(pg_wal_lsn_diff("
+                  "pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())), "
+                  "(SELECT wait_event FROM pg_stat_activity WHERE backend_type = 'startup')",
+                  3)) {
+            replay.is_paused = is_true(row[0]);
+            replay.waiting_bytes = size_of(row[1]);
+            replay.wait_event = text_of(row[2]);
+        }
+        replay.delay = std::chrono::milliseconds(
+            parse_integer<std::int64_t>(facts_.setting("recovery_min_apply_delay")).value_or(0));
+        if (replay.waiting_bytes > 0) {
+            read_blockers(replay);
+        }
+        facts_.replay = std::move(replay);
+    }
+
+    /// The startup process waits for a lock, or for the end of older snapshots.
+    void read_blockers(Replay& replay) {
+        const std::string transactions =
+            "SELECT pid, usename, datname, application_name, state, '', "
+            "trunc(extract(epoch FROM now() - xact_start)) FROM pg_stat_activity WHERE "
+            "backend_type = 'client backend' AND pid <> pg_backend_pid() AND xact_start IS NOT "
+            "NULL AND ";
+        const std::string order = " ORDER BY xact_start LIMIT 3";
+        auto found = rows(transactions +
+                              "pid IN (SELECT holder.pid FROM pg_locks waiter JOIN pg_locks holder "
+                              "USING (locktype, database, relation) WHERE holder.granted AND NOT "
+                              "waiter.granted AND waiter.pid IN (SELECT pid FROM pg_stat_activity "
+                              "WHERE backend_type = 'startup'))" +
+                              order,
+                          7);
+        if (found.empty() && replay.wait_event.starts_with("RecoveryConflict")) {
+            found = rows(transactions + "backend_xmin IS NOT NULL" + order, 7);
+        }
+        std::ranges::transform(found, std::back_inserter(replay.blockers), transaction_of);
+    }
+
+    void read_files() {
+        if (!facts_.is_superuser) {
+            return;
+        }
+        if (auto files = postgres::server_files(connection_, {}, {})) {
+            facts_.files = *std::move(files);
+        }
+    }
+
+    /// 'escape' returns ASCII, whatever the encoding of the log is, and doubles backslashes.
+    void read_log() {
+        const std::string size = std::to_string(k_log_bytes);
+        for (const auto& row :
+             rows("SELECT replace(encode(pg_read_binary_file(name, greatest(size - " + size +
+                      ", 0), " + size +
+                      "), 'escape'), E'\\\\\\\\', E'\\\\'), to_char(now() AT TIME ZONE "
+                      "current_setting('log_timezone'), 'YYYY-MM-DD HH24:MI:SS') FROM (SELECT "
+                      "pg_current_logfile() AS name, (SELECT size FROM "
+                      "pg_stat_file(pg_current_logfile())) AS size) log WHERE name IS NOT NULL",
+                  2)) {
+            facts_.log = find_errors(text_of(row[0]));
+            facts_.log_evidence = postgres_evidence(text_of(row[0]), "log of PostgreSQL");
+            facts_.log_read_at = text_of(row[1]);
+        }
+    }
+
+    postgres::Connection connection_;
+    ServerFacts& facts_;
+};
+
+}  // namespace
+
+ServerFacts read_server(std::string member, postgres::Parameters login,
+                        std::chrono::milliseconds limit) {
+    ServerFacts facts{.member = std::move(member)};
+    // With SET they would stay in a connection of PgBouncer, which other clients then use. An
+    // object of a user must not replace a function of the server.
+    login.emplace_back("options",
+                       "-c search_path=pg_catalog -c default_transaction_read_only=on "
+                       "-c statement_timeout=1500 -c lock_timeout=500");
+    auto connection = postgres::Connection::open_warily(login, limit);
+    if (!connection) {
+        facts.failure = {{}, connection.error().message};
+    } else if (!connection->is_open()) {
+        facts.failure = connection->failure();
+    } else {
+        Reader(*std::move(connection), facts).read();
+    }
+    return facts;
+}
+
+}  // namespace patroni::doctor

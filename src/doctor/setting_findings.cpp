@@ -1,0 +1,105 @@
+#include "base/text.hpp"
+#include "codec/dynamic_config.hpp"
+#include "codec/setting_value.hpp"
+#include "doctor/findings.hpp"
+#include "postgres/start_faults.hpp"
+
+#include <map>
+
+namespace patroni::doctor {
+namespace {
+
+using postgres::SettingLine;
+
+/// True if Patroni takes this parameter only from the dynamic configuration. Paths can be local.
+bool is_dynamic_only(const std::string& name) {
+    const auto* setting = codec::find_dynamic_setting("postgresql.parameters." + name);
+    return setting != nullptr && setting->reading != codec::Reading::text;
+}
+
+bool is_altered(const SettingLine& line) {
+    return contains(line.place, "postgresql.auto.conf:");
+}
+
+/// Returns the lines of each parameter. The last one is in effect.
+std::map<std::string, std::vector<SettingLine>> lines_by_name(const ServerFacts& server) {
+    std::map<std::string, std::vector<SettingLine>> lines;
+    for (const auto& row : server.files.lines) {
+        lines[row.name].push_back(row.line);
+    }
+    return lines;
+}
+
+void add_start_faults(const ServerFacts& server, std::vector<Finding>& findings) {
+    if (const auto faults = postgres::start_faults(server.files); !faults.empty()) {
+        findings.push_back({.kind = "invalid_setting",
+                            .cause = "is running, but its PostgreSQL would not start again",
+                            .member = server.member,
+                            .evidence = joined(faults, "; "),
+                            .remedy = "Correct the setting before any restart or switchover"});
+    }
+}
+
+/// Values are not shown, because a command can contain a password.
+void add_overrides(const ServerFacts& server, std::vector<Finding>& findings) {
+    for (const auto& [name, lines] : lines_by_name(server)) {
+        const SettingLine& last = lines.back();
+        if (name == "default_transaction_read_only" && !server.is_standby &&
+            codec::postgres_boolean(last.value) == true) {
+            findings.push_back({.kind = "read_only",
+                                .cause = "is the primary, but default_transaction_read_only is on",
+                                .severity = Severity::critical,
+                                .member = server.member,
+                                .evidence = escape_untrusted(last.place),
+                                .effect = "Writes fail, unless a session turns it off",
+                                .remedy = "Remove the setting, and reload PostgreSQL"});
+        } else if (lines.size() > 1 && is_altered(last) &&
+                   lines[lines.size() - 2].value != last.value && !is_dynamic_only(name)) {
+            findings.push_back(
+                {.kind = "overridden_setting",
+                 .cause = "overrides " + escape_untrusted(name) + " with ALTER SYSTEM",
+                 .severity = std::nullopt,
+                 .member = server.member,
+                 .evidence = escape_untrusted(last.place),
+                 .effect = "The configured value has no effect on this member",
+                 .remedy = "If this is not intended, run ALTER SYSTEM RESET " +
+                           escape_untrusted(name) + " there, and reload PostgreSQL"});
+        }
+    }
+}
+
+void add_ignored_parameters(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    const ServerFacts* server = cluster.server(cluster.host.member);
+    if (server == nullptr) {
+        return;
+    }
+    for (const auto& [name, value] : cluster.host.parameters) {
+        const auto running = server->files.settings.find(name);
+        if (is_dynamic_only(name) && running != server->files.settings.end() &&
+            running->second.differs_from(value)) {
+            findings.push_back(
+                {.kind = "ignored_setting",
+                 .cause = "has " + name + " in " + cluster.host.config_file +
+                          ", where Patroni ignores it",
+                 .severity = std::nullopt,
+                 .member = server->member,
+                 .evidence = "the value in effect is " + escape_untrusted(running->second.text),
+                 .remedy =
+                     "Set " + name + " in the dynamic configuration with patctl edit-config"});
+        }
+    }
+}
+
+}  // namespace
+
+std::vector<Finding> setting_findings(const ClusterFacts& cluster) {
+    std::vector<Finding> findings;
+    for (const ServerFacts& server : cluster.servers) {
+        add_start_faults(server, findings);
+        add_overrides(server, findings);
+    }
+    add_ignored_parameters(cluster, findings);
+    return findings;
+}
+
+}  // namespace patroni::doctor

@@ -1,0 +1,17 @@
+#pragma once
+
+#include "postgres/server_settings.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace patroni::postgres {
+
+/// Returns `server_version_num`; 0 if it is unknown.
+std::int64_t running_version(const ServerFiles& files);
+
+/// Returns the reasons why this server would not start again, escaped.
+std::vector<std::string> start_faults(const ServerFiles& files);
+
+}  // namespace patroni::postgres

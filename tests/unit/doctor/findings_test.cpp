@@ -1,0 +1,257 @@
+#include "doctor/findings.hpp"
+
+#include "doctor/log_errors.hpp"
+#include "unit/patctl/reports.hpp"
+
+#include <gmock/gmock.h>
+
+namespace patroni::doctor {
+namespace {
+
+using patroni::testing::healthy;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+using ::testing::Not;
+using ::testing::SizeIs;
+
+constexpr std::uint64_t k_mb = std::uint64_t{1} << 20U;
+
+/// pg1 is the primary, and pg2 its replica. Both have been examined.
+class Findings : public ::testing::Test {
+protected:
+    Findings() {
+        for (const patroni::MemberHealth& member : status.members) {
+            cluster.servers.push_back(
+                {.member = member.name, .user = "postgres", .is_superuser = true});
+        }
+        replica().is_standby = true;
+    }
+
+    ServerFacts& primary() { return cluster.servers[0]; }
+    ServerFacts& replica() { return cluster.servers[1]; }
+
+    patroni::ClusterStatus status = patroni::testing::cluster(
+        patroni::Verdict::ok,
+        {healthy("pg1", 1, patroni::Role::primary), healthy("pg2", 2, patroni::Role::replica)});
+    ClusterFacts cluster{
+        .status = status, .servers = {}, .host = {}, .source = " --etcd3 10.0.0.9"};
+};
+
+TEST_F(Findings, AHealthyClusterHasNone) {
+    replica().replay = Replay{};
+    for (const auto group : {&replication_findings, &replay_findings, &startup_findings,
+                             &capacity_findings, &patroni_findings}) {
+        EXPECT_THAT(group(cluster), IsEmpty());
+    }
+}
+
+TEST_F(Findings, TheLogExplainsAReplicaThatDoesNotStream) {
+    replica().log = find_errors(
+        "FATAL:  could not receive data from WAL stream: ERROR:  "
+        "requested WAL segment 0C has already been removed\n");
+    EXPECT_THAT(replication_findings(cluster), IsEmpty()) << "it is streaming now";
+    status.members[1].reasons = {"not_streaming"};
+    const auto findings = replication_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_EQ(findings[0].cause, "needs WAL that pg1 has removed (segment 0C)");
+    EXPECT_EQ(findings[0].command, "patctl reinit --etcd3 10.0.0.9 batman pg2 --dry-run");
+}
+
+// No message shows that a disk has space again.
+TEST_F(Findings, AnOldErrorOfAFullDiskIsNoCause) {
+    status.members[1].reasons = {"not_streaming"};
+    replica().log = find_errors(
+        "2026-12-23 05:17:16.642 UTC [1] FATAL:  could not write to file \"pg_wal/xlogtemp.1\": No "
+        "space left on device\n");
+    replica().log_read_at = "2026-12-23 05:17:20";
+    EXPECT_EQ(replication_findings(cluster).at(0).kind, "disk_full");
+    replica().log_read_at = "2026-12-23 09:00:00";
+    EXPECT_THAT(replication_findings(cluster), IsEmpty());
+}
+
+// The log of the replica may be out of reach.
+TEST_F(Findings, TheLogOfThePrimaryExplainsAReplica) {
+    status.members[1].reasons = {"not_streaming"};
+    cluster.host.replication_user = "replicator";
+    primary().log = find_errors(
+        "2026-12-23 05:17:16.642 UTC [1] FATAL:  password authentication failed for user "
+        "\"replicator\"\n");
+    primary().log_read_at = "2026-12-23 05:17:20";
+    EXPECT_THAT(replication_findings(cluster).at(0).evidence, HasSubstr("log of pg1"));
+    primary().log_read_at = "2026-12-23 05:20:20";
+    EXPECT_THAT(replication_findings(cluster), IsEmpty()) << "it is old";
+    primary().log_read_at = "2026-12-23 05:17:20";
+    cluster.host.replication_user = "other";
+    EXPECT_THAT(replication_findings(cluster), IsEmpty()) << "it is an application";
+}
+
+TEST_F(Findings, AnUntrustedNameIsEscaped) {
+    status.members[1].reasons = {"not_streaming"};
+    replica().log = find_errors(
+        "FATAL:  could not connect to the primary server: FATAL:  role \"a\x1b[2J\" does not "
+        "exist\n");
+    EXPECT_THAT(replication_findings(cluster).at(0).cause, Not(HasSubstr("\x1b")));
+}
+
+TEST_F(Findings, ATransactionBlocksTheReplay) {
+    replica().replay =
+        Replay{.waiting_bytes = 30 * k_mb, .wait_event = "relation", .blockers = {{.pid = 4711}}};
+    const auto findings = replay_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_EQ(findings[0].kind, "replay_blocked");
+    EXPECT_THAT(findings[0].command, HasSubstr("-h 10.0.0.2 -p 5432 -U postgres"));
+    EXPECT_THAT(findings[0].command, HasSubstr("pg_cancel_backend(4711)"));
+}
+
+TEST_F(Findings, AHostileNameStaysInsideItsQuotes) {
+    status.members[1].name = "x;reboot";
+    status.members[1].reasons = {"not_streaming"};
+    replica().member = "x;reboot";
+    replica().log =
+        find_errors("FATAL:  highest timeline 1 of the primary is behind recovery timeline 2\n");
+    EXPECT_THAT(replication_findings(cluster).at(0).command, HasSubstr(" 'x;reboot' "));
+    primary().lock_waits = {
+        {.holder = {.name = "a'; DROP TABLE b; --", .age = std::chrono::hours(1)}}};
+    EXPECT_THAT(capacity_findings(cluster).at(0).remedy, HasSubstr("'a''; DROP TABLE b; --'"));
+}
+
+TEST_F(Findings, AnInactiveSlotIsAProblemWhenItRetainsMuch) {
+    primary().slots = {{.name = "backup", .retained_bytes = 16 * k_mb},
+                       {.name = "pg2", .retained_bytes = 900 * k_mb},
+                       {.name = "feed", .is_active = true, .retained_bytes = 900 * k_mb}};
+    auto findings = capacity_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_FALSE(findings[0].severity);
+    primary().slots[0].retained_bytes = 300 * k_mb;
+    EXPECT_EQ(capacity_findings(cluster).at(0).severity, patroni::Severity::warning);
+}
+
+TEST_F(Findings, TheArgumentsOfArchiveCommandStaySecret) {
+    primary().archiver = Archiver{.is_failing = true, .command = "s3cp --key=tiger %p"};
+    const auto findings = capacity_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_THAT(findings[0].cause, HasSubstr("(s3cp)"));
+    EXPECT_THAT(findings[0].cause + findings[0].evidence, Not(HasSubstr("tiger")));
+}
+
+TEST_F(Findings, TheDiskIsFullAtACertainTime) {
+    cluster.host = {.member = "pg1", .disk_bytes = 100'000 * k_mb, .free_bytes = 36'000 * k_mb};
+    primary().wal_rate = 10.0 * k_mb;
+    primary().slots = {{.name = "backup", .retained_bytes = 300 * k_mb}};
+    EXPECT_THAT(capacity_findings(cluster).at(0).effect, HasSubstr("full in about 60 min"));
+}
+
+TEST_F(Findings, TheDataOfAnotherClusterIsFoundWithoutItsServer) {
+    cluster.host = {.member = "pg2", .data_directory = "/data", .system_identifier = "42"};
+    const auto findings = startup_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_EQ(findings[0].kind, "other_system_identifier");
+    EXPECT_EQ(findings[0].member, "pg2");
+}
+
+// After a power failure the primary lists the connection of a standby for wal_sender_timeout.
+TEST_F(Findings, StrictModeBlocksCommitsWhileNoReplicaResponds) {
+    status.sync.emplace().strict = true;
+    primary().commit_wait = {.sessions = 1, .longest = std::chrono::seconds(5)};
+    EXPECT_THAT(patroni_findings(cluster), IsEmpty()) << "pg2 responds";
+    status.members[1].error = patroni::Error{.kind = patroni::ErrorKind::timeout, .message = ""};
+    const auto findings = patroni_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_THAT(findings[0].command, HasSubstr("synchronous_mode_strict=false"));
+    EXPECT_THAT(capacity_findings(cluster), IsEmpty()) << "one finding is enough";
+    primary().commit_wait = {};
+    EXPECT_THAT(patroni_findings(cluster), IsEmpty()) << "only its Patroni is down";
+}
+
+TEST_F(Findings, AKilledProcessIsReportedForAnHour) {
+    primary().log = find_errors(
+        "2026-12-23 05:17:16.642 UTC [1] LOG:  server process (PID 4711) was terminated by signal "
+        "9: Killed\n");
+    primary().log_read_at = "2026-12-23 05:50:20";
+    EXPECT_THAT(capacity_findings(cluster).at(0).cause, HasSubstr("(pid 4711) was killed"));
+    primary().log_read_at = "2026-12-23 06:50:20";
+    EXPECT_THAT(capacity_findings(cluster), IsEmpty());
+}
+
+// Only a superuser may end the session of another user.
+TEST_F(Findings, ACommandNamesAUserWithTheRights) {
+    replica().user = "monitor";
+    replica().is_superuser = false;
+    replica().replay = Replay{.is_paused = true, .waiting_bytes = 30 * k_mb};
+    EXPECT_THAT(replay_findings(cluster).at(0).command, HasSubstr(" -U postgres "));
+}
+
+TEST_F(Findings, ACertificateIsReportedBeforeItExpires) {
+    const auto now = status.members[1].observed_at.emplace();
+    status.members[1].certificate =
+        patroni::ValidityPeriod{now - std::chrono::days(360), now + std::chrono::days(5)};
+    const auto findings = patroni_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_EQ(findings[0].kind, "certificate_expires");
+    EXPECT_EQ(findings[0].member, "pg2");
+}
+
+TEST_F(Findings, APauseIsCriticalWithoutALeader) {
+    status.paused = true;
+    EXPECT_FALSE(patroni_findings(cluster).at(0).severity);
+    status.primary.reset();
+    status.primaries_seen = {"pg1", "pg2"};
+    EXPECT_FALSE(patroni_findings(cluster).at(0).severity) << "both accept writes";
+    status.primaries_seen.clear();
+    status.members[0].role = patroni::Role::gone;
+    EXPECT_EQ(patroni_findings(cluster).at(0).severity, patroni::Severity::critical);
+}
+
+TEST_F(Findings, AStandbyWithALowerLimitIsRestartedAndNotResumed) {
+    replica().replay = Replay{.is_paused = true};
+    replica().settings = {{"max_connections", "100"}};
+    primary().settings = {{"max_connections", "200"}};
+    EXPECT_THAT(replay_findings(cluster).at(0).command, HasSubstr("patctl restart"));
+}
+
+TEST_F(Findings, AnInvalidatedSlotNeedsNoReinit) {
+    status.members[1].state = "starting";
+    replica().log = find_errors(
+        "FATAL:  could not start WAL streaming: ERROR:  can no longer access replication slot "
+        "\"pg2\"\n");
+    const auto findings = replication_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_EQ(findings[0].kind, "slot_invalidated");
+    EXPECT_THAT(findings[0].command, IsEmpty());
+}
+
+TEST_F(Findings, APrimaryWithoutItsPatroniMustStop) {
+    cluster.host = {.member = "pg9", .data_directory = "/data", .runs_as_primary = true};
+    EXPECT_EQ(startup_findings(cluster).at(0).command, "pg_ctl stop -m immediate -D /data");
+    cluster.host.member = "pg1";
+    EXPECT_THAT(startup_findings(cluster), IsEmpty());
+}
+
+TEST_F(Findings, AnUnexplainedProblemHasItsLogLine) {
+    status.problems = {{.kind = "not_streaming", .member = "pg2", .message = "is not streaming"}};
+    replica().log_evidence = "FATAL: new";
+    std::vector<Finding> findings;
+    add_status_findings(cluster, findings);
+    add_status_findings(cluster, findings);
+    ASSERT_THAT(findings, SizeIs(1));
+    EXPECT_EQ(findings[0].evidence, "FATAL: new");
+}
+
+TEST_F(Findings, AlterSystemOverridesWithoutShowingTheValue) {
+    primary().files.lines = {
+        {"archive_command", {"/d/postgresql.conf:3", "cp"}},
+        {"archive_command", {"/d/postgresql.auto.conf:3", "tiger"}},
+        {"default_transaction_read_only", {"/d/postgresql.auto.conf:4", "on"}}};
+    const auto findings = setting_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(2));
+    EXPECT_THAT(findings[0].cause + findings[0].evidence, Not(HasSubstr("tiger")));
+    EXPECT_EQ(findings[1].kind, "read_only");
+}
+
+TEST_F(Findings, OldMultixactsAreAWraparound) {
+    primary().oldest_multixact_age = 2'000'000'000;
+    EXPECT_EQ(capacity_findings(cluster).at(0).kind, "wraparound");
+}
+
+}  // namespace
+}  // namespace patroni::doctor
