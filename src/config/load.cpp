@@ -99,31 +99,26 @@ Result<std::optional<std::string>> choose_file(const LoadOptions& options,
                             "parameter"};
 }
 
-/// Even a single file is merged into an empty map, because `key:` without a value is no key then.
-Result<Configuration> read_files(const std::string& path, Dialect dialect) {
-    const auto files = config_files(path);
-    if (files.empty() && dialect == Dialect::patctl) {
-        return Error{.kind = ErrorKind::config,
-                     .message = "this directory has no *.yml or *.yaml file",
-                     .endpoint = path};
-    }
-    Configuration all(Value::object(), {{"", Place{path, 0}}}, dialect);
-    for (const auto& file : files) {
+Result<Texts> read_files(const std::string& path, Dialect dialect) {
+    Texts texts;
+    for (const auto& file : config_files(path)) {
         auto text = read_named_file(file);
         if (!text) {
             return std::move(text).error();
         }
-        auto part = parse(*text, file, true, dialect);
-        if (!part) {
-            return part;
-        }
-        all.patch(*part);
+        texts.emplace_back(file, *std::move(text));
     }
-    return all;
+    if (texts.empty() && dialect == Dialect::patctl) {
+        return Error{.kind = ErrorKind::config,
+                     .message = "this directory has no *.yml or *.yaml file",
+                     .endpoint = path};
+    }
+    return texts;
 }
 
-/// Variables override the files. Without a file, PATRONI_CONFIGURATION can have the whole text.
-Result<Configuration> read_local(const std::optional<std::string>& path,
+/// Variables override the files of `path`. Without a path, PATRONI_CONFIGURATION can have the whole
+/// text.
+Result<Configuration> read_local(const std::optional<std::string>& path, const Texts& files,
                                  const Environment& environment, Dialect dialect) {
     const char* whole = "PATRONI_CONFIGURATION";
     if (const auto text = path ? std::nullopt : environment.set(whole)) {
@@ -136,13 +131,19 @@ Result<Configuration> read_local(const std::optional<std::string>& path,
     if (!variables) {
         return variables;
     }
-    auto local = path
-                     ? read_files(*path, dialect)
-                     : Configuration(Value::object(), {{"", Place{"the environment", 0}}}, dialect);
-    if (local) {
-        local->patch(*variables);
-        add_to_sections(environment, *local);
+    // Even a single file is merged into an empty map, because `key:` without a value is no key
+    // then.
+    Configuration local(Value::object(), {{"", Place{path.value_or("the environment"), 0}}},
+                        dialect);
+    for (const auto& [file, text] : files) {
+        auto part = parse(text, file, true, dialect);
+        if (!part) {
+            return part;
+        }
+        local.patch(*part);
     }
+    local.patch(*variables);
+    add_to_sections(environment, local);
     return local;
 }
 
@@ -237,7 +238,8 @@ Result<Settings> load(const LoadOptions& options, const Environment& environment
     if (!file) {
         return std::move(file).error();
     }
-    auto local = read_local(*file, environment, dialect);
+    const auto texts = *file ? read_files(**file, dialect) : Texts();
+    auto local = texts ? read_local(*file, *texts, environment, dialect) : texts.error();
     if (!local) {
         return std::move(local).error();
     }
@@ -248,6 +250,12 @@ Result<Settings> load(const LoadOptions& options, const Environment& environment
         settings->store = usual_kubernetes(environment, looked_for);
     }
     return settings;
+}
+
+Result<Configuration> load_member(const std::optional<std::string>& path, const Texts& files,
+                                  const Environment& environment) {
+    auto local = read_local(path, files, environment, Dialect::patronictl);
+    return local ? effective_of(*std::move(local)) : local;
 }
 
 Result<Settings> load_text(std::string_view text, const std::string& file, Dialect dialect) {

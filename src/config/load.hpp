@@ -9,6 +9,8 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 namespace patroni::config {
 
@@ -32,6 +34,14 @@ struct LoadOptions {
 /// Errors are `config`. patctl also reports what Patroni silently ignores. Messages for patronictl
 /// match the original, because scripts can depend on them.
 Result<Settings> load(const LoadOptions& options, const Environment& environment, Dialect dialect);
+
+/// The names and contents of files.
+using Texts = std::vector<std::pair<std::string, std::string>>;
+
+/// Loads the configuration of a member on any host, as its Patroni does. `files` are those of
+/// `path`.
+Result<Configuration> load_member(const std::optional<std::string>& path, const Texts& files,
+                                  const Environment& environment);
 
 /// Loads the text of one file without variables. `file` is its name in messages.
 Result<Settings> load_text(std::string_view text, const std::string& file, Dialect dialect);

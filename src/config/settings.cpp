@@ -38,13 +38,22 @@ std::string api_advice(const Configuration& configuration) {
            (address.empty() ? std::string("HOST:8008") : address);
 }
 
-void refuse_raft(Section& section, StoreSettings&) {
-    section.fail("", "Patroni's own Raft has no protocol for clients", ErrorKind::unsupported);
+/// The file of a member has the address of its own REST API.
+void read_raft(Section& section, StoreSettings& settings, const Configuration& configuration) {
+    Section restapi(configuration, "restapi");
+    const std::string address = restapi.text("connect_address");
+    auto seeds = Seeds::api((restapi.has("certfile") ? "https://" : "http://") + address);
+    if (address.empty() || !seeds || section.dialect() == Dialect::patronictl) {
+        return section.fail("", "Patroni's own Raft has no protocol for clients",
+                            ErrorKind::unsupported);
+    }
+    seeds->scope = settings.seeds.scope;
+    settings.seeds = *std::move(seeds);
 }
 
 struct StoreSection {
     const char* name;
-    void (*read)(Section& section, StoreSettings& settings);
+    void (*read)(Section& section, StoreSettings& settings);  ///< nullptr for Raft.
 };
 
 /// In Patroni's order. The first existing section is used.
@@ -54,7 +63,7 @@ constexpr std::array k_stores = {
     StoreSection{"etcd3", read_etcd},
     StoreSection{"exhibitor", read_exhibitor},
     StoreSection{"kubernetes", read_kubernetes},
-    StoreSection{"raft", refuse_raft},
+    StoreSection{"raft", nullptr},
     StoreSection{"zookeeper", read_zookeeper},
 };
 
@@ -233,7 +242,8 @@ Result<StoreSettings> store_settings(const Configuration& configuration,
     }
     Section section(configuration, store->name);
     if (!section.error()) {
-        store->read(section, settings);
+        store->read != nullptr ? store->read(section, settings)
+                               : read_raft(section, settings, configuration);
     }
     if (!section.error() && settings.seeds.kind == Seeds::Kind::kubernetes) {
         read_kubernetes_login(section, environment, settings.seeds);

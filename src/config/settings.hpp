@@ -45,7 +45,7 @@ struct Settings {
 
     Configuration configuration;
     /// The first existing section in Patroni's order. Error `config` if there is none,
-    /// `unsupported` for Raft.
+    /// `unsupported` for Raft without `restapi.connect_address`.
     Result<StoreSettings> store;
     Result<MemberSettings> members;
 };

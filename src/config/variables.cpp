@@ -80,6 +80,7 @@ constexpr std::array k_raft_variables = {Variable{"DATA_DIR"}, Variable{"SELF_AD
 /// Only `doctor` reads these.
 constexpr std::array k_postgresql_variables = {Variable{"LISTEN"}, Variable{"DATA_DIR"},
                                                Variable{"CONFIG_DIR"}, Variable{"BIN_DIR"}};
+constexpr std::array k_postgresql_users = {"superuser", "replication", "rewind"};
 
 /// Raft has its own variables.
 constexpr std::array<std::string_view, 6> k_store_sections = {
@@ -226,6 +227,26 @@ public:
         }
     }
 
+    /// PATRONI_REWIND_USERNAME becomes `postgresql.authentication.rewind.username`.
+    void read_postgresql_users() {
+        Value users;
+        for (const char* user : k_postgresql_users) {
+            Value login;
+            for (const char* key : {"username", "password"}) {
+                if (auto text = environment_.set("PATRONI_" + upper(user) + "_" + upper(key))) {
+                    login.set(key, *text);
+                }
+            }
+            if (!login.is_null()) {
+                users.set(user, std::move(login));
+            }
+        }
+        if (!users.is_null()) {
+            read_.set("postgresql", "authentication", std::move(users),
+                      Place{"the environment", 0});
+        }
+    }
+
     Result<Configuration> finish() && {
         if (error_) {
             return std::move(*error_);
@@ -336,6 +357,7 @@ Result<Configuration> read_variables(const Environment& environment, Dialect dia
     for (const auto& variable : k_postgresql_variables) {
         reader.read("postgresql", variable, false);
     }
+    reader.read_postgresql_users();
     reader.read("log", {"DIR"}, false);
     for (const auto* section : {"ctl", "restapi"}) {
         reader.read_authentication(section);
