@@ -30,10 +30,14 @@ std::vector<std::string> own_environment() {
 }
 
 Result<pid_t> start_program(std::vector<std::string> words, std::vector<std::string> environment,
-                            int output, int errors, bool is_apart) {
+                            int output, int errors, bool is_apart, int input) {
     posix_spawn_file_actions_t files;
     posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", 0, 0);
+    if (input >= 0) {
+        posix_spawn_file_actions_adddup2(&files, input, STDIN_FILENO);
+    } else {
+        posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", 0, 0);
+    }
     if (output >= 0) {
         posix_spawn_file_actions_adddup2(&files, output, STDOUT_FILENO);
     }

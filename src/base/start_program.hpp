@@ -8,12 +8,12 @@
 
 namespace patroni {
 
-/// Starts a program with default signals, empty standard input and no inherited descriptors, which
-/// would keep sessions open. `output` and `errors` are its streams; -1 inherits ours. With
-/// `is_apart` it gets its own process group, so Ctrl-C does not end it. The caller must wait for
-/// its end. Error internal: it cannot be started.
+/// Starts a program with default signals and no inherited descriptors, which would keep sessions
+/// open. `output` and `errors` are its streams; -1 inherits ours. Without `input`, its standard
+/// input is empty. With `is_apart` it gets its own process group, so Ctrl-C does not end it. The
+/// caller must wait for its end. Error internal: it cannot be started.
 Result<pid_t> start_program(std::vector<std::string> words, std::vector<std::string> environment,
-                            int output = -1, int errors = -1, bool is_apart = true);
+                            int output = -1, int errors = -1, bool is_apart = true, int input = -1);
 
 /// The variables of this process as "NAME=VALUE".
 std::vector<std::string> own_environment();

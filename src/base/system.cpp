@@ -27,6 +27,14 @@ Pipe open_pipe() {
     return {Descriptor(ends[0]), Descriptor(ends[1])};
 }
 
+Pipe open_socket_pair() {
+    std::array<int, 2> ends{};
+    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
+        return {};
+    }
+    return {Descriptor(ends[0]), Descriptor(ends[1])};
+}
+
 Descriptor open_private_file() {
     return Descriptor(::memfd_create("private", MFD_CLOEXEC));
 }
@@ -94,6 +102,14 @@ Descriptor open_stream_socket(int family) {
 Pipe open_pipe() {
     std::array<int, 2> ends{};
     if (::pipe(ends.data()) != 0) {
+        return {};
+    }
+    return {closed_on_exec(ends[0]), closed_on_exec(ends[1])};
+}
+
+Pipe open_socket_pair() {
+    std::array<int, 2> ends{};
+    if (::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) != 0) {
         return {};
     }
     return {closed_on_exec(ends[0]), closed_on_exec(ends[1])};

@@ -24,6 +24,8 @@ struct Pipe {
     Descriptor write_end;
 };
 Pipe open_pipe();
+/// Both ends can read and write.
+Pipe open_socket_pair();
 
 /// Opens a file without a name. On Linux it is never written to a disk.
 Descriptor open_private_file();
