@@ -17,6 +17,9 @@ struct DoctorOptions {
     std::chrono::milliseconds timeout{2500};
     /// A file for `PatroniFile::read`. That of a member lets `run_doctor` examine this host.
     std::optional<std::string> config_file = {};
+    /// Reads the host of each member through the user's `ssh`. With a kubeconfig as the source,
+    /// `kubectl` is used without this option.
+    bool uses_ssh = false;
 };
 
 /// Finds out what is wrong with a cluster, as `patctl doctor` does. It changes nothing.

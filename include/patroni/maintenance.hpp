@@ -27,7 +27,8 @@ struct MaintenanceOptions {
     /// Members found earlier; see `ClientOptions::known`.
     Discovery known = {};
     /// If true, PostgreSQL is asked before a restart whether it would start with its configuration
-    /// files. That needs libpq at run time, and PGUSER and a password in the environment.
+    /// files, and before a leader change for the risks of `run_doctor`. That needs libpq at run
+    /// time, and PGUSER and a password in the environment.
     bool checks_server_files = false;
 };
 

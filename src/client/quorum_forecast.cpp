@@ -1,8 +1,9 @@
+#include "client/quorum_forecast.hpp"
+
 #include "base/deadline_after.hpp"
 #include "base/host.hpp"
 #include "base/logging.hpp"
 #include "base/text.hpp"
-#include "client/quorum_rules.hpp"
 #include "codec/json.hpp"
 #include "codec/setting_value.hpp"
 #include "dcs/etcd2/etcd2_requests.hpp"
@@ -58,6 +59,8 @@ public:
         }
         return quorum_without_host(nodes_, host_names, addresses_);
     }
+
+    const std::vector<EtcdNode>& nodes() const { return nodes_; }
 
 private:
     using OnResponse = Callback<void(const Result<protocol::Response>&)>;
@@ -242,6 +245,12 @@ private:
 };
 
 }  // namespace
+
+std::vector<EtcdNode> read_etcd_nodes(const Seeds& seeds, const DiagnosisOptions& options) {
+    EtcdSurvey survey(seeds, options);
+    survey.run({});
+    return survey.nodes();
+}
 
 QuorumForecast forecast_quorum(const Seeds& seeds, const std::vector<std::string>& host_names,
                                DiagnosisOptions options) {

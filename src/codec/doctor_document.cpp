@@ -67,7 +67,8 @@ Value finding_value(const DoctorFinding& finding) {
          {"evidence", or_null(finding.evidence)},
          {"effect", or_null(finding.effect)},
          {"remedy", or_null(finding.remedy)},
-         {"command", or_null(finding.command)}});
+         {"command", or_null(finding.command)},
+         {"risk", finding.is_risk}});
 }
 
 Value unexamined_value(const DoctorReport::Unexamined& part) {

@@ -125,7 +125,7 @@ std::string_view to_string(Reason reason) noexcept {
 }
 
 std::string_view to_string(Finding::Kind kind) noexcept {
-    return name_of<Finding::Kind::plan>(
+    return name_of<Finding::Kind::risk>(
         kind, {// One member.
                "not_responding", "not_running", "not_streaming", "unhealthy", "was_primary",
                "newer_timeline", "second_primary", "replay_lag", "clock_skew", "lower_limits",
@@ -135,7 +135,7 @@ std::string_view to_string(Finding::Kind kind) noexcept {
                "ineligible_candidate", "candidate_behind", "switchover_possible", "new_leader",
                // The cluster.
                "downtime", "no_standby", "paused", "cluster_running", "dcs_unreachable",
-               "dcs_quorum", "not_checked", "other_clusters", "plan"});
+               "dcs_quorum", "not_checked", "other_clusters", "plan", "risk"});
 }
 
 std::string_view to_string(Finding::Severity severity) noexcept {

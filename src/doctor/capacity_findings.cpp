@@ -16,8 +16,8 @@ constexpr std::uint64_t k_min_retained_bytes = std::uint64_t{100} << 20U;
 
 /// Returns when the disk of pg_wal is full; empty if that is unknown or far away.
 std::string disk_text(const ClusterFacts& cluster, const ServerFacts& leader) {
-    const HostFacts& host = cluster.host;
-    if (host.member != leader.member || host.disk_bytes == 0) {
+    const HostFacts& host = cluster.host(leader.member);
+    if (host.disk_bytes == 0) {
         return "The WAL can fill the disk, and then PostgreSQL stops";
     }
     const std::string free = "The disk of pg_wal has " + byte_size_text(host.free_bytes) + " free";
@@ -290,8 +290,7 @@ void add_crashes(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     }
 }
 
-void add_disk(const ClusterFacts& cluster, std::vector<Finding>& findings) {
-    const HostFacts& host = cluster.host;
+void add_disk(const HostFacts& host, std::vector<Finding>& findings) {
     constexpr std::uint64_t k_min_free = std::uint64_t{1} << 30U;
     if (host.disk_bytes == 0 || host.free_bytes > host.disk_bytes / 20 ||
         host.free_bytes > k_min_free) {
@@ -310,7 +309,9 @@ void add_disk(const ClusterFacts& cluster, std::vector<Finding>& findings) {
 
 std::vector<Finding> capacity_findings(const ClusterFacts& cluster) {
     std::vector<Finding> findings;
-    add_disk(cluster, findings);
+    for (const HostFacts& host : cluster.hosts) {
+        add_disk(host, findings);
+    }
     add_refused_logins(cluster, findings);
     add_crashes(cluster, findings);
     if (const ServerFacts* leader = cluster.leader()) {

@@ -1,10 +1,10 @@
 #include "doctor/cluster_reader.hpp"
 
-#include "base/host.hpp"
-#include "base/text.hpp"
 #include "doctor/findings.hpp"
+#include "doctor/host_logins.hpp"
+#include "doctor/host_reader.hpp"
+#include "doctor/host_route.hpp"
 #include "doctor/server_reader.hpp"
-#include "postgres/server_settings.hpp"
 
 #include <algorithm>
 #include <array>
@@ -16,215 +16,218 @@
 namespace patroni::doctor {
 namespace {
 
-using config::Configuration;
-using Unexamined = DoctorReport::Unexamined;
+/// Each of them needs a process.
+constexpr std::size_t k_max_hosts = 32;
+constexpr std::chrono::milliseconds k_server_limit{2500};
+/// A host that does not respond takes all the time, but its PostgreSQL may respond.
+constexpr std::chrono::milliseconds k_min_server_limit{300};
 
-/// The keys of `postgresql.authentication.superuser` in patroni.yml, with libpq's names.
-constexpr std::array<std::pair<const char*, const char*>, 8> k_login_keys = {{
-    {"username", "user"},
-    {"password", "password"},
-    {"sslmode", "sslmode"},
-    {"sslrootcert", "sslrootcert"},
-    {"sslcert", "sslcert"},
-    {"sslkey", "sslkey"},
-    {"sslpassword", "sslpassword"},
-    {"channel_binding", "channel_binding"},
-}};
-
-/// Returns the credentials; nullopt: there are none.
-std::optional<postgres::Parameters> login(const Request& request) {
-    if (request.environment.set("PGUSER") || request.environment.set("PGSERVICE")) {
-        return postgres::Parameters();  // libpq reads them.
-    }
-    postgres::Parameters parameters;
-    for (const auto& [key, name] : k_login_keys) {
-        const std::string value =
-            request.configured ? text_at(request.configured->configuration,
-                                         std::string("postgresql.authentication.superuser.") + key)
-                               : "";
-        if (!value.empty()) {
-            parameters.emplace_back(name, value);
-        }
-    }
-    return parameters.empty() ? std::nullopt : std::optional(std::move(parameters));
+bool has_libpq_user(const config::Environment& environment) {
+    return environment.set("PGUSER") || environment.set("PGSERVICE");
 }
 
-std::vector<std::future<ServerFacts>> start_reading(const ClusterStatus& status,
-                                                    const postgres::Parameters& login,
-                                                    const Configuration* own,
-                                                    const config::Environment& environment,
-                                                    std::chrono::milliseconds limit) {
-    std::vector<std::future<ServerFacts>> answers;
-    for (const MemberHealth& member : status.members) {
-        if (!member.postgres) {
-            continue;
+struct MemberFacts {
+    std::optional<HostFacts> host = {};
+    std::optional<ServerFacts> server = {};
+};
+
+class ClusterReader {
+public:
+    ClusterReader(const ClusterStatus& status, const Cluster& published, const Request& request,
+                  Deadline end)
+        : status_(status), published_(published), request_(request), end_(end) {
+        if (request.configured) {
+            own_ = {request.configured->configuration};
         }
-        postgres::Parameters parameters = login;
+        if (has_libpq_user(request.environment)) {
+            login_.emplace();  // libpq reads the variables.
+        } else if (auto login = configured_login(own_, "superuser"); !login.empty()) {
+            login_ = std::move(login);
+        }
+    }
+
+    ClusterFacts read() const {
+        const std::string own_name = own_scope(request_) == status_.scope ? own_.text("name") : "";
+        std::vector<std::future<MemberFacts>> tasks;
+        const auto start = [&](const MemberHealth& member) {
+            Route route = !own_name.empty() && member.name == own_name
+                              ? Route(local_route())
+                              : remote_route(request_, member, published_.managed_by);
+            if (route && *route && !(*route)->is_local && tasks.size() >= k_max_hosts) {
+                route = Error{.kind = ErrorKind::unreachable, .message = "only 32 hosts are read"};
+            }
+            tasks.push_back(std::async(std::launch::async, &ClusterReader::read_member, this,
+                                       member, std::move(route)));
+        };
+        std::ranges::for_each(status_.members, start);
+        if (!own_name.empty() && status_.find(own_name) == nullptr) {
+            MemberHealth unlisted;
+            unlisted.name = own_name;
+            start(unlisted);
+        }
+        ClusterFacts cluster{
+            .status = status_, .source = request_.source, .dynamic = published_.config};
+        for (auto& task : tasks) {
+            MemberFacts facts = task.get();
+            if (facts.host) {
+                cluster.hosts.push_back(*std::move(facts.host));
+            }
+            if (facts.server) {
+                cluster.servers.push_back(*std::move(facts.server));
+            }
+        }
+        if (cluster.dynamic.is_null() && cluster.leader() != nullptr) {
+            cluster.dynamic = cluster.leader()->dynamic;
+        }
+        return cluster;
+    }
+
+    bool has_login() const { return login_.has_value(); }
+    std::string password() const {
+        const std::string configured = login_ ? password_in(*login_) : "";
+        return configured.empty() ? request_.environment.set("PGPASSWORD").value_or("")
+                                  : configured;
+    }
+
+private:
+    using Route = std::optional<Result<HostRoute>>;
+
+    MemberFacts read_member(const MemberHealth& member, const Route& route) const {
+        MemberFacts facts;
+        if (route) {
+            facts.host = HostFacts{.member = member.name};
+            if (*route) {
+                read_through_host(member, **route, facts);
+            } else {
+                facts.host->failure = route->error();
+            }
+        }
+        if (login_ && member.postgres && (!facts.server || facts.server->failure)) {
+            ServerFacts server = read_with_libpq(member);
+            if (!facts.server || !server.failure) {
+                facts.server = std::move(server);
+            }
+        }
+        return facts;
+    }
+
+    ServerFacts read_with_libpq(const MemberHealth& member) const {
+        postgres::Parameters login = *login_;
+        if (!request_.environment.set("PGDATABASE")) {
+            login.emplace_back("dbname", "postgres");
+        }
+        const auto left =
+            std::chrono::ceil<std::chrono::milliseconds>(end_ - std::chrono::steady_clock::now());
+        return read_server(member, std::move(login),
+                           std::clamp(left, k_min_server_limit, k_server_limit));
+    }
+
+    void read_through_host(const MemberHealth& member, const HostRoute& route,
+                           MemberFacts& facts) const {
+        HostFacts& host = *facts.host;
+        host.is_local = route.is_local;
+        std::string output =
+            route.logs.empty() || member.healthy ? "" : read_pod_log(route, false, end_);
+        const auto opened = HostShell::open(route.shell, route.environment, end_);
+        if (!opened) {
+            host.failure = opened.error();
+            if (!route.logs.empty() && !member.healthy) {
+                host.logs = logs_in_output(read_pod_log(route, true, end_) + output);
+            }
+            return;
+        }
+        HostShell& shell = **opened;
+        auto config = route.is_local ? local_member_config(shell, own_.configuration)
+                                     : find_member_config(shell, status_.scope, member);
+        if (config) {
+            host.config = *std::move(config);
+            read_files(shell, member, std::move(output), host);
+        } else if (shell.is_open()) {
+            host.failure = config.error();
+        }
+        host.is_interrupted = !shell.is_open();
         // The superuser of patroni.yml may be admitted only where Patroni connects.
-        const bool is_here =
-            own != nullptr && !login.empty() && text_at(*own, "name") == member.name;
-        const std::string socket = is_here ? socket_directory(*own) : "";
-        parameters.emplace_back("host", socket.empty() ? member.postgres->host : socket);
-        if (auto ip = ip_of(member.discovered.api, *member.postgres);
-            !ip.empty() && socket.empty()) {
-            parameters.emplace_back("hostaddr", std::move(ip));
+        if (!host.postmaster || host.is_interrupted ||
+            (route.is_local && has_libpq_user(request_.environment))) {
+            return;
         }
-        parameters.emplace_back("port", std::to_string(member.postgres->port));
-        parameters.emplace_back("fallback_application_name", "patctl doctor");
-        if (!environment.set("PGDATABASE")) {
-            parameters.emplace_back("dbname", "postgres");
+        facts.server = read_server(member.name, open_session(shell, host));
+    }
+
+    void read_files(HostShell& shell, const MemberHealth& member, std::string output,
+                    HostFacts& host) const {
+        read_host(shell, host);
+        if (host.data_directory.empty()) {
+            return;
         }
-        answers.push_back(
-            std::async(std::launch::async, &read_server, member.name, parameters, limit));
-    }
-    return answers;
-}
-
-/// The first line of an error of libpq, without the password.
-std::string reason_of(const postgres::QueryFailure& failure, const std::string& password) {
-    const std::string text = postgres::without_password(failure.text, password);
-    return escape_untrusted(trim(text.substr(0, text.find('\n'))), 300);
-}
-
-/// The servers of a cluster usually have the same directories.
-std::string log_place(const ClusterFacts& cluster) {
-    const ServerFacts* leader = cluster.leader();
-    if (leader == nullptr || leader->setting("logging_collector") != "on") {
-        return "";
-    }
-    const std::string directory = leader->setting("log_directory");
-    const std::string parent =
-        directory.starts_with('/') ? "" : leader->setting("data_directory") + "/";
-    return ", usually in " + escape_untrusted(parent + directory);
-}
-
-/// Quotes a name for SQL, if necessary.
-std::string sql_name(const std::string& name) {
-    const bool is_plain = std::ranges::all_of(
-        name, [](char c) { return c == '_' || is_digit(c) || (c >= 'a' && c <= 'z'); });
-    return is_plain ? name : '"' + escape_untrusted(name) + '"';
-}
-
-/// Returns what could not be examined in a server; nullopt: nothing. Its log is needed only to
-/// explain a problem.
-std::optional<Unexamined> unexamined_part(const ServerFacts& server, const ClusterFacts& cluster,
-                                          const std::string& password) {
-    const bool is_here = server.member == cluster.host.member;
-    const bool has_log = server.log || (is_here && cluster.host.postgres_log);
-    const auto* member = cluster.status.find(server.member);
-    const std::string name = escape_untrusted(server.member);
-    Unexamined part{
-        .scope = cluster.status.scope, .member = server.member, .reason = {}, .remedy = {}};
-    if (server.failure) {
-        part.reason = "PostgreSQL: " + reason_of(*server.failure, password);
-        part.remedy = is_here
-                          ? ""
-                          : "Run patctl doctor on the host of " + name +
-                                " as user postgres. It reads the log there" + log_place(cluster);
-    } else if (server.version == 0) {
-        part.reason = "PostgreSQL: it is older than version 10, or did not respond in time";
-    } else if (server.is_interrupted) {
-        part.reason = "PostgreSQL: some queries did not end in time";
-        part.remedy = "Repeat the command";
-    } else if (!server.can_monitor && !server.is_superuser) {
-        part.reason = "the statistics that only members of pg_monitor may read";
-        part.remedy = "As a superuser, run: GRANT pg_monitor TO " + sql_name(server.user);
-    } else if (!has_log && member != nullptr && !member->healthy) {
-        part.reason = "the PostgreSQL log";
-        part.remedy = is_here ? "It is not in a file of its own. Read the output of Patroni: "
-                                "journalctl -u patroni"
-                              : "Run patctl doctor on the host of " + name + " as user postgres";
-    } else {
-        return std::nullopt;
-    }
-    return part;
-}
-
-void add_unexamined(const ClusterFacts& cluster, const std::string& password,
-                    DoctorReport& report) {
-    for (const ServerFacts& server : cluster.servers) {
-        if (auto part = unexamined_part(server, cluster, password)) {
-            report.unexamined.push_back(*std::move(part));
+        read_logs(shell, published_.config, std::move(output), host);
+        if (!host.postmaster) {
+            host.start = check_start(shell, host);
+        }
+        // These logins cost a server something, so an unhealthy cluster gets none.
+        const MemberHealth* target =
+            status_.is_led_by(member.name) ? status_.heir() : status_.leader();
+        if (status_.verdict == Verdict::ok && target != nullptr && host.postmaster) {
+            const ClusterFacts known{
+                .status = status_,
+                .hosts = {host},
+                .dynamic = published_.config.is_null() ? host.dynamic : published_.config};
+            host.refused_logins =
+                test_logins(shell, host, *target, known.is_on(member.name, "use_pg_rewind"));
         }
     }
-    const HostFacts& host = cluster.host;
-    if (!host.is_readable) {
-        report.unexamined.push_back({.scope = cluster.status.scope,
-                                     .member = host.member,
-                                     .reason = "the files in " + host.data_directory,
-                                     .remedy = "Run patctl doctor as user postgres"});
-    }
-}
 
-void add_findings(const ClusterFacts& cluster, DoctorReport& report) {
+    const ClusterStatus& status_;
+    const Cluster& published_;
+    const Request& request_;
+    Deadline end_;
+    MemberConfig own_;
+    std::optional<postgres::Parameters> login_;  ///< For libpq.
+};
+
+std::vector<Finding> findings_of(const ClusterFacts& cluster) {
     constexpr std::array k_groups = {&startup_findings, &patroni_findings,  &replication_findings,
-                                     &replay_findings,  &capacity_findings, &setting_findings};
+                                     &replay_findings,  &capacity_findings, &setting_findings,
+                                     &risk_findings};
     std::vector<Finding> findings;
     for (const auto group : k_groups) {
         std::ranges::move(group(cluster), std::back_inserter(findings));
     }
-    // The highest severity first; a note has none.
+    // The highest severity first. Causes stand before the problems that they may have caused.
     std::ranges::stable_sort(findings, std::greater(), &Finding::severity);
-    // Causes stand before the problems that they may have caused, and notes are last.
     add_status_findings(cluster, findings);
-    std::ranges::stable_partition(findings,
-                                  [](const Finding& one) { return one.severity.has_value(); });
     for (Finding& finding : findings) {
         finding.scope = cluster.status.scope;
-        report.findings.push_back(std::move(finding));
     }
-}
-
-/// Runs `postgres` only if the member on this host has a problem.
-void examine_host(const Configuration& configuration, const Value& dynamic, ClusterFacts& cluster) {
-    HostFacts& host = cluster.host;
-    host = read_host(configuration);
-    const auto* member = cluster.status.find(host.member);
-    if (host.member.empty() || (member != nullptr && member->healthy)) {
-        return;
-    }
-    read_postgres_log(configuration, dynamic, host);
-    if (cluster.is_down(host.member)) {
-        host.start = check_start(host.installation());
-    }
-}
-
-/// Returns SCOPE, or SCOPE/GROUP for a Citus cluster.
-std::string scope_of(const Configuration& configuration) {
-    const std::string group = text_at(configuration, "citus.group");
-    return text_at(configuration, "scope") + (group.empty() ? "" : "/" + group);
+    return findings;
 }
 
 }  // namespace
 
-void examine_cluster(const ClusterStatus& status, const Value& dynamic, const Request& request,
-                     std::chrono::milliseconds limit, DoctorReport& report) {
-    ClusterFacts cluster{.status = status, .servers = {}, .host = {}, .source = request.source};
-    std::string password = request.environment.set("PGPASSWORD").value_or("");
-    const bool is_own_cluster =
-        request.configured && scope_of(request.configured->configuration) == status.scope;
-    const Configuration* own = is_own_cluster ? &request.configured->configuration : nullptr;
-    // An unresponsive server takes the whole limit, so this host is examined in the meantime.
-    std::vector<std::future<ServerFacts>> servers;
-    if (const auto credentials = login(request)) {
-        servers = start_reading(status, *credentials, own, request.environment, limit);
-        for (const auto& [name, value] : *credentials) {
-            password = name == "password" ? value : password;
-        }
-    } else {
-        report.unexamined.push_back(
+ClusterResult read_cluster(const ClusterStatus& status, const Cluster& published,
+                           const Request& request, Deadline end) {
+    const ClusterReader reader(status, published, request, end);
+    const ClusterFacts cluster = reader.read();
+    ClusterResult result{findings_of(cluster), unexamined_parts(cluster, reader.password())};
+    if (!reader.has_login() && cluster.servers.empty() && !status.members.empty()) {
+        result.unexamined.push_back(
             {.scope = status.scope,
              .member = {},
              .reason = "PostgreSQL itself, because there are no credentials",
-             .remedy = "Set PGUSER and PGPASSWORD, or pass Patroni's own file with -c"});
+             .remedy =
+                 cluster.hosts.empty()
+                     ? "Add --ssh, set PGUSER and PGPASSWORD, or pass Patroni's own file with -c"
+                     : "Set PGUSER and PGPASSWORD"});
     }
-    if (own != nullptr) {
-        examine_host(*own, dynamic, cluster);
-    }
-    std::ranges::transform(servers, std::back_inserter(cluster.servers),
-                           &std::future<ServerFacts>::get);
-    add_unexamined(cluster, password, report);
-    add_findings(cluster, report);
+    return result;
+}
+
+std::optional<std::string> own_scope(const Request& request) {
+    const MemberConfig own =
+        request.configured ? MemberConfig{request.configured->configuration} : MemberConfig();
+    const bool is_member =
+        !own.text("name").empty() && own.configuration.find("postgresql") != nullptr;
+    return is_member ? std::optional(own.scope()) : std::nullopt;
 }
 
 }  // namespace patroni::doctor

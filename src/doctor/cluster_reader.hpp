@@ -1,18 +1,28 @@
 #pragma once
 
 #include "doctor/doctor.hpp"
+#include "doctor/host_shell.hpp"
 
+#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
 
-#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
 
 namespace patroni::doctor {
 
-/// Examines the PostgreSQL of each member and the files of this host, and adds findings. Each
-/// server gets one connection, at the same time, for `limit` at most.
-///
-/// The login is that of libpq (PGUSER, PGSERVICE), or else that of the superuser in patroni.yml.
-void examine_cluster(const ClusterStatus& status, const Value& dynamic, const Request& request,
-                     std::chrono::milliseconds limit, DoctorReport& report);
+struct ClusterResult {
+    std::vector<DoctorFinding> findings;
+    std::vector<DoctorReport::Unexamined> unexamined;
+};
+
+/// Reads the PostgreSQL and the host of each member at the same time, and draws the conclusions.
+/// `published` has what the DCS knows besides `status`, and may be empty.
+ClusterResult read_cluster(const ClusterStatus& status, const Cluster& published,
+                           const Request& request, Deadline end);
+
+/// Returns the cluster of the member on this host; nullopt if the configuration is not a member's.
+std::optional<std::string> own_scope(const Request& request);
 
 }  // namespace patroni::doctor

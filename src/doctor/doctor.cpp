@@ -2,16 +2,22 @@
 
 #include "advice/cluster_state.hpp"
 #include "advice/words.hpp"
+#include "base/deadline_after.hpp"
 #include "base/text.hpp"
 #include "config/load.hpp"
+#include "doctor/api_check.hpp"
 #include "doctor/cluster_reader.hpp"
 #include "doctor/connection_advice.hpp"
+#include "doctor/store_check.hpp"
 
 #include <patroni/client.hpp>
-#include <patroni/member.hpp>
 
 #include <algorithm>
-#include <array>
+#include <future>
+#include <iterator>
+#include <map>
+#include <memory>
+#include <mutex>
 #include <set>
 
 namespace patroni::doctor {
@@ -73,156 +79,6 @@ DoctorReport::Member check_member(const ClusterStatus& cluster, const MemberHeal
         checked.message = described(member);
     }
     return checked;
-}
-
-/// Tests credentials with an empty `PATCH /config`. Since 1.0 Patroni checks them first, then
-/// responds with 400 and changes nothing. `place` is where they are configured.
-void check_credentials(const MemberOptions& options, const std::string& place,
-                       std::chrono::milliseconds timeout, DoctorReport::Member& member) {
-    try {
-        const auto reply =
-            Member(member.api_url, options)
-                .call(RawRequest{.method = "PATCH", .target = "/config", .body = "{}"},
-                      {.timeout = timeout});
-        if (reply.status == 401 || reply.status == 403) {
-            member.ok = false;
-            member.message = "refuses changes: " + reply.body;
-            member.error = to_string(ErrorKind::unauthorized);
-            member.advice =
-                reply.status == 401
-                    ? "The user and password from " + place +
-                          " do not match restapi.authentication of that member."
-                    : "Add this host to restapi.allowlist of that member. If it requires a client "
-                      "certificate, set ctl.certfile.";
-        }
-    } catch (const Failure& failure) {
-        member.ok = false;
-        member.message = to_line(failure.error());
-        member.error = to_string(failure.error().kind);
-    }
-}
-
-/// Checks the healthy members, if the configuration has credentials for them.
-void check_credentials(const Request& request, std::vector<DoctorReport::Member>& members) {
-    const auto* auth = request.configured && request.configured->members->auth
-                           ? &*request.configured->members->auth
-                           : nullptr;
-    if (auth == nullptr ||
-        request.seeds.kubernetes.through_api_server) {  // It removes credentials.
-        return;
-    }
-    const MemberOptions options{.user = auth->user,
-                                .password = auth->password,
-                                .tls = request.options.client.member_tls,
-                                .trace = request.options.client.trace};
-    const auto end = std::chrono::steady_clock::now() + request.options.timeout;
-    for (auto& member : members) {
-        const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(
-            end - std::chrono::steady_clock::now());
-        if (member.ok && left.count() > 0) {
-            check_credentials(options, auth->place, left, member);
-        }
-    }
-}
-
-/// If some servers are down and the others refuse reads, the DCS has no quorum.
-void check_quorum(const Seeds& seeds, DoctorReport& report) {
-    const auto& endpoints = report.endpoints;
-    const auto unresponsive = std::ranges::count_if(
-        endpoints, [](const DoctorReport::Endpoint& one) { return is_silent(one.diagnosis); });
-    const auto others = std::ranges::count_if(
-        endpoints, [](const DoctorReport::Endpoint& one) { return has_no_quorum(one.diagnosis); });
-    if (unresponsive > 0 && others > 0 && unresponsive + others == std::ssize(endpoints)) {
-        report.store_message = advice::store_name(to_string(seeds.kind)) +
-                               " has lost its quorum: " + std::to_string(unresponsive) + " of " +
-                               std::to_string(endpoints.size()) +
-                               " endpoints do not respond, and no other one can serve a read";
-    }
-}
-
-/// A client uses the first endpoint that responds, so each one is checked separately.
-void check_endpoints(const Request& request, DoctorReport& report) {
-    auto endpoints = diagnose_endpoints(
-        request.seeds, {.timeout = request.options.timeout, .trace = request.options.client.trace});
-    if (!endpoints) {
-        report.store_message = to_line(endpoints.error());
-        report.store_advice =
-            request.seeds.srv_domain.empty()
-                ? "Exhibitor must list the servers at /exhibitor/v1/cluster/list."
-                : "Check the DNS records: dig SRV _etcd-client._tcp." + request.seeds.srv_domain;
-        return;
-    }
-    std::set<std::string> stores;
-    const std::string place = request.configured ? request.configured->store->place : "";
-    for (auto& diagnosis : *endpoints) {
-        if (!diagnosis.store_id.empty()) {
-            stores.insert(diagnosis.store_id);
-        }
-        const auto advice =
-            endpoint_advice(diagnosis, request.seeds, place,
-                            request.configured ? request.configured->store->tls_advice : "");
-        report.endpoints.push_back({std::move(diagnosis), advice});
-    }
-    // The data would depend on the endpoint that a client uses.
-    if (stores.size() > 1) {
-        report.store_message =
-            "the endpoints belong to " + std::to_string(stores.size()) + " different etcd clusters";
-        report.store_advice = "Configure only endpoints with the same cluster id.";
-    }
-    check_quorum(request.seeds, report);
-}
-
-void list_clusters(Seeds seeds, const Request& request, DoctorReport::Scope& scope) {
-    seeds.scope.clear();
-    try {
-        Client client(std::move(seeds), request.options.client);
-        for (const auto& [name, cluster] : client.discover(request.options.timeout).clusters) {
-            scope.clusters.push_back(name);
-        }
-    } catch (const Failure&) {
-        return;
-    }
-}
-
-/// The v2 and v3 APIs of etcd have separate data.
-bool is_in_other_api(const Request& request) {
-    Seeds other = request.seeds;
-    other.kind = other.kind == Seeds::Kind::etcd2 ? Seeds::Kind::etcd3 : Seeds::Kind::etcd2;
-    try {
-        Client client(std::move(other), request.options.client);
-        return !client.discover(request.options.timeout).clusters.empty();
-    } catch (const Failure&) {
-        return false;
-    }
-}
-
-/// Looks for the usual reasons: a wrong cluster name, a wrong namespace, the wrong API of etcd.
-void explain_missing_scope(const Request& request, DoctorReport::Scope& scope) {
-    scope.found = false;
-    scope.message = scope.name.empty() ? "the namespace has no Patroni cluster"
-                                       : "the namespace has no cluster with this name";
-    if (!scope.name.empty()) {
-        list_clusters(request.seeds, request, scope);
-    }
-    const auto kind = request.seeds.kind;
-    const bool is_etcd = kind == Seeds::Kind::etcd2 || kind == Seeds::Kind::etcd3;
-    if (!scope.clusters.empty()) {
-        scope.advice = "Use one of these names, or set 'scope' to that of the members.";
-    } else if (is_etcd && is_in_other_api(request)) {
-        scope.advice = kind == Seeds::Kind::etcd3
-                           ? "The keys are in etcd's v2 API: use the etcd section, or --etcd."
-                           : "The keys are in etcd's v3 API: use the etcd3 section, or --etcd3.";
-    } else if (kind == Seeds::Kind::kubernetes) {
-        scope.advice = std::string(request.seeds.name_space == "*"
-                                       ? ""
-                                       : "patctl status --kubernetes '*' shows the clusters of all "
-                                         "namespaces. ") +
-                       "If you use your own labels, pass Patroni's configuration file: -c FILE";
-    } else {
-        scope.advice =
-            "'namespace' must be that of the members (Patroni's default is service), and they must "
-            "use this DCS. --namespace NAME tries another one.";
-    }
 }
 
 /// Reports problems of a cluster whose members respond, with the messages of `patctl status`.
@@ -287,8 +143,6 @@ void add_silent_source(const Problem& problem, const Seeds& seeds, DoctorReport&
                          seeds, report);
 }
 
-constexpr std::chrono::milliseconds k_server_limit{2500};
-
 /// The remedy of a finding replaces the advice for its member, which names only possible causes.
 void combine_advice(DoctorReport& report) {
     for (DoctorReport::Member& member : report.members) {
@@ -306,34 +160,32 @@ void combine_advice(DoctorReport& report) {
     }
 }
 
-/// Only the member on this host needs it, for the place of its log.
-Value dynamic_config(Client& client, const StatusReport& status, const Request& request) {
-    const bool is_on_host = request.configured && request.configured->configuration.find(
-                                                      "postgresql.data_dir") != nullptr;
-    if (is_on_host && !status.is_remembered && status.clusters.size() == 1 &&
-        !status.clusters.front().problems.empty()) {
-        try {
-            for (const auto& [name, cluster] : client.discover(request.options.timeout).clusters) {
-                if (cluster.config.if_object() != nullptr) {
-                    return cluster.config;
-                }
-            }
-        } catch (const Failure&) {
-            return Value::object();
+/// The status has neither the dynamic configuration nor the operator.
+std::map<std::string, Cluster> published_clusters(Client& client, const StatusReport& status,
+                                                  const Request& request) {
+    try {
+        if (is_store(request.seeds.kind) && !status.is_remembered) {
+            return client.discover(request.options.timeout / 2).clusters;
         }
+    } catch (const Failure&) {
+        return {};
     }
-    return Value::object();
+    return {};
+}
+
+template <class Item>
+void append(std::vector<Item> items, std::vector<Item>& all) {
+    std::ranges::move(items, std::back_inserter(all));
+}
+
+void add_result(ClusterResult result, DoctorReport& report) {
+    append(std::move(result.findings), report.findings);
+    append(std::move(result.unexamined), report.unexamined);
 }
 
 /// The groups of a Citus cluster belong together.
-void examine_servers(const StatusReport& status, const Value& dynamic, const Request& request,
-                     std::chrono::milliseconds limit, DoctorReport& report) {
-    for (const auto& problem : status.problems) {
-        if (problem.kind == problem_kind::certificate_expires) {
-            report.findings.push_back(
-                {.kind = problem.kind, .cause = problem.where + ": " + problem.message});
-        }
-    }
+void check_servers(Client& client, const StatusReport& status, const Request& request, Deadline end,
+                   DoctorReport& report) {
     std::set<std::string> scopes;
     for (const auto& cluster : status.clusters) {
         scopes.insert(cluster.scope.substr(0, cluster.scope.find('/')));
@@ -345,13 +197,18 @@ void examine_servers(const StatusReport& status, const Value& dynamic, const Req
                                      .remedy = "Name one of them: patctl doctor CLUSTER"});
         return;
     }
+    auto published = published_clusters(client, status, request);
+    std::vector<std::future<ClusterResult>> results;
     for (const auto& cluster : status.clusters) {
-        examine_cluster(cluster, dynamic, request, limit, report);
+        results.push_back(std::async(std::launch::async, &read_cluster, std::cref(cluster),
+                                     published[cluster.scope], std::cref(request), end));
     }
-    combine_advice(report);
+    for (auto& result : results) {
+        add_result(result.get(), report);
+    }
 }
 
-void check_members(const Request& request, DoctorReport& report) {
+void check_members(const Request& request, Deadline end, DoctorReport& report) {
     auto& scope = report.scope;
     try {
         Client client(request.seeds, request.options.client);
@@ -362,9 +219,17 @@ void check_members(const Request& request, DoctorReport& report) {
                 report.members.push_back(check_member(cluster, member, request));
             }
         }
-        examine_servers(status, dynamic_config(client, status, request), request,
-                        std::min(request.options.timeout, k_server_limit), report);
-        check_credentials(request, report.members);
+        for (const auto& problem : status.problems) {
+            if (problem.kind == problem_kind::certificate_expires) {
+                report.findings.push_back(
+                    {.kind = problem.kind, .cause = problem.where + ": " + problem.message});
+            }
+        }
+        auto risks = std::async(std::launch::async, &check_api, std::cref(request),
+                                std::ref(report.members));
+        check_servers(client, status, request, end, report);
+        append(risks.get(), report.findings);
+        combine_advice(report);
         scope.found = !status.clusters.empty();
         check_clusters(status, report);
         if (status.is_remembered) {
@@ -391,9 +256,23 @@ void check_members(const Request& request, DoctorReport& report) {
     }
 }
 
-}  // namespace
+/// The host of a member shows its trouble even if no source knows its cluster.
+void check_own_host(const Request& request, Deadline end, DoctorReport& report) {
+    const auto scope = own_scope(request);
+    const bool is_asked_for = scope && scope->substr(0, scope->find('/')) == request.seeds.scope;
+    if (is_asked_for &&
+        std::ranges::count(report.members, *scope, &DoctorReport::Member::scope) == 0 &&
+        report.scope.found != true) {
+        ClusterStatus unknown;
+        unknown.scope = *scope;
+        add_result(read_cluster(unknown, {}, request,
+                                std::max(end, std::chrono::steady_clock::now() +
+                                                  request.options.timeout / 2)),
+                   report);
+    }
+}
 
-DoctorReport run(const Request& request) {
+DoctorReport empty_report(const Request& request) {
     DoctorReport report;
     report.source = to_string(request.seeds.kind);
     report.scope.name = request.seeds.scope;
@@ -407,18 +286,69 @@ DoctorReport run(const Request& request) {
                                    joined(request.seeds.endpoints, ",", &Origin::text) + how.path,
                                    how.login_place});
     }
+    return report;
+}
+
+/// The parts run at the same time, but a user's function may not expect that.
+Request with_locked_trace(Request request) {
+    if (auto& trace = request.options.client.trace) {
+        trace = [unlocked = trace, mutex = std::make_shared<std::mutex>()](std::string_view line) {
+            const std::scoped_lock lock(*mutex);
+            unlocked(line);
+        };
+    }
+    return request;
+}
+
+bool is_trade_off(const DoctorFinding& finding) {
+    return finding.kind == "no_watchdog" || finding.kind == "no_failsafe_mode" ||
+           (finding.kind == "few_dcs_nodes" && !finding.is_risk);
+}
+
+/// A primary without its Patroni, other failures, risks, notes.
+int rank_of(const DoctorFinding& finding) {
+    return is_most_urgent(finding) ? 0 : finding.severity ? 1 : finding.is_risk ? 2 : 3;
+}
+
+}  // namespace
+
+bool is_most_urgent(const DoctorFinding& finding) {
+    return finding.kind == "second_primary" || finding.kind == "unmanaged_primary";
+}
+
+DoctorReport run(const Request& given) {
+    const Request request = with_locked_trace(given);
+    const auto timeout = request.options.timeout;
+    const Deadline end = std::chrono::steady_clock::now() + timeout * 7 / 4;
     const bool has_store =
         is_store(request.seeds.kind) || request.seeds.kind == Seeds::Kind::registrator;
-    if (has_store) {
-        check_endpoints(request, report);
-        // On a database host, the member's own REST API shows the state without the DCS.
-        const bool is_on_host = request.configured && request.configured->configuration.find(
-                                                          "restapi.connect_address") != nullptr;
-        if (!report.is_store_read() && !is_on_host) {
-            return report;
-        }
+    const std::shared_future store = std::async(
+        std::launch::async, [&] { return has_store ? check_store(request) : DoctorReport(); });
+    // Hosts show the state without the DCS.
+    const bool needs_store = has_store && !own_scope(request) && !request.options.uses_ssh &&
+                             (!request.configured || request.configured->configuration.find(
+                                                         "restapi.connect_address") == nullptr);
+    const auto is_stuck = [&] { return needs_store && !store.get().is_store_read(); };
+
+    DoctorReport report = empty_report(request);
+    // An endpoint that does not respond takes the whole timeout.
+    if (store.wait_for(timeout / 10) != std::future_status::ready || !is_stuck()) {
+        check_members(request, end, report);
+        check_own_host(request, end, report);
     }
-    check_members(request, report);
+    if (is_stuck()) {
+        report = empty_report(request);
+    }
+    report.endpoints = store.get().endpoints;
+    report.store_message = store.get().store_message;
+    report.store_advice = store.get().store_advice;
+    if (report.scope.found == true) {
+        append(store.get().findings, report.findings);
+    }
+    if (!report.is_healthy()) {
+        std::erase_if(report.findings, &is_trade_off);  // They would distract from the cause.
+    }
+    std::ranges::stable_sort(report.findings, {}, &rank_of);
     return report;
 }
 
@@ -429,6 +359,8 @@ namespace patroni {
 DoctorReport run_doctor(const Seeds& seeds, const DoctorOptions& options) {
     doctor::Request request{
         .seeds = seeds, .options = options, .environment = config::Environment::of_process()};
+    request.options.timeout = std::min<std::chrono::milliseconds>(
+        or_default(options.timeout, DoctorOptions().timeout), std::chrono::hours(1));
     if (options.config_file) {
         const auto file = options.config_file->empty() ? std::nullopt : options.config_file;
         request.configured =

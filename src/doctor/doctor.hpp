@@ -7,9 +7,13 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace patroni::doctor {
+
+/// Separates the lines of several logs in the evidence of a finding.
+inline constexpr std::string_view k_between_lines = " | ";
 
 /// The arguments of `run_doctor`, after the configuration was loaded.
 struct Request {
@@ -23,6 +27,9 @@ struct Request {
 
 /// Checks the endpoints of the DCS, the cluster, and each member.
 DoctorReport run(const Request& request);
+
+/// True for a primary without its Patroni. It precedes even a failure of the DCS.
+bool is_most_urgent(const DoctorFinding& finding);
 
 /// Returns the configured values for the DCS and the members, with their places. `store` is the
 /// section of the DCS. Secrets are "(set)".

@@ -4,6 +4,7 @@
 #include "advice/words.hpp"
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "codec/setting_value.hpp"
 #include "doctor/log_errors.hpp"
 
 #include <algorithm>
@@ -14,10 +15,10 @@
 namespace patroni::doctor {
 namespace {
 
-using Words = std::map<std::string, std::string, std::less<>>;
+using Blanks = std::map<std::string, std::string, std::less<>>;
 
 /// Replaces "{name}" by its word.
-std::string filled(std::string_view text, const Words& words) {
+std::string filled(std::string_view text, const Blanks& words) {
     std::string result;
     for (std::size_t open = text.find('{'); open != std::string_view::npos; open = text.find('{')) {
         const std::size_t close = text.find('}', open);
@@ -61,26 +62,38 @@ bool ClusterFacts::is_blocked_by_strict_mode() const {
     return is_alone && status.sync && status.sync->strict && has_waiting_commits();
 }
 
-bool ClusterFacts::has_problem(std::string_view kind) const {
-    return std::ranges::any_of(
-        status.problems, [kind](const ClusterProblem& problem) { return problem.kind == kind; });
+const HostFacts& ClusterFacts::host(std::string_view member) const {
+    static const HostFacts unknown;
+    const auto found = std::ranges::find(hosts, member, &HostFacts::member);
+    return found != hosts.end() ? *found : unknown;
+}
+
+const Value* ClusterFacts::dynamic_value(std::string_view key) const {
+    const Value* value = &dynamic;
+    for (const std::string_view part : split(key, '.')) {
+        value = value != nullptr ? value->find(part) : nullptr;
+    }
+    return value;
+}
+
+bool ClusterFacts::is_on(std::string_view member, const std::string& key) const {
+    const Value* own = host(member).config.configuration.find("postgresql." + key);
+    return codec::is_set(own != nullptr ? own : dynamic_value("postgresql." + key));
 }
 
 std::vector<LogError> ClusterFacts::log_of(std::string_view member) const {
     const ServerFacts* found = server(member);
-    std::vector<LogError> errors;
-    if (found != nullptr && found->log) {
-        errors = *found->log;
-    } else if (member == host.member) {
-        errors = host.postgres_log.value_or(std::vector<LogError>());
-    }
-    if (member == host.member) {
-        std::ranges::copy(host.patroni_log, std::back_inserter(errors));
-    }
+    const HostLogs& logs = host(member).logs;
+    auto errors = found != nullptr && found->log ? *found->log
+                                                 : logs.postgres.value_or(std::vector<LogError>());
+    std::ranges::copy(logs.patroni, std::back_inserter(errors));
     return errors;
 }
 
 bool ClusterFacts::is_down(std::string_view member) const {
+    if (const HostFacts& own = host(member); !own.data_version.empty() && !own.is_interrupted) {
+        return !own.postmaster;
+    }
     const ServerFacts* reached = server(member);
     const MemberHealth* found = status.find(member);
     if ((reached != nullptr && !reached->failure) ||
@@ -89,6 +102,14 @@ bool ClusterFacts::is_down(std::string_view member) const {
     }
     return found == nullptr || found->error || found->role == Role::gone ||
            found->has_reason(problem_kind::not_running);
+}
+
+bool ClusterFacts::lacks_patroni(const HostFacts& host) const {
+    const MemberHealth* member = status.find(host.member);
+    return host.is_known() && !host.is_interrupted && host.config.pid.empty() &&
+           (member == nullptr ||
+            (!member->observed_at &&
+             (!member->error || member->error->kind == ErrorKind::connect_refused)));
 }
 
 std::string ClusterFacts::upstream_of(std::string_view member) const {
@@ -119,6 +140,12 @@ std::string ClusterFacts::psql(const ServerFacts& server, const std::string& sta
            statement + "'";
 }
 
+Finding as_risk(Finding finding) {
+    finding.severity.reset();
+    finding.is_risk = true;
+    return finding;
+}
+
 bool is_recent(const LogError& error, const ServerFacts& server, std::chrono::minutes time) {
     const auto now = Timestamp::parse(server.log_read_at + "+00");
     const auto logged = Timestamp::parse(error.time + "+00");
@@ -136,13 +163,13 @@ std::string description_of(const Transaction& transaction) {
 
 namespace {
 
-Words words_for(const LogError& error, std::string_view member, const ClusterFacts& cluster) {
+Blanks words_for(const LogError& error, std::string_view member, const ClusterFacts& cluster) {
     const ServerFacts* leader = cluster.leader();
-    const bool is_here = member == cluster.host.member && !cluster.host.config_file.empty();
-    Words words{{"member", escape_untrusted(member)},
-                {"upstream", cluster.upstream_of(member)},
-                {"file", is_here ? cluster.host.config_file : "its patroni.yml"},
-                {"size", leader != nullptr ? byte_size_text(leader->database_bytes) : "it"}};
+    const std::string& file = cluster.host(member).config_file;
+    Blanks words{{"member", escape_untrusted(member)},
+                 {"upstream", cluster.upstream_of(member)},
+                 {"file", file.empty() ? "its patroni.yml" : file},
+                 {"size", leader != nullptr ? byte_size_text(leader->database_bytes) : "it"}};
     for (std::size_t i = 0; i < error.values.size(); ++i) {
         words.emplace(std::to_string(i + 1), shown_word(error.values[i]));
     }
@@ -161,7 +188,10 @@ std::string reason_against_reinit(std::string_view member, const ClusterStatus& 
     if (status.is_led_by(member)) {
         return "The standby cluster needs a new base backup";
     }
-    return found != nullptr && found->timeline > leader->timeline
+    if (found == nullptr || !found->observed_at) {
+        return "Start its Patroni, which must be running for patctl reinit";
+    }
+    return found->timeline > leader->timeline
                ? "It may have commits that no other member has. Save its data directory before you "
                  "reinitialize it"
                : "";
@@ -171,7 +201,7 @@ std::string reason_against_reinit(std::string_view member, const ClusterStatus& 
 
 Finding finding_of(const LogError& error, std::string_view member, const ClusterFacts& cluster) {
     const KnownError& known = *error.known;
-    const Words words = words_for(error, member, cluster);
+    const Blanks words = words_for(error, member, cluster);
     Finding finding{
         .kind = std::string(known.kind),
         .cause = filled(known.cause, words),

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "doctor/host_reader.hpp"
+#include "doctor/host_facts.hpp"
 #include "doctor/server_facts.hpp"
 
 #include <patroni/doctor_report.hpp>
@@ -17,24 +17,31 @@ using Finding = DoctorFinding;
 /// Everything that is known about one cluster.
 struct ClusterFacts {
     const ClusterStatus& status;
-    std::vector<ServerFacts> servers;  ///< Of the members with a known address.
-    HostFacts host;
-    std::string source;  ///< The options that select the source, for commands.
+    std::vector<ServerFacts> servers = {};  ///< Of the members with a known address and a login.
+    std::vector<HostFacts> hosts = {};      ///< Of the members with a route to their host.
+    std::string source = {};                ///< The options that select the source, for commands.
+    Value dynamic = {};                     ///< The dynamic configuration; null if it is unknown.
 
+    /// Has no facts if that host was not examined.
+    const HostFacts& host(std::string_view member) const;
+    /// Returns a key of the dynamic configuration, such as "postgresql.use_slots"; nullptr: none.
+    const Value* dynamic_value(std::string_view key) const;
+    /// Returns a switch below `postgresql`. The file of the member overrides the DCS.
+    bool is_on(std::string_view member, const std::string& key) const;
     /// nullptr if there is none.
     const ServerFacts* server(std::string_view member) const;
     /// nullptr if there is no leader, or its PostgreSQL was not examined.
     const ServerFacts* leader() const;
-    /// True if `status` has a problem of this kind.
-    bool has_problem(std::string_view kind) const;
     /// True if commits on the leader have been waiting for a synchronous standby for some seconds.
     bool has_waiting_commits() const;
     /// True if synchronous_mode_strict blocks commits, and there is no standby to confirm them.
     bool is_blocked_by_strict_mode() const;
-    /// The known errors in the logs of a member: PostgreSQL's, and on this host Patroni's as well.
+    /// The known errors in the logs of a member: PostgreSQL's, and from its host Patroni's too.
     std::vector<LogError> log_of(std::string_view member) const;
-    /// True if its PostgreSQL is not running, as far as this host knows.
+    /// True if its PostgreSQL is not running, as far as is known.
     bool is_down(std::string_view member) const;
+    /// True if the host has no process of this Patroni, and its REST API does not respond.
+    bool lacks_patroni(const HostFacts& host) const;
     /// Returns the server from which a member replicates.
     std::string upstream_of(std::string_view member) const;
     /// Returns "patctl reinit demo pg3 --dry-run" for "reinit", "pg3 --dry-run".
@@ -58,6 +65,22 @@ std::vector<Finding> capacity_findings(const ClusterFacts& cluster);
 std::vector<Finding> patroni_findings(const ClusterFacts& cluster);
 /// Settings that have no effect, or with which PostgreSQL would not start.
 std::vector<Finding> setting_findings(const ClusterFacts& cluster);
+
+/// What the next failure would break, and trade-offs as notes.
+std::vector<Finding> risk_findings(const ClusterFacts& cluster);
+/// The part of these that concerns the promotion of one member.
+std::vector<Finding> promotion_risks(const ClusterFacts& cluster, std::string_view candidate);
+/// The part of these that the test logins of one host have shown.
+std::vector<Finding> login_risks(const HostFacts& host);
+
+std::string watchdog_remedy(std::string_view member);
+
+/// Makes a finding a risk.
+Finding as_risk(Finding finding);
+
+/// Returns the parts that could not be examined. `password` is masked in them.
+std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& cluster,
+                                                       const std::string& password);
 
 /// Adds each problem of `status` that the findings do not explain, with the deciding log lines.
 void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& findings);

@@ -1,201 +1,195 @@
 #include "doctor/host_reader.hpp"
 
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
-#include "doctor/log_errors.hpp"
-#include "doctor/log_evidence.hpp"
+#include "codec/json.hpp"
 
 #include <algorithm>
-#include <array>
-#include <bit>
-#include <filesystem>
-#include <fstream>
-#include <iterator>
+#include <sstream>
 
 namespace patroni::doctor {
 namespace {
 
-namespace fs = std::filesystem;
-using config::Configuration;
+constexpr Script k_read_data = R"sh(
+data=$1 wal=$2
+if [ -d "$data" ] && ! ls "$data" >/dev/null 2>&1; then put unreadable true; fi
+put mode stat -L -c %a "$data"
+put version head -c 20 "$data/PG_VERSION"
+put identifier od -An -N8 -tu8 "$data/global/pg_control"
+put altered sed 's/[ =].*//' "$data/postgresql.auto.conf"
+put dynamic head -c 1000000 "$data/patroni.dynamic.json"
+put disk df -Pk "$data/pg_wal"
+if [ -n "$(ls -A "$wal" 2>/dev/null)" ]; then put wal true; fi)sh";
 
-/// Returns the end of a file; empty if it cannot be read.
-std::string read_end(const fs::path& file) {
-    std::error_code error;
-    const auto size = fs::is_regular_file(file, error) ? fs::file_size(file, error) : 0;
-    std::ifstream stream(file, std::ios::binary);
-    if (error || size == 0 || !stream) {
+/// postmaster.pid survives a crash, and another process can get its pid. A postmaster works in its
+/// data directory.
+constexpr Script k_read_postmaster = R"sh(
+data=$1 file=$1/postmaster.pid
+pid=$(head -n 1 "$file" 2>/dev/null | tr -cd 0-9)
+[ -n "$pid" ] && $as_owner test "/proc/$pid/cwd" -ef "$data" 2>/dev/null || exit
+put file head -n 8 "$file"
+for name in standby.signal recovery.signal recovery.conf; do
+  if [ -e "$data/$name" ]; then put standby true; fi
+done
+titles() {
+  for status in $(grep -l "^PPid:.$pid\$" /proc/[0-9]*/status | head -n 50); do
+    tr -d '\0' <"${status%status}cmdline"; echo
+  done
+}
+if grep -q '^stopping' "$file" && [ $(($(date +%s) - $(stat -c %Y "$file"))) -ge 3 ]; then
+  put titles titles
+fi)sh";
+
+/// Without `bin_dir`, Patroni searches its PATH.
+constexpr Script k_read_programs = R"sh(
+if [ -n "$1" ]; then program=$1/postgres; else program=$(PATH=${2:-$PATH}; command -v postgres); fi
+case $program in /* | ./*) ;; *) exit ;; esac
+if [ -x "$program" ]; then
+  put directory dirname "$program"
+  put version $as_owner "$program" --version
+elif ! ls "$program" 2>&1 | grep -q 'Permission denied'; then
+  put missing true
+fi)sh";
+
+/// Debian's postgresql.service starts each cluster whose start.conf has `auto`, or that has no such
+/// file. Other units name their data directory.
+constexpr Script k_read_system = R"sh(
+data=$1 config=$2
+if [ -c "$3" ] && $as_owner test -w "$3"; then put watchdog true; fi
+cluster=$(echo "${config#/etc/postgresql/}" | tr / -)
+for unit in /etc/systemd/system/*.wants/postgresql*.service; do
+  name=${unit##*/}
+  [ -L "$unit" ] || continue
+  case $name:$config in
+    "postgresql@$cluster.service":*) ;;
+    postgresql.service:/etc/postgresql/*)
+      if [ -e "$config/start.conf" ]; then grep -qE '^[[:space:]]*auto' "$config/start.conf"
+      else [ -d /run/systemd/system ]; fi || continue ;;
+    *) cat "$unit" "/etc/systemd/system/$name.d"/*.conf 2>/dev/null | grep -qF -e "=$data" || continue ;;
+  esac
+  put unit echo "$name"
+done)sh";
+
+/// `basebackup` is a map, or a list of maps and flags.
+std::string wal_directory(const MemberConfig& config) {
+    const Value* options = config.configuration.find("postgresql.basebackup");
+    if (options == nullptr) {
         return {};
     }
-    stream.seekg(static_cast<std::streamoff>(size - std::min<std::uintmax_t>(size, k_log_bytes)));
-    return {std::istreambuf_iterator<char>(stream), {}};
-}
-
-/// Returns the newest file whose name begins with `prefix`; empty if there is none.
-fs::path newest_file(const fs::path& directory, std::string_view prefix) {
-    std::error_code error;
-    fs::path newest;
-    fs::file_time_type changed = fs::file_time_type::min();
-    for (const auto& entry : fs::directory_iterator(directory, error)) {
-        const auto time = entry.last_write_time(error);
-        if (!error && entry.is_regular_file(error) && time > changed &&
-            entry.path().filename().string().starts_with(prefix)) {
-            newest = entry.path();
-            changed = time;
+    for (const Value& option :
+         options->if_array() != nullptr ? *options->if_array() : Value::Array{*options}) {
+        const Value* directory = option.find("waldir");
+        if (directory != nullptr && directory->if_string() != nullptr &&
+            directory->if_string()->starts_with('/')) {
+            return *directory->if_string();
         }
     }
-    return newest;
+    return {};
 }
 
-/// Returns how the names of the files begin. With csvlog and jsonlog they have another extension.
-std::string_view prefix_of(std::string_view log_filename) {
-    const std::size_t extension = log_filename.rfind(".log");
-    const std::size_t end = extension == std::string_view::npos ? extension : extension + 1;
-    return log_filename.substr(0, std::min(log_filename.find('%'), end));
+/// The second line of `df -Pk` has the name, the size, the used and the free part.
+void read_disk(const std::string& table, HostFacts& host) {
+    constexpr std::uint64_t k_unit = 1024;
+    std::istringstream line(table.substr(table.find('\n') + 1));
+    std::string name;
+    std::uint64_t size = 0;
+    std::uint64_t used = 0;
+    std::uint64_t free = 0;
+    if (line >> name >> size >> used >> free) {
+        host.disk_bytes = size * k_unit;
+        host.free_bytes = free * k_unit;
+    }
 }
 
-/// The system identifier is the first field of pg_control, in the byte order of the host.
-std::string read_system_identifier(const fs::path& data) {
-    std::ifstream control(data / "global" / "pg_control", std::ios::binary);
-    std::array<char, sizeof(std::uint64_t)> bytes{};
-    if (!control.read(bytes.data(), bytes.size())) {
+void read_data(HostShell& shell, HostFacts& host) {
+    const std::string wal = wal_directory(host.config);
+    auto facts = shell.facts(k_read_data, {host.data_directory, wal});
+    host.is_readable = !facts.contains("unreadable");
+    host.data_version = trim(facts["version"]);
+    // Since PostgreSQL 11, the group may read it.
+    constexpr unsigned k_forbidden = 0027;
+    host.is_exposed = !host.data_version.empty() &&
+                      (parse_integer<unsigned>(facts["mode"], 8).value_or(0) & k_forbidden) != 0;
+    // It is the first field of pg_control, in the byte order of that host.
+    host.system_identifier = trim(facts["identifier"]);
+    for (const std::string_view name : split(facts["altered"], '\n')) {
+        host.altered_parameters.emplace(name);
+    }
+    if (auto dynamic = codec::parse_json(facts["dynamic"])) {
+        host.dynamic = *std::move(dynamic);
+    }
+    read_disk(facts["disk"], host);
+    if (facts.contains("wal") && host.is_readable && host.data_version.empty()) {
+        host.used_wal_directory = wal;
+    }
+}
+
+void read_postmaster(HostShell& shell, HostFacts& host) {
+    enum Line : std::size_t { port = 3, socket_directory = 4, listen_address = 5 };
+    auto facts = shell.facts(k_read_postmaster, {host.data_directory});
+    const auto lines = split(facts["file"], '\n');
+    if (lines.size() <= listen_address) {
+        return;
+    }
+    host.postmaster = {std::string(trim(lines[port])), std::string(lines[socket_directory]),
+                       std::string(lines[listen_address]), !facts.contains("standby")};
+    for (const std::string_view title : split(facts["titles"], '\n')) {
+        if (!trim(title).empty()) {
+            host.postmaster->delays_shutdown.emplace_back(trim(title));
+        }
+    }
+}
+
+/// Returns "18" for "postgres (PostgreSQL) 18.1", and "9.6" for 9.6.24.
+std::string major_version(std::string_view text) {
+    constexpr std::string_view k_before = "(PostgreSQL) ";
+    const std::size_t begin = text.find(k_before);
+    if (begin == std::string_view::npos) {
         return {};
     }
-    return std::to_string(std::bit_cast<std::uint64_t>(bytes));
+    text.remove_prefix(begin + k_before.size());
+    return std::string(
+        text.substr(0, text.starts_with("9.") ? 3 : text.find_first_not_of("0123456789")));
 }
 
-/// Has the pid, the data directory, the start time, the port and the socket directory, in lines.
-std::vector<std::string> read_postmaster_file(const fs::path& data) {
-    std::vector<std::string> lines(5);
-    std::ifstream file(data / "postmaster.pid");
-    for (std::string& line : lines) {
-        std::getline(file, line);
+void read_programs(HostShell& shell, HostFacts& host) {
+    if (host.config.configuration.find("postgresql.bin_name") != nullptr) {
+        return;
     }
-    return lines;
-}
-
-bool is_listening(std::uint16_t port) {
-    std::string local = ":";
-    append_hex(local, port, 4);
-    for (const char* table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
-        std::ifstream file(table);
-        for (std::string number, from, to, state, rest;
-             std::getline(file >> number >> from >> to >> state, rest);) {
-            if (state == "0A" && to_lower(from).ends_with(to_lower(local))) {
-                return true;
-            }
-        }
+    // Patroni also takes `bin_dir` from the dynamic configuration.
+    const Value* postgresql = host.dynamic.find("postgresql");
+    const Value* shared = postgresql != nullptr ? postgresql->find("bin_dir") : nullptr;
+    std::string configured = host.config.path("postgresql.bin_dir");
+    if (configured.empty() && shared != nullptr && shared->if_string() != nullptr) {
+        configured = *shared->if_string();
     }
-    return false;
-}
-
-/// postmaster.pid survives a crash, and another process can get its pid.
-bool runs_as_primary(const fs::path& data) {
-    const auto lines = read_postmaster_file(data);
-    const auto pid = parse_integer<std::uint32_t>(lines[0]);
-    const auto port = parse_integer<std::uint16_t>(trim(lines[3]));
-    std::error_code error;
-    const auto has = [&](const char* file) { return fs::exists(data / file, error); };
-    return pid && port && fs::exists("/proc/" + lines[0], error) && is_listening(*port) &&
-           !has("standby.signal") && !has("recovery.signal") && !has("recovery.conf");
-}
-
-void read_parameters(const Configuration& configuration, HostFacts& host) {
-    const Value* parameters = configuration.find("postgresql.parameters");
-    if (parameters != nullptr && parameters->if_object() != nullptr) {
-        for (const auto& [name, value] : *parameters->if_object()) {
-            host.parameters.emplace(name, value);
-        }
-    }
-    std::ifstream altered(fs::path(host.data_directory) / "postgresql.auto.conf");
-    for (std::string line; std::getline(altered, line);) {
-        host.altered_parameters.insert(line.substr(0, line.find(' ')));
-    }
+    auto facts = shell.facts(k_read_programs, {configured, host.config.search_path});
+    host.lacks_programs = facts.contains("missing");
+    host.programs = host.lacks_programs ? configured : facts["directory"];
+    host.program_version = major_version(facts["version"]);
 }
 
 }  // namespace
 
-std::string text_at(const Configuration& configuration, std::string_view path) {
-    const Value* value = configuration.find(path);
-    return value != nullptr && !value->is_null() && !value->is_container()
-               ? codec::scalar_text(*value)
-               : std::string();
-}
-
-HostFacts read_host(const Configuration& configuration) {
-    HostFacts host;
-    const fs::path data = text_at(configuration, "postgresql.data_dir");
-    const std::string member = text_at(configuration, "name");
-    if (data.empty() || member.empty()) {
-        return host;
-    }
-    host.member = member;
-    host.data_directory = data.string();
-    const std::string config_directory = text_at(configuration, "postgresql.config_dir");
+void read_host(HostShell& shell, HostFacts& host) {
+    const MemberConfig& config = host.config;
+    host.data_directory = config.path("postgresql.data_dir");
+    const std::string config_directory = config.path("postgresql.config_dir");
     host.config_directory = config_directory.empty() ? host.data_directory : config_directory;
-    host.replication_user =
-        text_at(configuration, "postgresql.authentication.replication.username");
-    host.rewind_user = text_at(configuration, "postgresql.authentication.rewind.username");
-    host.programs = text_at(configuration, "postgresql.bin_dir");
-    read_parameters(configuration, host);
-    if (const auto* place = configuration.place("postgresql.data_dir")) {
-        host.config_file = place->source;
+    if (const auto* place = config.configuration.place("name")) {
+        host.config_file = escape_untrusted(place->source);
     }
-    std::error_code error;
-    const fs::directory_iterator listing(data, error);
-    host.is_readable = error != std::errc::permission_denied;
-    // Since PostgreSQL 11, the group may read it.
-    constexpr auto k_forbidden = fs::perms::group_write | fs::perms::others_all;
-    host.is_exposed = (fs::status(data, error).permissions() & k_forbidden) != fs::perms::none &&
-                      fs::exists(data, error);
-    host.runs_as_primary = runs_as_primary(data);
-    host.lacks_programs = !host.programs.empty() &&
-                          configuration.find("postgresql.bin_name") == nullptr &&
-                          !fs::exists(fs::path(host.programs) / "postgres", error) && !error;
-    host.system_identifier = read_system_identifier(data);
-    if (const auto space = fs::space(data / "pg_wal", error); !error) {
-        host.disk_bytes = space.capacity;
-        host.free_bytes = space.available;
+    if (host.data_directory.empty()) {
+        return;
     }
-    if (const std::string directory = text_at(configuration, "log.dir"); !directory.empty()) {
-        const fs::path file = fs::path(directory) / "patroni.log";
-        const std::string log = read_end(file);
-        host.patroni_log = find_patroni_errors(log);
-        host.patroni_evidence = patroni_evidence(log, file.string());
-        host.paused_since = paused_since(log);
-    }
-    return host;
-}
-
-// The file `current_logfiles` exists only while PostgreSQL is running.
-void read_postgres_log(const Configuration& configuration, const Value& dynamic, HostFacts& host) {
-    const Configuration shared(dynamic, {}, configuration.dialect());
-    const auto parameter = [&](const char* name) {
-        const std::string path = std::string("postgresql.parameters.") + name;
-        std::string value = read_parameter(host.installation(), name);
-        for (const Configuration* fallback : {&configuration, &shared}) {
-            value = value.empty() ? text_at(*fallback, path) : value;
-        }
-        return value;
-    };
-    const std::string directory = parameter("log_directory");
-    const fs::path file =
-        newest_file(fs::path(host.data_directory) / (directory.empty() ? "log" : directory),
-                    prefix_of(parameter("log_filename")));
-    if (!file.empty()) {
-        const std::string log = read_end(file);
-        host.postgres_log = find_errors(log);
-        host.postgres_evidence = postgres_evidence(log, file.string());
-    }
-}
-
-std::string socket_directory(const Configuration& configuration) {
-    if (!codec::is_set(configuration.find("postgresql.use_unix_socket"))) {
-        return {};
-    }
-    const std::string used = read_postmaster_file(text_at(configuration, "postgresql.data_dir"))[4];
-    const std::string set = text_at(configuration, "postgresql.parameters.unix_socket_directories");
-    const std::string_view first = used.empty() ? trim(split(set, ',').front()) : used;
-    return std::string(first.starts_with('/') ? first : "");
+    shell.drop_privileges(host.data_directory);
+    read_data(shell, host);
+    read_postmaster(shell, host);
+    read_programs(shell, host);
+    const std::string device = config.path("watchdog.device");
+    auto facts = shell.facts(k_read_system, {host.data_directory, host.config_directory,
+                                             device.empty() ? "/dev/watchdog" : device});
+    host.has_watchdog = facts.contains("watchdog");
+    host.rival_unit = facts["unit"];
 }
 
 }  // namespace patroni::doctor

@@ -169,6 +169,8 @@ constexpr std::array k_errors = {
     KnownError{"replication_network", replication,
                "could not connect to the primary server: {}No route to host",
                "cannot connect to {upstream}: there is no route to its host", k_check_network},
+    KnownError{"replication_network", replication, "terminating walreceiver due to timeout",
+               "has received nothing from {upstream} for wal_receiver_timeout", k_check_network},
 
     // In the log of the primary.
     KnownError{"replication_password", client, "password authentication failed for user \"{}\"",
@@ -234,6 +236,7 @@ struct Recovery {
 constexpr std::array k_recoveries = {
     Recovery{replication, "started streaming WAL from primary"},
     Recovery{startup, "database system is ready to accept"},
+    Recovery{startup, "redirecting log output"},
     Recovery{startup, "starting PostgreSQL "},  // Each start logs its own errors.
 };
 

@@ -5,26 +5,45 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <set>
 #include <span>
+#include <utility>
 
 namespace patroni::doctor {
 namespace {
 
 using Beginnings = std::span<const std::string_view>;
 
-/// Only the postmaster and the startup process log these.
-constexpr std::array<std::string_view, 7> k_of_server = {
-    "starting PostgreSQL ",  "listening on ",   "database system was ", "database system is ",
-    "entering standby mode", "redo starts at ", "aborting startup "};
+/// Only the postmaster and the startup process log these. They explain no failure.
+constexpr std::array<std::string_view, 15> k_routine = {
+    "starting PostgreSQL ",      "listening on ",          "database system was ",
+    "database system is ",       "entering standby mode",  "redo starts at ",
+    "aborting startup ",         "redirecting log output", "ending log output",
+    "consistent recovery state", "received SIGHUP",        "restored log file",
+    "shutting down due to",      "parameter \"",           "startup process (PID"};
+/// The startup process logs these while it makes no progress.
+constexpr std::array<std::string_view, 9> k_of_recovery = {"waiting for WAL to become",
+                                                           "invalid record length",
+                                                           "record with incorrect prev-link",
+                                                           "incorrect resource manager data",
+                                                           "invalid magic number",
+                                                           "recovery stopping ",
+                                                           "recovery has paused",
+                                                           "pausing at the end of recovery",
+                                                           "invalid resource manager ID"};
 /// A WAL receiver can fail with its first message.
 constexpr std::array<std::string_view, 7> k_of_receiver = {
     "could not connect to the primary server", "streaming replication receiver ",
     "could not start WAL streaming",           "could not receive data from WAL stream",
     "terminating walreceiver due to timeout",  "highest timeline ",
     "database system identifier differs"};
-constexpr std::array<std::string_view, 2> k_recovered = {"started streaming WAL",
-                                                         "database system is ready to accept"};
+constexpr std::array<std::string_view, 3> k_recovered = {
+    "started streaming WAL", "database system is ready to accept", "redirecting log output"};
+/// Patroni logs these while all is well.
+constexpr std::array<std::string_view, 6> k_heartbeats = {
+    "no action.",        "PAUSE: no action",         "Lock owner: ", "establishing a new patroni",
+    "Got response from", "closed patroni connection"};
 
 bool begins_with(std::string_view message, Beginnings beginnings) {
     return std::ranges::any_of(beginnings,
@@ -35,7 +54,8 @@ std::set<std::int64_t> server_processes(const std::vector<LogRecord>& records) {
     std::set<std::int64_t> pids;
     for (const LogRecord& record : records) {
         if (record.severity == "LOG" && record.pid != 0 &&
-            begins_with(record.message, k_of_server)) {
+            (begins_with(record.message, k_routine) ||
+             begins_with(record.message, k_of_recovery))) {
             pids.insert(record.pid);
         }
     }
@@ -66,52 +86,188 @@ std::string without_secrets(std::string_view text) {
 }
 
 std::string quoted(std::string_view file, const std::string& time, const std::string& text) {
-    constexpr std::size_t k_max_text = 400;
+    constexpr std::size_t k_max_text = 600;
     return escape_untrusted(file) + (time.empty() ? "" : " " + time) + ": " +
            escape_untrusted(without_secrets(text), k_max_text);
 }
 
+using Records = std::span<const LogRecord>;
+
+Records since_recovery(Records records) {
+    const auto last = std::find_if(records.rbegin(), records.rend(), [](const LogRecord& record) {
+        return record.severity == "LOG" && begins_with(record.message, k_recovered);
+    });
+    return {last.base(), records.end()};
+}
+
+std::string text_of(const LogRecord& record) {
+    return record.severity + ": " + record.message +
+           (record.detail.empty() ? "" : ". " + record.detail);
+}
+
+bool is_fatal(const LogRecord& record) {
+    return record.severity == "FATAL" || record.severity == "PANIC";
+}
+
+/// A record of Patroni's log.
+struct PatroniRecord {
+    std::string time;
+    std::string_view level;
+    std::string_view message;
+    std::string_view last_line =
+        {};  ///< Of the lines that follow it: the exception of a traceback.
+
+    bool is_error() const { return level == "ERROR" || level == "CRITICAL"; }
+    bool ends_loop() const { return contains(message, "no action."); }
+    std::string text() const {
+        return std::string(level) + ": " + std::string(message) +
+               (last_line.empty() ? "" : ". " + std::string(last_line));
+    }
+};
+
+bool is_exception(std::string_view line) {
+    const std::string_view name = line.substr(0, line.find(':'));
+    return !contains(name, " ") && (contains(name, "Error") || contains(name, "Exception") ||
+                                    contains(name, "exceptions."));
+}
+
+/// Returns the last records, the newest first. These are about five minutes of heartbeats. Messages
+/// of PostgreSQL have two blanks after their level.
+std::vector<PatroniRecord> last_records(std::string_view log) {
+    constexpr std::size_t k_max_records = 30;
+    const auto lines = split(log, '\n');
+    std::vector<PatroniRecord> records;
+    std::string_view exception;
+    for (auto line = lines.rbegin(); line != lines.rend() && records.size() <= k_max_records;
+         ++line) {
+        const std::size_t end = line->find(": ");
+        const std::string_view prefix = line->substr(0, end);
+        const std::string_view level = prefix.substr(prefix.rfind(' ') + 1);
+        const bool has_level =
+            level == "INFO" || level == "WARNING" || level == "ERROR" || level == "CRITICAL";
+        if (end != std::string_view::npos && has_level && !line->substr(end).starts_with(":  ")) {
+            records.push_back(
+                {time_of(*line), level, line->substr(end + 2), std::exchange(exception, {})});
+        } else if (exception.empty() && is_exception(*line)) {
+            exception = trim(*line);
+        }
+    }
+    return records;
+}
+
 }  // namespace
 
-std::string postgres_evidence(std::string_view log, std::string_view file) {
-    const std::vector<LogRecord> records = read_records(log);
-    const std::set<std::int64_t> pids = server_processes(records);
-    for (auto record = records.rbegin(); record != records.rend(); ++record) {
-        if (record->severity == "LOG" && begins_with(record->message, k_recovered)) {
-            break;
+std::string postgres_evidence(std::string_view log, std::string_view file, bool has_sessions) {
+    const std::vector<LogRecord> all = read_records(log);
+    const std::set<std::int64_t> pids = server_processes(all);
+    const Records records = since_recovery(all);
+    const auto last = std::find_if(records.rbegin(), records.rend(), [&](const LogRecord& record) {
+        return is_fatal(record) && (!has_sessions || is_of_server(record, pids));
+    });
+    if (last == records.rend()) {
+        return {};
+    }
+    // The message before it often has the reason: "configuration file ... contains errors".
+    const auto reason = std::find_if(last + 1, records.rend(), [&](const LogRecord& record) {
+        return record.pid == last->pid && record.severity != "CONTEXT" && record.severity != "HINT";
+    });
+    const bool has_reason = reason != records.rend() && (last->pid != 0 || !has_sessions) &&
+                            reason->severity == "LOG" && !begins_with(reason->message, k_routine);
+    return quoted(file, last->time, (has_reason ? text_of(*reason) + ". " : "") + text_of(*last));
+}
+
+std::string postgres_context(std::string_view log, std::string_view file) {
+    constexpr std::size_t k_max_messages = 2;
+    const std::vector<LogRecord> all = read_records(log);
+    const std::set<std::int64_t> pids = server_processes(all);
+    const Records records = since_recovery(all);
+    std::vector<std::string> texts;
+    std::string time;
+    for (auto record = records.rbegin(); record != records.rend() && texts.size() < k_max_messages;
+         ++record) {
+        if ((record->severity == "LOG" || record->severity == "WARNING") &&
+            is_of_server(*record, pids) && !begins_with(record->message, k_routine) &&
+            std::ranges::count(texts, text_of(*record)) == 0) {
+            time = texts.empty() ? record->time : time;
+            texts.insert(texts.begin(), text_of(*record));
         }
-        if ((record->severity == "FATAL" || record->severity == "PANIC") &&
-            is_of_server(*record, pids)) {
-            return quoted(file, record->time,
-                          record->severity + ": " + record->message +
-                              (record->detail.empty() ? "" : ". " + record->detail));
+    }
+    return texts.empty() ? "" : quoted(file, time, joined(texts, ". "));
+}
+
+std::string patroni_evidence(std::string_view log, std::string_view file) {
+    const auto records = last_records(log);
+    const auto last = std::ranges::find_if(records, &PatroniRecord::is_error);
+    if (last == records.end()) {
+        return {};
+    }
+    // One failure can cause several errors, and the first one has the reason.
+    auto first = last;
+    while (first + 1 != records.end() && (first + 1)->is_error() && first - last < 2) {
+        ++first;
+    }
+    const bool has_reason = first->message != last->message;
+    return quoted(file, last->time, (has_reason ? first->text() + ". " : "") + last->text());
+}
+
+std::string repeated_error(std::string_view log, std::string_view file) {
+    const auto records = last_records(log);
+    const auto end = std::ranges::find_if(records, &PatroniRecord::ends_loop);
+    if (end == records.end()) {
+        return {};
+    }
+    const auto middle =
+        std::find_if(end + 1, records.end(), std::mem_fn(&PatroniRecord::ends_loop));
+    const auto error = std::find_if(end + 1, middle, std::mem_fn(&PatroniRecord::is_error));
+    if (error == middle || middle == records.end()) {
+        return {};
+    }
+    const auto begin =
+        std::find_if(middle + 1, records.end(), std::mem_fn(&PatroniRecord::ends_loop));
+    const bool is_repeated = std::any_of(middle, begin, [&](const PatroniRecord& earlier) {
+        return earlier.message == error->message;
+    });
+    return is_repeated ? quoted(file, error->time, error->text()) : "";
+}
+
+std::string program_evidence(std::string_view log, std::string_view file) {
+    constexpr std::ptrdiff_t k_max_lines = 60;
+    const auto lines = split(log, '\n');
+    const auto end = lines.rbegin() + std::min(std::ssize(lines), k_max_lines);
+    bool is_after_last_record = true;
+    for (auto line = lines.rbegin(); line != end && !contains(*line, "no action."); ++line) {
+        const std::size_t begin = std::min(line->find("pg_"), line->find("initdb"));
+        const std::string_view text = line->substr(std::min(begin, line->size()));
+        const std::string_view after_name = text.substr(std::min(text.find(':'), text.size()));
+        const bool is_of_program =
+            (begin == 0 || contains(*line, "stderr=")) &&
+            (after_name.starts_with(": error: ") || after_name.starts_with(": fatal: "));
+        if (is_of_program || (is_after_last_record && is_exception(*line))) {
+            return quoted(file, "", std::string(is_of_program ? text : *line));
         }
+        is_after_last_record = is_after_last_record && time_of(*line).empty();
     }
     return {};
 }
 
-std::string patroni_evidence(std::string_view log, std::string_view file) {
-    constexpr int k_max_later_records = 30;  // These are about five minutes of heartbeats.
-    const auto lines = split(log, '\n');
-    int later_records = 0;
-    std::string_view exception;  // It is the last line of a traceback.
-    for (auto line = lines.rbegin(); line != lines.rend() && later_records <= k_max_later_records;
-         ++line) {
-        const std::string time = time_of(*line);
-        if (time.empty()) {
-            exception = exception.empty() ? trim(*line) : exception;
-            continue;
+std::string patroni_context(std::string_view log, std::string_view file) {
+    constexpr std::size_t k_max_messages = 3;
+    constexpr int k_max_loops = 2;
+    std::vector<std::string> texts;
+    std::string time;
+    int loops = 0;
+    for (const PatroniRecord& record : last_records(log)) {
+        loops += record.ends_loop() ? 1 : 0;
+        if (loops == k_max_loops || texts.size() == k_max_messages) {
+            break;
         }
-        const std::size_t level = std::min(line->find(" ERROR: "), line->find(" CRITICAL: "));
-        if (level != std::string_view::npos) {
-            return quoted(file, time,
-                          std::string(line->substr(level + 1)) +
-                              (exception.empty() ? "" : ". " + std::string(exception)));
+        if (!record.is_error() && !begins_with(record.message, k_heartbeats) &&
+            std::ranges::count(texts, record.text()) == 0) {
+            time = texts.empty() ? record.time : time;
+            texts.insert(texts.begin(), record.text());
         }
-        exception = {};
-        ++later_records;
     }
-    return {};
+    return texts.empty() ? "" : quoted(file, time, joined(texts, ". "));
 }
 
 }  // namespace patroni::doctor

@@ -1,5 +1,5 @@
-// The deciding lines of a log, for failures without a known error. The results are escaped, and
-// have no password. `file` is the name of the log in them.
+// The deciding lines of a log, for failures without a known error. The results are escaped, have no
+// password, and are empty if there is no such line. `file` is the name of the log in them.
 #pragma once
 
 #include <string>
@@ -7,11 +7,21 @@
 
 namespace patroni::doctor {
 
-/// Returns the last FATAL or PANIC of the postmaster, the startup process or the WAL receiver.
-/// It is empty if the server has recovered since. Lines of client sessions are never returned.
-std::string postgres_evidence(std::string_view log, std::string_view file);
+/// Returns the last FATAL or PANIC of the postmaster, the startup process or the WAL receiver,
+/// unless the server has recovered since. Lines of client sessions are never returned.
+/// `has_sessions` is false if the log cannot have any.
+std::string postgres_evidence(std::string_view log, std::string_view file,
+                              bool has_sessions = true);
+/// Returns the last other messages of these processes since the server has recovered.
+std::string postgres_context(std::string_view log, std::string_view file);
 
 /// Returns Patroni's last ERROR or CRITICAL with its exception, if it is near the end of the log.
 std::string patroni_evidence(std::string_view log, std::string_view file);
+/// The same if each of the last two HA loops has logged it.
+std::string repeated_error(std::string_view log, std::string_view file);
+/// Returns the last error of a program such as pg_basebackup, or the exception that ended Patroni.
+std::string program_evidence(std::string_view log, std::string_view file);
+/// Returns Patroni's last other messages, unless they are routine.
+std::string patroni_context(std::string_view log, std::string_view file);
 
 }  // namespace patroni::doctor

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <optional>
 #include <utility>
 
@@ -86,15 +87,17 @@ std::optional<LogRecord> csv_record(std::string_view line) {
                      number_of(fields[pid]), fields[process], fields[detail]};
 }
 
+std::string text_at(const Value& document, std::string_view key) {
+    const Value* value = document.find(key);
+    return value != nullptr && value->if_string() != nullptr ? *value->if_string() : "";
+}
+
 std::optional<LogRecord> json_record(std::string_view line) {
     const auto document = codec::parse_json(line);
-    if (!document) {
+    if (!document || document->find("error_severity") == nullptr) {
         return std::nullopt;
     }
-    const auto text = [&](std::string_view key) {
-        const Value* value = document->find(key);
-        return value != nullptr && value->if_string() != nullptr ? *value->if_string() : "";
-    };
+    const auto text = std::bind_front(&text_at, std::cref(*document));
     const Value* pid = document->find("pid");
     return LogRecord{
         text("error_severity"),     text("message"),
@@ -133,6 +136,35 @@ std::vector<LogRecord> read_records(std::string_view log) {
         }
     }
     return records;
+}
+
+bool is_translated(std::string_view log) {
+    // Some languages keep the level LOG, so the most usual messages are checked too.
+    constexpr std::array<std::string_view, 10> k_signs = {
+        "Datenbanksystem",  "le système de bases",  "sistema de bases",
+        "sistema de banco", "il database ",         "СООБЩЕНИЕ:  ",
+        "ПОВІДОМЛЕННЯ:  ",  "データベースシステム", "日志:  ",
+        "로그:  "};
+    const bool has_other_levels =
+        contains(log, ":  ") && !contains(log, " INFO: ") && read_records(log).empty();
+    return has_other_levels ||
+           std::ranges::any_of(k_signs, [&](std::string_view sign) { return contains(log, sign); });
+}
+
+std::string plain_patroni_log(std::string_view log) {
+    std::string plain;
+    for (const std::string_view line : split(log, '\n')) {
+        const auto document = line.starts_with('{') ? codec::parse_json(line) : Error();
+        if (document && document->find("levelname") != nullptr) {
+            const auto text = std::bind_front(&text_at, std::cref(*document));
+            plain += text("asctime") + " " + text("levelname") + ": " + text("message") + "\n" +
+                     text("exc_info");
+        } else {
+            plain += line;
+        }
+        plain += '\n';
+    }
+    return plain;
 }
 
 std::string time_of(std::string_view line) {

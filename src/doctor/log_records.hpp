@@ -20,6 +20,12 @@ struct LogRecord {
 /// Reads stderr with any `log_line_prefix`, csvlog and jsonlog. Other lines are left out.
 std::vector<LogRecord> read_records(std::string_view log);
 
+/// True if the lines have the form of PostgreSQL's messages, but the levels of another language.
+bool is_translated(std::string_view log);
+
+/// Converts the lines of `log.type: json` to Patroni's usual form. Other lines are unchanged.
+std::string plain_patroni_log(std::string_view log);
+
 /// Returns "2026-12-23 05:08:01" or "05:08:01.123" at the beginning of a line, without the rest.
 std::string time_of(std::string_view line);
 

@@ -26,18 +26,20 @@ void add_pause(const ClusterFacts& cluster, std::vector<Finding>& findings) {
              .command = cluster.command("restart", shell_word(stopped->name) + " --dry-run")});
         return;
     }
+    std::string since;
+    for (const HostFacts& host : cluster.hosts) {
+        since = since.empty() ? host.logs.paused_since : since;
+    }
     const bool is_led = status.leader() != nullptr || !status.primaries_seen.empty();
-    findings.push_back({.kind = "paused",
-                        .cause = "The cluster is paused: Patroni does not fail over",
-                        .severity = is_led ? std::nullopt : std::optional(Severity::critical),
-                        .evidence = cluster.host.paused_since.empty()
-                                        ? ""
-                                        : "log of Patroni: paused since " +
-                                              cluster.host.paused_since + " or earlier",
-                        .effect = is_led ? "If the leader fails, the cluster accepts no writes"
-                                         : "The cluster accepts no writes",
-                        .remedy = "End the pause when the maintenance is over",
-                        .command = cluster.command("resume", "--dry-run")});
+    findings.push_back(
+        {.kind = "paused",
+         .cause = "The cluster is paused: Patroni does not fail over",
+         .severity = is_led ? std::nullopt : std::optional(Severity::critical),
+         .evidence = since.empty() ? "" : "log of Patroni: paused since " + since + " or earlier",
+         .effect = is_led ? "If the leader fails, the cluster accepts no writes"
+                          : "The cluster accepts no writes",
+         .remedy = "End the pause when the maintenance is over",
+         .command = cluster.command("resume", "--dry-run")});
 }
 
 void add_strict_mode(const ClusterFacts& cluster, std::vector<Finding>& findings) {
@@ -126,8 +128,15 @@ void add_obstacles(const ClusterFacts& cluster, std::vector<Finding>& findings) 
         return;
     }
     for (const MemberHealth& member : status.members) {
-        if (member.can_take_over == false && member.role_source == FactSource::live &&
-            !codec::allows_promotion(member.tags)) {
+        if (member.watchdog_failed) {
+            findings.push_back({.kind = "no_candidate",
+                                .cause = "cannot be promoted: its required watchdog does not work",
+                                .severity = Severity::critical,
+                                .member = member.name,
+                                .effect = "The cluster accepts no writes",
+                                .remedy = watchdog_remedy(member.name)});
+        } else if (member.can_take_over == false && member.role_source == FactSource::live &&
+                   !codec::allows_promotion(member.tags)) {
             const std::string name = escape_untrusted(member.name);
             findings.push_back({.kind = "no_candidate",
                                 .cause = "cannot be promoted: it " + member.obstacle,
@@ -141,7 +150,26 @@ void add_obstacles(const ClusterFacts& cluster, std::vector<Finding>& findings) 
     }
 }
 
+void add_repeated_errors(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    for (const HostFacts& host : cluster.hosts) {
+        const MemberHealth* member = cluster.status.find(host.member);
+        if (member != nullptr && member->healthy && !host.logs.repeated_error.empty()) {
+            findings.push_back({.kind = "patroni_error",
+                                .cause = "logs the same error in each HA loop",
+                                .member = host.member,
+                                .evidence = host.logs.repeated_error,
+                                .remedy = "Correct the error in that line of the log"});
+        }
+    }
+}
+
 }  // namespace
+
+std::string watchdog_remedy(std::string_view member) {
+    return "On the host of " + escape_untrusted(member) +
+           ", provide the watchdog device (modprobe softdog) and let Patroni's user write to it, "
+           "or change watchdog.mode in patroni.yml. Then restart Patroni";
+}
 
 std::vector<Finding> patroni_findings(const ClusterFacts& cluster) {
     std::vector<Finding> findings;
@@ -152,6 +180,7 @@ std::vector<Finding> patroni_findings(const ClusterFacts& cluster) {
     add_schedule(cluster, findings);
     add_clocks(cluster, findings);
     add_certificates(cluster, findings);
+    add_repeated_errors(cluster, findings);
     return findings;
 }
 

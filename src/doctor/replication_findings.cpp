@@ -46,14 +46,22 @@ std::optional<LogError> refusal_of(const ServerFacts& leader, const std::string&
     return std::nullopt;
 }
 
+/// Other errors of a stopped standby are from before it has stopped.
+bool is_diverged(const MemberHealth& member, const ClusterFacts& cluster) {
+    const auto error = find_error(cluster.log_of(member.name), LogArea::replication);
+    return member.has_reason(problem_kind::not_running) && error &&
+           error->known->kind == "diverged";
+}
+
 std::optional<LogError> cause_for(const MemberHealth& member, const ClusterFacts& cluster) {
     const auto log = cluster.log_of(member.name);
     auto error = find_error(log, LogArea::replication);
     if (error && error->known->kind == "diverged") {
         // Patroni logs each failed login in this way.
         const auto rewind = find_error(log, LogArea::rewind);
-        const bool is_of_rewind = rewind && (rewind->known->kind == "rewind_permission" ||
-                                             rewind->values.back() == cluster.host.rewind_user);
+        const bool is_of_rewind =
+            rewind && (rewind->known->kind == "rewind_permission" ||
+                       rewind->values.back() == cluster.host(member.name).user("rewind"));
         return is_of_rewind ? rewind : error;
     }
     const ServerFacts* server = cluster.server(member.name);
@@ -61,7 +69,9 @@ std::optional<LogError> cause_for(const MemberHealth& member, const ClusterFacts
         error = full_disk_of(*server);
     }
     const ServerFacts* leader = cluster.leader();
-    return error || leader == nullptr ? error : refusal_of(*leader, cluster.host.replication_user);
+    const auto known = std::ranges::find_if(cluster.hosts, &HostFacts::is_known);
+    const std::string user = known != cluster.hosts.end() ? known->user("replication") : "";
+    return error || leader == nullptr ? error : refusal_of(*leader, user);
 }
 
 }  // namespace
@@ -72,7 +82,9 @@ std::vector<Finding> replication_findings(const ClusterFacts& cluster) {
         return findings;  // The replicas cannot stream then.
     }
     for (const MemberHealth& member : cluster.status.members) {
-        const auto error = is_behind(member) ? cause_for(member, cluster) : std::nullopt;
+        const auto error = is_behind(member) || is_diverged(member, cluster)
+                               ? cause_for(member, cluster)
+                               : std::nullopt;
         if (error) {
             findings.push_back(finding_of(*error, member.name, cluster));
         }

@@ -83,6 +83,25 @@ struct Replay {
     std::vector<Transaction> blockers = {};
 };
 
+/// A connection over TCP, as pg_hba.conf sees it.
+struct Login {
+    std::string user = {};
+    std::string database = {};  ///< Empty for physical replication.
+    std::string address = {};
+    std::optional<bool> uses_tls = {};
+    std::string standby = {};  ///< For physical replication: its application name.
+};
+
+/// A row of `pg_hba_file_rules`. Lists have commas.
+struct HbaRule {
+    std::string type;
+    std::string databases;
+    std::string users;
+    std::string address;
+    std::string netmask;
+    std::string method;
+};
+
 /// What the PostgreSQL of one member reports. Each part is empty if this user may not read it.
 struct ServerFacts {
     std::string member;
@@ -113,12 +132,19 @@ struct ServerFacts {
     ClientGroup largest_group = {};    ///< Of the connections.
 
     std::optional<Replay> replay = {};
-    postgres::ServerFiles files = {};  ///< Only for a superuser.
+    std::vector<Login> logins = {};  ///< Of the present connections, without those of tools.
+
+    // Only for a superuser.
+    postgres::ServerFiles files = {};
+    std::vector<HbaRule> hba_rules = {};
+    std::string rewind_user = {};  ///< The only other user with the permissions for pg_rewind.
+    Value dynamic = {};            ///< Patroni's copy of the dynamic configuration.
 
     /// nullopt if the log was not readable.
     std::optional<std::vector<LogError>> log = {};
     std::string log_evidence = {};  ///< See log_evidence.hpp.
-    std::string log_read_at = {};   ///< In the time zone of the log.
+    std::string log_context = {};
+    std::string log_read_at = {};  ///< In the time zone of the log.
 
     /// Returns an empty text if this user may not read the setting.
     std::string setting(const std::string& name) const {

@@ -1,11 +1,14 @@
 #include "doctor/server_reader.hpp"
 
+#include "base/host.hpp"
 #include "base/text.hpp"
+#include "codec/json.hpp"
 #include "doctor/log_errors.hpp"
 #include "doctor/log_evidence.hpp"
 
 #include <algorithm>
 #include <cstdlib>
+#include <functional>
 #include <utility>
 
 namespace patroni::doctor {
@@ -40,15 +43,20 @@ Transaction transaction_of(const postgres::QueryResult::Row& row) {
 
 class Reader {
 public:
-    Reader(postgres::Connection connection, ServerFacts& facts)
-        : connection_(std::move(connection)), facts_(facts) {}
+    Reader(const postgres::Query& query, ServerFacts& facts) : query_(query), facts_(facts) {}
 
-    void read() {
+    void read(Depth depth) {
         read_identity();
         if (facts_.version == 0) {
             return;
         }
         read_settings();
+        read_slots();
+        read_logins();
+        read_dynamic_config();
+        if (depth == Depth::risks) {
+            return;
+        }
         read_connections();
         facts_.is_standby ? read_replay() : read_primary();
         read_log();
@@ -64,7 +72,10 @@ public:
 private:
     /// Returns no rows if the query fails, for example because this user may not run it.
     Rows rows(const std::string& query, std::size_t columns) {
-        auto answer = connection_.query(query);
+        auto answer = query_(query);
+        if (answer.failure && answer.failure->sqlstate.empty() && facts_.version == 0) {
+            facts_.failure = answer.failure;
+        }
         // Class 57: PostgreSQL has ended the query, for example after statement_timeout.
         if (answer.failure &&
             (answer.failure->sqlstate.empty() || answer.failure->sqlstate.starts_with("57"))) {
@@ -101,7 +112,8 @@ private:
                   "'logging_collector', 'max_slot_wal_keep_size', 'recovery_min_apply_delay', "
                   "'shared_preload_libraries', 'synchronous_standby_names', "
                   "'max_connections', 'max_prepared_transactions', 'max_locks_per_transaction', "
-                  "'max_wal_senders', 'max_worker_processes')",
+                  "'max_wal_senders', 'max_worker_processes', 'synchronous_commit', "
+                  "'wal_log_hints', 'data_checksums', 'lc_messages', 'log_destination')",
                   2)) {
             facts_.settings.emplace(text_of(row[0]), text_of(row[1]));
         }
@@ -157,6 +169,64 @@ private:
         }
     }
 
+    /// `wal_status` exists since PostgreSQL 13.
+    void read_slots() {
+        for (const auto& row :
+             rows("SELECT slot_name, slot_type = 'logical', active, CASE WHEN NOT "
+                  "pg_is_in_recovery() "
+                  "THEN trunc(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) END, "
+                  "row_to_json(s) ->> 'wal_status' FROM pg_replication_slots s WHERE NOT temporary",
+                  5)) {
+            facts_.slots.push_back({text_of(row[0]), is_true(row[1]), is_true(row[2]),
+                                    size_of(row[3]), text_of(row[4])});
+        }
+    }
+
+    /// The WAL sender of a standby has no database.
+    void read_logins() {
+        for (const auto& row :
+             rows("SELECT DISTINCT usename, datname, host(client_addr), ssl, CASE WHEN datname IS "
+                  "NULL "
+                  "THEN application_name END FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) "
+                  "WHERE "
+                  "client_addr IS NOT NULL AND usename IS NOT NULL AND application_name !~ "
+                  "'^(Patroni|patctl|libpatroni|pg_basebackup)' AND pid <> pg_backend_pid() LIMIT "
+                  "500",
+                  5)) {
+            facts_.logins.push_back({text_of(row[0]), text_of(row[1]), text_of(row[2]),
+                                     is_true(row[3]), text_of(row[4])});
+        }
+        if (!facts_.is_superuser) {
+            return;
+        }
+        for (const auto& row :
+             rows("SELECT type, array_to_string(database, ','), array_to_string(user_name, ','), "
+                  "address, netmask, auth_method FROM pg_hba_file_rules WHERE type IS NOT NULL",
+                  6)) {
+            facts_.hba_rules.push_back({text_of(row[0]), text_of(row[1]), text_of(row[2]),
+                                        text_of(row[3]), text_of(row[4]), text_of(row[5])});
+        }
+        for (const auto& row :
+             rows("SELECT min(rolname::text) FROM pg_roles WHERE rolcanlogin AND NOT rolsuper AND "
+                  "has_function_privilege(oid, 'pg_read_binary_file(text)', 'EXECUTE') HAVING "
+                  "count(*) = 1",
+                  1)) {
+            facts_.rewind_user = text_of(row[0]);
+        }
+    }
+
+    void read_dynamic_config() {
+        if (!facts_.is_superuser) {
+            return;
+        }
+        for (const auto& row :
+             rows("SELECT pg_read_file('patroni.dynamic.json', 0, 1000000, true)", 1)) {
+            if (auto dynamic = codec::parse_json(text_of(row[0]))) {
+                facts_.dynamic = *std::move(dynamic);
+            }
+        }
+    }
+
     void read_primary() {
         read_lock_waits();
         for (const auto& row : rows("SELECT pg_wal_lsn_diff(pg_current_wal_lsn(), redo_lsn) / "
@@ -164,15 +234,6 @@ private:
                                     "FROM pg_control_checkpoint()",
                                     1)) {
             facts_.wal_rate = std::strtod(text_of(row[0]).c_str(), nullptr);
-        }
-        // `wal_status` exists since PostgreSQL 13.
-        for (const auto& row :
-             rows("SELECT slot_name, slot_type = 'logical', active, "
-                  "trunc(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)), "
-                  "row_to_json(s) ->> 'wal_status' FROM pg_replication_slots s WHERE NOT temporary",
-                  5)) {
-            facts_.slots.push_back({text_of(row[0]), is_true(row[1]), is_true(row[2]),
-                                    size_of(row[3]), text_of(row[4])});
         }
         read_archiver();
         for (const auto& row :
@@ -267,7 +328,7 @@ private:
         if (!facts_.is_superuser) {
             return;
         }
-        if (auto files = postgres::server_files(connection_, {}, {})) {
+        if (auto files = postgres::server_files(query_, {}, {})) {
             facts_.files = *std::move(files);
         }
     }
@@ -285,33 +346,47 @@ private:
                   2)) {
             facts_.log = find_errors(text_of(row[0]));
             facts_.log_evidence = postgres_evidence(text_of(row[0]), "log of PostgreSQL");
+            facts_.log_context = postgres_context(text_of(row[0]), "log of PostgreSQL");
             facts_.log_read_at = text_of(row[1]);
         }
     }
 
-    postgres::Connection connection_;
+    const postgres::Query& query_;
     ServerFacts& facts_;
 };
 
 }  // namespace
 
-ServerFacts read_server(std::string member, postgres::Parameters login,
-                        std::chrono::milliseconds limit) {
+ServerFacts read_server(std::string member, const postgres::Query& query, Depth depth) {
     ServerFacts facts{.member = std::move(member)};
-    // With SET they would stay in a connection of PgBouncer, which other clients then use. An
-    // object of a user must not replace a function of the server.
-    login.emplace_back("options",
-                       "-c search_path=pg_catalog -c default_transaction_read_only=on "
-                       "-c statement_timeout=1500 -c lock_timeout=500");
+    Reader(query, facts).read(depth);
+    return facts;
+}
+
+ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
+                        std::chrono::milliseconds limit, Depth depth) {
+    login.emplace_back("host", member.postgres->host);
+    login.emplace_back("port", std::to_string(member.postgres->port));
+    if (auto ip = ip_of(member.discovered.api, *member.postgres); !ip.empty()) {
+        login.emplace_back("hostaddr", std::move(ip));
+    }
+    login.emplace_back("fallback_application_name", "patctl doctor");
+    login.emplace_back("options", k_session_options);
     auto connection = postgres::Connection::open_warily(login, limit);
     if (!connection) {
-        facts.failure = {{}, connection.error().message};
-    } else if (!connection->is_open()) {
-        facts.failure = connection->failure();
-    } else {
-        Reader(*std::move(connection), facts).read();
+        return {.member = member.name, .failure = {{{}, connection.error().message}}};
     }
-    return facts;
+    if (!connection->is_open()) {
+        return {.member = member.name, .failure = connection->failure()};
+    }
+    return read_server(member.name, std::bind_front(&postgres::Connection::query, &*connection),
+                       depth);
+}
+
+std::string password_in(const postgres::Parameters& login) {
+    const auto found =
+        std::ranges::find(login, "password", &postgres::Parameters::value_type::first);
+    return found != login.end() ? found->second : std::string();
 }
 
 }  // namespace patroni::doctor

@@ -1,15 +1,34 @@
 #pragma once
 
 #include "doctor/server_facts.hpp"
+#include "postgres/connection.hpp"
+
+#include <patroni/status.hpp>
 
 #include <chrono>
 #include <string>
 
 namespace patroni::doctor {
 
-/// Reads what a PostgreSQL reports about itself: read-only, through one connection, for `limit` at
-/// most. `login` has the host, the port and the credentials.
-ServerFacts read_server(std::string member, postgres::Parameters login,
-                        std::chrono::milliseconds limit);
+/// With SET they would stay in a connection of PgBouncer, which other clients then use. An object
+/// of a user must not replace a function of the server.
+inline constexpr const char* k_session_options =
+    "-c search_path=pg_catalog -c default_transaction_read_only=on -c statement_timeout=1500 "
+    "-c lock_timeout=500";
+
+enum class Depth {
+    risks,  ///< Only what shows whether a leader change would do harm.
+    all,
+};
+
+/// Reads what a PostgreSQL reports about itself.
+ServerFacts read_server(std::string member, const postgres::Query& query, Depth depth = Depth::all);
+
+/// The same through one connection of libpq, for `limit` at most. The member must have an address.
+ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
+                        std::chrono::milliseconds limit, Depth depth = Depth::all);
+
+/// Returns an empty text if the login has no password.
+std::string password_in(const postgres::Parameters& login);
 
 }  // namespace patroni::doctor

@@ -1,9 +1,11 @@
 #include "base/text.hpp"
+#include "change/config_rules.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/setting_value.hpp"
 #include "doctor/findings.hpp"
 #include "postgres/start_faults.hpp"
 
+#include <algorithm>
 #include <map>
 
 namespace patroni::doctor {
@@ -68,25 +70,48 @@ void add_overrides(const ServerFacts& server, std::vector<Finding>& findings) {
     }
 }
 
-void add_ignored_parameters(const ClusterFacts& cluster, std::vector<Finding>& findings) {
-    const ServerFacts* server = cluster.server(cluster.host.member);
-    if (server == nullptr) {
+void add_ignored_parameters(const HostFacts& host, const ServerFacts& server,
+                            std::vector<Finding>& findings) {
+    for (const auto& [name, running] : server.files.settings) {
+        const Value* value = host.parameter(name);
+        if (value != nullptr && is_dynamic_only(name) && running.differs_from(*value)) {
+            findings.push_back(as_risk(
+                {.kind = "ignored_setting",
+                 .cause = "has " + name + " in " + host.config_file + ", where Patroni ignores it",
+                 .member = server.member,
+                 .evidence = "the value in effect is " + escape_untrusted(running.text),
+                 .remedy =
+                     "Set " + name + " in the dynamic configuration with patctl edit-config"}));
+        }
+    }
+}
+
+/// The rules are those with which `edit-config` refuses a value, or warns of it.
+void add_dynamic_faults(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    constexpr std::size_t k_max_faults = 5;
+    if (cluster.dynamic.if_object() == nullptr) {
         return;
     }
-    for (const auto& [name, value] : cluster.host.parameters) {
-        const auto running = server->files.settings.find(name);
-        if (is_dynamic_only(name) && running != server->files.settings.end() &&
-            running->second.differs_from(value)) {
-            findings.push_back(
-                {.kind = "ignored_setting",
-                 .cause = "has " + name + " in " + cluster.host.config_file +
-                          ", where Patroni ignores it",
-                 .severity = std::nullopt,
-                 .member = server->member,
-                 .evidence = "the value in effect is " + escape_untrusted(running->second.text),
-                 .remedy =
-                     "Set " + name + " in the dynamic configuration with patctl edit-config"});
+    change::ServerVersions versions;
+    for (const MemberHealth& member : cluster.status.members) {
+        if (member.server_version) {
+            versions.insert(*member.server_version);
         }
+    }
+    auto faults = change::config_faults(cluster.dynamic, Value::object(), versions);
+    // The other harmless ones are requirements that the running servers already meet.
+    std::erase_if(faults, [](const change::ConfigFault& fault) {
+        return fault.is_harmless && !fault.problem.starts_with("has no effect");
+    });
+    faults.resize(std::min(faults.size(), k_max_faults));
+    for (const change::ConfigFault& fault : faults) {
+        findings.push_back({.kind = "ignored_setting",
+                            .cause = "In the dynamic configuration, " + shown_word(fault.setting) +
+                                     " is not used as written",
+                            .severity = std::nullopt,
+                            .evidence = shown_word(fault.setting) + ": " + fault.problem,
+                            .remedy = "Correct it with patctl edit-config",
+                            .is_risk = !fault.is_harmless});
     }
 }
 
@@ -97,8 +122,9 @@ std::vector<Finding> setting_findings(const ClusterFacts& cluster) {
     for (const ServerFacts& server : cluster.servers) {
         add_start_faults(server, findings);
         add_overrides(server, findings);
+        add_ignored_parameters(cluster.host(server.member), server, findings);
     }
-    add_ignored_parameters(cluster, findings);
+    add_dynamic_faults(cluster, findings);
     return findings;
 }
 

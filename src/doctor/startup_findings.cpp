@@ -12,46 +12,121 @@
 namespace patroni::doctor {
 namespace {
 
-/// PostgreSQL itself compares these only when it starts, and Patroni ends then.
-std::vector<Finding> data_of_other_cluster(const ClusterFacts& cluster) {
-    const HostFacts& host = cluster.host;
-    const std::string& expected = cluster.status.system_identifier.value_or("");
-    if (host.system_identifier.empty() || expected.empty() || host.system_identifier == expected) {
-        return {};
-    }
-    return {{.kind = "other_system_identifier",
-             .cause = "has the data of another cluster: the system identifiers differ",
-             .member = host.member,
-             .evidence = host.data_directory + " has " + host.system_identifier +
-                         ", the cluster has " + escape_untrusted(expected),
-             .effect = "Patroni does not start there",
-             .remedy = "On the host of " + escape_untrusted(host.member) +
-                       ", move the data directory " + host.data_directory +
-                       " away. Then start Patroni, which copies the data from the leader"}};
+using Found = std::optional<Finding>;
+
+std::string on_host(const HostFacts& host) {
+    return "On the host of " + escape_untrusted(host.member);
 }
 
-/// The files of this host show it, even if no other source knows the address of that server.
-std::vector<Finding> second_primary(const ClusterFacts& cluster) {
-    const HostFacts& host = cluster.host;
+/// The files of its host show it, even if no other source knows that server.
+Found unmanaged_primary(const ClusterFacts& cluster, const HostFacts& host) {
     const auto* leader = cluster.status.leader();
     const auto* own = cluster.status.find(host.member);
-    const bool is_managed = own != nullptr && own->observed_at;
-    if (!host.runs_as_primary || is_managed || leader == nullptr || leader == own) {
-        return {};
+    if (!host.postmaster || !host.postmaster->is_primary || (own != nullptr && own->observed_at)) {
+        return std::nullopt;
     }
-    const std::string program = host.programs.empty() ? "pg_ctl" : host.programs + "/pg_ctl";
-    return {{.kind = "second_primary",
-             .cause = "still runs PostgreSQL as a primary, but its Patroni does not respond, and " +
-                      escape_untrusted(leader->name) + " is the leader",
-             .severity = Severity::critical,
-             .member = host.member,
-             .evidence = escape_untrusted(host.data_directory) +
-                         " has a running postmaster and no standby.signal",
-             .effect = "This is a split brain. Writes on this host will be lost",
-             .remedy = "Stop PostgreSQL on this host. Copy its data directory if you need those "
-                       "writes, and then start Patroni",
-             .command =
-                 shell_word(program) + " stop -m immediate -D " + shell_word(host.data_directory)}};
+    Finding finding{.kind = "second_primary",
+                    .cause = "still runs PostgreSQL as a primary, but its Patroni ",
+                    .severity = Severity::critical,
+                    .member = host.member,
+                    .evidence = escape_untrusted(host.data_directory) +
+                                " has a running postmaster and no standby.signal"};
+    if (leader != nullptr && leader != own) {
+        const std::string program = host.programs.empty() ? "pg_ctl" : host.programs + "/pg_ctl";
+        finding.cause +=
+            "does not respond, and " + escape_untrusted(leader->name) + " is the leader";
+        finding.effect = "This is a split brain. Its writes will be lost";
+        finding.remedy = on_host(host) +
+                         ", stop PostgreSQL. Copy its data directory if you need those writes, and "
+                         "then start Patroni";
+        finding.command =
+            shell_word(program) + " stop -m immediate -D " + shell_word(host.data_directory);
+        return finding;
+    }
+    finding.kind = "unmanaged_primary";
+    finding.cause += "is not running";
+    finding.effect = "Nothing stops it if another member is promoted, and then its writes are lost";
+    finding.remedy =
+        on_host(host) +
+        ", start Patroni. If another member is the leader by then, first stop PostgreSQL there";
+    return cluster.lacks_patroni(host) ? Found(finding) : std::nullopt;
+}
+
+Found invalid_file(const ClusterFacts&, const HostFacts& host) {
+    if (!host.failure || host.failure->kind != ErrorKind::config ||
+        host.failure->endpoint.empty()) {
+        return std::nullopt;
+    }
+    return Finding{.kind = "invalid_patroni_file",
+                   .cause = "has an error in a configuration file of Patroni",
+                   .member = host.member,
+                   .evidence = escape_untrusted(to_line(*host.failure), 400),
+                   .remedy = on_host(host) + ", correct that file, and start Patroni"};
+}
+
+/// Patroni exits if a member with its name responds.
+Found taken_name(const ClusterFacts& cluster, const HostFacts& host) {
+    const std::string name = host.config.text("name");
+    const MemberHealth* other = cluster.status.find(name);
+    const auto address = host.config.api_address();
+    if (other == nullptr || !other->observed_at || !other->discovered.api || !address ||
+        !host.config.pid.empty() || host.postmaster || other->discovered.api->address == *address) {
+        return std::nullopt;
+    }
+    return Finding{.kind = "name_is_taken",
+                   .cause = "The name " + escape_untrusted(name) + " in " + host.config_file +
+                            " is already that of a running member",
+                   .evidence = "the file is for " + address->text() + ", but " +
+                               escape_untrusted(name) + " responds at " +
+                               other->discovered.api->text(),
+                   .remedy = "Give this member another name in " + host.config_file +
+                             " on its host, and start Patroni"};
+}
+
+/// PostgreSQL itself compares these only when it starts, and Patroni ends then.
+Found data_of_other_cluster(const ClusterFacts& cluster, const HostFacts& host) {
+    const std::string expected = cluster.status.system_identifier.value_or("");
+    if (host.system_identifier.empty() || expected.empty() || host.system_identifier == expected) {
+        return std::nullopt;
+    }
+    const std::string data = escape_untrusted(host.data_directory);
+    return Finding{
+        .kind = "other_system_identifier",
+        .cause = "has the data of another cluster: the system identifiers differ",
+        .member = host.member,
+        .evidence = data + " has " + shown_word(host.system_identifier) + ", the cluster has " +
+                    escape_untrusted(expected),
+        .effect = "Patroni does not start there",
+        .remedy = cluster.status.leader() != nullptr
+                      ? on_host(host) + ", move the data directory " + data +
+                            " away. Then start Patroni, which copies the data from the leader"
+                      : "Keep this data, because no leader has another copy. If it is the right "
+                        "data, for example after pg_upgrade, stop every Patroni and run patctl "
+                        "remove. Otherwise correct scope or data_dir"};
+}
+
+/// A shutdown waits for each WAL sender and for the archiver.
+Found blocked_shutdown(const ClusterFacts&, const HostFacts& host) {
+    if (!host.postmaster) {
+        return std::nullopt;
+    }
+    for (const std::string& title : host.postmaster->delays_shutdown) {
+        const bool is_sender = contains(title, " walsender ");
+        if (is_sender || contains(title, " archiver ")) {
+            return Finding{
+                .kind = "shutdown_blocked",
+                .cause = std::string("is shutting down PostgreSQL, which waits for ") +
+                         (is_sender ? "a walsender" : "archive_command"),
+                .severity = host.postmaster->is_primary ? Severity::critical : Severity::warning,
+                .member = host.member,
+                .evidence = escape_untrusted(title, 200),
+                .remedy = is_sender ? "Stop the client of that walsender, such as a consumer of "
+                                      "logical replication. It has not confirmed the last WAL"
+                                    : "Make the archive available, or end the process of "
+                                      "archive_command on that host"};
+        }
+    }
+    return std::nullopt;
 }
 
 std::vector<Finding> starting_leader(const ClusterFacts& cluster) {
@@ -80,12 +155,12 @@ Finding stopped_server(const HostFacts& host, std::string kind, const std::strin
 }
 
 /// Returns where a parameter is set. ALTER SYSTEM takes precedence over Patroni.
-std::string place_of(const HostFacts& host, std::string_view parameter) {
+std::string place_of(const HostFacts& host, const std::string& parameter) {
     if (host.altered_parameters.contains(parameter)) {
-        return "in " + host.data_directory + "/postgresql.auto.conf on the host of " +
-               escape_untrusted(host.member);
+        return "in " + escape_untrusted(host.data_directory) +
+               "/postgresql.auto.conf on the host of " + escape_untrusted(host.member);
     }
-    return host.parameters.contains(parameter)
+    return host.parameter(parameter) != nullptr
                ? "in " + host.config_file + " on the host of " + escape_untrusted(host.member)
                : std::string("with patctl edit-config");
 }
@@ -97,9 +172,8 @@ bool is_loaded_elsewhere(const ClusterFacts& cluster, const std::string& library
     });
 }
 
-Finding missing_library(const ClusterFacts& cluster) {
-    constexpr std::string_view k_setting = "shared_preload_libraries";
-    const HostFacts& host = cluster.host;
+Finding missing_library(const ClusterFacts& cluster, const HostFacts& host) {
+    constexpr const char* k_setting = "shared_preload_libraries";
     const std::string& library = host.start.missing_libraries.front();
     Finding finding =
         stopped_server(host, "missing_library",
@@ -107,7 +181,7 @@ Finding missing_library(const ClusterFacts& cluster) {
                            ", which is not installed",
                        "Install the library on the host of " + escape_untrusted(host.member) +
                            ", or remove it " + place_of(host, k_setting));
-    if (!host.parameters.contains(k_setting) && !is_loaded_elsewhere(cluster, library)) {
+    if (host.parameter(k_setting) == nullptr && !is_loaded_elsewhere(cluster, library)) {
         finding.command = cluster.command(
             "edit-config", shell_word("postgresql.parameters." + std::string(k_setting) + "=" +
                                       host.start.other_libraries) +
@@ -117,14 +191,13 @@ Finding missing_library(const ClusterFacts& cluster) {
 }
 
 /// Finds what PostgreSQL reports before its log is open.
-std::optional<Finding> failed_start(const ClusterFacts& cluster) {
-    const HostFacts& host = cluster.host;
+Found failed_start(const ClusterFacts& cluster, const HostFacts& host) {
     const StartCheck& start = host.start;
     const std::string name = escape_untrusted(host.member);
     if (host.is_exposed) {
         return stopped_server(
             host, "data_permissions",
-            "its data directory " + host.data_directory +
+            "its data directory " + escape_untrusted(host.data_directory) +
                 " has invalid permissions: other users may read it",
             "On the host of " + name + ", run: chmod 700 " + shell_word(host.data_directory));
     }
@@ -139,47 +212,92 @@ std::optional<Finding> failed_start(const ClusterFacts& cluster) {
                               "Lower shared_buffers " + place_of(host, "shared_buffers"));
     }
     if (!start.missing_libraries.empty()) {
-        return missing_library(cluster);
+        return missing_library(cluster, host);
     }
     if (!start.missing_certificate.empty()) {
         return stopped_server(
-            host, "certificate_file", "the file " + start.missing_certificate + " does not exist",
+            host, "certificate_file",
+            "the file " + escape_untrusted(start.missing_certificate) + " does not exist",
             "Restore the file, or correct ssl_cert_file and ssl_key_file " + place_of(host, "ssl"));
     }
     return std::nullopt;
 }
 
+Found wrong_installation(const ClusterFacts&, const HostFacts& host) {
+    if (host.lacks_programs) {
+        return stopped_server(host, "missing_programs",
+                              "the program postgres does not exist in postgresql.bin_dir, " +
+                                  escape_untrusted(host.programs),
+                              "Install PostgreSQL, or correct bin_dir in " + host.config_file +
+                                  ". Then restart Patroni");
+    }
+    if (!host.postmaster && !host.data_version.empty() && !host.program_version.empty() &&
+        host.data_version != host.program_version) {
+        return stopped_server(
+            host, "other_major_version",
+            "its data is of version " + shown_word(host.data_version) + ", but the programs in " +
+                escape_untrusted(host.programs) + " are of version " +
+                shown_word(host.program_version),
+            "Correct postgresql.bin_dir or data_dir in " + host.config_file +
+                ", so that both have the major version of the cluster. Then restart Patroni");
+    }
+    return std::nullopt;
+}
+
+/// While pg_basebackup is running, it has not copied PG_VERSION yet.
+Found used_wal_directory(const ClusterFacts&, const HostFacts& host) {
+    const auto is_refusal = [](const std::string& line) {
+        return contains(line, "not empty") || contains(line, "failed to bootstrap") ||
+               contains(line, "pg_basebackup exited");
+    };
+    if (host.used_wal_directory.empty() || std::ranges::none_of(host.logs.errors, is_refusal)) {
+        return std::nullopt;
+    }
+    const std::string directory = escape_untrusted(host.used_wal_directory);
+    return Finding{.kind = "waldir_not_empty",
+                   .cause = "cannot copy the data: its waldir " + directory + " is not empty",
+                   .member = host.member,
+                   .remedy = on_host(host) + ", move the files in " + directory +
+                             " away. Patroni then tries again"};
+}
+
+Found logged_or_checked_failure(const ClusterFacts& cluster, const HostFacts& host) {
+    if (!cluster.is_down(host.member)) {
+        return std::nullopt;
+    }
+    for (const LogError& error : cluster.log_of(host.member)) {
+        if (error.known->area == LogArea::startup || error.known->area == LogArea::patroni) {
+            return finding_of(error, host.member, cluster);  // Later ones are usually consequences.
+        }
+    }
+    return failed_start(cluster, host);
+}
+
+/// The first one that applies to a host explains the others.
+constexpr std::array k_host_causes = {
+    &unmanaged_primary, &invalid_file,       &taken_name,         &data_of_other_cluster,
+    &blocked_shutdown,  &wrong_installation, &used_wal_directory, &logged_or_checked_failure};
+
 }  // namespace
 
 std::vector<Finding> startup_findings(const ClusterFacts& cluster) {
-    if (auto other = data_of_other_cluster(cluster); !other.empty()) {
-        return other;
-    }
-    if (auto second = second_primary(cluster); !second.empty()) {
-        return second;
-    }
-    std::vector<Finding> findings = starting_leader(cluster);
-    const HostFacts& host = cluster.host;
-    const std::string& member = host.member;
-    if (const auto* own = cluster.status.find(member);
-        host.lacks_programs && (own == nullptr || !own->healthy)) {
-        return {stopped_server(host, "missing_programs",
-                               "the program postgres does not exist in postgresql.bin_dir, " +
-                                   escape_untrusted(host.programs),
-                               "Install PostgreSQL, or correct bin_dir in " + host.config_file +
-                                   ". Then restart Patroni")};
-    }
-    if (!findings.empty() || member.empty() || !cluster.is_down(member)) {
-        return findings;
-    }
-    constexpr std::array k_areas = {LogArea::startup, LogArea::patroni};
-    for (const LogError& error : cluster.log_of(member)) {
-        if (std::ranges::count(k_areas, error.known->area) > 0) {
-            return {finding_of(error, member, cluster)};  // Later ones are usually consequences.
+    std::vector<Finding> findings;
+    for (const HostFacts& host : cluster.hosts) {
+        const MemberHealth* member = cluster.status.find(host.member);
+        const bool is_well = member != nullptr && member->healthy;
+        for (const auto cause : k_host_causes) {
+            // A healthy member with the name in this file can be on another host.
+            if (auto found =
+                    !is_well || cause == &taken_name ? cause(cluster, host) : std::nullopt) {
+                findings.push_back(*std::move(found));
+                break;
+            }
         }
     }
-    if (auto failed = failed_start(cluster)) {
-        findings.push_back(*std::move(failed));
+    for (Finding& finding : starting_leader(cluster)) {
+        if (std::ranges::count(findings, finding.member, &Finding::member) == 0) {
+            findings.push_back(std::move(finding));
+        }
     }
     return findings;
 }

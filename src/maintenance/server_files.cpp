@@ -1,6 +1,7 @@
 #include "maintenance/server_files.hpp"
 
 #include "base/text.hpp"
+#include "doctor/change_risks.hpp"
 #include "postgres/start_faults.hpp"
 
 #include <algorithm>
@@ -88,8 +89,19 @@ std::vector<Finding> check_files_of(const std::vector<std::string>& members,
 
 std::vector<Finding> check_files_before(const OperationPlan& plan, const ClusterStatus& now,
                                         const config::Environment& environment, bool anyway) {
-    return check_files_of(restarted_members(plan, now), now, environment,
-                          anyway || std::holds_alternative<FailOver>(plan.action));
+    auto findings = check_files_of(restarted_members(plan, now), now, environment,
+                                   anyway || std::holds_alternative<FailOver>(plan.action));
+    if (plan.leader_request && find_refusal(findings) == nullptr) {
+        for (const DoctorFinding& risk : doctor::leader_change_risks(
+                 now, plan.leader_request->candidate.value_or(""), plan.seen.config, environment)) {
+            findings.push_back({.kind = Finding::Kind::risk,
+                                .member = risk.member,
+                                .message = shown_word(risk.member) + " " + risk.cause +
+                                           (risk.evidence.empty() ? "" : ": " + risk.evidence) +
+                                           ". " + risk.effect + ". " + risk.remedy});
+        }
+    }
+    return findings;
 }
 
 void check_files_after(const ClusterStatus& now, const config::Environment& environment,

@@ -18,7 +18,7 @@ std::vector<Finding> check_files_of(const std::vector<std::string>& members,
                                     const config::Environment& environment, bool anyway);
 
 /// The same for the members that a plan restarts, as a switchover does with the old leader. A
-/// failover is never refused.
+/// failover is never refused. A leader change also gets the risks of its promotion, as warnings.
 std::vector<Finding> check_files_before(const OperationPlan& plan, const ClusterStatus& now,
                                         const config::Environment& environment, bool anyway);
 

@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -40,6 +41,9 @@ struct QueryAnswer {
     std::optional<QueryFailure> failure;
     QueryResult result;
 };
+
+/// Runs a statement, through any kind of connection.
+using Query = std::function<QueryAnswer(const std::string& statement)>;
 
 /// A blocking connection to PostgreSQL or PgBouncer, for one thread. Each query is a transaction.
 /// Dates are in ISO format and texts in UTF-8. Notices of the server are dropped.

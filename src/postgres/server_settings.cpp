@@ -97,10 +97,10 @@ ServerSetting setting_of(const std::vector<std::optional<std::string>>& row) {
             .context = text(14)};
 }
 
-Result<ServerSettings> read_settings(Connection& connection, const HostPort& postgres,
+Result<ServerSettings> read_settings(const Query& query, const HostPort& postgres,
                                      const config::Environment& environment) {
     // A value that is set for this user (ALTER ROLE) hides the server's.
-    const auto answer = connection.query(
+    const auto answer = query(
         "SELECT lower(name), setting, unit, vartype, min_val, max_val, "
         "pg_catalog.array_to_string(enumvals, ','), source IN ('database', 'user', 'database "
         "user', 'client', 'session'), pg_catalog.current_setting(name), sourcefile, sourceline, "
@@ -179,7 +179,8 @@ Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
     if (!connection) {
         return connection.error();
     }
-    auto settings = read_settings(*connection, *postgres, environment);
+    auto settings =
+        read_settings(std::bind_front(&Connection::query, &*connection), *postgres, environment);
     if (!settings) {
         return settings;
     }
@@ -198,13 +199,13 @@ Result<ServerFiles> server_files(const std::optional<HostPort>& postgres,
     if (!connection) {
         return connection.error();
     }
-    return server_files(*connection, *postgres, environment);
+    return server_files(std::bind_front(&Connection::query, &*connection), *postgres, environment);
 }
 
-Result<ServerFiles> server_files(Connection& connection, const HostPort& postgres,
+Result<ServerFiles> server_files(const Query& query, const HostPort& postgres,
                                  const config::Environment& environment) {
     // This query comes first: it updates `pending_restart` in its own session.
-    const auto answer = connection.query(R"(
+    const auto answer = query(R"(
         SELECT lower(name), sourcefile || ':' || sourceline, setting, error
         FROM pg_catalog.pg_file_settings
         ORDER BY seqno)");
@@ -213,7 +214,7 @@ Result<ServerFiles> server_files(Connection& connection, const HostPort& postgre
                            answer.failure ? answer.failure->text : "its response has no files",
                            environment);
     }
-    auto settings = read_settings(connection, postgres, environment);
+    auto settings = read_settings(query, postgres, environment);
     if (!settings) {
         return std::move(settings).error();
     }
@@ -222,7 +223,7 @@ Result<ServerFiles> server_files(Connection& connection, const HostPort& postgre
         files.lines.push_back(
             {row[0].value_or(""), {row[1].value_or(""), row[2].value_or("")}, row[3].value_or("")});
     }
-    const auto rules = connection.query(R"(
+    const auto rules = query(R"(
         SELECT line_number
         FROM pg_catalog.pg_hba_file_rules
         WHERE type IS NULL)");

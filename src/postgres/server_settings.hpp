@@ -80,7 +80,7 @@ struct ServerFiles {
 Result<ServerFiles> server_files(const std::optional<HostPort>& postgres,
                                  const config::Environment& environment);
 /// The same on an open connection. The other arguments are for messages.
-Result<ServerFiles> server_files(Connection& connection, const HostPort& postgres,
+Result<ServerFiles> server_files(const Query& query, const HostPort& postgres,
                                  const config::Environment& environment);
 
 }  // namespace patroni::postgres

@@ -1,9 +1,12 @@
 #include "advice/words.hpp"
 #include "codec/fields.hpp"
+#include "codec/setting_value.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "console/site/hidden_paths.hpp"
 #include "patctl/render/words.hpp"
+
+#include <algorithm>
 
 namespace console {
 namespace {
@@ -22,7 +25,8 @@ Html paragraph(const std::string& text) {
 
 Html finding_card(const Value& finding) {
     Html html;
-    const std::string severity = text_field(finding, "severity");
+    const bool is_risk = patroni::codec::is_set(finding.find("risk"));
+    const std::string severity = is_risk ? "risk" : text_field(finding, "severity");
     const std::string member = text_field(finding, "member");
     html << "<section class=\"card finding"_html << (severity == "critical" ? " crit" : "")
          << "\"><h2>"_html << (member.empty() ? "" : member + " ") << text_field(finding, "cause")
@@ -54,6 +58,10 @@ Html unexamined_card(const Value& document) {
     return html;
 }
 
+bool is_cause(const Value& finding) {
+    return text_field(finding, "severity") != "note";
+}
+
 std::string summary_of(const Value& document) {
     const std::string ended = text_field(document, "ended");
     const std::string error = text_field(document, "error");
@@ -65,7 +73,7 @@ std::string summary_of(const Value& document) {
     }
     return !error.empty() ? error
                           : "As of " + ended.substr(11, 8) + " UTC." +
-                                (list_field(document, "findings").empty()
+                                (std::ranges::none_of(list_field(document, "findings"), &is_cause)
                                      ? " No cause was found in the parts that were examined."
                                      : "");
 }

@@ -38,9 +38,11 @@ void add_options(const Options& options, DoctorReport& report) {
     }
 }
 
-int exit_code(const DoctorReport& report) {
+int exit_code(const DoctorReport& report, bool is_strict) {
     if (report.is_healthy()) {
-        return exit_done;
+        const bool has_risk =
+            std::ranges::any_of(report.findings, &patroni::DoctorFinding::is_risk);
+        return is_strict && has_risk ? exit_partly : exit_done;
     }
     const bool any_member = std::any_of(report.members.begin(), report.members.end(),
                                         [](const auto& member) { return member.ok; });
@@ -56,15 +58,16 @@ int run_doctor(const Options& options, Terminal& terminal) {
     }
     const auto format = options.format_for(terminal.out_is_terminal);
     try {
-        DoctorReport report =
-            patroni::doctor::run({.seeds = source->seeds,
-                                  .options = {.client = source->client, .timeout = options.timeout},
-                                  .configured = source->configured,
-                                  .environment = terminal.environment,
-                                  .source = source->described});
+        DoctorReport report = patroni::doctor::run({.seeds = source->seeds,
+                                                    .options = {.client = source->client,
+                                                                .timeout = options.timeout,
+                                                                .uses_ssh = options.ssh},
+                                                    .configured = source->configured,
+                                                    .environment = terminal.environment,
+                                                    .source = source->described});
         add_options(options, report);
         terminal.out(render::doctor_text(report, format, options.verbosity > 0));
-        return exit_code(report);
+        return exit_code(report, options.strict);
     } catch (const patroni::Failure& failure) {
         return report_failure(failure.error(), terminal, source->tls_advice());
     }

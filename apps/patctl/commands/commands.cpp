@@ -61,9 +61,10 @@ constexpr std::array k_commands = {
                run_dsn},
     CommandRow{"doctor", "[SOURCE] [SCOPE]", "find configuration, DCS and member problems",
                "Checks the DCS, the REST API and PostgreSQL of each member, and the files of this\n"
-               "host. The first line has the cause, and each failure has a next step. -v also\n"
-               "shows each value of the configuration, and where it comes from.",
-               "patctl doctor -c /etc/patroni.yml\n"
+               "host, or of all hosts with --ssh. The first line has the cause, and each failure\n"
+               "has a next step. Risks show what the next failure would break. -v also shows each\n"
+               "value of the configuration, and where it comes from.",
+               "patctl doctor -c /etc/patroni.yml --ssh\n"
                "patctl doctor --etcd3 10.0.0.1:2379 batman -f json",
                run_doctor},
     CommandRow{"watch", "[SOURCE] SCOPE|--all", "print cluster changes as they happen",

@@ -59,6 +59,7 @@ struct ConnectionOptions {
     std::optional<std::string> api_password_file;
     std::chrono::milliseconds timeout{2500};
     bool has_timeout = false;
+    bool ssh = false;
     /// The options for the source and the connection as words for another process, without the URL.
     std::vector<std::string> source_words;
 };
@@ -132,6 +133,7 @@ struct OutputOptions {
     }
     bool quiet = false;
     bool check = false;
+    bool strict = false;
     bool all = false;
     std::vector<std::string> forgotten;  ///< Members that were removed for good.
     bool raw = false;

@@ -1,4 +1,5 @@
 #include "doctor/connection_advice.hpp"
+#include "doctor/doctor.hpp"
 #include "patctl/render/command_output.hpp"
 #include "patctl/render/table.hpp"
 #include "patctl/render/words.hpp"
@@ -9,6 +10,7 @@ namespace patctl::render {
 namespace {
 
 using patroni::DoctorReport;
+using patroni::doctor::k_between_lines;
 
 /// The endpoint is printed before the message.
 std::string reason(const patroni::Error& error) {
@@ -108,12 +110,19 @@ std::string member_lines(const DoctorReport& report) {
     return text.empty() ? text : "Members, as seen from this host\n" + text + "\n";
 }
 
+std::string cause_of(const patroni::DoctorFinding& finding) {
+    return (finding.member.empty() ? "" : safe(finding.member) + " ") + finding.cause;
+}
+
 std::string finding_lines(const patroni::DoctorFinding& finding) {
-    std::string text = (finding.severity ? "  FAIL " : "  note ") +
-                       (finding.member.empty() ? "" : safe(finding.member) + " ") + finding.cause +
-                       "\n";
-    if (!finding.evidence.empty()) {
-        text += "       " + finding.evidence + "\n";
+    std::string text = (finding.severity  ? "  FAIL "
+                        : finding.is_risk ? "  risk "
+                                          : "  note ") +
+                       cause_of(finding) + "\n";
+    for (std::string_view rest = finding.evidence; !rest.empty();) {
+        const std::size_t end = std::min(rest.find(k_between_lines), rest.size());
+        text += "       " + std::string(rest.substr(0, end)) + "\n";
+        rest.remove_prefix(std::min(end + k_between_lines.size(), rest.size()));
     }
     if (!finding.effect.empty()) {
         text += "       " + finding.effect + ".\n";
@@ -141,19 +150,21 @@ std::string unexamined_text(const DoctorReport& report) {
 
 /// The order is that of the causes: the DCS, the findings, the members, the cluster.
 std::string first_failure(const DoctorReport& report) {
+    const auto& findings = report.findings;
+    const bool has_finding = !findings.empty() && findings.front().severity;
+    if (has_finding && patroni::doctor::is_most_urgent(findings.front())) {
+        return cause_of(findings.front());
+    }
     if (!report.store_message.empty()) {
         return safe(report.store_message);
     }
-    const auto& findings = report.findings;
-    const bool has_finding = !findings.empty() && findings.front().severity;
     for (const auto& endpoint : report.endpoints) {
         if (endpoint.diagnosis.error && !(has_finding && report.is_store_read())) {
             return endpoint.diagnosis.endpoint.text() + " " + describe(endpoint);
         }
     }
     if (has_finding) {
-        const auto& first = findings.front();
-        return (first.member.empty() ? "" : safe(first.member) + " ") + first.cause;
+        return cause_of(findings.front());
     }
     const auto member = std::ranges::find(report.members, false, &DoctorReport::Member::ok);
     if (member != report.members.end()) {
@@ -166,6 +177,11 @@ std::string first_failure(const DoctorReport& report) {
 std::string headline(const DoctorReport& report) {
     if (!report.is_healthy()) {
         return "FAIL  " + first_failure(report);
+    }
+    const auto risks = std::ranges::count_if(report.findings, &patroni::DoctorFinding::is_risk);
+    if (risks > 0 && report.unexamined.empty()) {
+        return "AT RISK  no problems found now, but " + std::to_string(risks) +
+               (risks == 1 ? " risk" : " risks");
     }
     return report.unexamined.empty() ? "OK  no problems found"
                                      : "INCOMPLETE  no problems found in what was examined";

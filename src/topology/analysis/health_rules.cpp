@@ -45,8 +45,7 @@ std::string restart_hint(const MemberHealth& member) {
     const bool is_replica = member.holds_lock == false && member.role != Role::primary;
     return is_replica &&
                    (member.state == "starting" || member.state.find("fail") != std::string::npos)
-               ? ". If this persists, check its log: the cause is a changed setting, or data that "
-                 "only a reinit can repair"
+               ? ". If this persists, its log has the cause"
                : "";
 }
 

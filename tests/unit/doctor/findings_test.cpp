@@ -29,12 +29,17 @@ protected:
 
     ServerFacts& primary() { return cluster.servers[0]; }
     ServerFacts& replica() { return cluster.servers[1]; }
+    void set_replication_user(const std::string& name) {
+        const std::string text =
+            R"({"postgresql": {"authentication": {"replication": {"username": ")" + name + "\"}}}}";
+        cluster.hosts = {{.member = "pg1",
+                          .config = {{Value::parse(text).value(), {}, config::Dialect::patctl}}}};
+    }
 
     patroni::ClusterStatus status = patroni::testing::cluster(
         patroni::Verdict::ok,
         {healthy("pg1", 1, patroni::Role::primary), healthy("pg2", 2, patroni::Role::replica)});
-    ClusterFacts cluster{
-        .status = status, .servers = {}, .host = {}, .source = " --etcd3 10.0.0.9"};
+    ClusterFacts cluster{.status = status, .source = " --etcd3 10.0.0.9"};
 };
 
 TEST_F(Findings, AHealthyClusterHasNone) {
@@ -72,7 +77,7 @@ TEST_F(Findings, AnOldErrorOfAFullDiskIsNoCause) {
 // The log of the replica may be out of reach.
 TEST_F(Findings, TheLogOfThePrimaryExplainsAReplica) {
     status.members[1].reasons = {"not_streaming"};
-    cluster.host.replication_user = "replicator";
+    set_replication_user("replicator");
     primary().log = find_errors(
         "2026-12-23 05:17:16.642 UTC [1] FATAL:  password authentication failed for user "
         "\"replicator\"\n");
@@ -81,7 +86,7 @@ TEST_F(Findings, TheLogOfThePrimaryExplainsAReplica) {
     primary().log_read_at = "2026-12-23 05:20:20";
     EXPECT_THAT(replication_findings(cluster), IsEmpty()) << "it is old";
     primary().log_read_at = "2026-12-23 05:17:20";
-    cluster.host.replication_user = "other";
+    set_replication_user("other");
     EXPECT_THAT(replication_findings(cluster), IsEmpty()) << "it is an application";
 }
 
@@ -135,14 +140,15 @@ TEST_F(Findings, TheArgumentsOfArchiveCommandStaySecret) {
 }
 
 TEST_F(Findings, TheDiskIsFullAtACertainTime) {
-    cluster.host = {.member = "pg1", .disk_bytes = 100'000 * k_mb, .free_bytes = 36'000 * k_mb};
+    cluster.hosts = {{.member = "pg1", .disk_bytes = 100'000 * k_mb, .free_bytes = 36'000 * k_mb}};
     primary().wal_rate = 10.0 * k_mb;
     primary().slots = {{.name = "backup", .retained_bytes = 300 * k_mb}};
     EXPECT_THAT(capacity_findings(cluster).at(0).effect, HasSubstr("full in about 60 min"));
 }
 
 TEST_F(Findings, TheDataOfAnotherClusterIsFoundWithoutItsServer) {
-    cluster.host = {.member = "pg2", .data_directory = "/data", .system_identifier = "42"};
+    cluster.hosts = {{.member = "pg2", .data_directory = "/data", .system_identifier = "42"}};
+    status.members[1].healthy = false;
     const auto findings = startup_findings(cluster);
     ASSERT_THAT(findings, SizeIs(1));
     EXPECT_EQ(findings[0].kind, "other_system_identifier");
@@ -221,9 +227,10 @@ TEST_F(Findings, AnInvalidatedSlotNeedsNoReinit) {
 }
 
 TEST_F(Findings, APrimaryWithoutItsPatroniMustStop) {
-    cluster.host = {.member = "pg9", .data_directory = "/data", .runs_as_primary = true};
+    cluster.hosts = {
+        {.member = "pg9", .data_directory = "/data", .postmaster = Postmaster{.is_primary = true}}};
     EXPECT_EQ(startup_findings(cluster).at(0).command, "pg_ctl stop -m immediate -D /data");
-    cluster.host.member = "pg1";
+    cluster.hosts[0].member = "pg1";
     EXPECT_THAT(startup_findings(cluster), IsEmpty());
 }
 
@@ -251,6 +258,15 @@ TEST_F(Findings, AlterSystemOverridesWithoutShowingTheValue) {
 TEST_F(Findings, OldMultixactsAreAWraparound) {
     primary().oldest_multixact_age = 2'000'000'000;
     EXPECT_EQ(capacity_findings(cluster).at(0).kind, "wraparound");
+}
+
+TEST_F(Findings, OnlyDivergenceExplainsAStoppedReplica) {
+    status.members[1].reasons = {"not_running"};
+    replica().log = find_errors("FATAL:  terminating walreceiver due to timeout\n");
+    EXPECT_THAT(replication_findings(cluster), IsEmpty());
+    replica().log =
+        find_errors("FATAL:  requested timeline 2 is not a child of this server's history\n");
+    EXPECT_EQ(replication_findings(cluster).at(0).kind, "diverged");
 }
 
 }  // namespace

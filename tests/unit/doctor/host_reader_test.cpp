@@ -1,6 +1,7 @@
 #include "doctor/host_reader.hpp"
 
 #include "codec/json.hpp"
+#include "doctor/host_route.hpp"
 #include "doctor/log_errors.hpp"
 #include "support/test_with_folder.hpp"
 
@@ -17,9 +18,10 @@ namespace {
 class HostReader : public patroni::testing::TestWithFolder {
 protected:
     HostReader() {
-        write("data/PG_VERSION");
+        write("data/PG_VERSION", "17\n");
         write("etc/postgresql.conf");
         std::filesystem::permissions(write("bin/postgres", R"sh(#!/bin/sh
+if [ "$1" = --version ]; then echo "postgres (PostgreSQL) 18.1 (Debian 18.1-1)"; fi
 case $5 in --config-file=*) read -r value < "${5#*=}.$2" && echo "$value" ;; esac 2>/dev/null
 )sh"),
                                      std::filesystem::perms::owner_all);
@@ -37,35 +39,43 @@ case $5 in --config-file=*) read -r value < "${5#*=}.$2" && echo "$value" ;; esa
         return {patroni::codec::parse_json(text).value(), {}, patroni::config::Dialect::patctl};
     }
 
+    HostFacts read(const std::string& parameters = "{}", const char* dynamic = "{}") const {
+        HostFacts host{.member = "pg1", .config = {configuration(parameters)}};
+        read_host(*shell_, host);
+        read_logs(*shell_, Value::parse(dynamic).value(), "", host);
+        return host;
+    }
+
     /// Returns the kind of the newest error in the log.
-    static std::string logged_kind(const patroni::config::Configuration& configuration,
-                                   const char* dynamic = "{}") {
-        HostFacts host = read_host(configuration);
-        read_postgres_log(configuration, patroni::Value::parse(dynamic).value(), host);
-        const auto& log = host.postgres_log;
+    static std::string logged_kind(const HostFacts& host) {
+        const auto& log = host.logs.postgres;
         return log && !log->empty() ? std::string(log->front().known->kind) : "none";
     }
 
+    const std::unique_ptr<HostShell> shell_ =
+        HostShell::open({"/bin/sh"}, local_route().environment,
+                        std::chrono::steady_clock::now() + std::chrono::minutes(5))
+            .value();
     const std::string port_in_use_ =
         "LOG:  could not bind IPv4 address \"10.0.0.1\": Address already in use\n";
 };
 
 TEST_F(HostReader, TheStartCheckReadsTheConfigDirectory) {
     set("shared_buffers", "16");
-    EXPECT_EQ(check_start(read_host(configuration()).installation()).shared_buffers, 16U * 8192);
+    EXPECT_EQ(check_start(*shell_, read()).shared_buffers, 16U * 8192);
 }
 
 // For example in the dynamic configuration.
 TEST_F(HostReader, TheLogDirectoryCanBeSetOutsideThePatroniFile) {
     set("log_directory", root_ + "/logs");
     write("logs/postgresql-Mon.log", port_in_use_);
-    EXPECT_EQ(logged_kind(configuration()), "port_in_use");
+    EXPECT_EQ(logged_kind(read()), "port_in_use");
 }
 
 TEST_F(HostReader, ThePatroniFileIsUsedIfPostgresReportsNoLogDirectory) {
     write("data/own/postgresql-Mon.log", port_in_use_);
-    EXPECT_EQ(logged_kind(configuration()), "none");
-    EXPECT_EQ(logged_kind(configuration(R"({"log_directory": "own"})")), "port_in_use");
+    EXPECT_EQ(logged_kind(read()), "none");
+    EXPECT_EQ(logged_kind(read(R"({"log_directory": "own"})")), "port_in_use");
 }
 
 TEST_F(HostReader, ANewerLogOfAnotherProgramIsIgnored) {
@@ -76,25 +86,49 @@ TEST_F(HostReader, ANewerLogOfAnotherProgramIsIgnored) {
     write("logs/pgbouncer.log", "LOG stats: 0 xacts/s\n");
     for (const char* name : {"postgresql-%a.log", "postgresql-main.log"}) {
         set("log_filename", name);
-        EXPECT_EQ(logged_kind(configuration()), "port_in_use") << name;
+        EXPECT_EQ(logged_kind(read()), "port_in_use") << name;
     }
 }
 
 TEST_F(HostReader, TheDynamicConfigurationIsTheLastChoice) {
     write("data/shared/postgresql-Mon.log", port_in_use_);
-    EXPECT_EQ(logged_kind(configuration(),
-                          R"({"postgresql": {"parameters": {"log_directory": "shared"}}})"),
-              "port_in_use");
+    EXPECT_EQ(
+        logged_kind(read("{}", R"({"postgresql": {"parameters": {"log_directory": "shared"}}})")),
+        "port_in_use");
 }
 
 TEST_F(HostReader, TheLogOfAnotherClusterIsIgnored) {
     write("data/log/pg-demo2.log", port_in_use_);
-    EXPECT_EQ(logged_kind(configuration(R"({"log_filename": "pg-demo.log"})")), "none");
+    EXPECT_EQ(logged_kind(read(R"({"log_filename": "pg-demo.log"})")), "none");
 }
 
 TEST_F(HostReader, ALeftOverPidFileIsNoPrimary) {
     write("data/postmaster.pid", "1\n/data\n1700000000\n1\n");
-    EXPECT_FALSE(read_host(configuration()).runs_as_primary);
+    EXPECT_FALSE(read().postmaster);
+}
+
+TEST_F(HostReader, FindsTheVersionsOfDataAndPrograms) {
+    const HostFacts host = read();
+    EXPECT_EQ(host.data_version, "17");
+    EXPECT_EQ(host.program_version, "18");
+    EXPECT_FALSE(host.lacks_programs);
+    std::filesystem::remove(root_ + "/bin/postgres");
+    EXPECT_TRUE(read().lacks_programs);
+}
+
+TEST_F(HostReader, SaysWhyTheLogIsOfNoUse) {
+    set("log_destination", "syslog");
+    EXPECT_EQ(read().logs.obstacle, "it goes to syslog");
+    write("data/log/postgresql-Mon.log", "2026-01-02 03:04:05 UTC [7] FEHLER:  Syntaxfehler\n");
+    EXPECT_THAT(read().logs.obstacle, ::testing::HasSubstr("translated"));
+}
+
+TEST_F(HostReader, APathFromTheConfigurationStaysText) {
+    const std::string directory = root_ + "/-a b'$(touch " + root_ + "/ran)*";
+    set("log_directory", directory);
+    write(directory + "/postgresql-Mon.log", port_in_use_);
+    EXPECT_EQ(logged_kind(read()), "port_in_use");
+    EXPECT_FALSE(std::filesystem::exists(root_ + "/ran"));
 }
 
 }  // namespace

@@ -14,8 +14,7 @@ TEST(SharedAddress, IsNamedByStatusAndDoctor) {
     status.problems.push_back({"shared_address", "pg1", "", Severity::critical});
     EXPECT_THAT(to_line(status),
                 ::testing::HasSubstr("primary pg1, but writes may go to another member"));
-    const auto findings =
-        doctor::patroni_findings({.status = status, .servers = {}, .host = {}, .source = ""});
+    const auto findings = doctor::patroni_findings({.status = status});
     ASSERT_EQ(findings.size(), 1);
     EXPECT_EQ(findings[0].member, "pg1");
     EXPECT_THAT(findings[0].remedy, ::testing::HasSubstr("postgresql.connect_address"));

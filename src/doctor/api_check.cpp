@@ -1,0 +1,99 @@
+#include "doctor/api_check.hpp"
+
+#include "base/text.hpp"
+#include "doctor/findings.hpp"
+
+#include <patroni/member.hpp>
+
+#include <chrono>
+
+namespace patroni::doctor {
+namespace {
+
+/// Since 1.0 Patroni checks the credentials first, then responds with 400 and changes nothing.
+auto send_empty_change(const std::string& url, const MemberOptions& options,
+                       std::chrono::milliseconds timeout) {
+    return Member(url, options)
+        .call(RawRequest{.method = "PATCH", .target = "/config", .body = "{}"},
+              {.timeout = timeout});
+}
+
+/// `place` is where the credentials are configured.
+void check_credentials(const MemberOptions& options, const std::string& place,
+                       std::chrono::milliseconds timeout, DoctorReport::Member& member) {
+    try {
+        const auto reply = send_empty_change(member.api_url, options, timeout);
+        if (reply.status == 401 || reply.status == 403) {
+            member.ok = false;
+            member.message = "refuses changes: " + reply.body;
+            member.error = to_string(ErrorKind::unauthorized);
+            member.advice =
+                reply.status == 401
+                    ? "The user and password from " + place +
+                          " do not match restapi.authentication of that member."
+                    : "Add this host to restapi.allowlist of that member. If it requires a client "
+                      "certificate, set ctl.certfile.";
+        }
+    } catch (const Failure& failure) {
+        member.ok = false;
+        member.message = to_line(failure.error());
+        member.error = to_string(failure.error().kind);
+    }
+}
+
+bool accepts_anyone(const std::string& url, const Request& request,
+                    std::chrono::milliseconds timeout) {
+    MemberOptions options{.tls = request.options.client.member_tls,
+                          .trace = request.options.client.trace};
+    options.tls.certificate_file.clear();
+    options.tls.key_file.clear();
+    try {
+        return send_empty_change(url, options, timeout).status == 400;
+    } catch (const Failure&) {
+        return false;
+    }
+}
+
+}  // namespace
+
+std::vector<DoctorFinding> check_api(const Request& request,
+                                     std::vector<DoctorReport::Member>& members) {
+    if (request.seeds.kubernetes.through_api_server) {  // It removes credentials.
+        return {};
+    }
+    const auto auth = request.configured ? request.configured->members->auth : std::nullopt;
+    const auto end = std::chrono::steady_clock::now() + request.options.timeout / 2;
+    const auto left = [end] {
+        return std::chrono::floor<std::chrono::milliseconds>(end -
+                                                             std::chrono::steady_clock::now());
+    };
+    // A namespace can have thousands of members.
+    const bool is_one_cluster = members.empty() || members.front().scope == members.back().scope;
+    std::vector<std::string> open;
+    for (auto& member : members) {
+        if (member.ok && auth && left().count() > 0) {
+            check_credentials({.user = auth->user,
+                               .password = auth->password,
+                               .tls = request.options.client.member_tls,
+                               .trace = request.options.client.trace},
+                              auth->place, request.options.timeout / 2, member);
+        }
+        if (member.ok && is_one_cluster && left().count() > 0 &&
+            accepts_anyone(member.api_url, request, left())) {
+            open.push_back(shown_word(member.name));
+        }
+    }
+    if (open.empty()) {
+        return {};
+    }
+    return {as_risk(
+        {.kind = "open_rest_api",
+         .cause =
+             "The REST API of " + joined(open) + " accepts changes from this host without a login",
+         .scope = members.front().scope,
+         .effect =
+             "Whoever is admitted there can fail over, or run commands through archive_command",
+         .remedy = "Set restapi.authentication in each patroni.yml, and reload Patroni"})};
+}
+
+}  // namespace patroni::doctor

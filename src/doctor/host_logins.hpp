@@ -1,0 +1,25 @@
+// Logins from the host of a member, with `psql` and the credentials of its Patroni.
+#pragma once
+
+#include "doctor/host_facts.hpp"
+#include "doctor/host_shell.hpp"
+#include "postgres/connection.hpp"
+
+#include <patroni/status.hpp>
+
+#include <string>
+#include <vector>
+
+namespace patroni::doctor {
+
+/// Returns `postgresql.authentication.PURPOSE` with the keywords of libpq.
+postgres::Parameters configured_login(const MemberConfig& config, const std::string& purpose);
+
+/// Replaces the shell by a session of the superuser. `host` must have a postmaster.
+postgres::Query open_session(HostShell& shell, const HostFacts& host);
+
+/// Logs in to `target` for replication, and for pg_rewind if it is used. Returns only refusals.
+std::vector<RefusedLogin> test_logins(HostShell& shell, const HostFacts& host,
+                                      const MemberHealth& target, bool uses_rewind);
+
+}  // namespace patroni::doctor

@@ -1,0 +1,102 @@
+#include "doctor/host_route.hpp"
+
+#include "base/host.hpp"
+#include "base/start_program.hpp"
+#include "base/text.hpp"
+#include "doctor/log_errors.hpp"
+
+#include <set>
+#include <utility>
+
+namespace patroni::doctor {
+namespace {
+
+Words variables_of(const config::Environment& environment) {
+    const auto listed = environment.names();
+    std::set<std::string> names(listed.begin(), listed.end());
+    names.insert({"PATH", "KUBECONFIG"});  // An option can set the second one.
+    Words variables;
+    for (const std::string& name : names) {
+        if (const auto value = environment.variable(name)) {
+            variables.push_back(name + "=" + *value);
+        }
+    }
+    return variables;
+}
+
+/// The name of a member without a key is often that of its host.
+std::string host_of(const MemberHealth& member) {
+    const auto& api = member.discovered.api;
+    return api ? api->address.host : member.postgres ? member.postgres->host : member.name;
+}
+
+/// The host gets neither the agent nor forwarded ports, and ssh asks no question.
+Words ssh_shell(const std::string& host) {
+    return {"ssh",
+            "-T",
+            "-a",
+            "-x",
+            "-oBatchMode=yes",
+            "-oClearAllForwardings=yes",
+            "-oRemoteCommand=none",
+            "--",
+            host,
+            "sh"};
+}
+
+Words kubectl(const char* command, const Seeds& seeds, const std::string& pod,
+              const std::string& managed_by, const Words& more) {
+    Words words{"kubectl", command, pod, "--namespace=" + seeds.name_space};
+    if (!seeds.kubernetes.context.empty()) {
+        words.push_back("--context=" + seeds.kubernetes.context);
+    }
+    if (managed_by == "PostgresCluster") {
+        words.emplace_back("--container=database");
+    }
+    words.insert(words.end(), more.begin(), more.end());
+    return words;
+}
+
+}  // namespace
+
+HostRoute local_route() {
+    return {.shell = {"/bin/sh"}, .environment = own_environment(), .is_local = true};
+}
+
+std::optional<Result<HostRoute>> remote_route(const Request& request, const MemberHealth& member,
+                                              const std::string& managed_by) {
+    const Seeds& seeds = request.seeds;
+    const bool uses_ssh = request.options.uses_ssh;
+    // Without a context, this program runs in a pod, and kubectl could choose another cluster.
+    const bool uses_kubectl = seeds.kind == Seeds::Kind::kubernetes && seeds.name_space != "*" &&
+                              !seeds.kubernetes.context.empty();
+    if ((!uses_ssh && !uses_kubectl) || !request.environment.set("PATH")) {
+        return std::nullopt;
+    }
+    const std::string name = uses_ssh ? host_of(member) : member.name;
+    if (!is_host(name) || name.starts_with('-')) {
+        return Error{.kind = ErrorKind::config, .message = in_quotes(name) + " is no host name"};
+    }
+    Words environment = variables_of(request.environment);
+    if (uses_ssh) {
+        return HostRoute{ssh_shell(name), std::move(environment)};
+    }
+    return HostRoute{kubectl("exec", seeds, name, managed_by, {"--stdin", "--", "sh"}),
+                     std::move(environment),
+                     kubectl("logs", seeds, name, managed_by, {"--tail=1000"})};
+}
+
+std::string read_pod_log(const HostRoute& route, bool is_previous, Deadline end) {
+    Words arguments = route.logs;
+    if (is_previous) {
+        arguments.emplace_back("--previous");
+    }
+    arguments.insert(arguments.begin(), std::to_string(k_log_bytes));
+    const auto shell = HostShell::open({"/bin/sh"}, route.environment, end);
+    return shell ? (*shell)
+                       ->run(R"(size=$1; shift; "$@" 2>/dev/null | tail -c "$size")", arguments)
+                       .text
+                 : std::string();
+}
+
+}  // namespace patroni::doctor

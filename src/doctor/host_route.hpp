@@ -1,0 +1,32 @@
+#pragma once
+
+#include "doctor/doctor.hpp"
+#include "doctor/host_shell.hpp"
+
+#include <patroni/status.hpp>
+
+#include <optional>
+#include <string>
+
+namespace patroni::doctor {
+
+/// How the shell on the host of a member is started.
+struct HostRoute {
+    Words shell;
+    Words environment;
+    Words logs = {};  ///< A command that prints the output of Patroni; only in Kubernetes.
+    bool is_local = false;
+};
+
+HostRoute local_route();
+
+/// Returns the route through `kubectl` or `ssh`; nullopt if the request has none. It is an error if
+/// the name of the pod or host could be mistaken for an option. `managed_by` is that of the
+/// Cluster.
+std::optional<Result<HostRoute>> remote_route(const Request& request, const MemberHealth& member,
+                                              const std::string& managed_by);
+
+/// Runs `logs`. With `is_previous`, it returns the output of the container's previous run.
+std::string read_pod_log(const HostRoute& route, bool is_previous, Deadline end);
+
+}  // namespace patroni::doctor

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "config/configuration.hpp"
+#include "doctor/host_shell.hpp"
+
+#include <patroni/result.hpp>
+#include <patroni/status.hpp>
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace patroni::doctor {
+
+/// The configuration of a Patroni on a host, with the variables of its process.
+struct MemberConfig {
+    config::Configuration configuration = config::Configuration();
+    std::string pid = {};          ///< Empty if no running Patroni with it is visible.
+    std::string directory = ".";   ///< The working directory of that process.
+    std::string search_path = {};  ///< Its PATH.
+
+    /// Returns a scalar as text; empty if it is missing.
+    std::string text(std::string_view key) const;
+    /// Returns a file name, which is never an option; empty if it is missing.
+    std::string path(std::string_view key) const;
+    /// Returns SCOPE, or SCOPE/GROUP for a Citus cluster.
+    std::string scope() const;
+    /// Returns `restapi.connect_address`.
+    std::optional<HostPort> api_address() const;
+};
+
+/// Returns the configuration of the running Patroni that has the same file as `own`, or else `own`.
+MemberConfig local_member_config(HostShell& shell, const config::Configuration& own);
+
+/// Searches the running Patronis, the units of systemd and the usual files. The error is that of an
+/// invalid file (config), or says that there is no file (not_found).
+Result<MemberConfig> find_member_config(HostShell& shell, const std::string& scope,
+                                        const MemberHealth& member);
+
+}  // namespace patroni::doctor

@@ -1,0 +1,208 @@
+// What a promotion would break, although the candidate is healthy.
+#include "base/host.hpp"
+#include "base/postgres_version.hpp"
+#include "base/text.hpp"
+#include "doctor/findings.hpp"
+#include "doctor/hba_rules.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace patroni::doctor {
+namespace {
+
+std::string hba_remedy(const std::string& member) {
+    return "Add a line to postgresql.pg_hba in the dynamic configuration. If the patroni.yml of " +
+           escape_untrusted(member) + " has its own list, add it there, and reload Patroni";
+}
+
+std::string login_text(const Login& login) {
+    return "user " + shown_word(login.user) +
+           (login.database.empty() ? " for replication"
+                                   : ", database " + shown_word(login.database)) +
+           ", from " + shown_word(login.address);
+}
+
+/// Returns the address from which a member connects; empty if it is unknown.
+std::string address_of(const MemberHealth& member, const ServerFacts& leader) {
+    const auto login = std::ranges::find(leader.logins, member.name, &Login::standby);
+    if (login != leader.logins.end()) {
+        return login->address;
+    }
+    const bool has_ip = member.postgres && !address_bytes(member.postgres->host).empty();
+    return has_ip ? member.postgres->host : "";
+}
+
+/// The candidate stops replicating, and the leader begins.
+std::vector<Login> needed_logins(const ClusterFacts& cluster, const ServerFacts& leader,
+                                 const std::string& candidate) {
+    std::vector<Login> logins;
+    for (Login login : leader.logins) {
+        if (login.standby == candidate) {
+            login.address = address_of(*cluster.status.leader(), leader);
+        }
+        logins.push_back(std::move(login));
+    }
+    const auto admitted = admitted_logins(leader.hba_rules);
+    logins.insert(logins.end(), admitted.begin(), admitted.end());
+    return logins;
+}
+
+void add_lockouts(const ClusterFacts& cluster, const ServerFacts& leader,
+                  const ServerFacts& candidate, std::vector<Finding>& findings) {
+    const auto logins = needed_logins(cluster, leader, candidate.member);
+    for (const bool is_replication : {true, false}) {
+        const auto refused = std::ranges::find_if(logins, [&](const Login& login) {
+            return login.database.empty() == is_replication && refuses(candidate.hba_rules, login);
+        });
+        if (refused != logins.end()) {
+            findings.push_back(as_risk(
+                {.kind = "pg_hba_lockout",
+                 .cause = std::string("has a pg_hba.conf that would lock out ") +
+                          (is_replication ? "a replica" : "the application"),
+                 .member = candidate.member,
+                 .evidence = "it refuses " + login_text(*refused),
+                 .effect = is_replication ? "If it is promoted, that replica cannot follow it"
+                                          : "If it is promoted, these clients cannot connect",
+                 .remedy = hba_remedy(candidate.member)}));
+        }
+    }
+}
+
+Finding broken_rewind(const std::string& member, std::string evidence, std::string remedy) {
+    return as_risk({.kind = "rewind_impossible",
+                    .cause = "could not run pg_rewind after a failover",
+                    .member = member,
+                    .evidence = std::move(evidence),
+                    .effect = "As a former primary, it may need a new copy of the data",
+                    .remedy = std::move(remedy)});
+}
+
+void add_rewind(const ClusterFacts& cluster, const ServerFacts& leader,
+                const ServerFacts& candidate, std::vector<Finding>& findings) {
+    if (!cluster.is_on(leader.member, "use_pg_rewind")) {
+        return;
+    }
+    if (leader.setting("wal_log_hints") == "off" && leader.setting("data_checksums") == "off") {
+        findings.push_back(
+            broken_rewind(leader.member, "wal_log_hints and data checksums are off",
+                          "Set wal_log_hints with patctl edit-config, and restart the members"));
+    }
+    const HostFacts& host = cluster.host(leader.member);
+    const Login login{host.is_known() ? host.user("rewind") : leader.rewind_user, "postgres",
+                      address_of(*cluster.status.leader(), leader)};
+    if (!login.user.empty() && refuses(candidate.hba_rules, login)) {
+        findings.push_back(broken_rewind(leader.member,
+                                         "pg_hba.conf of " + escape_untrusted(candidate.member) +
+                                             " has no line for user " + shown_word(login.user) +
+                                             " from its host",
+                                         hba_remedy(candidate.member)));
+    }
+}
+
+/// Patroni or PostgreSQL copies each slot that survives.
+void add_lost_slots(const ServerFacts& leader, const ServerFacts& candidate,
+                    std::vector<Finding>& findings) {
+    for (const Slot& slot : leader.slots) {
+        if (slot.is_logical && slot.wal_status != "lost" &&
+            std::ranges::count(candidate.slots, slot.name, &Slot::name) == 0) {
+            findings.push_back(as_risk(
+                {.kind = "slot_not_copied",
+                 .cause = "has the logical replication slot " + shown_word(slot.name) +
+                          ", which a failover or switchover loses",
+                 .member = leader.member,
+                 .evidence = escape_untrusted(candidate.member) + " has no slot with this name",
+                 .effect = "Its consumer then misses changes, or must begin again",
+                 .remedy = "List it under slots in the dynamic configuration, and not under "
+                           "ignore_slots"}));
+        }
+    }
+}
+
+std::set<std::string> libraries_of(const ServerFacts& server) {
+    const std::string setting = server.setting("shared_preload_libraries");
+    std::set<std::string> names;
+    for (const std::string_view name : split(setting, ',')) {
+        names.insert(shown_word(trim(name)));
+    }
+    names.erase("");
+    return names;
+}
+
+void add_libraries(const ServerFacts& leader, const ServerFacts& candidate,
+                   std::vector<Finding>& findings) {
+    auto missing = libraries_of(leader);
+    for (const std::string& name : libraries_of(candidate)) {
+        missing.erase(name);
+    }
+    if (!missing.empty() && candidate.settings.contains("shared_preload_libraries")) {
+        findings.push_back(as_risk({.kind = "libraries_differ",
+                                    .cause = "has not loaded " + joined(missing) +
+                                             ", which the leader has in shared_preload_libraries",
+                                    .member = candidate.member,
+                                    .effect = "If it is promoted, that extension does not work",
+                                    .remedy = "Install it there, use the same setting on all "
+                                              "members, and restart that member"}));
+    }
+}
+
+void add_version(const MemberHealth& leader, const MemberHealth& candidate,
+                 std::vector<Finding>& findings) {
+    if (leader.server_version && candidate.server_version &&
+        leader.server_version != candidate.server_version) {
+        findings.push_back(as_risk(
+            {.kind = "versions_differ",
+             .cause = "runs PostgreSQL " + postgres_version(*candidate.server_version) +
+                      ", but the leader runs " + postgres_version(*leader.server_version),
+             .member = candidate.name,
+             .effect = "After a failover, clients get another version",
+             .remedy = "Finish the update: install the same version on all hosts, and restart"}));
+    }
+}
+
+}  // namespace
+
+std::vector<Finding> promotion_risks(const ClusterFacts& cluster, std::string_view candidate) {
+    std::vector<Finding> findings;
+    const MemberHealth* member = cluster.status.find(candidate);
+    if (member == nullptr || cluster.status.leader() == nullptr) {
+        return findings;
+    }
+    const ServerFacts* leader = cluster.leader();
+    const ServerFacts* server = cluster.server(candidate);
+    if (leader != nullptr && server != nullptr && server->version != 0 && !server->is_interrupted) {
+        add_lockouts(cluster, *leader, *server, findings);
+        add_lost_slots(*leader, *server, findings);
+        add_rewind(cluster, *leader, *server, findings);
+        add_libraries(*leader, *server, findings);
+    }
+    add_version(*cluster.status.leader(), *member, findings);
+    return findings;
+}
+
+std::vector<Finding> login_risks(const HostFacts& host) {
+    std::vector<Finding> findings;
+    for (const RefusedLogin& login : host.refused_logins) {
+        std::string evidence =
+            escape_untrusted(login.target) + " has refused its login: " + login.reason;
+        std::string remedy = contains(login.reason, "pg_hba.conf") ? hba_remedy(login.target)
+                             : contains(login.reason, "may not execute")
+                                 ? "On the leader, grant that user EXECUTE on these functions"
+                                 : "Correct postgresql.authentication in " + host.config_file +
+                                       " on its host, or that user on the leader";
+        findings.push_back(
+            login.is_for_rewind
+                ? broken_rewind(host.member, std::move(evidence), std::move(remedy))
+                : as_risk({.kind = "replication_impossible",
+                           .cause = "could not replicate from " + escape_untrusted(login.target) +
+                                    " with a new connection",
+                           .member = host.member,
+                           .evidence = std::move(evidence),
+                           .effect = "After a failover or restart, it receives no WAL",
+                           .remedy = std::move(remedy)}));
+    }
+    return findings;
+}
+
+}  // namespace patroni::doctor

@@ -1,0 +1,160 @@
+#include "base/text.hpp"
+#include "codec/setting_value.hpp"
+#include "doctor/findings.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace patroni::doctor {
+namespace {
+
+/// Several candidates can show the same risk.
+void add_new(std::vector<Finding> risks, std::vector<Finding>& findings) {
+    for (Finding& risk : risks) {
+        const auto is_same = [&](const Finding& one) {
+            return one.member == risk.member && one.cause == risk.cause;
+        };
+        if (std::ranges::none_of(findings, is_same)) {
+            findings.push_back(std::move(risk));
+        }
+    }
+}
+
+void add_rejoin(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    const MemberHealth* leader = cluster.status.leader();
+    if (leader == nullptr || cluster.dynamic.is_null() || cluster.status.members.size() < 2) {
+        return;
+    }
+    // Without the file of the leader, that of any member shows how the cluster is set up.
+    const auto known = std::ranges::find_if(cluster.hosts, &HostFacts::is_known);
+    const bool has_file = known != cluster.hosts.end();
+    const std::string& name =
+        has_file && !cluster.host(leader->name).is_known() ? known->member : leader->name;
+    if (!cluster.is_on(name, "use_pg_rewind") &&
+        !cluster.is_on(name, "remove_data_directory_on_diverged_timelines")) {
+        findings.push_back(as_risk(
+            {.kind = "no_rewind",
+             .cause =
+                 "Neither use_pg_rewind nor remove_data_directory_on_diverged_timelines is set",
+             .evidence =
+                 has_file ? "" : "only the dynamic configuration was read, and no patroni.yml",
+             .effect =
+                 "After a failover, the former primary may not rejoin until it is reinitialized",
+             .remedy = "Set postgresql.use_pg_rewind with patctl edit-config"}));
+    }
+}
+
+void add_unconfirmed_commits(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    const auto& sync = cluster.status.sync;
+    const std::string setting =
+        cluster.leader() != nullptr ? cluster.leader()->setting("synchronous_commit") : "";
+    if (sync &&
+        (setting.empty() ? sync->commits_wait == false : setting == "local" || setting == "off")) {
+        findings.push_back(as_risk({.kind = "commits_do_not_wait",
+                                    .cause = "Synchronous mode is on, but no commit waits for a "
+                                             "standby, because synchronous_commit is " +
+                                             (setting.empty() ? "local or off" : setting),
+                                    .effect = "A failover can lose confirmed commits",
+                                    .remedy = "Set synchronous_commit to on"}));
+    }
+}
+
+void add_patroni_versions(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    std::set<std::string> versions;
+    std::set<std::string> majors;
+    for (const MemberHealth& member : cluster.status.members) {
+        if (const std::string& version = member.patroni_version; !version.empty()) {
+            versions.insert(shown_word(version));
+            majors.insert(version.substr(0, version.find('.')));
+        }
+    }
+    if (versions.size() > 1) {
+        findings.push_back(
+            {.kind = "versions_differ",
+             .cause = "The members run different versions of Patroni: " + joined(versions),
+             .severity = std::nullopt,
+             .effect = "An older one may ignore settings, or choose another leader",
+             .remedy = "Finish the update",
+             .is_risk = majors.size() > 1});
+    }
+}
+
+bool lacks_required_watchdog(const MemberHealth& member, const HostFacts& host) {
+    return member.watchdog_failed || (host.config.text("watchdog.mode") == "required" &&
+                                      !host.has_watchdog && !host.is_interrupted);
+}
+
+void add_missing_watchdogs(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    for (const MemberHealth& member : cluster.status.members) {
+        if (lacks_required_watchdog(member, cluster.host(member.name))) {
+            findings.push_back(
+                as_risk({.kind = "watchdog_missing",
+                         .cause = "requires a watchdog, but has no device that works",
+                         .member = member.name,
+                         .effect = "Patroni will not promote it",
+                         .remedy = watchdog_remedy(member.name)}));
+        }
+    }
+}
+
+void add_rival_unit(const HostFacts& host, std::vector<Finding>& findings) {
+    if (!host.rival_unit.empty()) {
+        findings.push_back(as_risk(
+            {.kind = "postgresql_service",
+             .cause = "has " + shown_word(host.rival_unit) + " enabled beside Patroni",
+             .member = host.member,
+             .effect = "After a reboot, systemd can start a former primary as a second primary",
+             .remedy = "On its host, run: systemctl disable " + shell_word(host.rival_unit)}));
+    }
+}
+
+void add_trade_offs(const ClusterFacts& cluster, const MemberHealth& leader,
+                    std::vector<Finding>& findings) {
+    // YAML reads `off` as false.
+    const HostFacts& host = cluster.host(leader.name);
+    const std::string watchdog = to_lower(host.config.text("watchdog.mode"));
+    if (host.is_known() && !host.is_interrupted && watchdog != "required" &&
+        (!host.has_watchdog || watchdog == "off" || watchdog == "false")) {
+        findings.push_back(
+            {.kind = "no_watchdog",
+             .cause = "has no watchdog",
+             .severity = std::nullopt,
+             .member = leader.name,
+             .effect = "If its Patroni hangs or is killed, it stays a primary after a failover"});
+    }
+    const Value* mode = cluster.dynamic_value("failsafe_mode");
+    // It exists since Patroni 3.0.
+    if (leader.patroni_version >= "3" && !cluster.dynamic.is_null() &&
+        (mode == nullptr || codec::parse_bool(*mode) != true)) {
+        findings.push_back({.kind = "no_failsafe_mode",
+                            .cause = "failsafe_mode is off",
+                            .severity = std::nullopt,
+                            .effect = "If the DCS fails, the primary stops accepting writes"});
+    }
+}
+
+}  // namespace
+
+std::vector<Finding> risk_findings(const ClusterFacts& cluster) {
+    std::vector<Finding> findings;
+    for (const HostFacts& host : cluster.hosts) {
+        add_new(login_risks(host), findings);
+        add_rival_unit(host, findings);
+    }
+    for (const MemberHealth* member : cluster.status.successors()) {
+        if (codec::allows_promotion(member->tags)) {
+            add_new(promotion_risks(cluster, member->name), findings);
+        }
+    }
+    add_unconfirmed_commits(cluster, findings);
+    add_rejoin(cluster, findings);
+    add_patroni_versions(cluster, findings);
+    if (const MemberHealth* leader = cluster.status.leader()) {
+        add_missing_watchdogs(cluster, findings);
+        add_trade_offs(cluster, *leader, findings);
+    }
+    return findings;
+}
+
+}  // namespace patroni::doctor

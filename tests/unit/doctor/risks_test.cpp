@@ -1,0 +1,119 @@
+#include "doctor/findings.hpp"
+#include "doctor/hba_rules.hpp"
+#include "unit/patctl/reports.hpp"
+
+#include <gmock/gmock.h>
+
+namespace patroni::doctor {
+namespace {
+
+using patroni::testing::healthy;
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
+
+HbaRule rule(const char* databases, const char* users, const char* method = "md5",
+             const char* type = "host") {
+    return {type, databases, users, "10.0.0.0", "255.255.255.0", method};
+}
+
+TEST(HbaRules, RefuseOnlyIfThatIsCertain) {
+    const Login client{"app", "shop", "10.0.0.7", false};
+    EXPECT_FALSE(refuses({}, client)) << "the rules were not readable";
+    EXPECT_FALSE(refuses({rule("all", "all")}, client));
+    EXPECT_FALSE(refuses({rule("other,shop", "+readers")}, client));
+    EXPECT_FALSE(refuses({{"host", "all", "all", "app.example", "", "md5"}}, client));
+    EXPECT_FALSE(refuses({rule("all", "+banned", "reject"), rule("all", "all")}, client));
+    EXPECT_TRUE(refuses({rule("all", "app", "reject"), rule("all", "all")}, client));
+    EXPECT_TRUE(refuses({rule("all", "all", "md5", "hostssl")}, client));
+    EXPECT_TRUE(refuses({rule("replication", "all")}, client));
+    EXPECT_TRUE(refuses({rule("all", "all")}, {"app", "shop", "10.0.1.7"}));
+    EXPECT_TRUE(refuses({rule("all", "all")}, {"app", "shop", "fd00::7"}));
+    EXPECT_TRUE(refuses({rule("all", "all")}, {"replicator", "", "10.0.0.7"}));
+}
+
+/// pg1 and its replica pg2 are configured well.
+class Risks : public ::testing::Test {
+protected:
+    Risks() {
+        for (const MemberHealth& member : status_.members) {
+            cluster_.servers.push_back(
+                {.member = member.name,
+                 .version = 180001,
+                 .settings = {{"shared_preload_libraries", "pg_stat_statements"}},
+                 .hba_rules = {rule("replication", "replicator"), rule("all", "app,rewind")},
+                 .rewind_user = "rewind"});
+        }
+        leader().logins = {{"replicator", "", "10.0.0.2", false, "pg2"}};
+    }
+
+    ServerFacts& leader() { return cluster_.servers[0]; }
+    ServerFacts& candidate() { return cluster_.servers[1]; }
+
+    /// Returns "MEMBER KIND" for each risk. Neither a risk nor a note is a failure.
+    std::vector<std::string> risks() const {
+        std::vector<std::string> found;
+        for (const Finding& finding : risk_findings(cluster_)) {
+            EXPECT_FALSE(finding.severity) << finding.kind;
+            EXPECT_NE(finding.effect, "") << finding.kind;
+            if (finding.is_risk) {
+                EXPECT_NE(finding.remedy, "") << finding.kind;
+                found.push_back(finding.member + " " + finding.kind);
+            }
+        }
+        return found;
+    }
+
+    ClusterStatus status_ = patroni::testing::cluster(
+        Verdict::ok, {healthy("pg1", 1, Role::primary), healthy("pg2", 2, Role::replica)});
+    ClusterFacts cluster_{
+        .status = status_,
+        .dynamic = Value::parse(R"({"postgresql": {"use_pg_rewind": true}})").value()};
+};
+
+TEST_F(Risks, AWellConfiguredClusterHasNone) {
+    EXPECT_THAT(risks(), IsEmpty());
+}
+
+TEST_F(Risks, ACandidateLocksOutTheFormerLeader) {
+    candidate().hba_rules.erase(candidate().hba_rules.begin());
+    EXPECT_THAT(risks(), ElementsAre("pg2 pg_hba_lockout"));
+    status_.members[1].tags = Value::parse(R"({"nofailover": true})").value();
+    EXPECT_THAT(risks(), IsEmpty());
+}
+
+TEST_F(Risks, ACandidateLocksOutAnApplicationThatIsNotConnectedNow) {
+    candidate().hba_rules.back().users = "rewind";
+    EXPECT_THAT(risks(), ElementsAre("pg2 pg_hba_lockout"));
+}
+
+TEST_F(Risks, TheFormerLeaderCannotRejoin) {
+    candidate().hba_rules.back().users = "app";
+    EXPECT_THAT(risks(), ElementsAre("pg1 rewind_impossible"));
+    cluster_.dynamic = Value::object();
+    EXPECT_THAT(risks(), ElementsAre(" no_rewind"));
+}
+
+TEST_F(Risks, ALogicalSlotNeedsACopy) {
+    leader().slots = {{.name = "pg2"}, {.name = "debezium", .is_logical = true}};
+    EXPECT_THAT(risks(), ElementsAre("pg1 slot_not_copied"));
+    candidate().slots = {leader().slots.back()};
+    EXPECT_THAT(risks(), IsEmpty());
+}
+
+TEST_F(Risks, LibrariesAndVersionsDiffer) {
+    candidate().settings["shared_preload_libraries"] = "auto_explain, pg_stat_statements";
+    EXPECT_THAT(risks(), IsEmpty());
+    candidate().settings["shared_preload_libraries"] = "";
+    status_.members[0].server_version = 180001;
+    status_.members[1].server_version = 180000;
+    EXPECT_THAT(risks(), ElementsAre("pg2 libraries_differ", "pg2 versions_differ"));
+}
+
+TEST_F(Risks, AServerThatWasNotReadCompletelyShowsNone) {
+    leader().slots = {{.name = "debezium", .is_logical = true}};
+    candidate().is_interrupted = true;
+    EXPECT_THAT(risks(), IsEmpty());
+}
+
+}  // namespace
+}  // namespace patroni::doctor
