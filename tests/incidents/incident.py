@@ -7,6 +7,7 @@ from typing import ClassVar
 from hosts.cluster import Lab
 from hosts.layout import Setup, merged
 from hosts.machines import DB_HOSTS, LOGS
+from hosts.ssh import enable_ssh
 from lab.waiting import wait_until
 from ledger import ROUTER_PORT, DirectLedger, RoutedLedger
 
@@ -44,9 +45,12 @@ class Incident:
     dynamic: ClassVar = {}  # changes of the first dynamic configuration
     volume_megabytes = Setup.volume_megabytes
     uses_router = False  # the ledger writes through the router. With --control it never does
+    uses_ssh = False  # patctl runs on admin, and doctor gets --ssh
 
     def __init__(self, folder, options):
         self.is_control = options.control
+        if options.ssh and isinstance(self, Breakdown):
+            self.host, self.uses_ssh = "admin", True
         self.setup = self.setup_class(postgres=options.postgres, patroni=options.patroni, volume_megabytes=self.volume_megabytes,
                                       dynamic=merged(self.timings, self.dynamic))
         self.lab = self.lab_class(folder, self.setup)
@@ -54,6 +58,8 @@ class Incident:
 
     def start(self, programs):
         self.lab.up(programs)
+        if self.uses_ssh:
+            enable_ssh(self.lab)
         if self.uses_router and not self.is_control:
             self.lab.start("admin", "router")
             self.ledger = RoutedLedger(self.lab)

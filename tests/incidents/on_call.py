@@ -49,6 +49,8 @@ class OnCall:
             words.append("--yes" if program == "patctl" else "--force")
         if program == "patctl" and words[0] in REPORTS | CHANGES and "-f" not in words:
             words += ["-f", "pretty"]
+        if program == "patctl" and words[0] == "doctor" and self.incident.uses_ssh:
+            words.append("--ssh")
         output, code = self.run([program, *words], limit)
         output = output._replace(text=re.sub(r"(?ms)^Configuration\n.*?^\n", "", output.text))  # settings, not statements
         self.outputs.append(output)
