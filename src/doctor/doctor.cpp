@@ -256,6 +256,22 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
     }
 }
 
+/// An endpoint that hangs can take the time that the client needs for the others.
+void retry_without_failed_endpoints(Request request, const DoctorReport& store, Deadline end,
+                                    DoctorReport& report) {
+    const auto removed = std::erase_if(request.seeds.endpoints, [&](const Origin& origin) {
+        return std::ranges::any_of(store.endpoints, [&](const DoctorReport::Endpoint& one) {
+            return one.diagnosis.error && one.diagnosis.endpoint == origin;
+        });
+    });
+    if (removed > 0 && !request.seeds.endpoints.empty()) {
+        request.options.timeout /= 2;
+        report.scope.message.clear();
+        report.scope.advice.clear();
+        check_members(request, end, report);
+    }
+}
+
 /// The host of a member shows its trouble even if no source knows its cluster.
 void check_own_host(const Request& request, Deadline end, DoctorReport& report) {
     const auto scope = own_scope(request);
@@ -334,6 +350,9 @@ DoctorReport run(const Request& given) {
     // An endpoint that does not respond takes the whole timeout.
     if (store.wait_for(timeout / 10) != std::future_status::ready || !is_stuck()) {
         check_members(request, end, report);
+        if (!report.scope.found.has_value() && store.get().is_store_read()) {
+            retry_without_failed_endpoints(request, store.get(), end, report);
+        }
         check_own_host(request, end, report);
     }
     if (is_stuck()) {

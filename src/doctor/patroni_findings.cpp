@@ -150,19 +150,6 @@ void add_obstacles(const ClusterFacts& cluster, std::vector<Finding>& findings) 
     }
 }
 
-void add_repeated_errors(const ClusterFacts& cluster, std::vector<Finding>& findings) {
-    for (const HostFacts& host : cluster.hosts) {
-        const MemberHealth* member = cluster.status.find(host.member);
-        if (member != nullptr && member->healthy && !host.logs.repeated_error.empty()) {
-            findings.push_back({.kind = "patroni_error",
-                                .cause = "logs the same error in each HA loop",
-                                .member = host.member,
-                                .evidence = host.logs.repeated_error,
-                                .remedy = "Correct the error in that line of the log"});
-        }
-    }
-}
-
 }  // namespace
 
 std::string watchdog_remedy(std::string_view member) {
@@ -180,7 +167,6 @@ std::vector<Finding> patroni_findings(const ClusterFacts& cluster) {
     add_schedule(cluster, findings);
     add_clocks(cluster, findings);
     add_certificates(cluster, findings);
-    add_repeated_errors(cluster, findings);
     return findings;
 }
 

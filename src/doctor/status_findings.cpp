@@ -68,6 +68,19 @@ void add_host_findings(const ClusterFacts& cluster, std::vector<Finding>& findin
     }
 }
 
+void add_repeated_errors(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    for (const HostFacts& host : cluster.hosts) {
+        const MemberHealth* member = cluster.status.find(host.member);
+        if (member != nullptr && member->healthy && !host.logs.repeated_error.empty()) {
+            findings.push_back({.kind = "patroni_error",
+                                .cause = "logs the same error in each HA loop",
+                                .member = host.member,
+                                .evidence = host.logs.repeated_error,
+                                .remedy = "Correct the error in that line of the log"});
+        }
+    }
+}
+
 bool is_explained(const ClusterProblem& problem, const std::vector<Finding>& findings) {
     return std::ranges::any_of(findings, [&](const Finding& finding) {
         const bool is_same_member = finding.member == problem.member;
@@ -99,6 +112,7 @@ void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& find
         findings.push_back(std::move(finding));
     }
     add_host_findings(cluster, findings);
+    add_repeated_errors(cluster, findings);
 }
 
 }  // namespace patroni::doctor

@@ -212,7 +212,7 @@ private:
                            (*member_.timeline > *leader_->timeline
                                 ? ": it may have commits that the " + leader_word() +
                                       " lost. Save its data before a reinit"
-                                : ": reinitialize it if this does not change"));
+                                : ""));
         }
         if (tells_replication(member_) && member_.replication_state != "streaming" &&
             !codec::is_truthy(member_.tags.find("nostream"))) {
