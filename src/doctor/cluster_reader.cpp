@@ -103,7 +103,7 @@ private:
             }
         }
         if (login_ && member.postgres && (!facts.server || facts.server->failure)) {
-            ServerFacts server = read_with_libpq(member);
+            ServerFacts server = read_with_libpq(member, facts.host.value_or(HostFacts()));
             if (!facts.server || !server.failure) {
                 facts.server = std::move(server);
             }
@@ -111,7 +111,11 @@ private:
         return facts;
     }
 
-    ServerFacts read_with_libpq(const MemberHealth& member) const {
+    ServerFacts read_with_libpq(MemberHealth member, const HostFacts& host) const {
+        if (std::string socket = socket_directory(host);
+            host.is_local && !socket.empty() && !has_libpq_user(request_.environment)) {
+            member.postgres->host = std::move(socket);
+        }
         postgres::Parameters login = *login_;
         if (!request_.environment.set("PGDATABASE")) {
             login.emplace_back("dbname", "postgres");

@@ -110,17 +110,26 @@ postgres::Parameters local_address(const HostFacts& host) {
     const bool has_loopback = contains(listen, "127.0.0.1") || contains(listen, "localhost") ||
                               postmaster.listen_address == "*" ||
                               postmaster.listen_address == "0.0.0.0";
-    const bool uses_socket =
-        postmaster.socket_directory.starts_with('/') &&
-        (codec::is_set(host.config.configuration.find("postgresql.use_unix_socket")) ||
-         postmaster.listen_address.empty());
-    return {{"host", uses_socket    ? postmaster.socket_directory
-                     : has_loopback ? "localhost"
-                                    : postmaster.listen_address},
+    const std::string socket = socket_directory(host);
+    return {{"host", !socket.empty() ? socket
+                     : has_loopback  ? "localhost"
+                                     : postmaster.listen_address},
             {"port", postmaster.port}};
 }
 
 }  // namespace
+
+std::string socket_directory(const HostFacts& host) {
+    const auto& postmaster = host.postmaster;
+    const std::string configured =
+        host.config.text("postgresql.parameters.unix_socket_directories");
+    const std::string_view directory =
+        postmaster ? postmaster->socket_directory : trim(split(configured, ',').front());
+    const bool is_used =
+        codec::is_set(host.config.configuration.find("postgresql.use_unix_socket")) ||
+        (postmaster && postmaster->listen_address.empty());
+    return std::string(is_used && directory.starts_with('/') ? directory : "");
+}
 
 postgres::Parameters configured_login(const MemberConfig& config, const std::string& purpose) {
     const std::string section = "postgresql.authentication." + purpose + ".";

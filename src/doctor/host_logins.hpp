@@ -12,6 +12,9 @@
 
 namespace patroni::doctor {
 
+/// Returns the directory of the Unix socket through which Patroni connects; empty if it uses TCP.
+std::string socket_directory(const HostFacts& host);
+
 /// Returns `postgresql.authentication.PURPOSE` with the keywords of libpq.
 postgres::Parameters configured_login(const MemberConfig& config, const std::string& purpose);
 

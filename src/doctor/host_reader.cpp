@@ -21,11 +21,14 @@ put disk df -Pk "$data/pg_wal"
 if [ -n "$(ls -A "$wal" 2>/dev/null)" ]; then put wal true; fi)sh";
 
 /// postmaster.pid survives a crash, and another process can get its pid. A postmaster works in its
-/// data directory.
+/// data directory. Not every user may see that, but everyone sees a port that listens (state 0A).
 constexpr Script k_read_postmaster = R"sh(
 data=$1 file=$1/postmaster.pid
 pid=$(head -n 1 "$file" 2>/dev/null | tr -cd 0-9)
-[ -n "$pid" ] && $as_owner test "/proc/$pid/cwd" -ef "$data" 2>/dev/null || exit
+[ -n "$pid" ] && [ -d "/proc/$pid" ] || exit
+port=$(printf %04X "$(sed -n 4p "$file" | tr -cd 0-9)")
+$as_owner test "/proc/$pid/cwd" -ef "$data" 2>/dev/null ||
+  grep -qs ":$port [0-9A-F:]* 0A " /proc/net/tcp /proc/net/tcp6 || exit
 put file head -n 8 "$file"
 for name in standby.signal recovery.signal recovery.conf; do
   if [ -e "$data/$name" ]; then put standby true; fi
