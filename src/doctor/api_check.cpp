@@ -6,6 +6,7 @@
 #include <patroni/member.hpp>
 
 #include <chrono>
+#include <future>
 
 namespace patroni::doctor {
 namespace {
@@ -48,7 +49,9 @@ bool accepts_anyone(const std::string& url, const Request& request,
     options.tls.certificate_file.clear();
     options.tls.key_file.clear();
     try {
-        return send_empty_change(url, options, timeout).status == 400;
+        // A proxy such as nginx has the same status for a missing client certificate.
+        const auto reply = send_empty_change(url, options, timeout);
+        return reply.status == 400 && !contains(reply.body, "certificate");
     } catch (const Failure&) {
         return false;
     }
@@ -68,9 +71,9 @@ std::vector<DoctorFinding> check_api(const Request& request,
                                                              std::chrono::steady_clock::now());
     };
     // A namespace can have thousands of members.
+    constexpr std::size_t k_max_threads = 32;
     const bool is_one_cluster = members.empty() || members.front().scope == members.back().scope;
-    std::vector<std::string> open;
-    for (auto& member : members) {
+    const auto is_open = [&](DoctorReport::Member& member) {
         if (member.ok && auth && left().count() > 0) {
             check_credentials({.user = auth->user,
                                .password = auth->password,
@@ -78,9 +81,19 @@ std::vector<DoctorFinding> check_api(const Request& request,
                                .trace = request.options.client.trace},
                               auth->place, request.options.timeout / 2, member);
         }
-        if (member.ok && is_one_cluster && left().count() > 0 &&
-            accepts_anyone(member.api_url, request, left())) {
-            open.push_back(shown_word(member.name));
+        return member.ok && is_one_cluster && left().count() > 0 &&
+               accepts_anyone(member.api_url, request, left());
+    };
+    std::vector<std::future<bool>> answers;
+    for (auto& member : members) {
+        const auto when =
+            answers.size() < k_max_threads ? std::launch::async : std::launch::deferred;
+        answers.push_back(std::async(when, is_open, std::ref(member)));
+    }
+    std::vector<std::string> open;
+    for (std::size_t i = 0; i < members.size(); ++i) {
+        if (answers[i].get()) {
+            open.push_back(shown_word(members[i].name));
         }
     }
     if (open.empty()) {

@@ -11,18 +11,14 @@ std::vector<DoctorFinding> leader_change_risks(const ClusterStatus& status,
                                                const std::string& candidate, const Value& dynamic,
                                                const config::Environment& environment) {
     const MemberHealth* next = candidate.empty() ? status.heir() : status.find(candidate);
-    if (!environment.set("PGUSER") || next == nullptr || status.leader() == nullptr) {
+    if (next == nullptr || status.leader() == nullptr) {
         return {};
-    }
-    postgres::Parameters login;
-    if (!environment.set("PGDATABASE")) {
-        login.emplace_back("dbname", "postgres");
     }
     ClusterFacts cluster{.status = status, .dynamic = dynamic};
     for (const MemberHealth* member : {status.leader(), next}) {
-        if (member->postgres && !member->error) {
+        if (has_libpq_user(environment) && member->postgres && !member->error) {
             cluster.servers.push_back(
-                read_server(*member, login, std::chrono::seconds(1), Depth::risks));
+                read_server(*member, {}, environment, std::chrono::seconds(1), Depth::risks));
         }
     }
     return promotion_risks(cluster, next->name);

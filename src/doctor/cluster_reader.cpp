@@ -22,14 +22,17 @@ constexpr std::chrono::milliseconds k_server_limit{2500};
 /// A host that does not respond takes all the time, but its PostgreSQL may respond.
 constexpr std::chrono::milliseconds k_min_server_limit{300};
 
-bool has_libpq_user(const config::Environment& environment) {
-    return environment.set("PGUSER") || environment.set("PGSERVICE");
-}
-
 struct MemberFacts {
     std::optional<HostFacts> host = {};
     std::optional<ServerFacts> server = {};
 };
+
+/// An admin host can have a copy of the file of a member.
+bool may_be_copy(const HostFacts& host, const MemberHealth& member) {
+    const auto& api = member.discovered.api;
+    return host.is_local && host.is_readable && host.config.pid.empty() &&
+           host.data_version.empty() && api && host.config.api_address() == api->address;
+}
 
 class ClusterReader {
 public:
@@ -102,6 +105,12 @@ private:
                 facts.host->failure = route->error();
             }
         }
+        if (facts.host && may_be_copy(*facts.host, member)) {
+            if (const Route remote = remote_route(request_, member, published_.managed_by);
+                remote || member.observed_at) {
+                return read_member(member, remote);
+            }
+        }
         if (login_ && member.postgres && (!facts.server || facts.server->failure)) {
             ServerFacts server = read_with_libpq(member, facts.host.value_or(HostFacts()));
             if (!facts.server || !server.failure) {
@@ -116,13 +125,9 @@ private:
             host.is_local && !socket.empty() && !has_libpq_user(request_.environment)) {
             member.postgres->host = std::move(socket);
         }
-        postgres::Parameters login = *login_;
-        if (!request_.environment.set("PGDATABASE")) {
-            login.emplace_back("dbname", "postgres");
-        }
         const auto left =
             std::chrono::ceil<std::chrono::milliseconds>(end_ - std::chrono::steady_clock::now());
-        return read_server(member, std::move(login),
+        return read_server(member, *login_, request_.environment,
                            std::clamp(left, k_min_server_limit, k_server_limit));
     }
 

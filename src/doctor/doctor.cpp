@@ -8,6 +8,7 @@
 #include "doctor/api_check.hpp"
 #include "doctor/cluster_reader.hpp"
 #include "doctor/connection_advice.hpp"
+#include "doctor/findings.hpp"
 #include "doctor/store_check.hpp"
 
 #include <patroni/client.hpp>
@@ -321,9 +322,15 @@ bool is_trade_off(const DoctorFinding& finding) {
            (finding.kind == "few_dcs_nodes" && !finding.is_risk);
 }
 
-/// A primary without its Patroni, other failures, risks, notes.
+/// A primary without its Patroni, causes and critical failures, other failures, risks, notes.
 int rank_of(const DoctorFinding& finding) {
-    return is_most_urgent(finding) ? 0 : finding.severity ? 1 : finding.is_risk ? 2 : 3;
+    if (is_most_urgent(finding)) {
+        return 0;
+    }
+    if (is_cause(finding) || finding.severity == Severity::critical) {
+        return 1;
+    }
+    return finding.severity ? 2 : finding.is_risk ? 3 : 4;
 }
 
 }  // namespace
@@ -336,14 +343,13 @@ DoctorReport run(const Request& given) {
     const Request request = with_locked_trace(given);
     const auto timeout = request.options.timeout;
     const Deadline end = std::chrono::steady_clock::now() + timeout * 7 / 4;
-    const bool has_store =
-        is_store(request.seeds.kind) || request.seeds.kind == Seeds::Kind::registrator;
-    const std::shared_future store = std::async(
-        std::launch::async, [&] { return has_store ? check_store(request) : DoctorReport(); });
+    const std::shared_future store =
+        std::async(std::launch::async, &check_store, std::cref(request));
     // Hosts show the state without the DCS.
-    const bool needs_store = has_store && !own_scope(request) && !request.options.uses_ssh &&
-                             (!request.configured || request.configured->configuration.find(
-                                                         "restapi.connect_address") == nullptr);
+    const bool needs_store =
+        has_store(request) && !own_scope(request) && !request.options.uses_ssh &&
+        (!request.configured ||
+         request.configured->configuration.find("restapi.connect_address") == nullptr);
     const auto is_stuck = [&] { return needs_store && !store.get().is_store_read(); };
 
     DoctorReport report = empty_report(request);

@@ -8,6 +8,7 @@
 #include "doctor/log_errors.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <map>
 #include <utility>
@@ -138,6 +139,14 @@ std::string ClusterFacts::psql(const ServerFacts& server, const std::string& sta
            std::to_string(member->postgres->port) + " -U " +
            (server.is_superuser ? shell_word(server.user) : "postgres") + " -d postgres -c '" +
            statement + "'";
+}
+
+bool is_cause(const Finding& finding) {
+    constexpr std::array<std::string_view, 10> k_others = {
+        "archiving_fails", "certificate_expires", "checksum_failures",    "clock_differs",
+        "invalid_setting", "old_transaction",     "prepared_transaction", "process_killed",
+        "slot_keeps_wal",  "wraparound"};
+    return finding.severity && std::ranges::count(k_others, finding.kind) == 0;
 }
 
 Finding as_risk(Finding finding) {

@@ -75,6 +75,9 @@ std::vector<Finding> login_risks(const HostFacts& host);
 
 std::string watchdog_remedy(std::string_view member);
 
+/// True for a failure that can be why its member is unhealthy. An expiring certificate is none.
+bool is_cause(const Finding& finding);
+
 /// Makes a finding a risk.
 Finding as_risk(Finding finding);
 

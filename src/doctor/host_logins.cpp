@@ -184,6 +184,7 @@ std::vector<RefusedLogin> test_logins(HostShell& shell, const HostFacts& host,
         return refused;
     }
     login = configured_login(host.config, host.user("rewind").empty() ? "superuser" : "rewind");
+    login.emplace_back("options", k_session_options);
     output = shell.run(k_statement,
                        arguments_for({host.programs, "postgres", k_may_rewind}, login, address));
     std::string reason =

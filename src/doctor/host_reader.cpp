@@ -3,7 +3,6 @@
 #include "base/text.hpp"
 #include "codec/json.hpp"
 
-#include <algorithm>
 #include <sstream>
 
 namespace patroni::doctor {
@@ -58,6 +57,8 @@ fi)sh";
 constexpr Script k_read_system = R"sh(
 data=$1 config=$2
 if [ -c "$3" ] && $as_owner test -w "$3"; then put watchdog true; fi
+found=$(grep -lsF -e "'$data'" /etc/postgresql/*/*/postgresql.conf | head -n 1)
+if [ -n "$found" ]; then config=${found%/*}; fi
 cluster=$(echo "${config#/etc/postgresql/}" | tr / -)
 for unit in /etc/systemd/system/*.wants/postgresql*.service; do
   name=${unit##*/}
@@ -184,7 +185,9 @@ void read_host(HostShell& shell, HostFacts& host) {
     if (host.data_directory.empty()) {
         return;
     }
-    shell.drop_privileges(host.data_directory);
+    const auto* programs = config.configuration.place("postgresql.bin_dir");
+    shell.drop_privileges(
+        {"/proc/" + config.pid, host.data_directory, programs != nullptr ? programs->source : ""});
     read_data(shell, host);
     read_postmaster(shell, host);
     read_programs(shell, host);

@@ -30,8 +30,15 @@ std::string host_of(const MemberHealth& member) {
     return api ? api->address.host : member.postgres ? member.postgres->host : member.name;
 }
 
+/// Nothing else ends a script that hangs on the other host, for example on a broken disk.
+std::string limited_shell(const Request& request) {
+    const auto limit = std::chrono::ceil<std::chrono::seconds>(request.options.timeout * 3);
+    return "command -v timeout >/dev/null && exec timeout -s KILL " +
+           std::to_string(limit.count()) + " sh; exec sh";
+}
+
 /// The host gets neither the agent nor forwarded ports, and ssh asks no question.
-Words ssh_shell(const std::string& host) {
+Words ssh_shell(const std::string& host, const std::string& script) {
     return {"ssh",
             "-T",
             "-a",
@@ -41,7 +48,7 @@ Words ssh_shell(const std::string& host) {
             "-oRemoteCommand=none",
             "--",
             host,
-            "sh"};
+            "sh -c '" + script + "'"};
 }
 
 Words kubectl(const char* command, const Seeds& seeds, const std::string& pod,
@@ -79,9 +86,10 @@ std::optional<Result<HostRoute>> remote_route(const Request& request, const Memb
     }
     Words environment = variables_of(request.environment);
     if (uses_ssh) {
-        return HostRoute{ssh_shell(name), std::move(environment)};
+        return HostRoute{ssh_shell(name, limited_shell(request)), std::move(environment)};
     }
-    return HostRoute{kubectl("exec", seeds, name, managed_by, {"--stdin", "--", "sh"}),
+    return HostRoute{kubectl("exec", seeds, name, managed_by,
+                             {"--stdin", "--", "sh", "-c", limited_shell(request)}),
                      std::move(environment),
                      kubectl("logs", seeds, name, managed_by, {"--tail=1000"})};
 }

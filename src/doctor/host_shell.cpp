@@ -151,12 +151,12 @@ HostShell::Facts HostShell::facts(Script script, const Words& arguments) {
     return facts;
 }
 
-void HostShell::drop_privileges(const std::string& directory) {
+void HostShell::drop_privileges(const Words& paths) {
     exchange(with_arguments(R"sh(if [ "$(id -u)" = 0 ]; then
-  owner=$(stat -L -c %U -- "$1" 2>/dev/null) || owner=nobody
-  if [ "$owner" != root ]; then as_owner="runuser -u $owner --"; PATH=$PATH:/usr/sbin:/sbin; fi
+  owner=$(stat -L -c %U -- "$@" 2>/dev/null | grep -vx root | head -n 1)
+  if [ -n "$owner" ]; then as_owner="runuser -u $owner --" PATH=$PATH:/usr/sbin:/sbin; fi
 fi)sh",
-                            {directory}) +
+                            paths) +
              printed_mark(mark_));
 }
 

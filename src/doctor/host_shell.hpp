@@ -52,9 +52,9 @@ public:
     /// Runs a script that calls `put`.
     Facts facts(Script script, const Words& arguments = {});
 
-    /// If the shell runs as root, `$as_owner` changes to the owner of this directory. Programs from
-    /// a member's configuration must not get more rights than the member has.
-    void drop_privileges(const std::string& directory);
+    /// If the shell runs as root, `$as_owner` changes to the first other owner of these paths.
+    /// Programs from a member's configuration must not get more rights than its author has.
+    void drop_privileges(const Words& paths);
 
     /// Runs a script that ends with `exec`. Later input is for that program, and no shell is left
     /// that could read it.

@@ -82,13 +82,19 @@ std::string without_secrets(std::string_view text) {
             }
         }
     }
+    for (const std::string_view before : {"--password ", "password: ", "password '"}) {
+        if (const std::size_t found = lower.find(before); found != std::string::npos) {
+            end = std::min(end, found + before.size());
+        }
+    }
     return without_userinfo(text.substr(0, end)) + (end == std::string::npos ? "" : "***");
 }
 
+/// `text` has no secrets.
 std::string quoted(std::string_view file, const std::string& time, const std::string& text) {
     constexpr std::size_t k_max_text = 600;
     return escape_untrusted(file) + (time.empty() ? "" : " " + time) + ": " +
-           escape_untrusted(without_secrets(text), k_max_text);
+           escape_untrusted(text, k_max_text);
 }
 
 using Records = std::span<const LogRecord>;
@@ -101,12 +107,22 @@ Records since_recovery(Records records) {
 }
 
 std::string text_of(const LogRecord& record) {
-    return record.severity + ": " + record.message +
-           (record.detail.empty() ? "" : ". " + record.detail);
+    return record.severity + ": " + without_secrets(record.message) +
+           (record.detail.empty() ? "" : ". " + without_secrets(record.detail));
 }
 
 bool is_fatal(const LogRecord& record) {
     return record.severity == "FATAL" || record.severity == "PANIC";
+}
+
+/// Without %p in `log_line_prefix`, only the next message shows whose error it was.
+bool ends_server(const LogRecord& fatal, Records records) {
+    constexpr std::array<std::string_view, 2> k_ends = {"startup process (PID",
+                                                        "database system is shut down"};
+    const auto later = records.subspan(static_cast<std::size_t>(&fatal - records.data()) + 1);
+    const auto next = std::ranges::find_if(
+        later, [](const LogRecord& one) { return one.severity == "LOG" || is_fatal(one); });
+    return fatal.pid == 0 && next != later.end() && begins_with(next->message, k_ends);
 }
 
 /// A record of Patroni's log.
@@ -120,8 +136,8 @@ struct PatroniRecord {
     bool is_error() const { return level == "ERROR" || level == "CRITICAL"; }
     bool ends_loop() const { return contains(message, "no action."); }
     std::string text() const {
-        return std::string(level) + ": " + std::string(message) +
-               (last_line.empty() ? "" : ". " + std::string(last_line));
+        return std::string(level) + ": " + without_secrets(message) +
+               (last_line.empty() ? "" : ". " + without_secrets(last_line));
     }
 };
 
@@ -131,11 +147,18 @@ bool is_exception(std::string_view line) {
                                     contains(name, "exceptions."));
 }
 
+/// The output of Patroni can include the log of PostgreSQL. There a tab continues a statement.
+std::vector<std::string_view> own_lines(std::string_view log) {
+    auto lines = split(log, '\n');
+    std::erase_if(lines, [](std::string_view line) { return line.starts_with('\t'); });
+    return lines;
+}
+
 /// Returns the last records, the newest first. These are about five minutes of heartbeats. Messages
 /// of PostgreSQL have two blanks after their level.
 std::vector<PatroniRecord> last_records(std::string_view log) {
     constexpr std::size_t k_max_records = 30;
-    const auto lines = split(log, '\n');
+    const auto lines = own_lines(log);
     std::vector<PatroniRecord> records;
     std::string_view exception;
     for (auto line = lines.rbegin(); line != lines.rend() && records.size() <= k_max_records;
@@ -162,7 +185,8 @@ std::string postgres_evidence(std::string_view log, std::string_view file, bool 
     const std::set<std::int64_t> pids = server_processes(all);
     const Records records = since_recovery(all);
     const auto last = std::find_if(records.rbegin(), records.rend(), [&](const LogRecord& record) {
-        return is_fatal(record) && (!has_sessions || is_of_server(record, pids));
+        return is_fatal(record) && (!has_sessions || record.severity == "PANIC" ||
+                                    is_of_server(record, pids) || ends_server(record, records));
     });
     if (last == records.rend()) {
         return {};
@@ -232,7 +256,7 @@ std::string repeated_error(std::string_view log, std::string_view file) {
 
 std::string program_evidence(std::string_view log, std::string_view file) {
     constexpr std::ptrdiff_t k_max_lines = 60;
-    const auto lines = split(log, '\n');
+    const auto lines = own_lines(log);
     const auto end = lines.rbegin() + std::min(std::ssize(lines), k_max_lines);
     bool is_after_last_record = true;
     for (auto line = lines.rbegin(); line != end && !contains(*line, "no action."); ++line) {
@@ -243,7 +267,7 @@ std::string program_evidence(std::string_view log, std::string_view file) {
             (begin == 0 || contains(*line, "stderr=")) &&
             (after_name.starts_with(": error: ") || after_name.starts_with(": fatal: "));
         if (is_of_program || (is_after_last_record && is_exception(*line))) {
-            return quoted(file, "", std::string(is_of_program ? text : *line));
+            return quoted(file, "", without_secrets(is_of_program ? text : *line));
         }
         is_after_last_record = is_after_last_record && time_of(*line).empty();
     }

@@ -22,14 +22,23 @@ std::int64_t number_of(std::string_view text) {
     return parse_integer<std::int64_t>(text).value_or(0);
 }
 
-/// The usual prefixes have "[123]" or "[123-4]".
+/// Prefixes have "[123]" or "[123-4]", or else "123", "123:" or "pid=123". A date has two dashes.
 std::int64_t pid_in(std::string_view prefix) {
-    const std::size_t begin = prefix.find('[');
-    if (begin == std::string_view::npos) {
-        return 0;
+    for (const std::string_view part :
+         split(prefix.substr(std::min(prefix.find('['), prefix.size())), '[')) {
+        const auto numbers = split(part.substr(0, part.find(']')), '-');
+        if (numbers.size() <= 2 && number_of(numbers.front()) > 0) {
+            return number_of(numbers.front());
+        }
     }
-    prefix.remove_prefix(begin + 1);
-    return number_of(prefix.substr(0, prefix.find_first_of("]-")));
+    for (std::string_view word : split(prefix, ' ')) {
+        word.remove_prefix(word.starts_with("pid=") ? 4 : 0);
+        word.remove_suffix(word.ends_with(':') || word.ends_with(',') ? 1 : 0);
+        if (!word.empty() && is_digit(word.front()) && number_of(word) > 0) {
+            return number_of(word);
+        }
+    }
+    return 0;
 }
 
 std::string_view without_sqlstate(std::string_view message) {

@@ -14,10 +14,11 @@ namespace patroni::doctor {
 namespace {
 
 /// Prints the pid, the working directory, the command line and the variables, with \1 after each.
+/// Only root sees those of other users, whose configuration could name any program.
 constexpr Script k_list_processes = R"sh(
 for file in $(grep -lE '^(patroni|python)' /proc/[0-9]*/comm 2>/dev/null | head -n 200); do
   process=${file%/comm}
-  grep -qa patroni "$process/cmdline" 2>/dev/null || continue
+  [ -r "$process/environ" ] && grep -qa patroni "$process/cmdline" 2>/dev/null || continue
   printf '%s\1%s\1' "${process#/proc/}" "$(readlink "$process/cwd")"
   cat "$process/cmdline"; printf '\1'; cat "$process/environ"; printf '\1'
 done 2>/dev/null)sh";
@@ -170,12 +171,14 @@ Result<MemberConfig> find_member_config(HostShell& shell, const std::string& sco
     starts.resize(std::min(starts.size(), k_max_starts));
     Result<MemberConfig> best =
         Error{.kind = ErrorKind::not_found,
-              .message = "no configuration of Patroni for this cluster was found there"};
+              .message = "no configuration of Patroni for this member was found there"};
     for (const Start& start : starts) {
         auto config = load(shell, start);
-        const bool is_better = config && config->scope() == scope &&
-                               (!best || similarity(*config, member) > similarity(*best, member));
-        if (is_better || (!config && !best)) {
+        const int best_similarity = best ? similarity(*best, member) : 0;
+        const bool is_better =
+            config ? config->scope() == scope && similarity(*config, member) > best_similarity
+                   : !best && best.error().kind != ErrorKind::config;
+        if (is_better) {
             best = std::move(config);
         }
     }

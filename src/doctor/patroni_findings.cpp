@@ -1,10 +1,7 @@
 #include "advice/cluster_state.hpp"
-#include "base/certificate_expiry.hpp"
 #include "base/text.hpp"
 #include "codec/setting_value.hpp"
 #include "doctor/findings.hpp"
-
-#include <algorithm>
 
 namespace patroni::doctor {
 namespace {
@@ -103,23 +100,6 @@ void add_clocks(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     }
 }
 
-void add_certificates(const ClusterFacts& cluster, std::vector<Finding>& findings) {
-    for (const MemberHealth& member : cluster.status.members) {
-        const std::string expiry = member.certificate && member.observed_at
-                                       ? expiry_warning(*member.certificate, *member.observed_at)
-                                       : "";
-        if (!expiry.empty()) {
-            findings.push_back(
-                {.kind = "certificate_expires",
-                 .cause = "has a certificate for its REST API that " + expiry,
-                 .member = member.name,
-                 .effect = "Programs that verify certificates then reject its REST API",
-                 .remedy = "On the host of " + escape_untrusted(member.name) +
-                           ", renew restapi.certfile, and run: systemctl reload patroni"});
-        }
-    }
-}
-
 /// Without a leader, a member that Patroni does not promote needs a change or a manual failover.
 void add_obstacles(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     const auto& status = cluster.status;
@@ -166,7 +146,6 @@ std::vector<Finding> patroni_findings(const ClusterFacts& cluster) {
     add_obstacles(cluster, findings);
     add_schedule(cluster, findings);
     add_clocks(cluster, findings);
-    add_certificates(cluster, findings);
     return findings;
 }
 

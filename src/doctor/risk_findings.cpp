@@ -80,9 +80,21 @@ void add_patroni_versions(const ClusterFacts& cluster, std::vector<Finding>& fin
     }
 }
 
+/// Another user cannot tell whether Patroni may open the device.
+bool is_watchdog_known(const HostFacts& host) {
+    return host.is_known() && host.is_readable && !host.is_interrupted &&
+           !host.data_directory.empty();
+}
+
+/// Patroni accepts "require" and "required", "auto" and "automatic". Each other word turns it off.
+bool has_watchdog_mode(const HostFacts& host, std::string_view beginning) {
+    const std::string mode = to_lower(host.config.text("watchdog.mode"));
+    return (mode.empty() ? "automatic" : mode).starts_with(beginning);
+}
+
 bool lacks_required_watchdog(const MemberHealth& member, const HostFacts& host) {
-    return member.watchdog_failed || (host.config.text("watchdog.mode") == "required" &&
-                                      !host.has_watchdog && !host.is_interrupted);
+    return member.watchdog_failed ||
+           (is_watchdog_known(host) && has_watchdog_mode(host, "require") && !host.has_watchdog);
 }
 
 void add_missing_watchdogs(const ClusterFacts& cluster, std::vector<Finding>& findings) {
@@ -111,11 +123,9 @@ void add_rival_unit(const HostFacts& host, std::vector<Finding>& findings) {
 
 void add_trade_offs(const ClusterFacts& cluster, const MemberHealth& leader,
                     std::vector<Finding>& findings) {
-    // YAML reads `off` as false.
     const HostFacts& host = cluster.host(leader.name);
-    const std::string watchdog = to_lower(host.config.text("watchdog.mode"));
-    if (host.is_known() && !host.is_interrupted && watchdog != "required" &&
-        (!host.has_watchdog || watchdog == "off" || watchdog == "false")) {
+    if (is_watchdog_known(host) && !has_watchdog_mode(host, "require") &&
+        !(has_watchdog_mode(host, "auto") && host.has_watchdog)) {
         findings.push_back(
             {.kind = "no_watchdog",
              .cause = "has no watchdog",

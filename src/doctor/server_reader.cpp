@@ -108,8 +108,8 @@ private:
     void read_settings() {
         for (const auto& row :
              rows("SELECT name, setting FROM pg_settings WHERE name IN ('archive_command', "
-                  "'archive_library', 'archive_mode', 'data_directory', 'log_directory', "
-                  "'logging_collector', 'max_slot_wal_keep_size', 'recovery_min_apply_delay', "
+                  "'archive_library', 'archive_mode', 'max_slot_wal_keep_size', "
+                  "'recovery_min_apply_delay', "
                   "'shared_preload_libraries', 'synchronous_standby_names', "
                   "'max_connections', 'max_prepared_transactions', 'max_locks_per_transaction', "
                   "'max_wal_senders', 'max_worker_processes', 'synchronous_commit', "
@@ -185,13 +185,12 @@ private:
     /// The WAL sender of a standby has no database.
     void read_logins() {
         for (const auto& row :
-             rows("SELECT DISTINCT usename, datname, host(client_addr), ssl, CASE WHEN datname IS "
-                  "NULL "
-                  "THEN application_name END FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) "
-                  "WHERE "
-                  "client_addr IS NOT NULL AND usename IS NOT NULL AND application_name !~ "
-                  "'^(Patroni|patctl|libpatroni|pg_basebackup)' AND pid <> pg_backend_pid() LIMIT "
-                  "500",
+             rows("SELECT DISTINCT usename, datname, host(client_addr), ssl, "
+                  "CASE WHEN datname IS NULL THEN application_name END "
+                  "FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) "
+                  "WHERE client_addr IS NOT NULL AND usename IS NOT NULL "
+                  "AND application_name !~ '^(Patroni|patctl|libpatroni|pg_basebackup)' "
+                  "AND pid <> pg_backend_pid() LIMIT 500",
                   5)) {
             facts_.logins.push_back({text_of(row[0]), text_of(row[1]), text_of(row[2]),
                                      is_true(row[3]), text_of(row[4])});
@@ -364,7 +363,11 @@ ServerFacts read_server(std::string member, const postgres::Query& query, Depth 
 }
 
 ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
-                        std::chrono::milliseconds limit, Depth depth) {
+                        const config::Environment& environment, std::chrono::milliseconds limit,
+                        Depth depth) {
+    if (!environment.set("PGDATABASE")) {
+        login.emplace_back("dbname", "postgres");
+    }
     login.emplace_back("host", member.postgres->host);
     login.emplace_back("port", std::to_string(member.postgres->port));
     if (auto ip = ip_of(member.discovered.api, *member.postgres); !ip.empty()) {
@@ -381,6 +384,10 @@ ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
     }
     return read_server(member.name, std::bind_front(&postgres::Connection::query, &*connection),
                        depth);
+}
+
+bool has_libpq_user(const config::Environment& environment) {
+    return environment.set("PGUSER") || environment.set("PGSERVICE");
 }
 
 std::string password_in(const postgres::Parameters& login) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "config/environment.hpp"
 #include "doctor/server_facts.hpp"
 #include "postgres/connection.hpp"
 
@@ -26,7 +27,11 @@ ServerFacts read_server(std::string member, const postgres::Query& query, Depth 
 
 /// The same through one connection of libpq, for `limit` at most. The member must have an address.
 ServerFacts read_server(const MemberHealth& member, postgres::Parameters login,
-                        std::chrono::milliseconds limit, Depth depth = Depth::all);
+                        const config::Environment& environment, std::chrono::milliseconds limit,
+                        Depth depth = Depth::all);
+
+/// True if the variables of libpq select a user.
+bool has_libpq_user(const config::Environment& environment);
 
 /// Returns an empty text if the login has no password.
 std::string password_in(const postgres::Parameters& login);

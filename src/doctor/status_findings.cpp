@@ -5,6 +5,7 @@
 #include <patroni/problem_kind.hpp>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace patroni::doctor {
@@ -50,7 +51,7 @@ void add_host_findings(const ClusterFacts& cluster, std::vector<Finding>& findin
     for (const HostFacts& host : cluster.hosts) {
         const bool is_listed = cluster.status.find(host.member) != nullptr;
         const bool has_finding = std::ranges::any_of(findings, [&](const Finding& one) {
-            return one.severity && one.member == host.member;
+            return is_cause(one) && one.member == host.member;
         });
         if (has_finding || !host.is_known() || (is_listed && has_leader)) {
             continue;
@@ -85,20 +86,25 @@ bool is_explained(const ClusterProblem& problem, const std::vector<Finding>& fin
     return std::ranges::any_of(findings, [&](const Finding& finding) {
         const bool is_same_member = finding.member == problem.member;
         return finding.severity &&
-               (finding.kind == problem.kind ? is_same_member || problem.member.empty()
-                                             : is_same_member && !problem.member.empty());
+               (finding.kind == problem.kind
+                    ? is_same_member || problem.member.empty()
+                    : is_same_member && !problem.member.empty() && is_cause(finding));
     });
 }
 
 }  // namespace
 
 void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    const std::vector<Finding> known = findings;
+    std::set<std::string> with_evidence = {""};
     for (const ClusterProblem& problem : cluster.status.problems) {
-        if (is_explained(problem, findings)) {
+        if (is_explained(problem, known)) {
             continue;
         }
         // A cause continues the name of its member.
-        const char* verb = problem.message.starts_with("its ") ? "has a problem: " : "";
+        const bool has_subject =
+            problem.message.starts_with("its ") || problem.message.starts_with("the ");
+        const char* verb = has_subject && !problem.member.empty() ? "has a problem: " : "";
         Finding finding{problem.kind, verb + escape_untrusted(problem.message), problem.severity};
         // These describe the source, and say nothing about the health of the cluster.
         if (problem.kind == problem_kind::unlisted_member ||
@@ -106,7 +112,7 @@ void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& find
             finding.severity = std::nullopt;
         }
         finding.member = problem.member;
-        if (!problem.member.empty()) {
+        if (is_cause(finding) && with_evidence.insert(problem.member).second) {
             add_evidence(cluster, finding);
         }
         findings.push_back(std::move(finding));

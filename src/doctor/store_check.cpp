@@ -64,7 +64,7 @@ void list_clusters(Seeds seeds, const Request& request, DoctorReport::Scope& sco
     seeds.scope.clear();
     try {
         Client client(std::move(seeds), request.options.client);
-        for (const auto& [name, cluster] : client.discover(request.options.timeout).clusters) {
+        for (const auto& [name, cluster] : client.discover(request.options.timeout / 2).clusters) {
             scope.clusters.push_back(name);
         }
     } catch (const Failure&) {
@@ -78,14 +78,14 @@ bool is_in_other_api(const Request& request) {
     other.kind = other.kind == Seeds::Kind::etcd2 ? Seeds::Kind::etcd3 : Seeds::Kind::etcd2;
     try {
         Client client(std::move(other), request.options.client);
-        return !client.discover(request.options.timeout).clusters.empty();
+        return !client.discover(request.options.timeout / 2).clusters.empty();
     } catch (const Failure&) {
         return false;
     }
 }
 
 void add_node_count(std::size_t count, const std::string& evidence,
-                    std::vector<Finding>& findings) {
+                    std::vector<DoctorFinding>& findings) {
     if (count == 1 || count == 2) {
         findings.push_back(
             {.kind = "few_dcs_nodes",
@@ -97,6 +97,17 @@ void add_node_count(std::size_t count, const std::string& evidence,
                  "If a node fails, there is no failover. Without failsafe_mode, writes stop too",
              .remedy = "Run three nodes on separate hosts",
              .is_risk = count == 2});
+    }
+}
+
+/// `partner_addrs` can include the own address.
+void add_raft_risks(const config::Configuration& configuration, DoctorReport& report) {
+    const Value* partners = configuration.find("raft.partner_addrs");
+    const Value* own = configuration.find("raft.self_addr");
+    if (own != nullptr && partners != nullptr && partners->if_array() != nullptr) {
+        const auto& others = *partners->if_array();
+        add_node_count(others.size() + (std::ranges::count(others, *own) == 0 ? 1 : 0),
+                       "raft.self_addr and raft.partner_addrs", report.findings);
     }
 }
 
@@ -134,10 +145,18 @@ void add_store_risks(const Request& request, DoctorReport& report) {
 
 }  // namespace
 
+bool has_store(const Request& request) {
+    return is_store(request.seeds.kind) || request.seeds.kind == Seeds::Kind::registrator;
+}
+
 DoctorReport check_store(const Request& request) {
     DoctorReport report;
-    check_endpoints(request, report);
-    add_store_risks(request, report);
+    if (has_store(request)) {
+        check_endpoints(request, report);
+        add_store_risks(request, report);
+    } else if (request.configured) {
+        add_raft_risks(request.configured->configuration, report);
+    }
     return report;
 }
 

@@ -4,6 +4,9 @@
 
 namespace patroni::doctor {
 
+/// False if the source is the REST API of members.
+bool has_store(const Request& request);
+
 /// Returns a report that has only the endpoints of the DCS, their common problem, and its risks.
 DoctorReport check_store(const Request& request);
 

@@ -44,6 +44,18 @@ std::optional<Gap> gap_in(const ServerFacts& server, const std::string& password
     return std::nullopt;
 }
 
+std::optional<Gap> gap_in_log(const ServerFacts& server) {
+    const std::string locale = server.setting("lc_messages");
+    const std::string language = locale.substr(0, locale.find_first_of("_."));
+    if (!server.log && contains(server.setting("log_destination"), "syslog")) {
+        return Gap{"the PostgreSQL log: it goes to syslog"};
+    }
+    if (language.size() == 2 && language != "en") {
+        return Gap{"the PostgreSQL log: lc_messages translates it, and only English is understood"};
+    }
+    return std::nullopt;
+}
+
 /// Logs are needed only to explain a problem.
 std::optional<Gap> gap_in(const HostFacts& host, bool is_healthy) {
     if (host.failure) {
@@ -89,8 +101,11 @@ std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& clust
             continue;  // There is no server to examine.
         }
         auto gap = gap_in(server, password);
-        const bool needs_host = cluster.host(server.member).member.empty() && member != nullptr &&
-                                (server.failure || (!member->healthy && !server.log));
+        const bool lacks_host = member != nullptr && cluster.host(server.member).member.empty();
+        if (lacks_host && !member->healthy && !gap) {
+            gap = gap_in_log(server);
+        }
+        const bool needs_host = lacks_host && (server.failure || (!member->healthy && !server.log));
         if (needs_host && (!gap || gap->remedy.empty())) {
             gap = Gap{gap ? gap->reason : "the PostgreSQL log",
                       "Add --ssh, or run patctl doctor on the host of " +

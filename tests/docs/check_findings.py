@@ -6,7 +6,7 @@ import sys
 
 from documents import ROOT, Report, read, section
 
-found = set()
+found = {"certificate_expires"}  # a problem of `status`
 for path in sorted(ROOT.glob("src/doctor/*.cpp")):
     text = path.read_text(encoding="utf-8")
     found |= set(re.findall(r'\bKnownError\{\s*"([a-z_]+)"', text))

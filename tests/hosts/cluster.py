@@ -23,6 +23,7 @@ from .layout import (
     merged,
 )
 from .machines import ADDRESS, DB_HOSTS, DOMAIN, HOSTS, Machines, call
+from .ssh import start_sshd
 
 PSQL = "psql -XAtq -v ON_ERROR_STOP=1 -h /run/postgresql"
 
@@ -127,6 +128,7 @@ class Lab(Machines):
     def power_on(self, host):
         super().power_on(host)
         if host in DB_HOSTS:
+            start_sshd(self, host)
             self.start(host, "dcs")
             self.start(host, "patroni")
 

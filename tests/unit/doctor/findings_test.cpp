@@ -187,16 +187,6 @@ TEST_F(Findings, ACommandNamesAUserWithTheRights) {
     EXPECT_THAT(replay_findings(cluster).at(0).command, HasSubstr(" -U postgres "));
 }
 
-TEST_F(Findings, ACertificateIsReportedBeforeItExpires) {
-    const auto now = status.members[1].observed_at.emplace();
-    status.members[1].certificate =
-        patroni::ValidityPeriod{now - std::chrono::days(360), now + std::chrono::days(5)};
-    const auto findings = patroni_findings(cluster);
-    ASSERT_THAT(findings, SizeIs(1));
-    EXPECT_EQ(findings[0].kind, "certificate_expires");
-    EXPECT_EQ(findings[0].member, "pg2");
-}
-
 TEST_F(Findings, APauseIsCriticalWithoutALeader) {
     status.paused = true;
     EXPECT_FALSE(patroni_findings(cluster).at(0).severity);
@@ -267,6 +257,17 @@ TEST_F(Findings, OnlyDivergenceExplainsAStoppedReplica) {
     replica().log =
         find_errors("FATAL:  requested timeline 2 is not a child of this server's history\n");
     EXPECT_EQ(replication_findings(cluster).at(0).kind, "diverged");
+}
+
+TEST_F(Findings, AnUnrelatedFailureExplainsNoProblem) {
+    status.problems = {{.kind = "other_timeline", .member = "pg2", .message = "is on timeline 1"},
+                       {.kind = "not_streaming", .member = "pg2", .message = "is not streaming"}};
+    replica().log_evidence = "FATAL: new";
+    std::vector<Finding> findings = {{.kind = "clock_differs", .cause = "", .member = "pg2"}};
+    add_status_findings(cluster, findings);
+    ASSERT_THAT(findings, SizeIs(3));
+    EXPECT_EQ(findings[1].evidence, "FATAL: new");
+    EXPECT_EQ(findings[2].evidence, "");
 }
 
 }  // namespace

@@ -131,5 +131,20 @@ TEST_F(HostReader, APathFromTheConfigurationStaysText) {
     EXPECT_FALSE(std::filesystem::exists(root_ + "/ran"));
 }
 
+// Otherwise the leader would be taken for a second primary without its Patroni.
+TEST_F(HostReader, TheFileOfAnotherMemberOnTheSameHostIsNotUsed) {
+    const std::string file = write("pg1.yml", "scope: " + root_ + "\nname: pg1\n");
+    std::filesystem::permissions(write("patroni", "#!/bin/sh\nsh\n"),
+                                 std::filesystem::perms::owner_all);
+    const auto patroni =
+        HostShell::open({root_ + "/patroni", file}, local_route().environment,
+                        std::chrono::steady_clock::now() + std::chrono::minutes(5));
+    MemberHealth member;
+    member.name = "pg1";
+    EXPECT_NE(find_member_config(*shell_, root_, member).value().pid, "");
+    member.name = "pg2";
+    EXPECT_FALSE(find_member_config(*shell_, root_, member));
+}
+
 }  // namespace
 }  // namespace patroni::doctor

@@ -68,6 +68,15 @@ TEST_F(Shell, TheLastLineOfAFailedLoginIsTheError) {
     EXPECT_EQ(shell.error().message, "Permission denied");
 }
 
+TEST_F(Shell, NoProgramOfAnotherUserRunsAsRoot) {
+    const auto shell = open();
+    shell->run(R"(chown nobody "$1")", {write("patroni.yml")});  // Only root succeeds.
+    shell->drop_privileges({"/", root_ + "/missing", root_ + "/patroni.yml"});
+    const auto user = shell->run("$as_owner id -u");
+    EXPECT_EQ(user.status, "0");
+    EXPECT_NE(user.text, "0\n");
+}
+
 class Route : public Shell {
 protected:
     Route() {
@@ -92,7 +101,8 @@ TEST_F(Route, SshIsUsedOnlyOnRequest) {
     const Words command = remote_route(request_, member_, "").value().value().shell;
     EXPECT_THAT(command, IsSupersetOf({"ssh", "-a", "-oBatchMode=yes"}));
     EXPECT_THAT(Words(command.end() - 3, command.end()),
-                ElementsAre("--", member_.discovered.api->address.host, "sh"));
+                ElementsAre("--", member_.discovered.api->address.host,
+                            HasSubstr("exec timeout -s KILL 8 sh")));
 }
 
 TEST_F(Route, ANameFromAServerNeverBecomesAnOptionOrAWord) {
@@ -109,13 +119,15 @@ TEST_F(Route, ANameFromAServerNeverBecomesAnOptionOrAWord) {
 
 TEST_F(Route, KubectlReachesThePodOfTheSameContext) {
     std::filesystem::permissions(write("kubectl", R"sh(#!/bin/sh
-if [ "$1" = logs ]; then echo "$@"; else called="$*" exec sh; fi)sh"),
+if [ "$1" = logs ]; then echo "$@"; exit; fi
+export called="$*"; shift 7; exec "$@")sh"),
                                  std::filesystem::perms::owner_all);
     use_kubeconfig();
     const HostRoute route = remote_route(request_, member_, "PostgresCluster").value().value();
     const auto shell = HostShell::open(route.shell, route.environment, late()).value();
-    EXPECT_EQ(shell->run(R"(echo "$called")").text,
-              "exec pg1 --namespace=shop --context=prod --container=database --stdin -- sh\n");
+    EXPECT_THAT(
+        shell->run(R"(echo "$called")").text,
+        HasSubstr("exec pg1 --namespace=shop --context=prod --container=database --stdin -- sh"));
     EXPECT_THAT(read_pod_log(route, true, late()), HasSubstr("logs pg1 --namespace=shop"));
     EXPECT_THAT(read_pod_log(route, true, late()), HasSubstr("--previous"));
 }

@@ -50,5 +50,39 @@ TEST(LogEvidence, HeartbeatsAreNoContext) {
                 AllOf(HasSubstr("waiting for leader"), Not(HasSubstr("\x1b"))));
 }
 
+TEST(LogEvidence, AStatementInTheOutputOfPatroniStaysHidden) {
+    const std::string log =
+        "2026-01-02 03:04:07 UTC [9] STATEMENT:  INSERT\n"
+        "\t\"lastError\":\"private\",\n\tan ERROR: private\n";
+    EXPECT_EQ(program_evidence(log, "") + patroni_evidence(log, ""), "");
+}
+
+TEST(LogEvidence, ASecretHidesOnlyTheRestOfItsMessage) {
+    for (const std::string form : {"--password ", "password: ", "PASSWORD '", "api_key="}) {
+        const std::string log = patroni_line("ERROR: cannot run " + form + "tiger") +
+                                patroni_line("ERROR: failed to bootstrap");
+        EXPECT_THAT(patroni_evidence(log, ""),
+                    AllOf(EndsWith("bootstrap"), Not(HasSubstr("tiger"))));
+    }
+}
+
+TEST(LogEvidence, TheErrorOfTheServerIsFoundWithEveryPrefix) {
+    for (const std::string prefix :
+         {"", "2026-01-02 03:04:05 +03 ", "2026-01-02 03:04:05.678 UTC @ ",
+          "[2026-01-02 03:04:05] [@] ", "[app] [@-1] ", "time=03:04:05, pid=@, ", "@: "}) {
+        const auto line = [&](const char* pid, const std::string& text) {
+            const std::size_t sign = prefix.find('@');
+            return (sign == std::string::npos ? prefix
+                                              : std::string(prefix).replace(sign, 1, pid)) +
+                   text + "\n";
+        };
+        const std::string log = line("7", "LOG:  entering standby mode") +
+                                line("7", "FATAL:  unknown") +
+                                line("5", "LOG:  startup process (PID 7) exited with exit code 1") +
+                                line("9", "FATAL:  private");
+        EXPECT_THAT(postgres_evidence(log, ""), EndsWith("FATAL: unknown")) << prefix;
+    }
+}
+
 }  // namespace
 }  // namespace patroni::doctor
