@@ -131,10 +131,12 @@ private:
         DiagnosisStep& step = diagnosis_.steps.back();
         if (health != nullptr && codec::scalar_text(*health) == "false") {
             step.state = DiagnosisStep::State::failed;
+            // etcd has a reason since version 3.5.
+            const std::string reason =
+                escape_untrusted(codec::text_field(*document, "reason"), 128);
             diagnosis_.error =
                 Error{.kind = ErrorKind::http_status,
-                      .message = "etcd is unhealthy: " +
-                                 escape_untrusted(codec::text_field(*document, "reason"), 128)};
+                      .message = "etcd is unhealthy" + (reason.empty() ? "" : ": " + reason)};
         } else if (health != nullptr) {
             step.state = DiagnosisStep::State::ok;
         }

@@ -1,6 +1,7 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
 #include "codec/dcs_values.hpp"
+#include "doctor/doctor.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
 
@@ -87,11 +88,17 @@ void add_archiver(const ClusterFacts& cluster, const ServerFacts& leader,
                   std::vector<Finding>& findings) {
     constexpr std::chrono::minutes k_max_wait{2};
     const Archiver archiver = leader.archiver.value_or(Archiver());
-    const bool is_stuck = archiver.waiting_files > 1 && archiver.longest_wait > k_max_wait;
+    const bool is_logged =
+        std::ranges::any_of(cluster.log_of(leader.member), [&](const LogError& error) {
+            return error.known->area == LogArea::archive && is_recent(error, leader, k_max_wait);
+        });
+    const bool is_stuck =
+        archiver.waiting_files > 1 && (archiver.longest_wait > k_max_wait || is_logged);
     if (!archiver.is_failing && !is_stuck) {
         return;
     }
     const std::string name = archiver_text(archiver.command);
+    const std::string& output = cluster.host(leader.member).logs.command_output;
     findings.push_back(
         {.kind = "archiving_fails",
          .cause =
@@ -100,10 +107,14 @@ void add_archiver(const ClusterFacts& cluster, const ServerFacts& leader,
          .evidence = (archiver.is_failing ? escape_untrusted(archiver.failed_file) + " failed at " +
                                                 escape_untrusted(archiver.failed_at) + ", "
                                           : "") +
-                     std::to_string(archiver.waiting_files) + " files wait",
+                     std::to_string(archiver.waiting_files) + " files wait" +
+                     (output.empty() ? "" : std::string(k_between_lines) + output),
          .effect = "Backups are incomplete. " + disk_text(cluster, leader),
-         .remedy = "Correct archive_command or its target. The PostgreSQL log on the host of " +
-                   escape_untrusted(leader.member) + " has the error of the command"});
+         .remedy =
+             "Correct archive_command or its target" +
+             (output.empty() ? ". The PostgreSQL log on the host of " +
+                                   escape_untrusted(leader.member) + " has the error of the command"
+                             : "")});
 }
 
 /// Returns a finding about a transaction that must end. `cause` is its consequence.
@@ -249,15 +260,16 @@ void add_wraparound(const ServerFacts& leader, std::vector<Finding>& findings) {
     if (leader.oldest_xid_age < k_warning) {
         return;
     }
+    const std::int64_t left = (k_limit - leader.oldest_xid_age) / 1'000'000;
     findings.push_back({.kind = "wraparound",
                         .cause = "has not frozen old rows for " +
                                  std::to_string(leader.oldest_xid_age / 1'000'000) +
                                  " million transactions",
                         .severity = Severity::critical,
                         .member = leader.member,
-                        .effect = "PostgreSQL refuses writes after " +
-                                  std::to_string((k_limit - leader.oldest_xid_age) / 1'000'000) +
-                                  " million more transactions",
+                        .effect = left > 0 ? "PostgreSQL refuses writes after " +
+                                                 std::to_string(left) + " million more transactions"
+                                           : "PostgreSQL refuses writes now, or very soon",
                         .remedy = "End old transactions and old prepared transactions, and drop "
                                   "unused replication slots. Then run VACUUM as a superuser in the "
                                   "database with the largest age(datfrozenxid)"});

@@ -27,6 +27,20 @@ struct MemberFacts {
     std::optional<ServerFacts> server = {};
 };
 
+/// Returns the leader and the best candidates. A cascading replica need not reach them.
+std::vector<const MemberHealth*> future_upstreams(const ClusterStatus& status,
+                                                  const MemberHealth& member) {
+    constexpr std::size_t k_max_upstreams = 2;
+    std::vector<const MemberHealth*> upstreams = status.successors();
+    upstreams.insert(upstreams.begin(), status.leader());
+    std::erase_if(upstreams, [&](const MemberHealth* one) {
+        return one == nullptr || one->name == member.name || one->can_take_over == false ||
+               member.tags.find("replicatefrom") != nullptr;
+    });
+    upstreams.resize(std::min(upstreams.size(), k_max_upstreams));
+    return upstreams;
+}
+
 /// An admin host can have a copy of the file of a member.
 bool may_be_copy(const HostFacts& host, const MemberHealth& member) {
     const auto& api = member.discovered.api;
@@ -170,19 +184,18 @@ private:
             return;
         }
         read_logs(shell, published_.config, std::move(output), host);
-        if (!host.postmaster) {
-            host.start = check_start(shell, host);
+        host.start = check_start(shell, host);
+        if (host.postmaster && member.observed_at && member.state != "running") {
+            host.own_refusal = test_own_login(shell, host);
         }
         // These logins cost a server something, so an unhealthy cluster gets none.
-        const MemberHealth* target =
-            status_.is_led_by(member.name) ? status_.heir() : status_.leader();
-        if (status_.verdict == Verdict::ok && target != nullptr && host.postmaster) {
+        if (status_.verdict == Verdict::ok && host.postmaster) {
             const ClusterFacts known{
                 .status = status_,
                 .hosts = {host},
                 .dynamic = published_.config.is_null() ? host.dynamic : published_.config};
-            host.refused_logins =
-                test_logins(shell, host, *target, known.is_on(member.name, "use_pg_rewind"));
+            host.refused_logins = test_logins(shell, host, future_upstreams(status_, member),
+                                              known.is_on(member.name, "use_pg_rewind"));
         }
     }
 

@@ -153,7 +153,9 @@ void combine_advice(DoctorReport& report) {
         if (finding == report.findings.end()) {
             continue;
         }
-        if (finding->remedy.empty()) {
+        const bool is_circular =
+            !finding->evidence.empty() && contains(member.advice, " log on that host");
+        if (finding->remedy.empty() && !is_circular) {
             finding->remedy = escape_untrusted(member.advice);
         } else {
             member.advice.clear();
@@ -317,9 +319,11 @@ Request with_locked_trace(Request request) {
     return request;
 }
 
-bool is_trade_off(const DoctorFinding& finding) {
-    return finding.kind == "no_watchdog" || finding.kind == "no_failsafe_mode" ||
-           (finding.kind == "few_dcs_nodes" && !finding.is_risk);
+/// Trade-offs distract from a failure. Without a failure, an earlier error has had no effect.
+bool is_irrelevant(const DoctorFinding& finding, bool is_healthy) {
+    const bool is_trade_off = finding.kind == "no_watchdog" || finding.kind == "no_failsafe_mode" ||
+                              (finding.kind == "few_dcs_nodes" && !finding.is_risk);
+    return is_healthy ? finding.kind == "recent_error" : is_trade_off;
 }
 
 /// A primary without its Patroni, causes and critical failures, other failures, risks, notes.
@@ -370,9 +374,9 @@ DoctorReport run(const Request& given) {
     if (report.scope.found == true) {
         append(store.get().findings, report.findings);
     }
-    if (!report.is_healthy()) {
-        std::erase_if(report.findings, &is_trade_off);  // They would distract from the cause.
-    }
+    std::erase_if(report.findings, [is_healthy = report.is_healthy()](const DoctorFinding& one) {
+        return is_irrelevant(one, is_healthy);
+    });
     std::ranges::stable_sort(report.findings, {}, &rank_of);
     return report;
 }

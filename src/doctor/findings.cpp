@@ -127,7 +127,8 @@ std::string ClusterFacts::upstream_of(std::string_view member) const {
 }
 
 std::string ClusterFacts::command(std::string_view name, std::string_view arguments) const {
-    return advice::command_text(name, source, status.scope) + " " + std::string(arguments);
+    return advice::command_text(name, source, status.scope) + (arguments.empty() ? "" : " ") +
+           std::string(arguments);
 }
 
 std::string ClusterFacts::psql(const ServerFacts& server, const std::string& statement) const {
@@ -185,6 +186,47 @@ Blanks words_for(const LogError& error, std::string_view member, const ClusterFa
     return words;
 }
 
+/// Returns a timeline in the error that is newer than that of the leader; 0 if there is none.
+std::int64_t unknown_timeline(const LogError& error, const ClusterStatus& status) {
+    const MemberHealth* leader = status.leader();
+    for (const std::string& value : error.values) {
+        const std::int64_t timeline = parse_integer<std::int64_t>(value).value_or(0);
+        if (error.known->kind == "diverged" && leader != nullptr && leader->timeline &&
+            std::cmp_greater(timeline, *leader->timeline)) {
+            return timeline;
+        }
+    }
+    return 0;
+}
+
+/// These errors also have causes outside the member, which a new copy would meet again.
+std::optional<Finding> other_explanation(const LogError& error, const ClusterFacts& cluster,
+                                         Finding finding) {
+    const std::string upstream = cluster.upstream_of(finding.member);
+    if (const std::int64_t timeline = unknown_timeline(error, cluster.status)) {
+        finding.kind = "unknown_timeline";
+        finding.cause = "follows timeline " + std::to_string(timeline) + ", which " + upstream +
+                        " does not have";
+        finding.remedy =
+            "If this member was promoted, save its data directory: it may have the only copy of "
+            "commits. Otherwise another server has put that .history file into the archive. Move "
+            "it out of the archive and out of pg_wal, and restart the member";
+        return finding;
+    }
+    // Patroni exits if the data is that of another cluster.
+    const MemberHealth* member = cluster.status.find(finding.member);
+    const std::string& own = cluster.host(finding.member).system_identifier;
+    const bool has_right_data = own.empty() ? member != nullptr && member->observed_at
+                                            : own == cluster.status.system_identifier;
+    if (finding.kind == "other_system_identifier" && has_right_data) {
+        finding.cause = "has the right data, but connects to a server of another cluster";
+        finding.remedy = "Check where the address of " + upstream +
+                         " leads on its host: postgresql.connect_address, DNS and /etc/hosts";
+        return finding;
+    }
+    return std::nullopt;
+}
+
 /// Patroni refuses to reinitialize a leader. A member on a newer timeline may have the only copy of
 /// some commits.
 std::string reason_against_reinit(std::string_view member, const ClusterStatus& status) {
@@ -220,6 +262,9 @@ Finding finding_of(const LogError& error, std::string_view member, const Cluster
         .remedy = filled(known.remedy, words)};
     if (!known.needs_copy) {
         return finding;
+    }
+    if (auto other = other_explanation(error, cluster, finding)) {
+        return *std::move(other);
     }
     if (std::string reason = reason_against_reinit(member, cluster.status); !reason.empty()) {
         finding.remedy = std::move(reason);

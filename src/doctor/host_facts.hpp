@@ -24,8 +24,8 @@ struct Postmaster {
     std::vector<std::string> delays_shutdown = {};
 };
 
-/// Why a stopped PostgreSQL could not start. Its first errors are not in its log, because they come
-/// before the log is open.
+/// Why PostgreSQL could not start, or would not. Its first errors are not in its log, because they
+/// come before the log is open.
 struct StartCheck {
     std::vector<LogError> errors = {};                ///< In its configuration.
     std::string evidence = {};                        ///< Of any error there; escaped.
@@ -44,11 +44,12 @@ struct HostLogs {
     std::vector<std::string> errors = {};   ///< The last errors of both.
     std::vector<std::string> context = {};  ///< Their last other messages.
     std::string repeated_error = {};        ///< Patroni has logged it in each of its last HA loops.
+    std::string command_output = {};        ///< Of `archive_command` or `restore_command`.
     std::string paused_since = {};
     std::string obstacle = {};  ///< Why the log of PostgreSQL is of no use: "it goes to syslog".
 };
 
-/// A login that a member needs after a failover, and that another member has refused.
+/// A login that a member needs after a failover, and that has failed.
 struct RefusedLogin {
     bool is_for_rewind = false;  ///< Otherwise it is for replication.
     std::string target = {};     ///< The other member.
@@ -89,8 +90,9 @@ struct HostFacts {
     std::string rival_unit = {};  ///< An enabled unit of systemd that starts this PostgreSQL.
 
     HostLogs logs = {};
-    StartCheck start = {};  ///< Only without a postmaster.
+    StartCheck start = {};
     std::vector<RefusedLogin> refused_logins = {};
+    std::string own_refusal = {};  ///< Why its PostgreSQL refuses the login of Patroni; escaped.
 
     /// True if the host and the configuration of its Patroni were read.
     bool is_known() const { return !member.empty() && !failure; }

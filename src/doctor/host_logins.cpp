@@ -103,6 +103,28 @@ std::string refusal_in(const HostShell::Output& output, const postgres::Paramete
     return {};
 }
 
+std::string network_error_in(const HostShell::Output& output) {
+    for (const std::string_view error : {"Connection refused", "could not translate host name",
+                                         "timeout expired", "No route to host"}) {
+        if (contains(output.text, error)) {
+            return escape_untrusted(split(output.text, '\n').front(), 300);
+        }
+    }
+    return {};
+}
+
+std::string test_rewind_login(HostShell& shell, const HostFacts& host,
+                              const postgres::Parameters& address) {
+    auto login =
+        configured_login(host.config, host.user("rewind").empty() ? "superuser" : "rewind");
+    login.emplace_back("options", k_session_options);
+    const auto output = shell.run(
+        k_statement, arguments_for({host.programs, "postgres", k_may_rewind}, login, address));
+    return trim(output.text) == "f"
+               ? "its user may not execute pg_ls_dir, pg_stat_file or pg_read_binary_file"
+               : refusal_in(output, login);
+}
+
 /// Returns the address at which Patroni reaches its own PostgreSQL.
 postgres::Parameters local_address(const HostFacts& host) {
     const Postmaster& postmaster = *host.postmaster;
@@ -165,34 +187,40 @@ postgres::Query open_session(HostShell& shell, const HostFacts& host) {
     };
 }
 
+std::string test_own_login(HostShell& shell, const HostFacts& host) {
+    const auto login = configured_login(host.config, "superuser");
+    const Words arguments =
+        arguments_for({host.programs, "postgres", "SELECT 1"}, login, local_address(host));
+    return refusal_in(shell.run(k_statement, arguments), login);
+}
+
 std::vector<RefusedLogin> test_logins(HostShell& shell, const HostFacts& host,
-                                      const MemberHealth& target, bool uses_rewind) {
+                                      const std::vector<const MemberHealth*>& targets,
+                                      bool uses_rewind) {
     std::vector<RefusedLogin> refused;
-    auto login = configured_login(host.config, "replication");
-    if (!target.postgres || !is_host(target.postgres->host) || login.empty()) {
-        return refused;
-    }
-    const postgres::Parameters address = {{"host", target.postgres->host},
-                                          {"port", std::to_string(target.postgres->port)}};
-    auto output = shell.run(
-        k_statement,
-        arguments_for({host.programs, "replication=true", "IDENTIFY_SYSTEM"}, login, address));
-    if (std::string reason = refusal_in(output, login); !reason.empty()) {
-        refused.push_back({false, target.name, std::move(reason)});
-    }
-    if (!uses_rewind || contains(output.text, "timeout expired")) {
-        return refused;
-    }
-    login = configured_login(host.config, host.user("rewind").empty() ? "superuser" : "rewind");
-    login.emplace_back("options", k_session_options);
-    output = shell.run(k_statement,
-                       arguments_for({host.programs, "postgres", k_may_rewind}, login, address));
-    std::string reason =
-        trim(output.text) == "f"
-            ? "its user may not execute pg_ls_dir, pg_stat_file or pg_read_binary_file"
-            : refusal_in(output, login);
-    if (!reason.empty()) {
-        refused.push_back({true, target.name, std::move(reason)});
+    const auto login = configured_login(host.config, "replication");
+    for (const MemberHealth* target : targets) {
+        if (!target->postgres || !is_host(target->postgres->host) || login.empty()) {
+            continue;
+        }
+        const postgres::Parameters address = {{"host", target->postgres->host},
+                                              {"port", std::to_string(target->postgres->port)}};
+        const auto output = shell.run(
+            k_statement,
+            arguments_for({host.programs, "replication=true", "IDENTIFY_SYSTEM"}, login, address));
+        if (std::string reason = network_error_in(output); !reason.empty()) {
+            refused.push_back({false, target->name, std::move(reason)});
+            break;  // Another timeout would take the time of the queries.
+        }
+        if (std::string reason = refusal_in(output, login); !reason.empty()) {
+            refused.push_back({false, target->name, std::move(reason)});
+        }
+        if (std::string reason = uses_rewind && target == targets.front()
+                                     ? test_rewind_login(shell, host, address)
+                                     : "";
+            !reason.empty()) {
+            refused.push_back({true, target->name, std::move(reason)});
+        }
     }
     return refused;
 }

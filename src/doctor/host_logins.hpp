@@ -21,8 +21,13 @@ postgres::Parameters configured_login(const MemberConfig& config, const std::str
 /// Replaces the shell by a session of the superuser. `host` must have a postmaster.
 postgres::Query open_session(HostShell& shell, const HostFacts& host);
 
-/// Logs in to `target` for replication, and for pg_rewind if it is used. Returns only refusals.
+/// Logs in as Patroni does. Returns why its PostgreSQL refuses that; empty if it does not.
+std::string test_own_login(HostShell& shell, const HostFacts& host);
+
+/// Logs in to each target for replication, and to the first one for pg_rewind if it is used.
+/// Returns the failures.
 std::vector<RefusedLogin> test_logins(HostShell& shell, const HostFacts& host,
-                                      const MemberHealth& target, bool uses_rewind);
+                                      const std::vector<const MemberHealth*>& targets,
+                                      bool uses_rewind);
 
 }  // namespace patroni::doctor

@@ -117,8 +117,13 @@ bool add_postgres(const LogFile& log, bool has_sessions, HostLogs& logs) {
 void add_patroni(const LogFile& file, HostLogs& logs) {
     const std::string log = plain_patroni_log(file.text);
     std::ranges::move(find_patroni_errors(log), std::back_inserter(logs.patroni));
-    add(patroni_evidence(log, file.name), logs.errors);
-    add(program_evidence(log, file.name), logs.errors);
+    const std::string error = patroni_evidence(log, file.name);
+    add(error, logs.errors);
+    // A traceback ends with the same exception.
+    if (std::string line = program_evidence(log, file.name);
+        !error.ends_with(line.substr(std::min(line.find(": ") + 1, line.size())))) {
+        add(std::move(line), logs.errors);
+    }
     add(patroni_context(log, file.name), logs.context);
     if (contains(log, " INFO: ") || contains(log, " ERROR: ")) {
         logs.has_patroni = true;
@@ -143,6 +148,10 @@ void read_logs(HostShell& shell, const Value& dynamic, std::string output, HostF
         logs = {};
     }
     const bool is_read = file && add_postgres(*file, true, logs);
+    if (is_read && !file->name.ends_with(".csv") && !file->name.ends_with(".json")) {
+        logs.command_output = command_output(file->text, file->name);
+        add(logs.command_output, logs.context);
+    }
     if (is_translated(file ? file->text : own_output.text)) {
         logs.obstacle = "it is translated, and only English is understood";
     } else if (!is_read && contains(reader.parameter("log_destination"), "syslog")) {

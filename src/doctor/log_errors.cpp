@@ -104,6 +104,11 @@ constexpr std::array k_errors = {
         "\"{}\"",
         "cannot stream from {upstream}: its replication slot {1} there was invalidated",
         "On {upstream}, drop that slot with pg_drop_replication_slot. Patroni creates it again"},
+    KnownError{"slot_missing", replication,
+               "could not start WAL streaming: ERROR:  replication slot \"{}\" does not exist",
+               "cannot stream from {upstream}: its replication slot {1} does not exist there",
+               "Patroni creates it on {upstream}, and logs there why it cannot. Check that "
+               "max_replication_slots leaves room for it"},
     KnownError{"other_system_identifier", replication,
                "database system identifier differs between the primary and standby",
                "has the data of another cluster: its system identifier differs from that of "
@@ -222,6 +227,9 @@ constexpr std::array k_errors = {
     KnownError{"process_killed", crash, "client backend (PID {}) was terminated by signal 9",
                k_killed, k_find_killer},
 
+    // Only the log shows a command that does not exist: it ends the archiver, which counts nothing.
+    KnownError{"archiving_fails", archive, "archive command failed with exit code 12", "", ""},
+
     KnownError{"disk_full", disk, "could not write to file \"{}\": No space left on device",
                "cannot write {1}: no space is left on its disk",
                "On the host of {member}, free space on the disk of pg_wal. Never delete files in "
@@ -252,7 +260,7 @@ std::optional<std::vector<std::string>> match(std::string_view text, std::string
     while (true) {
         const std::size_t end = pattern.find("{}");
         const std::string_view piece = pattern.substr(0, end);
-        const std::size_t found = text.find(piece, position);
+        const std::size_t found = piece.empty() ? text.size() : text.find(piece, position);
         if (found == std::string_view::npos) {
             return std::nullopt;
         }
@@ -270,7 +278,8 @@ std::optional<std::vector<std::string>> match(std::string_view text, std::string
 
 /// A client can put any text into a later part of a message.
 std::optional<std::vector<std::string>> match(const LogRecord& record, const KnownError& known) {
-    const bool is_of_server = known.area == startup || known.area == disk || known.area == crash;
+    const bool is_of_server =
+        known.area == startup || known.area == disk || known.area == crash || known.area == archive;
     const bool is_error = record.severity == "ERROR";
     if (is_of_patroni(known.area) || (is_of_server && is_error) ||
         !record.message.starts_with(known.pattern.substr(0, known.pattern.find("{}")))) {

@@ -16,6 +16,7 @@ enum class LogArea {
     startup,      ///< PostgreSQL does not start.
     disk,         ///< No message shows that this is over.
     crash,        ///< PostgreSQL has restarted all its processes.
+    archive,      ///< The archiver has ended.
     patroni,      ///< In the log of Patroni: it does not start PostgreSQL.
     rewind,       ///< In the log of Patroni. Matters only while the member has diverged.
 };

@@ -16,7 +16,8 @@ namespace {
 using Beginnings = std::span<const std::string_view>;
 
 /// Only the postmaster and the startup process log these. They explain no failure.
-constexpr std::array<std::string_view, 15> k_routine = {
+constexpr std::array<std::string_view, 18> k_routine = {
+    "aborting any active",       "terminating any other",  "background worker \"logical",
     "starting PostgreSQL ",      "listening on ",          "database system was ",
     "database system is ",       "entering standby mode",  "redo starts at ",
     "aborting startup ",         "redirecting log output", "ending log output",
@@ -112,7 +113,8 @@ std::string text_of(const LogRecord& record) {
 }
 
 bool is_fatal(const LogRecord& record) {
-    return record.severity == "FATAL" || record.severity == "PANIC";
+    return (record.severity == "FATAL" || record.severity == "PANIC") &&
+           !record.message.ends_with("due to administrator command");
 }
 
 /// Without %p in `log_line_prefix`, only the next message shows whose error it was.
@@ -136,7 +138,8 @@ struct PatroniRecord {
     bool is_error() const { return level == "ERROR" || level == "CRITICAL"; }
     bool ends_loop() const { return contains(message, "no action."); }
     std::string text() const {
-        return std::string(level) + ": " + without_secrets(message) +
+        return std::string(level) + ": " +
+               without_secrets(message.substr(0, message.find_last_not_of('.') + 1)) +
                (last_line.empty() ? "" : ". " + without_secrets(last_line));
     }
 };
@@ -217,6 +220,17 @@ std::string postgres_context(std::string_view log, std::string_view file) {
         }
     }
     return texts.empty() ? "" : quoted(file, time, joined(texts, ". "));
+}
+
+std::string command_output(std::string_view log, std::string_view file) {
+    constexpr std::ptrdiff_t k_max_lines = 20;
+    // The first line can be the end of a statement, because only the end of a file is read.
+    const auto lines = own_lines(log.substr(std::min(log.find('\n'), log.size())));
+    const auto end = lines.rbegin() + std::min(std::ssize(lines), k_max_lines);
+    const auto found = std::find_if(lines.rbegin(), end, [](std::string_view line) {
+        return !trim(line).empty() && !contains(line, ":  ");
+    });
+    return found == end ? "" : quoted(file, "", without_secrets(trim(*found)));
 }
 
 std::string patroni_evidence(std::string_view log, std::string_view file) {

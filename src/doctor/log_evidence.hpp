@@ -14,6 +14,8 @@ std::string postgres_evidence(std::string_view log, std::string_view file,
                               bool has_sessions = true);
 /// Returns the last other messages of these processes since the server has recovered.
 std::string postgres_context(std::string_view log, std::string_view file);
+/// Returns the last line that a command such as `archive_command` has printed into a plain log.
+std::string command_output(std::string_view log, std::string_view file);
 
 /// Returns Patroni's last ERROR or CRITICAL with its exception, if it is near the end of the log.
 std::string patroni_evidence(std::string_view log, std::string_view file);

@@ -161,6 +161,23 @@ void add_version(const MemberHealth& leader, const MemberHealth& candidate,
     }
 }
 
+std::string login_remedy(const RefusedLogin& login, const HostFacts& host) {
+    const std::string member = escape_untrusted(host.member);
+    if (contains(login.reason, "pg_hba.conf")) {
+        return hba_remedy(login.target);
+    }
+    if (contains(login.reason, "may not execute")) {
+        return "On the leader, grant that user EXECUTE on these functions";
+    }
+    if (!contains(login.reason, "FATAL") && !contains(login.reason, "password")) {
+        return "Check postgresql.connect_address of " + escape_untrusted(login.target) +
+               ", and the way to it from the host of " + member;
+    }
+    return "On the leader, check the attributes and the expiry of that role with \\du. On the host "
+           "of " +
+           member + ", check postgresql.authentication in " + host.config_file;
+}
+
 }  // namespace
 
 std::vector<Finding> promotion_risks(const ClusterFacts& cluster, std::string_view candidate) {
@@ -185,12 +202,8 @@ std::vector<Finding> login_risks(const HostFacts& host) {
     std::vector<Finding> findings;
     for (const RefusedLogin& login : host.refused_logins) {
         std::string evidence =
-            escape_untrusted(login.target) + " has refused its login: " + login.reason;
-        std::string remedy = contains(login.reason, "pg_hba.conf") ? hba_remedy(login.target)
-                             : contains(login.reason, "may not execute")
-                                 ? "On the leader, grant that user EXECUTE on these functions"
-                                 : "Correct postgresql.authentication in " + host.config_file +
-                                       " on its host, or that user on the leader";
+            "its test login to " + escape_untrusted(login.target) + " has failed: " + login.reason;
+        std::string remedy = login_remedy(login, host);
         findings.push_back(
             login.is_for_rewind
                 ? broken_rewind(host.member, std::move(evidence), std::move(remedy))

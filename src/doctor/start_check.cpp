@@ -20,11 +20,12 @@ bool exists(HostShell& shell, const std::string& file) {
     return shell.run(R"(test -e "$1")", {file}).status != "1";
 }
 
-/// The usual directory of server libraries has that of PL/pgSQL. Only plain names are checked:
-/// others depend on dynamic_library_path.
+/// The usual directory of server libraries has that of PL/pgSQL. Only plain names in it are
+/// checked.
 void check_libraries(HostShell& shell, const HostFacts& host, StartCheck& check) {
     const std::string libraries = host.programs + "/../lib/";
-    if (!exists(shell, libraries + "plpgsql.so")) {
+    if (!exists(shell, libraries + "plpgsql.so") ||
+        contains(read_parameter(shell, host, "dynamic_library_path"), "/")) {
         return;
     }
     const std::string setting = read_parameter(shell, host, "shared_preload_libraries");

@@ -4,7 +4,6 @@
 #include "doctor/log_errors.hpp"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <string>
 #include <utility>
@@ -57,11 +56,12 @@ Found invalid_file(const ClusterFacts&, const HostFacts& host) {
         host.failure->endpoint.empty()) {
         return std::nullopt;
     }
-    return Finding{.kind = "invalid_patroni_file",
-                   .cause = "has an error in a configuration file of Patroni",
-                   .member = host.member,
-                   .evidence = escape_untrusted(to_line(*host.failure), 400),
-                   .remedy = on_host(host) + ", correct that file, and start Patroni"};
+    return Finding{
+        .kind = "invalid_patroni_file",
+        .cause = "has an error in a configuration file of Patroni",
+        .member = host.member,
+        .evidence = escape_untrusted(to_line(*host.failure), 400),
+        .remedy = on_host(host) + ", correct that file. If Patroni is stopped, start it then"};
 }
 
 /// Patroni exits if a member with its name responds.
@@ -129,6 +129,25 @@ Found blocked_shutdown(const ClusterFacts&, const HostFacts& host) {
     return std::nullopt;
 }
 
+Found locked_out_patroni(const ClusterFacts&, const HostFacts& host) {
+    if (host.own_refusal.empty()) {
+        return std::nullopt;
+    }
+    const std::string hba_file = escape_untrusted(host.config_directory) + "/pg_hba.conf";
+    return Finding{
+        .kind = "patroni_login",
+        .cause = "runs PostgreSQL, which refuses the login of its Patroni",
+        .member = host.member,
+        .evidence = host.own_refusal,
+        .remedy = on_host(host) +
+                  (contains(host.own_refusal, "pg_hba.conf")
+                       ? ", add a line for that login to " + hba_file +
+                             ", and run pg_ctl reload. Add it to postgresql.pg_hba too, because "
+                             "Patroni overwrites the file"
+                       : ", correct postgresql.authentication.superuser in " + host.config_file +
+                             ", and reload Patroni")};
+}
+
 std::vector<Finding> starting_leader(const ClusterFacts& cluster) {
     const auto* leader = cluster.status.starting_leader();
     if (leader == nullptr) {
@@ -149,20 +168,33 @@ std::vector<Finding> starting_leader(const ClusterFacts& cluster) {
 Finding stopped_server(const HostFacts& host, std::string kind, const std::string& cause,
                        const std::string& remedy) {
     return {.kind = std::move(kind),
-            .cause = "cannot start PostgreSQL: " + cause,
+            .cause = (host.postmaster ? "would not start PostgreSQL again: "
+                                      : "cannot start PostgreSQL: ") +
+                     cause,
             .member = host.member,
             .remedy = remedy};
 }
 
+bool is_dynamic(const HostFacts& host, const ClusterFacts& cluster, const std::string& parameter) {
+    const ClusterFacts known{.status = cluster.status,
+                             .dynamic = cluster.dynamic.is_null() ? host.dynamic : cluster.dynamic};
+    return !host.altered_parameters.contains(parameter) && host.parameter(parameter) == nullptr &&
+           known.dynamic_value("postgresql.parameters." + parameter) != nullptr;
+}
+
 /// Returns where a parameter is set. ALTER SYSTEM takes precedence over Patroni.
-std::string place_of(const HostFacts& host, const std::string& parameter) {
-    if (host.altered_parameters.contains(parameter)) {
-        return "in " + escape_untrusted(host.data_directory) +
-               "/postgresql.auto.conf on the host of " + escape_untrusted(host.member);
+std::string place_of(const HostFacts& host, const ClusterFacts& cluster,
+                     const std::string& parameter) {
+    if (is_dynamic(host, cluster, parameter)) {
+        return "with patctl edit-config";
     }
-    return host.parameter(parameter) != nullptr
-               ? "in " + host.config_file + " on the host of " + escape_untrusted(host.member)
-               : std::string("with patctl edit-config");
+    const std::string file =
+        host.altered_parameters.contains(parameter)
+            ? escape_untrusted(host.data_directory) + "/postgresql.auto.conf"
+        : host.parameter(parameter) != nullptr
+            ? host.config_file
+            : escape_untrusted(host.config_directory) + "/postgresql.base.conf";
+    return "in " + file + " on the host of " + escape_untrusted(host.member);
 }
 
 /// If another member has loaded the library, it is missing on this host alone.
@@ -180,8 +212,8 @@ Finding missing_library(const ClusterFacts& cluster, const HostFacts& host) {
                        std::string(k_setting) + " contains " + escape_untrusted(library) +
                            ", which is not installed",
                        "Install the library on the host of " + escape_untrusted(host.member) +
-                           ", or remove it " + place_of(host, k_setting));
-    if (host.parameter(k_setting) == nullptr && !is_loaded_elsewhere(cluster, library)) {
+                           ", or remove it " + place_of(host, cluster, k_setting));
+    if (is_dynamic(host, cluster, k_setting) && !is_loaded_elsewhere(cluster, library)) {
         finding.command = cluster.command(
             "edit-config", shell_word("postgresql.parameters." + std::string(k_setting) + "=" +
                                       host.start.other_libraries) +
@@ -201,7 +233,7 @@ Found failed_start(const ClusterFacts& cluster, const HostFacts& host) {
                 " has invalid permissions: other users may read it",
             "On the host of " + name + ", run: chmod 700 " + shell_word(host.data_directory));
     }
-    if (!start.errors.empty()) {
+    if (!start.errors.empty() && !host.postmaster) {  // A running server reports them itself.
         return finding_of(start.errors.front(), host.member, cluster);
     }
     if (start.memory != 0 && start.shared_buffers > start.memory) {
@@ -209,7 +241,7 @@ Found failed_start(const ClusterFacts& cluster, const HostFacts& host) {
                               "shared_buffers is " + byte_size_text(start.shared_buffers) +
                                   ", but the host has only " + byte_size_text(start.memory) +
                                   " of memory",
-                              "Lower shared_buffers " + place_of(host, "shared_buffers"));
+                              "Lower shared_buffers " + place_of(host, cluster, "shared_buffers"));
     }
     if (!start.missing_libraries.empty()) {
         return missing_library(cluster, host);
@@ -218,7 +250,8 @@ Found failed_start(const ClusterFacts& cluster, const HostFacts& host) {
         return stopped_server(
             host, "certificate_file",
             "the file " + escape_untrusted(start.missing_certificate) + " does not exist",
-            "Restore the file, or correct ssl_cert_file and ssl_key_file " + place_of(host, "ssl"));
+            "Restore the file, or correct ssl_cert_file and ssl_key_file " +
+                place_of(host, cluster, "ssl"));
     }
     return std::nullopt;
 }
@@ -231,7 +264,7 @@ Found wrong_installation(const ClusterFacts&, const HostFacts& host) {
                               "Install PostgreSQL, or correct bin_dir in " + host.config_file +
                                   ". Then restart Patroni");
     }
-    if (!host.postmaster && !host.data_version.empty() && !host.program_version.empty() &&
+    if (!host.data_version.empty() && !host.program_version.empty() &&
         host.data_version != host.program_version) {
         return stopped_server(
             host, "other_major_version",
@@ -273,10 +306,45 @@ Found logged_or_checked_failure(const ClusterFacts& cluster, const HostFacts& ho
     return failed_start(cluster, host);
 }
 
+/// Patroni reads these two only when it starts.
+Found changed_file(const ClusterFacts& cluster, const HostFacts& host) {
+    const std::string name = host.config.text("name");
+    const bool is_taken = name != host.member && cluster.status.find(name) != nullptr;
+    const bool lacks_data = host.is_readable && host.data_version.empty();
+    if (host.config.pid.empty() || host.is_interrupted || (!is_taken && !lacks_data)) {
+        return std::nullopt;
+    }
+    return Finding{.kind = "invalid_patroni_file",
+                   .cause = is_taken ? "has the name of another member in " + host.config_file
+                                     : "has a data_dir without data in " + host.config_file,
+                   .member = host.member,
+                   .remedy = on_host(host) + ", correct that file"};
+}
+
+/// A member that works can have what would prevent its next start.
+Found start_risk(const ClusterFacts& cluster, const HostFacts& host) {
+    for (const auto cause : {&invalid_file, &changed_file, &wrong_installation, &failed_start}) {
+        if (Found found = host.postmaster || host.failure || cause == &changed_file
+                              ? cause(cluster, host)
+                              : std::nullopt) {
+            found->effect = "The member would not come back after a restart or a reboot";
+            return as_risk(*std::move(found));
+        }
+    }
+    return taken_name(cluster, host);  // The healthy member with this name is on another host.
+}
+
 /// The first one that applies to a host explains the others.
-constexpr std::array k_host_causes = {
-    &unmanaged_primary, &invalid_file,       &taken_name,         &data_of_other_cluster,
-    &blocked_shutdown,  &wrong_installation, &used_wal_directory, &logged_or_checked_failure};
+Found first_cause(const ClusterFacts& cluster, const HostFacts& host) {
+    for (const auto cause : {&unmanaged_primary, &invalid_file, &taken_name, &data_of_other_cluster,
+                             &blocked_shutdown, &locked_out_patroni, &wrong_installation,
+                             &used_wal_directory, &logged_or_checked_failure}) {
+        if (Found found = cause(cluster, host)) {
+            return found;
+        }
+    }
+    return std::nullopt;
+}
 
 }  // namespace
 
@@ -284,14 +352,10 @@ std::vector<Finding> startup_findings(const ClusterFacts& cluster) {
     std::vector<Finding> findings;
     for (const HostFacts& host : cluster.hosts) {
         const MemberHealth* member = cluster.status.find(host.member);
-        const bool is_well = member != nullptr && member->healthy;
-        for (const auto cause : k_host_causes) {
-            // A healthy member with the name in this file can be on another host.
-            if (auto found =
-                    !is_well || cause == &taken_name ? cause(cluster, host) : std::nullopt) {
-                findings.push_back(*std::move(found));
-                break;
-            }
+        Found found = member != nullptr && member->healthy ? start_risk(cluster, host)
+                                                           : first_cause(cluster, host);
+        if (found) {
+            findings.push_back(*std::move(found));
         }
     }
     for (Finding& finding : starting_leader(cluster)) {

@@ -5,6 +5,7 @@
 #include <patroni/problem_kind.hpp>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <utility>
 
@@ -36,9 +37,9 @@ void add_evidence(const ClusterFacts& cluster, Finding& finding) {
     auto [lines, context] = evidence_of(cluster, finding.member);
     if (cluster.lacks_patroni(cluster.host(finding.member))) {
         finding.remedy = "Start Patroni on the host of " + escape_untrusted(finding.member) +
-                         (lines.empty() ? "" : ". If it ends again, correct the error in its log");
+                         ". If it exits again, run it in the foreground, which shows why";
     } else if (!lines.empty()) {
-        finding.remedy = "Correct the error in the log";
+        finding.remedy = "If one of these errors is the cause, correct it";
     }
     lines.insert(lines.end(), context.begin(), context.end());
     finding.evidence = joined(lines, k_between_lines);
@@ -47,13 +48,14 @@ void add_evidence(const ClusterFacts& cluster, Finding& finding) {
 /// A host can show trouble that no problem of `status` names: its member has no key, or it is one
 /// of several that do not take the leader lock.
 void add_host_findings(const ClusterFacts& cluster, std::vector<Finding>& findings) {
-    const bool has_leader = cluster.status.leader() != nullptr;
+    const bool needs_no_promotion =
+        cluster.status.leader() != nullptr || cluster.status.paused == true;
     for (const HostFacts& host : cluster.hosts) {
         const bool is_listed = cluster.status.find(host.member) != nullptr;
         const bool has_finding = std::ranges::any_of(findings, [&](const Finding& one) {
             return is_cause(one) && one.member == host.member;
         });
-        if (has_finding || !host.is_known() || (is_listed && has_leader)) {
+        if (has_finding || !host.is_known() || (is_listed && needs_no_promotion)) {
             continue;
         }
         Finding finding{.kind = is_listed ? "not_leading" : "not_joined",
@@ -69,17 +71,60 @@ void add_host_findings(const ClusterFacts& cluster, std::vector<Finding>& findin
     }
 }
 
-void add_repeated_errors(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+/// The cause of a failure can be in the log of a member that works.
+void add_errors_of_healthy_members(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     for (const HostFacts& host : cluster.hosts) {
         const MemberHealth* member = cluster.status.find(host.member);
-        if (member != nullptr && member->healthy && !host.logs.repeated_error.empty()) {
+        if (member == nullptr || !member->healthy) {
+            continue;
+        }
+        if (!host.logs.repeated_error.empty()) {
             findings.push_back({.kind = "patroni_error",
                                 .cause = "logs the same error in each HA loop",
                                 .member = host.member,
                                 .evidence = host.logs.repeated_error,
                                 .remedy = "Correct the error in that line of the log"});
+        } else if (!host.logs.errors.empty()) {
+            findings.push_back({.kind = "recent_error",
+                                .cause = "works, but has logged an error",
+                                .severity = std::nullopt,
+                                .member = host.member,
+                                .evidence = joined(host.logs.errors, k_between_lines)});
         }
     }
+}
+
+Finding finding_of(const ClusterProblem& problem, const ClusterFacts& cluster) {
+    // A cause continues the name of its member. `status` refers to the log, which follows here.
+    const std::string message =
+        problem.message.substr(0, problem.message.find(". If this persists"));
+    const std::string_view word = split(message, ' ').front();
+    const bool has_verb = (word.ends_with('s') && word != "its") || word == "may" ||
+                          word == "did" || word == "cannot";
+    const char* verb = has_verb || problem.member.empty() ? "" : "has a problem: ";
+    Finding finding{problem.kind, verb + escape_untrusted(message), problem.severity};
+    finding.member = problem.member;
+    // These describe the source, and say nothing about the health of the cluster.
+    if (problem.kind == problem_kind::unlisted_member ||
+        problem.kind == problem_kind::cluster_unread) {
+        finding.severity = std::nullopt;
+    }
+    if (problem.kind == problem_kind::no_leader && cluster.status.heir() == nullptr) {
+        finding.remedy =
+            "Bring the former leader back, or repair a candidate. This shows what a "
+            "manual failover would lose";
+        finding.command = cluster.command("explain", "");
+    }
+    return finding;
+}
+
+/// A member that is down and has log lines, critical problems, the others.
+int urgency_of(const Finding& finding, const ClusterFacts& cluster) {
+    const MemberHealth* member = cluster.status.find(finding.member);
+    const bool is_down = member != nullptr && (member->error || member->state != "running");
+    return is_down && !finding.evidence.empty()     ? 0
+           : finding.severity == Severity::critical ? 1
+                                                    : 2;
 }
 
 bool is_explained(const ClusterProblem& problem, const std::vector<Finding>& findings) {
@@ -95,30 +140,21 @@ bool is_explained(const ClusterProblem& problem, const std::vector<Finding>& fin
 }  // namespace
 
 void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& findings) {
-    const std::vector<Finding> known = findings;
+    std::vector<Finding> added;
     std::set<std::string> with_evidence = {""};
     for (const ClusterProblem& problem : cluster.status.problems) {
-        if (is_explained(problem, known)) {
-            continue;
+        if (!is_explained(problem, findings)) {
+            Finding& finding = added.emplace_back(finding_of(problem, cluster));
+            if (is_cause(finding) && with_evidence.insert(problem.member).second) {
+                add_evidence(cluster, finding);
+            }
         }
-        // A cause continues the name of its member.
-        const bool has_subject =
-            problem.message.starts_with("its ") || problem.message.starts_with("the ");
-        const char* verb = has_subject && !problem.member.empty() ? "has a problem: " : "";
-        Finding finding{problem.kind, verb + escape_untrusted(problem.message), problem.severity};
-        // These describe the source, and say nothing about the health of the cluster.
-        if (problem.kind == problem_kind::unlisted_member ||
-            problem.kind == problem_kind::cluster_unread) {
-            finding.severity = std::nullopt;
-        }
-        finding.member = problem.member;
-        if (is_cause(finding) && with_evidence.insert(problem.member).second) {
-            add_evidence(cluster, finding);
-        }
-        findings.push_back(std::move(finding));
     }
+    std::ranges::stable_sort(added, {},
+                             [&](const Finding& one) { return urgency_of(one, cluster); });
+    std::ranges::move(added, std::back_inserter(findings));
     add_host_findings(cluster, findings);
-    add_repeated_errors(cluster, findings);
+    add_errors_of_healthy_members(cluster, findings);
 }
 
 }  // namespace patroni::doctor

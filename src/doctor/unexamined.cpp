@@ -61,8 +61,9 @@ std::optional<Gap> gap_in(const HostFacts& host, bool is_healthy) {
     if (host.failure) {
         const bool is_reached = host.failure->kind != ErrorKind::unreachable;
         return Gap{"its host: " + escape_untrusted(to_line(*host.failure), 400),
-                   is_reached ? "Log in there as user postgres or root"
-                              : "Check that ssh or kubectl exec reaches it without a question"};
+                   is_reached
+                       ? "Check Patroni's file there, and that you log in as user postgres or root"
+                       : "The login must work without a prompt. If it is slow, add --timeout 10"};
     }
     if (host.is_interrupted) {
         return Gap{"its host: it did not respond in time", "Repeat the command with --timeout 10"};
@@ -96,12 +97,13 @@ std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& clust
     };
     for (const ServerFacts& server : cluster.servers) {
         const MemberHealth* member = cluster.status.find(server.member);
-        if (member != nullptr && !member->healthy && cluster.host(server.member).is_known() &&
-            cluster.is_down(server.member)) {
+        const HostFacts& host = cluster.host(server.member);
+        if (server.failure && member != nullptr && !member->healthy && host.is_known() &&
+            !host.postmaster) {
             continue;  // There is no server to examine.
         }
         auto gap = gap_in(server, password);
-        const bool lacks_host = member != nullptr && cluster.host(server.member).member.empty();
+        const bool lacks_host = member != nullptr && host.member.empty();
         if (lacks_host && !member->healthy && !gap) {
             gap = gap_in_log(server);
         }

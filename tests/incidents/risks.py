@@ -59,3 +59,13 @@ class weak_configuration(Warned):
         self.edit("db2", {"restapi": {"authentication": None}})
         self.lab.must("db3", f"""echo auto > {self.setup.config_dir}/start.conf; mkdir -p /etc/systemd/system/multi-user.target.wants
                                  ln -sf /lib/systemd/system/postgresql.service /etc/systemd/system/multi-user.target.wants""", "root")
+
+
+class members_would_not_come_back(Warned):
+    """db2 publishes a wrong port, and db3 has a library in its file that is not installed"""
+
+    expected = frozenset({"missing_library", "replication_impossible"})
+
+    def weaken(self):
+        self.edit("db2", {"postgresql": {"connect_address": "db2:6432"}})
+        self.edit("db3", parameters(shared_preload_libraries="absent"))

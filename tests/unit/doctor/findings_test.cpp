@@ -251,6 +251,7 @@ TEST_F(Findings, OldMultixactsAreAWraparound) {
 }
 
 TEST_F(Findings, OnlyDivergenceExplainsAStoppedReplica) {
+    status.members[0].timeline = 2;
     status.members[1].reasons = {"not_running"};
     replica().log = find_errors("FATAL:  terminating walreceiver due to timeout\n");
     EXPECT_THAT(replication_findings(cluster), IsEmpty());
@@ -268,6 +269,46 @@ TEST_F(Findings, AnUnrelatedFailureExplainsNoProblem) {
     ASSERT_THAT(findings, SizeIs(3));
     EXPECT_EQ(findings[1].evidence, "FATAL: new");
     EXPECT_EQ(findings[2].evidence, "");
+}
+
+TEST_F(Findings, NoReinitIsAdvisedForACauseOutsideTheMember) {
+    status.members[0].timeline = 1;
+    status.members[1].reasons = {"not_streaming"};
+    for (const auto& [message, remedy] :
+         {std::pair("requested timeline 2 is not a child of this server's history", ".history"),
+          {"highest timeline 1 of the primary is behind recovery timeline 2", ".history"},
+          {"database system identifier differs between the primary and standby", "DNS"}}) {
+        replica().log = find_errors("FATAL:  " + std::string(message) + "\n");
+        const Finding finding = replication_findings(cluster).at(0);
+        EXPECT_EQ(finding.command, "") << message;
+        EXPECT_THAT(finding.remedy, HasSubstr(remedy));
+    }
+}
+
+TEST_F(Findings, APatroniThatCannotLogInIsTheCause) {
+    status.members[1].healthy = false;
+    cluster.hosts = {{.member = "pg2", .own_refusal = "FATAL:  no pg_hba.conf entry"}};
+    EXPECT_EQ(startup_findings(cluster).at(0).kind, "patroni_login");
+}
+
+TEST_F(Findings, WhatPreventsTheNextStartIsARisk) {
+    cluster.hosts = {{.member = "pg2",
+                      .config_directory = "/etc/pg",
+                      .postmaster = Postmaster(),
+                      .start = {.missing_libraries = {"timescaledb"}}}};
+    const Finding finding = startup_findings(cluster).at(0);
+    EXPECT_TRUE(finding.is_risk);
+    EXPECT_THAT(finding.remedy, HasSubstr("/etc/pg/postgresql.base.conf"));
+    EXPECT_EQ(finding.command, "") << "the dynamic configuration does not have the setting";
+}
+
+TEST_F(Findings, OnlyTheLogShowsThatTheArchiveCommandDoesNotExist) {
+    primary().archiver = Archiver{.waiting_files = 2};
+    EXPECT_THAT(capacity_findings(cluster), IsEmpty());
+    primary().log = find_errors(
+        "2026-12-23 05:17:16 UTC [1] FATAL:  archive command failed with exit code 127\n");
+    primary().log_read_at = "2026-12-23 05:17:20";
+    EXPECT_EQ(capacity_findings(cluster).at(0).kind, "archiving_fails");
 }
 
 }  // namespace

@@ -84,5 +84,12 @@ TEST(LogEvidence, TheErrorOfTheServerIsFoundWithEveryPrefix) {
     }
 }
 
+TEST(LogEvidence, TheOutputOfACommandIsNoPartOfAStatement) {
+    const std::string statement = "private\nSTATEMENT:  SELECT\n\t'private'\n";
+    EXPECT_EQ(command_output(statement, ""), "");
+    EXPECT_EQ(command_output(statement + "cp: No space left\nLOG:  archive command failed\n", "a"),
+              "a: cp: No space left");
+}
+
 }  // namespace
 }  // namespace patroni::doctor

@@ -400,7 +400,7 @@ TEST_F(Doctor, AnAddressThatRefusesConnectionsIsAFailure) {
 TEST_F(Doctor, TheFirstLineNamesTheFirstFailure) {
     member_url_ = "http://127.0.0.1:1";
     EXPECT_THAT(patctl({"doctor", "--etcd3", store_.text(), "batman", "-fpretty"}).out,
-                ::testing::StartsWith("FAIL  pg1 "));
+                ::testing::StartsWith("FAIL  no member responded"));
     EXPECT_THAT(patctl({"doctor", "--etcd3", store_.text(), "robin", "-fpretty"}).out,
                 ::testing::StartsWith("FAIL  robin: "));
     EXPECT_THAT(patctl({"doctor", "--etcd3", "127.0.0.1:1", "batman", "-fpretty"}).out,
