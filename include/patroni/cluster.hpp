@@ -3,6 +3,7 @@
 #include <patroni/lsn.hpp>
 #include <patroni/member_status.hpp>
 #include <patroni/problem_kind.hpp>
+#include <patroni/timestamp.hpp>
 #include <patroni/url.hpp>
 #include <patroni/value.hpp>
 
@@ -129,6 +130,9 @@ struct ClusterOverview {
     /// The dynamic configuration; null if it was not queried. Set only by `Client::status` (`GET
     /// /config`).
     Value config = {};
+    /// The last promotion, if `Client::status` has queried `GET /history`.
+    std::optional<WallTime> promoted_at = {};
+
     /// The member with the role leader or standby_leader.
     const PublishedMember* leader() const;
 };
@@ -192,6 +196,7 @@ struct Cluster {
     /// The resource whose operator resets changes of the configuration: "PostgresCluster". Empty
     /// if there is none.
     std::string managed_by = {};
+    std::optional<WallTime> promoted_at = {};  ///< The last promotion in the key `history`.
 
     /// Returns nullptr if the member has no member key.
     const PublishedMember* find(std::string_view member) const;

@@ -204,8 +204,9 @@ struct ClusterStatus {
     std::string succession = {};
     /// True if Patroni accepts a switchover without a candidate.
     bool takes_switchover = false;
-    std::vector<ClusterProblem> problems;  ///< The problems of the cluster and of its members.
-    std::vector<MemberHealth> members;     ///< Sorted by name.
+    std::vector<ClusterProblem> problems;      ///< The problems of the cluster and of its members.
+    std::vector<MemberHealth> members;         ///< Sorted by name.
+    std::optional<WallTime> promoted_at = {};  ///< The last promotion, if the history was read.
 
     /// nullptr if there is no such member.
     const MemberHealth* find(std::string_view member) const noexcept;

@@ -1,5 +1,6 @@
 #include "advice/cluster_state.hpp"
 
+#include "base/text.hpp"
 #include "codec/setting_value.hpp"
 
 #include <algorithm>
@@ -84,6 +85,14 @@ bool has_writable_primary(const ClusterStatus& cluster) {
 bool has_dcs_problem(const ClusterStatus& cluster) {
     return cluster.has_problem(problem_kind::store_silent) ||
            cluster.has_problem(problem_kind::store_unseen);
+}
+
+std::string recent_promotion(const ClusterStatus& cluster, WallTime now) {
+    if (!cluster.promoted_at || now - *cluster.promoted_at > std::chrono::hours(24)) {
+        return {};
+    }
+    return "The last promotion was " + duration_text(now - std::min(now, *cluster.promoted_at)) +
+           " ago";
 }
 
 }  // namespace patroni::advice

@@ -43,4 +43,7 @@ bool has_writable_primary(const ClusterStatus& cluster);
 /// True if this host or the members cannot reach the DCS.
 bool has_dcs_problem(const ClusterStatus& cluster);
 
+/// Returns "The last promotion was 3 min ago"; empty if there was none within a day.
+std::string recent_promotion(const ClusterStatus& cluster, WallTime now);
+
 }  // namespace patroni::advice

@@ -207,6 +207,7 @@ private:
         if (find("history") != nullptr) {
             cluster_.timeline = history.empty() ? 1 : history.back().timeline + 1;
         }
+        cluster_.promoted_at = history.empty() ? std::nullopt : time_of(history.back());
         if (!history.empty() && history.back().new_leader) {
             gone.add(*history.back().new_leader, "history");
         }

@@ -14,16 +14,16 @@ namespace {
 
 constexpr std::chrono::hours k_lately{1};
 
-std::optional<WallTime> time_of(const HistoryEntry& entry) {
-    const auto time = entry.timestamp ? Timestamp::parse(*entry.timestamp) : std::nullopt;
-    return time ? time->time : std::nullopt;
-}
-
 bool is_named_by(const GoneMember& member, std::string_view key) {
     return member.named_by.ends_with('/' + std::string(key));
 }
 
 }  // namespace
+
+std::optional<WallTime> time_of(const HistoryEntry& entry) {
+    const auto time = entry.timestamp ? Timestamp::parse(*entry.timestamp) : std::nullopt;
+    return time ? time->time : std::nullopt;
+}
 
 std::optional<std::set<std::string>> former_leaders(const std::vector<HistoryEntry>& history,
                                                     const std::optional<std::string>& leader) {
@@ -56,6 +56,7 @@ std::set<std::string> recent_leaders(const std::vector<HistoryEntry>& history,
 
 void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntry>& history,
                         WallTime now, const std::vector<DiscoveredMember>& known) {
+    overview.promoted_at = history.empty() ? std::nullopt : time_of(history.back());
     const PublishedMember* leader = overview.leader();
     if (leader == nullptr) {
         return;

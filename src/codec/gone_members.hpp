@@ -16,6 +16,9 @@
 
 namespace patroni::codec {
 
+/// Returns when the promotion was; nullopt if Patroni has not recorded it.
+std::optional<WallTime> time_of(const HistoryEntry& entry);
+
 /// The previous leader and those in the hour before: if one vanished, it can still run as primary.
 /// nullopt if unknown (Patroni < 2.1.1).
 std::optional<std::set<std::string>> former_leaders(const std::vector<HistoryEntry>& history,

@@ -136,6 +136,7 @@ void set_cluster_facts(ClusterStatus& cluster, const PublishedView& published,
     if (const auto ttl = codec::number_in_effect(published.config(), "ttl"); ttl > 0) {
         cluster.ttl = valid_ttl(ttl);
     }
+    cluster.promoted_at = published.promoted_at();
     cluster.primary_start_timeout = codec::primary_start_timeout(published.config());
     cluster.sync = find_sync(cluster, published, is_store_silent);
     if (cluster.sync && !published.config().is_null()) {

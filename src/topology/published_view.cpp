@@ -21,6 +21,7 @@ PublishedView::PublishedView(const Cluster& cluster)
     gone_ = &cluster.gone;
     lock_holder_ = cluster.leader;
     paused_ = cluster.paused;
+    promoted_at_ = cluster.promoted_at;
     scheduled_switchover_ = cluster.scheduled_switchover;
     lags_known_ = cluster.leader_lsn.has_value() && cluster.leader_lsn->bytes() > 0;
 }
@@ -30,6 +31,7 @@ PublishedView::PublishedView(const ClusterOverview& overview)
     config_ = &overview.config;
     gone_ = &overview.gone;
     paused_ = overview.paused;
+    promoted_at_ = overview.promoted_at;
     scheduled_switchover_ = overview.scheduled_switchover;
     if (const PublishedMember* leader = overview.leader()) {
         lock_holder_ = leader->name;

@@ -28,6 +28,7 @@ public:
     bool lock_known() const noexcept { return source_ != FactSource::none; }
     const std::optional<std::string>& lock_holder() const noexcept { return lock_holder_; }
     std::optional<bool> paused() const noexcept { return paused_; }
+    std::optional<WallTime> promoted_at() const { return promoted_at_; }
     const std::optional<ScheduledSwitchover>& scheduled_switchover() const noexcept {
         return scheduled_switchover_;
     }
@@ -63,6 +64,7 @@ private:
     std::map<HostPort, const PublishedMember*> by_api_;
     std::optional<std::string> lock_holder_;
     std::optional<bool> paused_;
+    std::optional<WallTime> promoted_at_;
     std::optional<ScheduledSwitchover> scheduled_switchover_;
     bool lags_known_ = false;
 };
