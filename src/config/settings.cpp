@@ -263,4 +263,9 @@ Settings::Settings(Configuration read, const Environment& environment)
       store(store_settings(configuration, environment)),
       members(member_settings(configuration)) {}
 
+std::string_view store_section(const Configuration& configuration) {
+    const auto* store = find_store(configuration, k_stores.begin());
+    return store != k_stores.end() ? store->name : "";
+}
+
 }  // namespace patroni::config

@@ -50,4 +50,7 @@ struct Settings {
     Result<MemberSettings> members;
 };
 
+/// Returns the name of the DCS section that Patroni uses; empty if there is none.
+std::string_view store_section(const Configuration& configuration);
+
 }  // namespace patroni::config

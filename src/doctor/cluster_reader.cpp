@@ -64,23 +64,14 @@ public:
     }
 
     ClusterFacts read() const {
-        const std::string own_name = own_scope(request_) == status_.scope ? own_.text("name") : "";
         std::vector<std::future<MemberFacts>> tasks;
-        const auto start = [&](const MemberHealth& member) {
-            Route route = !own_name.empty() && member.name == own_name
-                              ? Route(local_route())
-                              : remote_route(request_, member, published_.managed_by);
+        for (const MemberHealth& member : members_with_own(status_, request_)) {
+            Route route = route_to(request_, status_.scope, member, published_.managed_by);
             if (route && *route && !(*route)->is_local && tasks.size() >= k_max_hosts) {
                 route = Error{.kind = ErrorKind::unreachable, .message = "only 32 hosts are read"};
             }
             tasks.push_back(std::async(std::launch::async, &ClusterReader::read_member, this,
                                        member, std::move(route)));
-        };
-        std::ranges::for_each(status_.members, start);
-        if (!own_name.empty() && status_.find(own_name) == nullptr) {
-            MemberHealth unlisted;
-            unlisted.name = own_name;
-            start(unlisted);
         }
         ClusterFacts cluster{
             .status = status_, .source = request_.source, .dynamic = published_.config};
@@ -194,6 +185,7 @@ private:
                 .status = status_,
                 .hosts = {host},
                 .dynamic = published_.config.is_null() ? host.dynamic : published_.config};
+            host.database_errors = test_databases(shell, host);
             host.refused_logins = test_logins(shell, host, future_upstreams(status_, member),
                                               known.is_on(member.name, "use_pg_rewind"));
         }
@@ -207,10 +199,17 @@ private:
     std::optional<postgres::Parameters> login_;  ///< For libpq.
 };
 
+/// Returns the name of the member of this cluster on this host; empty if there is none.
+std::string own_name(const Request& request, const std::string& scope) {
+    return own_scope(request) == scope
+               ? MemberConfig{request.configured->configuration}.text("name")
+               : "";
+}
+
 std::vector<Finding> findings_of(const ClusterFacts& cluster) {
-    constexpr std::array k_groups = {&startup_findings, &patroni_findings,  &replication_findings,
-                                     &replay_findings,  &capacity_findings, &setting_findings,
-                                     &risk_findings};
+    constexpr std::array k_groups = {&startup_findings, &patroni_findings, &replication_findings,
+                                     &replay_findings,  &client_findings,  &capacity_findings,
+                                     &setting_findings, &risk_findings};
     std::vector<Finding> findings;
     for (const auto group : k_groups) {
         std::ranges::move(group(cluster), std::back_inserter(findings));
@@ -242,6 +241,24 @@ ClusterResult read_cluster(const ClusterStatus& status, const Cluster& published
                      : "Set PGUSER and PGPASSWORD"});
     }
     return result;
+}
+
+std::vector<MemberHealth> members_with_own(const ClusterStatus& status, const Request& request) {
+    std::vector<MemberHealth> members = status.members;
+    if (const std::string name = own_name(request, status.scope);
+        !name.empty() && status.find(name) == nullptr) {
+        members.emplace_back().name = name;
+    }
+    return members;
+}
+
+std::optional<Result<HostRoute>> route_to(const Request& request, const std::string& scope,
+                                          const MemberHealth& member,
+                                          const std::string& managed_by) {
+    if (!member.name.empty() && member.name == own_name(request, scope)) {
+        return local_route();
+    }
+    return remote_route(request, member, managed_by);
 }
 
 std::optional<std::string> own_scope(const Request& request) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "doctor/doctor.hpp"
+#include "doctor/host_route.hpp"
 #include "doctor/host_shell.hpp"
 
 #include <patroni/cluster.hpp>
@@ -24,5 +25,13 @@ ClusterResult read_cluster(const ClusterStatus& status, const Cluster& published
 
 /// Returns the cluster of the member on this host; nullopt if the configuration is not a member's.
 std::optional<std::string> own_scope(const Request& request);
+
+/// Returns the members, and the one of this host even if the cluster does not list it.
+std::vector<MemberHealth> members_with_own(const ClusterStatus& status, const Request& request);
+
+/// Returns the local route for the member of this host, or else `remote_route`.
+std::optional<Result<HostRoute>> route_to(const Request& request, const std::string& scope,
+                                          const MemberHealth& member,
+                                          const std::string& managed_by);
 
 }  // namespace patroni::doctor

@@ -343,6 +343,21 @@ bool is_most_urgent(const DoctorFinding& finding) {
     return finding.kind == "second_primary" || finding.kind == "unmanaged_primary";
 }
 
+Request request_for(const Seeds& seeds, const DoctorOptions& options) {
+    Request request{
+        .seeds = seeds, .options = options, .environment = config::Environment::of_process()};
+    request.options.timeout = std::min<std::chrono::milliseconds>(
+        or_default(options.timeout, DoctorOptions().timeout), std::chrono::hours(1));
+    if (options.config_file) {
+        const auto file = options.config_file->empty() ? std::nullopt : options.config_file;
+        request.configured =
+            config::load({.path = file}, request.environment, config::Dialect::patctl).value();
+        (void)request.configured->store.value();  // Each of them throws its error.
+        (void)request.configured->members.value();
+    }
+    return request;
+}
+
 DoctorReport run(const Request& given) {
     const Request request = with_locked_trace(given);
     const auto timeout = request.options.timeout;
@@ -386,18 +401,7 @@ DoctorReport run(const Request& given) {
 namespace patroni {
 
 DoctorReport run_doctor(const Seeds& seeds, const DoctorOptions& options) {
-    doctor::Request request{
-        .seeds = seeds, .options = options, .environment = config::Environment::of_process()};
-    request.options.timeout = std::min<std::chrono::milliseconds>(
-        or_default(options.timeout, DoctorOptions().timeout), std::chrono::hours(1));
-    if (options.config_file) {
-        const auto file = options.config_file->empty() ? std::nullopt : options.config_file;
-        request.configured =
-            config::load({.path = file}, request.environment, config::Dialect::patctl).value();
-        (void)request.configured->store.value();  // Each of them throws its error.
-        (void)request.configured->members.value();
-    }
-    return doctor::run(request);
+    return doctor::run(doctor::request_for(seeds, options));
 }
 
 }  // namespace patroni

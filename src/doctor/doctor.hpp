@@ -25,6 +25,9 @@ struct Request {
     std::string source = {};  ///< The options of `patctl` that select the source, for commands.
 };
 
+/// Loads the configuration file. Throws Failure (config).
+Request request_for(const Seeds& seeds, const DoctorOptions& options);
+
 /// Checks the endpoints of the DCS, the cluster, and each member.
 DoctorReport run(const Request& request);
 

@@ -61,6 +61,8 @@ std::vector<Finding> replay_findings(const ClusterFacts& cluster);
 std::vector<Finding> startup_findings(const ClusterFacts& cluster);
 /// What will stop the cluster soon: WAL that piles up, old transactions, full disks.
 std::vector<Finding> capacity_findings(const ClusterFacts& cluster);
+/// Why clients cannot work with a server that Patroni calls healthy.
+std::vector<Finding> client_findings(const ClusterFacts& cluster);
 /// What Patroni waits for: a pause, a synchronous standby, a scheduled change.
 std::vector<Finding> patroni_findings(const ClusterFacts& cluster);
 /// Settings that have no effect, or with which PostgreSQL would not start.

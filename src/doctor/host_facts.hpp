@@ -7,6 +7,7 @@
 #include <patroni/value.hpp>
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -22,6 +23,8 @@ struct Postmaster {
     bool is_primary = false;          ///< There is no signal file of a standby.
     /// The titles of its processes, if its shutdown began some seconds ago.
     std::vector<std::string> delays_shutdown = {};
+    /// The title of its startup process, if that has been waiting for a command for some seconds.
+    std::string waits_for_restore = {};
 };
 
 /// Why PostgreSQL could not start, or would not. Its first errors are not in its log, because they
@@ -92,6 +95,8 @@ struct HostFacts {
     HostLogs logs = {};
     StartCheck start = {};
     std::vector<RefusedLogin> refused_logins = {};
+    /// The error of a connection to each database that has refused one.
+    std::map<std::string, std::string, std::less<>> database_errors = {};
     std::string own_refusal = {};  ///< Why its PostgreSQL refuses the login of Patroni; escaped.
 
     /// True if the host and the configuration of its Patroni were read.

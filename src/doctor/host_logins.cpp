@@ -25,6 +25,15 @@ constexpr Script k_statement = R"sh(
 psql=${1:+$1/}psql database=$2 statement=$3; shift 3; unset PGSERVICE PGHOSTADDR; export "$@"
 $as_owner "$psql" -XAqtw -d "$database" -c "$statement")sh";
 
+/// A name in PGDATABASE cannot be a connection string.
+constexpr Script k_each_database = R"sh(
+psql=${1:+$1/}psql; shift; unset PGSERVICE PGHOSTADDR; export "$@"
+$as_owner "$psql" -XAqtw -d postgres -c "SELECT datname FROM pg_database WHERE datallowconn AND NOT
+  datistemplate AND datname <> 'postgres' AND datconnlimit <> -2 ORDER BY oid LIMIT 10" 2>/dev/null |
+while IFS= read -r name; do
+  error=$(PGDATABASE=$name $as_owner "$psql" -XAqtw -c '' 2>&1 </dev/null) || put "$name" printf %s "$error"
+done)sh";
+
 /// pg_rewind needs each of them. A superuser has them all.
 constexpr const char* k_may_rewind =
     "SELECT bool_and(pg_catalog.has_function_privilege('pg_catalog.' || f, 'EXECUTE')) FROM "
@@ -185,6 +194,12 @@ postgres::Query open_session(HostShell& shell, const HostFacts& host) {
         }
         return {std::nullopt, result_of(output.text, shell.mark())};
     };
+}
+
+HostShell::Facts test_databases(HostShell& shell, const HostFacts& host) {
+    auto login = configured_login(host.config, "superuser");
+    login.emplace_back("options", k_session_options);
+    return shell.facts(k_each_database, arguments_for({host.programs}, login, local_address(host)));
 }
 
 std::string test_own_login(HostShell& shell, const HostFacts& host) {

@@ -24,6 +24,9 @@ postgres::Query open_session(HostShell& shell, const HostFacts& host);
 /// Logs in as Patroni does. Returns why its PostgreSQL refuses that; empty if it does not.
 std::string test_own_login(HostShell& shell, const HostFacts& host);
 
+/// Connects to the first ten databases as the superuser. Returns the errors, by database.
+HostShell::Facts test_databases(HostShell& shell, const HostFacts& host);
+
 /// Logs in to each target for replication, and to the first one for pg_rewind if it is used.
 /// Returns the failures.
 std::vector<RefusedLogin> test_logins(HostShell& shell, const HostFacts& host,

@@ -13,10 +13,8 @@ namespace patroni::doctor {
 namespace {
 
 /// `current_logfiles` exists only while PostgreSQL is running. Otherwise the newest file counts.
-constexpr Script k_find_log = R"sh(
-cd "$1" 2>/dev/null || exit
-if [ -z "$2" ]; then sed -n '$s/^[a-z]* //p' current_logfiles
-else ls -td -- "$2/$3"* | head -n 1; fi 2>/dev/null)sh";
+constexpr Script k_current_log = R"sh(sed -n '$s/^[a-z]* //p' "$1/current_logfiles" 2>/dev/null)sh";
+constexpr Script k_newest_log = R"sh(ls -td -- "$1"* 2>/dev/null | head -n 1)sh";
 
 constexpr Script k_read_end = R"sh([ -f "$1" ] && tail -c "$2" <"$1")sh";
 
@@ -68,16 +66,16 @@ public:
                                     : std::nullopt;
     }
 
+    std::string postgres_prefix() {
+        const std::string directory = parameter("log_directory");
+        return in_data_directory(directory.empty() ? "log" : directory) + "/" +
+               prefix_of(parameter("log_filename"));
+    }
+
     std::optional<LogFile> postgres_file() {
-        std::string name = host_.postmaster ? find_log("", "") : "";
-        if (name.empty()) {
-            const std::string directory = parameter("log_directory");
-            name = find_log(directory.empty() ? "log" : directory,
-                            prefix_of(parameter("log_filename")));
-        }
-        return name.empty()
-                   ? std::nullopt
-                   : file(name.starts_with('/') ? name : host_.data_directory + "/" + name);
+        std::string name = host_.postmaster ? line_of(k_current_log, host_.data_directory) : "";
+        name = name.empty() ? line_of(k_newest_log, postgres_prefix()) : in_data_directory(name);
+        return name.empty() ? std::nullopt : file(name);
     }
 
     LogFile output() {
@@ -86,9 +84,12 @@ public:
     }
 
 private:
-    std::string find_log(const std::string& directory, const std::string& prefix) {
-        return std::string(
-            trim(shell_.run(k_find_log, {host_.data_directory, directory, prefix}).text));
+    std::string line_of(Script script, const std::string& argument) {
+        return std::string(trim(shell_.run(script, {argument}).text));
+    }
+
+    std::string in_data_directory(const std::string& path) const {
+        return path.starts_with('/') ? path : host_.data_directory + "/" + path;
     }
 
     HostShell& shell_;
@@ -162,6 +163,10 @@ void read_logs(HostShell& shell, const Value& dynamic, std::string output, HostF
         add_patroni(reader.file(directory + "/patroni.log").value_or(LogFile()), logs);
     }
     host.logs = std::move(logs);
+}
+
+std::string postgres_log_prefix(HostShell& shell, const Value& dynamic, const HostFacts& host) {
+    return LogReader(shell, dynamic, host).postgres_prefix();
 }
 
 HostLogs logs_in_output(const std::string& output) {

@@ -21,6 +21,7 @@ if [ -n "$(ls -A "$wal" 2>/dev/null)" ]; then put wal true; fi)sh";
 
 /// postmaster.pid survives a crash, and another process can get its pid. A postmaster works in its
 /// data directory. Not every user may see that, but everyone sees a port that listens (state 0A).
+/// The only child of the startup process is `restore_command`. Field 22 of `stat` is its start.
 constexpr Script k_read_postmaster = R"sh(
 data=$1 file=$1/postmaster.pid
 pid=$(head -n 1 "$file" 2>/dev/null | tr -cd 0-9)
@@ -32,13 +33,16 @@ put file head -n 8 "$file"
 for name in standby.signal recovery.signal recovery.conf; do
   if [ -e "$data/$name" ]; then put standby true; fi
 done
-titles() {
-  for status in $(grep -l "^PPid:.$pid\$" /proc/[0-9]*/status | head -n 50); do
-    tr -d '\0' <"${status%status}cmdline"; echo
-  done
-}
+children() { grep -l "^PPid:.$1\$" /proc/[0-9]*/status 2>/dev/null | head -n 50 | tr -cd '0-9\n'; }
+titles() { for child; do tr -d '\0' <"/proc/$child/cmdline"; echo; done; }
 if grep -q '^stopping' "$file" && [ $(($(date +%s) - $(stat -c %Y "$file"))) -ge 3 ]; then
-  put titles titles
+  put titles titles $(children "$pid")
+fi
+startup=$(grep -lsa '^postgres: .*startup ' $(children "$pid" | sed 's|.*|/proc/&/cmdline|') /dev/null | head -n 1 | tr -cd 0-9)
+command=$(children "${startup:-none}" | head -n 1)
+ticks=$(sed 's/.*) //' "/proc/${command:-none}/stat" 2>/dev/null | cut -d ' ' -f 20)
+if [ -n "$ticks" ] && [ $(($(cut -d . -f 1 /proc/uptime) - ticks / 100)) -ge 10 ]; then
+  put restore titles "$startup"
 fi)sh";
 
 /// Without `bin_dir`, Patroni searches its PATH.
@@ -136,6 +140,7 @@ void read_postmaster(HostShell& shell, HostFacts& host) {
     }
     host.postmaster = {std::string(trim(lines[port])), std::string(lines[socket_directory]),
                        std::string(lines[listen_address]), !facts.contains("standby")};
+    host.postmaster->waits_for_restore = trim(facts["restore"]);
     for (const std::string_view title : split(facts["titles"], '\n')) {
         if (!trim(title).empty()) {
             host.postmaster->delays_shutdown.emplace_back(trim(title));

@@ -14,6 +14,8 @@ void read_host(HostShell& shell, HostFacts& host);
 
 /// Reads the logs after `read_host`. `output` is that of Patroni, if the caller has it.
 void read_logs(HostShell& shell, const Value& dynamic, std::string output, HostFacts& host);
+/// Returns how the paths of the log files of PostgreSQL begin.
+std::string postgres_log_prefix(HostShell& shell, const Value& dynamic, const HostFacts& host);
 /// For a host without a shell.
 HostLogs logs_in_output(const std::string& output);
 

@@ -27,6 +27,9 @@ Words variables_of(const config::Environment& environment) {
 /// The name of a member without a key is often that of its host.
 std::string host_of(const MemberHealth& member) {
     const auto& api = member.discovered.api;
+    if (api && member.postgres && is_local_host(api->address.host)) {
+        return member.postgres->host;
+    }
     return api ? api->address.host : member.postgres ? member.postgres->host : member.name;
 }
 

@@ -42,9 +42,9 @@ constexpr std::array<std::string_view, 7> k_of_receiver = {
 constexpr std::array<std::string_view, 3> k_recovered = {
     "started streaming WAL", "database system is ready to accept", "redirecting log output"};
 /// Patroni logs these while all is well.
-constexpr std::array<std::string_view, 6> k_heartbeats = {
-    "no action.",        "PAUSE: no action",         "Lock owner: ", "establishing a new patroni",
-    "Got response from", "closed patroni connection"};
+constexpr std::array<std::string_view, 7> k_heartbeats = {
+    "watchprefix failed",         "no action.",        "PAUSE: no action",         "Lock owner: ",
+    "establishing a new patroni", "Got response from", "closed patroni connection"};
 
 bool begins_with(std::string_view message, Beginnings beginnings) {
     return std::ranges::any_of(beginnings,
@@ -135,7 +135,11 @@ struct PatroniRecord {
     std::string_view last_line =
         {};  ///< Of the lines that follow it: the exception of a traceback.
 
-    bool is_error() const { return level == "ERROR" || level == "CRITICAL"; }
+    /// A watch of etcd ends in this way whenever Patroni cancels it.
+    bool is_error() const {
+        return (level == "ERROR" || level == "CRITICAL") &&
+               !message.starts_with("watchprefix failed");
+    }
     bool ends_loop() const { return contains(message, "no action."); }
     std::string text() const {
         return std::string(level) + ": " +

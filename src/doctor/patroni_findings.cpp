@@ -1,7 +1,10 @@
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
+#include "base/wall_now.hpp"
 #include "codec/setting_value.hpp"
 #include "doctor/findings.hpp"
+
+#include <algorithm>
 
 namespace patroni::doctor {
 namespace {
@@ -67,6 +70,34 @@ void add_shared_addresses(const ClusterFacts& cluster, std::vector<Finding>& fin
                            ", correct postgresql.connect_address in its patroni.yml, "
                            "and reload Patroni (systemctl reload patroni)"});
         }
+    }
+}
+
+/// The members then query themselves instead of each other.
+void add_shared_api(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    const auto& members = cluster.status.members;
+    const auto same =
+        std::ranges::adjacent_find(members, [](const MemberHealth& one, const MemberHealth& next) {
+            return one.discovered.api && one.discovered.api == next.discovered.api;
+        });
+    if (same != members.end()) {
+        findings.push_back(
+            {.kind = "shared_address",
+             .cause = "Several members publish the same REST API, " + same->discovered.api->text(),
+             .severity = Severity::critical,
+             .effect = "Switchovers fail, and a failover can choose the wrong member",
+             .remedy = "In each patroni.yml, set restapi.connect_address to the address of that "
+                       "host, and reload Patroni"});
+    }
+}
+
+void add_promotion(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    if (const std::string text = advice::recent_promotion(cluster.status, wall_now());
+        !text.empty()) {
+        findings.push_back({.kind = "recent_promotion",
+                            .cause = text,
+                            .severity = std::nullopt,
+                            .command = cluster.command("postmortem", "")});
     }
 }
 
@@ -141,11 +172,13 @@ std::string watchdog_remedy(std::string_view member) {
 std::vector<Finding> patroni_findings(const ClusterFacts& cluster) {
     std::vector<Finding> findings;
     add_shared_addresses(cluster, findings);
+    add_shared_api(cluster, findings);
     add_strict_mode(cluster, findings);
     add_pause(cluster, findings);
     add_obstacles(cluster, findings);
     add_schedule(cluster, findings);
     add_clocks(cluster, findings);
+    add_promotion(cluster, findings);
     return findings;
 }
 

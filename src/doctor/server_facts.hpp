@@ -130,6 +130,8 @@ struct ServerFacts {
     std::int64_t connections = 0;
     std::int64_t max_connections = 0;  ///< Without those that are reserved for superusers.
     ClientGroup largest_group = {};    ///< Of the connections.
+    std::vector<std::string> at_connection_limit = {};  ///< "role app", "database shop".
+    std::vector<std::string> read_only_databases = {};
 
     std::optional<Replay> replay = {};
     std::vector<Login> logins = {};  ///< Of the present connections, without those of tools.

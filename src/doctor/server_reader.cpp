@@ -58,6 +58,7 @@ public:
             return;
         }
         read_connections();
+        read_restrictions();
         facts_.is_standby ? read_replay() : read_primary();
         read_log();
         read_files();
@@ -179,6 +180,26 @@ private:
                   5)) {
             facts_.slots.push_back({text_of(row[0]), is_true(row[1]), is_true(row[2]),
                                     size_of(row[3]), text_of(row[4])});
+        }
+    }
+
+    void read_restrictions() {
+        for (const auto& row :
+             rows("SELECT 'role ' || rolname FROM pg_roles JOIN pg_stat_activity ON usesysid = oid "
+                  "WHERE rolconnlimit > 0 AND NOT rolsuper AND datid IS NOT NULL "
+                  "GROUP BY rolname, rolconnlimit HAVING count(*) >= rolconnlimit UNION ALL "
+                  "SELECT 'database ' || datname FROM pg_database d WHERE datconnlimit > 0 AND "
+                  "datconnlimit <= (SELECT count(*) FROM pg_stat_activity WHERE datid = d.oid) "
+                  "LIMIT 5",
+                  1)) {
+            facts_.at_connection_limit.push_back(text_of(row[0]));
+        }
+        for (const auto& row : rows(
+                 "SELECT datname FROM pg_db_role_setting JOIN pg_database d ON setdatabase = d.oid "
+                 "WHERE setrole = 0 AND array_to_string(setconfig, ' ') ~* "
+                 "'default_transaction_read_only=(on|t|y|1)' LIMIT 5",
+                 1)) {
+            facts_.read_only_databases.push_back(text_of(row[0]));
         }
     }
 

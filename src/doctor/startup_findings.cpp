@@ -1,5 +1,6 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "config/settings.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
 
@@ -127,6 +128,48 @@ Found blocked_shutdown(const ClusterFacts&, const HostFacts& host) {
         }
     }
     return std::nullopt;
+}
+
+Found hung_restore(const ClusterFacts&, const HostFacts& host) {
+    if (!host.postmaster || host.postmaster->waits_for_restore.empty()) {
+        return std::nullopt;
+    }
+    return Finding{.kind = "restore_command_hangs",
+                   .cause = "has been waiting for its restore_command for more than 10 s",
+                   .member = host.member,
+                   .evidence = escape_untrusted(host.postmaster->waits_for_restore, 200),
+                   .remedy = on_host(host) +
+                             ", check that the archive responds. Give restore_command a timeout, "
+                             "and end the process that hangs"};
+}
+
+/// Returns where a Patroni looks for its cluster: "etcd3, namespace service".
+std::string place_in_store(const MemberConfig& config) {
+    const std::string configured = config.text("namespace");
+    auto parts = split(configured, '/');
+    std::erase(parts, "");
+    return std::string(config::store_section(config.configuration)) + ", namespace " +
+           (parts.empty() ? "service" : shown_word(joined(parts, "/")));
+}
+
+Found other_store(const ClusterFacts& cluster, const HostFacts& host) {
+    const HostFacts& leader = cluster.host(cluster.status.lock_holder.value_or(""));
+    if (!host.is_known() || !leader.is_known() ||
+        place_in_store(host.config) == place_in_store(leader.config)) {
+        return std::nullopt;
+    }
+    const bool is_primary = host.postmaster && host.postmaster->is_primary;
+    return Finding{
+        .kind = "other_dcs",
+        .cause = "looks for its cluster in another place than the leader",
+        .severity = is_primary ? Severity::critical : Severity::warning,
+        .member = host.member,
+        .evidence = host.config_file + " has " + place_in_store(host.config) + "; that of " +
+                    escape_untrusted(leader.member) + " has " + place_in_store(leader.config),
+        .effect = is_primary ? "It runs as a second primary, whose writes will be lost" : "",
+        .remedy = on_host(host) +
+                  (is_primary ? ", stop Patroni, and save its data directory. Then" : ",") +
+                  " correct that file, and restart Patroni"};
 }
 
 Found locked_out_patroni(const ClusterFacts&, const HostFacts& host) {
@@ -323,7 +366,8 @@ Found changed_file(const ClusterFacts& cluster, const HostFacts& host) {
 
 /// A member that works can have what would prevent its next start.
 Found start_risk(const ClusterFacts& cluster, const HostFacts& host) {
-    for (const auto cause : {&invalid_file, &changed_file, &wrong_installation, &failed_start}) {
+    for (const auto cause :
+         {&invalid_file, &changed_file, &other_store, &wrong_installation, &failed_start}) {
         if (Found found = host.postmaster || host.failure || cause == &changed_file
                               ? cause(cluster, host)
                               : std::nullopt) {
@@ -336,9 +380,10 @@ Found start_risk(const ClusterFacts& cluster, const HostFacts& host) {
 
 /// The first one that applies to a host explains the others.
 Found first_cause(const ClusterFacts& cluster, const HostFacts& host) {
-    for (const auto cause : {&unmanaged_primary, &invalid_file, &taken_name, &data_of_other_cluster,
-                             &blocked_shutdown, &locked_out_patroni, &wrong_installation,
-                             &used_wal_directory, &logged_or_checked_failure}) {
+    for (const auto cause :
+         {&unmanaged_primary, &invalid_file, &taken_name, &other_store, &data_of_other_cluster,
+          &hung_restore, &blocked_shutdown, &locked_out_patroni, &wrong_installation,
+          &used_wal_directory, &logged_or_checked_failure}) {
         if (Found found = cause(cluster, host)) {
             return found;
         }

@@ -84,7 +84,8 @@ void add_errors_of_healthy_members(const ClusterFacts& cluster, std::vector<Find
                                 .member = host.member,
                                 .evidence = host.logs.repeated_error,
                                 .remedy = "Correct the error in that line of the log"});
-        } else if (!host.logs.errors.empty()) {
+        } else if (!host.logs.errors.empty() &&
+                   std::ranges::count(findings, "not_leading", &Finding::kind) == 0) {
             findings.push_back({.kind = "recent_error",
                                 .cause = "works, but has logged an error",
                                 .severity = std::nullopt,
@@ -143,7 +144,12 @@ void add_status_findings(const ClusterFacts& cluster, std::vector<Finding>& find
     std::vector<Finding> added;
     std::set<std::string> with_evidence = {""};
     for (const ClusterProblem& problem : cluster.status.problems) {
-        if (!is_explained(problem, findings)) {
+        // `status` cannot see the host.
+        const bool is_refuted = problem.kind == problem_kind::former_leader_unseen &&
+                                cluster.host(problem.member).is_known() &&
+                                !cluster.host(problem.member).data_version.empty() &&
+                                cluster.is_down(problem.member);
+        if (!is_refuted && !is_explained(problem, findings)) {
             Finding& finding = added.emplace_back(finding_of(problem, cluster));
             if (is_cause(finding) && with_evidence.insert(problem.member).second) {
                 add_evidence(cluster, finding);

@@ -56,7 +56,8 @@ class Doctor(LabTestCase):
         wait_until("the slot exists", lambda: self.member.sql("SELECT count(*) FROM pg_replication_slots") == "1", 30)
         report = self.doctor(self.member.config, 0, environment={"PGUSER": "postgres", "PGPASSWORD": "super-pass"})
         self.member.request("PATCH", "/config", json.dumps({"slots": None}))
-        self.assertEqual([(row["kind"], row["severity"]) for row in report["findings"]], [("slot_keeps_wal", "note")])
+        self.assertEqual([(row["kind"], row["severity"]) for row in report["findings"]],
+                         [(kind, "note") for kind in ("slot_keeps_wal", "no_watchdog", "no_failsafe_mode", "few_dcs_nodes")])
         self.assertIn("logical replication slot feed, which is inactive", report["findings"][0]["cause"])
 
     def test_wrong_port(self):

@@ -311,5 +311,39 @@ TEST_F(Findings, OnlyTheLogShowsThatTheArchiveCommandDoesNotExist) {
     EXPECT_EQ(capacity_findings(cluster).at(0).kind, "archiving_fails");
 }
 
+TEST_F(Findings, ARefusalOfEveryClientIsAFailure) {
+    primary().failure = {{"", "FATAL:  password authentication failed for user \"a\""}};
+    EXPECT_THAT(client_findings(cluster), IsEmpty());
+    primary().failure->text = "FATAL:  could not open shared memory segment";
+    cluster.hosts = {{.member = "pg2",
+                      .database_errors = {{"shop", "FATAL:  database locale is incompatible"}}}};
+    const auto findings = client_findings(cluster);
+    ASSERT_THAT(findings, SizeIs(2));
+    EXPECT_EQ(findings[0].severity, Severity::critical);
+    EXPECT_TRUE(findings[1].is_risk);
+    EXPECT_THAT(findings[1].cause, HasSubstr("database shop"));
+}
+
+TEST_F(Findings, AMemberLooksForItsClusterElsewhere) {
+    const auto host = [](const char* member, const char* file) {
+        return HostFacts{.member = member,
+                         .config = {{Value::parse(file).value(), {}, config::Dialect::patctl}}};
+    };
+    status.lock_holder = "pg1";
+    status.members[1].healthy = false;
+    cluster.hosts = {host("pg1", R"({"etcd3": {}})"),
+                     host("pg2", R"({"etcd3": {}, "namespace": "/service/"})")};
+    EXPECT_THAT(startup_findings(cluster), IsEmpty());
+    for (const char* file : {R"({"etcd": {}})", R"({"etcd3": {}, "namespace": "db"})"}) {
+        cluster.hosts[1] = host("pg2", file);
+        EXPECT_EQ(startup_findings(cluster).at(0).kind, "other_dcs") << file;
+    }
+}
+
+TEST_F(Findings, MembersPublishTheSameRestApi) {
+    status.members[1].discovered.api = status.members[0].discovered.api;
+    EXPECT_THAT(patroni_findings(cluster).at(0).remedy, HasSubstr("restapi.connect_address"));
+}
+
 }  // namespace
 }  // namespace patroni::doctor

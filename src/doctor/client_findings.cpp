@@ -1,0 +1,87 @@
+// Why clients cannot work with a server that Patroni calls healthy.
+#include "base/text.hpp"
+#include "doctor/findings.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace patroni::doctor {
+namespace {
+
+/// These are about one login, or have their own finding.
+bool is_about_server(std::string_view error) {
+    constexpr std::array<std::string_view, 12> k_others = {
+        "pg_hba.conf",      "authentication",         "password",
+        "does not exist",   "permitted to log in",    "permission denied",
+        "certificate",      "the database system is", "too many",
+        "connection slots", "startup parameter",      "terminating connection"};
+    return contains(error, "FATAL:  ") && std::ranges::none_of(k_others, [&](std::string_view one) {
+               return contains(error, one);
+           });
+}
+
+/// On a replica, it matters only after a promotion.
+Finding refusal(const ClusterFacts& cluster, const std::string& member, const std::string& what,
+                std::string_view error) {
+    error.remove_prefix(error.find("FATAL:  "));
+    Finding finding{.kind = "connections_refused",
+                    .cause = "refuses new connections" + what,
+                    .severity = Severity::critical,
+                    .member = member,
+                    .evidence = escape_untrusted(joined(split(trim(error), '\n'), " "), 400),
+                    .effect = "Clients cannot connect to it",
+                    .remedy =
+                        "Correct that error on its host, and restart the member. A switchover "
+                        "to a member without it brings clients back sooner"};
+    return cluster.status.is_led_by(member) ? finding : as_risk(std::move(finding));
+}
+
+void add_refusals(const ClusterFacts& cluster, std::vector<Finding>& findings) {
+    for (const ServerFacts& server : cluster.servers) {
+        if (server.failure && is_about_server(server.failure->text)) {
+            findings.push_back(refusal(cluster, server.member, "", server.failure->text));
+        }
+    }
+    for (const HostFacts& host : cluster.hosts) {
+        const auto found = std::ranges::find_if(
+            host.database_errors, [](const auto& one) { return is_about_server(one.second); });
+        if (found != host.database_errors.end()) {
+            findings.push_back(refusal(cluster, host.member,
+                                       " to database " + shown_word(found->first), found->second));
+        }
+    }
+}
+
+void add_restrictions(const ServerFacts& leader, std::vector<Finding>& findings) {
+    for (const std::string& name : leader.at_connection_limit) {
+        findings.push_back(
+            {.kind = "connections_used_up",
+             .cause = "has reached the CONNECTION LIMIT of " + escape_untrusted(name, 100),
+             .member = leader.member,
+             .effect = "Its new clients are refused",
+             .remedy = "Close some of its connections, or raise that limit"});
+    }
+    for (const std::string& name : leader.read_only_databases) {
+        findings.push_back(
+            {.kind = "read_only",
+             .cause = "has default_transaction_read_only on for database " + shown_word(name),
+             .severity = std::nullopt,
+             .member = leader.member,
+             .effect = "Writes to it fail",
+             .remedy = "If this is not intended, use ALTER DATABASE to reset it"});
+    }
+}
+
+}  // namespace
+
+std::vector<Finding> client_findings(const ClusterFacts& cluster) {
+    std::vector<Finding> findings;
+    add_refusals(cluster, findings);
+    if (const ServerFacts* leader = cluster.leader()) {
+        add_restrictions(*leader, findings);
+    }
+    return findings;
+}
+
+}  // namespace patroni::doctor
