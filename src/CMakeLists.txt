@@ -47,6 +47,7 @@ patroni_layer(advice)
 patroni_layer(change)
 patroni_layer(client patroni_boost)
 patroni_layer(doctor)
+patroni_layer(postmortem)
 patroni_layer(maintenance patroni_boost)
 
 # include/patroni/asio.hpp: for programs whose own loop is Boost.Asio's. Only this needs Boost.

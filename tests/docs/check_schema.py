@@ -5,10 +5,10 @@ import copy
 import json
 import pathlib
 
-from documents import Report, enumerators, patctl, read
+from documents import ROOT, Report, enumerators, patctl, read
 from json_schema import errors
 
-SCHEMAS = {name: json.loads(read(f"docs/schema/{name}-1.json")) for name in ("api", "discover", "health", "status", "doctor", "watch", "dcs-dump", "fleet", "operation", "setting")}
+SCHEMAS = {name: json.loads(read(f"docs/schema/{name}-1.json")) for name in ("api", "discover", "health", "status", "doctor", "watch", "dcs-dump", "fleet", "operation", "setting", "postmortem")}
 report = Report("check_schema")
 
 
@@ -90,7 +90,8 @@ for command, source, expected in (("api", ["GET", "/patroni", "--members", "127.
                                   ("discover", ["--members", "127.0.0.1:1"], 0), ("status", ["--members", "127.0.0.1:1"], 5),
                                   ("discover", ["--etcd3", "127.0.0.1:1"], 5), ("status", ["--api", "127.0.0.1:1"], 5),
                                   ("restart", ["--members", "127.0.0.1:1", "--yes"], 5), ("pause", ["--etcd3", "127.0.0.1:1", "demo", "--yes"], 5),
-                                  ("doctor", ["--members", "127.0.0.1:1"], 5), ("doctor", ["--etcd3", "127.0.0.1:1", "demo"], 5)):
+                                  ("doctor", ["--members", "127.0.0.1:1"], 5), ("doctor", ["--etcd3", "127.0.0.1:1", "demo"], 5),
+                                  ("postmortem", [f"--logs={ROOT}/tests/data/failovers/07/{host}" for host in ("db2", "db3")], 0)):
     title = " ".join([command, *source])
     done = patctl(command, *source, "-f", "json")
     if done.returncode != expected:

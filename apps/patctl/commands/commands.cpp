@@ -67,6 +67,14 @@ constexpr std::array k_commands = {
                "patctl doctor -c /etc/patroni.yml --ssh\n"
                "patctl doctor --etcd3 10.0.0.1:2379 batman -f json",
                run_doctor},
+    CommandRow{"postmortem", "[SOURCE] [SCOPE] [--logs PATH]...",
+               "explain past failovers and outages",
+               "Reads the logs of Patroni and PostgreSQL: those of this host, of all hosts with\n"
+               "--ssh, or the files of --logs, which need no cluster. For each incident it prints\n"
+               "the cause, the time without writes, discarded WAL, and a timeline.",
+               "patctl postmortem -c /etc/patroni.yml --ssh --since 2030-01-31\n"
+               "patctl postmortem --logs db1 --logs db2 --logs db3 --markdown",
+               run_postmortem},
     CommandRow{"watch", "[SOURCE] SCOPE|--all", "print cluster changes as they happen",
                "Prints one line for each change of the leader lock, the members or the\n"
                "configuration in the DCS, until it is interrupted. If the DCS could not report\n"

@@ -35,6 +35,7 @@ int run_explain(const Options& options, Terminal& terminal);
 int run_wait(const Options& options, Terminal& terminal);
 int run_dsn(const Options& options, Terminal& terminal);
 int run_doctor(const Options& options, Terminal& terminal);
+int run_postmortem(const Options& options, Terminal& terminal);
 int run_switchover(const Options& options, Terminal& terminal);
 int run_failover(const Options& options, Terminal& terminal);
 int run_drain(const Options& options, Terminal& terminal);

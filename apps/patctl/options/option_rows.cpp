@@ -16,6 +16,7 @@ constexpr ValueKind k_text{"TEXT", &empty_problem};
 constexpr ValueKind k_file{"FILE", &file_problem};
 constexpr ValueKind k_seconds{"SECONDS", &timeout_problem};
 constexpr ValueKind k_time{"TIME", &time_problem};
+constexpr ValueKind k_any_time{"TIME", &any_time_problem};
 constexpr ValueKind k_group{"GROUP", &group_problem};
 constexpr ValueKind k_port{"PORT", &port_problem};
 constexpr ValueKind k_setting{"KEY=VALUE", &setting_problem};
@@ -64,7 +65,7 @@ void read(const Values& values, std::optional<std::chrono::seconds>& field) {
     field = std::chrono::ceil<std::chrono::seconds>(*parse_timeout(values.back()));
 }
 void read(const Values& values, std::optional<patroni::WallTime>& field) {
-    field = values.back() == "now" ? std::nullopt : parse_time(values.back());
+    field = values.back() == "now" ? std::nullopt : parse_time_or_date(values.back());
 }
 void read(const Values& values, std::optional<Format>& field) {
     const std::string& word = values.back();
@@ -190,7 +191,7 @@ constexpr std::array k_rows = {
          "file with its password on the first line; - for standard input", "", "FILE", k_access}},
     Row{&put<&Options::ssh>,
         {"ssh", "--ssh", k_switch, "read the host of each member with your ssh", "", "", k_access,
-         "doctor"}},
+         "doctor,postmortem"}},
     Row{&put<&Options::token_file>,
         {"token-file", "--token-file", k_text,
          "file with the token for Consul or patctl serve; - for standard input", "", "FILE",
@@ -380,6 +381,19 @@ constexpr std::array k_rows = {
         {"check", "--check", k_switch,
          "exit code: 0 ok, 1 degraded, 2 no leader or split brain, 3 unknown", "", "", k_output,
          "status"}},
+    Row{&put<&Options::logs>,
+        {"logs", "--logs", k_text,
+         "a log, a directory of logs, or - for standard input; can be repeated", "", "PATH",
+         k_question, "postmortem"}},
+    Row{&put<&Options::since>,
+        {"since", "--since", k_any_time, "leave out earlier incidents", "", "", k_question,
+         "postmortem"}},
+    Row{&put<&Options::until>,
+        {"until", "--until", k_any_time, "leave out later incidents", "", "", k_question,
+         "postmortem"}},
+    Row{&put<&Options::markdown>,
+        {"markdown", "--markdown", k_switch, "print Markdown, for a ticket", "", "", k_output,
+         "postmortem"}},
     Row{&put<&Options::strict>,
         {"strict", "--strict", k_switch, "exit with 3 for a risk too", "", "", k_output, "doctor"}},
     Row{&put<&Options::forgotten>,

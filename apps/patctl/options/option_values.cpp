@@ -8,6 +8,14 @@
 #include <ctime>
 
 namespace patctl {
+namespace {
+
+std::string expected_time(const std::string& value) {
+    return "expected a time such as 2030-01-31T03:00+01:00 (without a zone: local time); got \"" +
+           value + "\"";
+}
+
+}  // namespace
 
 using std::chrono::milliseconds;
 
@@ -54,15 +62,20 @@ std::optional<patroni::WallTime> parse_time(std::string text) {
     return time == -1 ? std::nullopt : std::optional<patroni::WallTime>(std::chrono::seconds(time));
 }
 
+std::optional<patroni::WallTime> parse_time_or_date(const std::string& text) {
+    return parse_time(text.size() == 10 ? text + " 00:00" : text);
+}
+
+std::string any_time_problem(const std::string& value) {
+    return value == "now" || parse_time_or_date(value) ? "" : expected_time(value);
+}
+
 std::string time_problem(const std::string& value) {
     const auto time = parse_time(value);
     if (value == "now" || (time && *time > std::chrono::system_clock::now())) {
         return {};
     }
-    return time ? "the time is in the past: " + value
-                : "expected a time such as 2030-01-31T03:00+01:00 (without a zone: local time); "
-                  "got \"" +
-                      value + "\"";
+    return time ? "the time is in the past: " + value : expected_time(value);
 }
 
 std::string group_problem(const std::string& value) {

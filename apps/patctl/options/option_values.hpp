@@ -12,9 +12,13 @@ namespace patctl {
 std::optional<std::chrono::milliseconds> parse_timeout(const std::string& value);
 /// ISO 8601; the seconds are optional. Without a zone it is local time.
 std::optional<patroni::WallTime> parse_time(std::string text);
+/// A date is its beginning in local time.
+std::optional<patroni::WallTime> parse_time_or_date(const std::string& text);
 
 /// Each returns what is wrong with a value, or an empty text.
 std::string time_problem(const std::string& value);
+/// Also accepts the past, and a date.
+std::string any_time_problem(const std::string& value);
 std::string group_problem(const std::string& value);
 std::string port_problem(const std::string& value);
 std::string timeout_problem(const std::string& value);

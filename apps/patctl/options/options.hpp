@@ -134,6 +134,10 @@ struct OutputOptions {
     bool quiet = false;
     bool check = false;
     bool strict = false;
+    bool markdown = false;
+    std::vector<std::string> logs;
+    std::optional<patroni::WallTime> since;
+    std::optional<patroni::WallTime> until;
     bool all = false;
     std::vector<std::string> forgotten;  ///< Members that were removed for good.
     bool raw = false;

@@ -6,6 +6,7 @@
 
 #include <patroni/discovery.hpp>
 #include <patroni/fleet.hpp>
+#include <patroni/postmortem.hpp>
 #include <patroni/status.hpp>
 
 #include <string>
@@ -34,6 +35,11 @@ std::string fleet_text(const patroni::Fleet& fleet, const std::string& source, F
 
 /// `health`.
 std::string health_text(const patroni::codec::HealthAnswer& answer, Format format);
+
+/// `postmortem`.
+std::string postmortem_text(const patroni::PostmortemReport& report, Format format);
+/// `postmortem --markdown`.
+std::string postmortem_markdown(const patroni::PostmortemReport& report);
 
 /// `edit-config --explain`.
 std::string setting_sources(const std::string& scope,

@@ -1,5 +1,6 @@
 #include "patctl/render/status_output.hpp"
 
+#include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "advice/words.hpp"
 #include "base/text.hpp"
@@ -245,6 +246,14 @@ std::string pretty(const StatusReport& report, const StatusStyle& style) {
     }
     if (!may_lack_clusters) {
         add_problems();
+    }
+    if (const std::string promotion =
+            clusters.size() == 1
+                ? patroni::advice::recent_promotion(*clusters.front(), report.observed_at)
+                : "";
+        !promotion.empty()) {
+        text += promotion + ". To see why: patctl postmortem" + safe(style.source) + " " +
+                patroni::shell_word(clusters.front()->scope) + "\n";
     }
     if (bad && !style.details) {
         text += next_steps(*clusters.front(), clusters.size() == 1, style);

@@ -1,0 +1,167 @@
+#include "base/text.hpp"
+#include "patctl/render/command_output.hpp"
+#include "patctl/render/table.hpp"
+#include "patctl/render/words.hpp"
+#include "postmortem/postmortem.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patctl::render {
+namespace {
+
+using patroni::Incident;
+using patroni::PostmortemReport;
+using patroni::shown_word;
+using Lines = std::vector<std::string>;
+
+std::string date_and_time(patroni::WallTime time, const PostmortemReport& report) {
+    return patroni::to_iso(time).substr(0, 19).replace(10, 1, " ") + (report.is_utc ? " UTC" : "");
+}
+
+std::string tenths(std::chrono::milliseconds time) {
+    const auto count = (time.count() + 50) / 100;
+    return std::to_string(count / 10) + "." + std::to_string(count % 10);
+}
+
+std::string length_text(std::chrono::milliseconds time) {
+    return time < std::chrono::minutes(10) ? tenths(time) + " s" : patroni::duration_text(time);
+}
+
+std::string title_of(const Incident& incident) {
+    const std::string old_leader = shown_word(incident.old_leader.value_or(""));
+    const bool is_planned = incident.cause == "switchover" && incident.other_causes.empty();
+    const bool is_open = incident.cause == "unknown" || incident.cause == "switchover";
+    std::string text = is_planned ? "switchover" : is_open ? "leader change" : "failover";
+    text = incident.new_leader ? text + (old_leader.empty() ? "" : " from " + old_leader) + " to " +
+                                     shown_word(*incident.new_leader)
+                               : (incident.timeline.empty() ? "promotion" : "outage") +
+                                     (old_leader.empty() ? "" : " of " + old_leader);
+    if (!incident.writes_down) {
+        text += ", time without writes unknown";
+    } else if (!incident.has_ended) {
+        text += ", no writes until the logs end " + length_text(*incident.writes_down) + " later";
+    } else if (incident.writes_down->count() > 0) {
+        text += ", no writes for " + std::string(incident.is_estimate ? "at most " : "") +
+                length_text(*incident.writes_down);
+    }
+    if (incident.two_primaries > std::chrono::milliseconds(0)) {
+        text += ", two primaries for " + length_text(*incident.two_primaries);
+    }
+    return text;
+}
+
+Lines cells_of(const Incident::Step& step) {
+    return {patroni::to_iso(step.time).substr(11, 8), shown_word(step.member), step.text,
+            patroni::escape_untrusted(step.file.substr(step.file.rfind('/') + 1)) + ":" +
+                std::to_string(step.line)};
+}
+
+/// What was read, and what was not.
+Lines closing_lines(const PostmortemReport& report) {
+    Lines lines = report.notes;
+    const std::string subject =
+        report.incidents.empty() ? "No incident was found in the logs of " : "Logs: ";
+    lines.insert(
+        lines.begin(),
+        report.covered
+            ? subject + patroni::joined(report.members, ", ", &shown_word) + ", from " +
+                  date_and_time(report.covered->begins, report) + " to " +
+                  date_and_time(report.covered->ends, report) + "."
+            : "No log had a message of Patroni or PostgreSQL. Only English ones are understood.");
+    if (!report.is_utc) {
+        lines.emplace_back("No log has a time zone, so times are local.");
+    }
+    for (const std::string& reason : report.unread) {
+        lines.push_back("Not read: " + reason);
+    }
+    return lines;
+}
+
+std::string timeline_text(const Incident& incident) {
+    std::size_t member_width = 0;
+    std::size_t text_width = 0;
+    for (const auto& step : incident.timeline) {
+        member_width = std::max(member_width, shown_word(step.member).size());
+        text_width = std::max(text_width, step.text.size());
+    }
+    std::string text;
+    for (const auto& step : incident.timeline) {
+        Lines cells = cells_of(step);
+        cells[1].resize(member_width, ' ');
+        cells[2].resize(text_width, ' ');
+        text += "  " + patroni::joined(cells, "  ") + "\n";
+    }
+    return text.empty() ? text : "\n" + text;
+}
+
+std::string as_pretty(const PostmortemReport& report) {
+    std::string text;
+    for (const Incident& incident : report.incidents) {
+        text += date_and_time(incident.began, report) + "  " + title_of(incident) +
+                "\nCause: " + incident.explanation + "\nData:  " + incident.data + "\n" +
+                timeline_text(incident) + (incident.prevention.empty() ? "" : "\n");
+        for (const std::string& measure : incident.prevention) {
+            text += "-> " + measure + "\n";
+        }
+        text += "\n";
+    }
+    return text + patroni::joined(closing_lines(report), "\n") + "\n";
+}
+
+std::string as_tsv(const PostmortemReport& report) {
+    const auto seconds = [](const auto& time) { return time ? tenths(*time) : ""; };
+    std::string text = tsv_line({"began", "cause", "other_causes", "old_leader", "new_leader",
+                                 "writes_down_seconds", "two_primaries_seconds", "wal_discarded"});
+    for (const Incident& one : report.incidents) {
+        text +=
+            tsv_line({patroni::to_iso(one.began), one.cause, patroni::joined(one.other_causes, ","),
+                      one.old_leader.value_or(""), one.new_leader.value_or(""),
+                      seconds(one.writes_down), seconds(one.two_primaries),
+                      !one.wal_discarded   ? ""
+                      : *one.wal_discarded ? "true"
+                                           : "false"});
+    }
+    return text;
+}
+
+/// Names are from servers, and must not become links or HTML in a ticket.
+std::string as_text(const std::string& text) {
+    std::string escaped;
+    for (const char c : text) {
+        escaped +=
+            patroni::contains("\\`*_[]<>|&!#~", {&c, 1}) ? std::string{'\\', c} : std::string(1, c);
+    }
+    return escaped;
+}
+
+}  // namespace
+
+std::string postmortem_text(const PostmortemReport& report, Format format) {
+    if (is_document(format)) {
+        return document_text(patroni::postmortem::postmortem_document(report), format);
+    }
+    return format == Format::pretty ? as_pretty(report) : as_tsv(report);
+}
+
+std::string postmortem_markdown(const PostmortemReport& report) {
+    std::string text;
+    for (const Incident& incident : report.incidents) {
+        text += "## " + date_and_time(incident.began, report) + ": " + as_text(title_of(incident)) +
+                "\n\n- **Cause:** " + as_text(incident.explanation) + "\n- **Data:** " +
+                as_text(incident.data) + "\n";
+        for (const std::string& measure : incident.prevention) {
+            text += "- **Prevention:** " + as_text(measure) + "\n";
+        }
+        text += incident.timeline.empty()
+                    ? ""
+                    : "\n| time | member | event | log |\n|---|---|---|---|\n";
+        for (const auto& step : incident.timeline) {
+            text += "| " + patroni::joined(cells_of(step), " | ", &as_text) + " |\n";
+        }
+        text += "\n";
+    }
+    return text + patroni::joined(closing_lines(report), "\n\n", &as_text) + "\n";
+}
+
+}  // namespace patctl::render

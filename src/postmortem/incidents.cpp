@@ -1,0 +1,275 @@
+#include "postmortem/incidents.hpp"
+
+#include "base/text.hpp"
+#include "codec/gone_members.hpp"
+#include "postmortem/causes.hpp"
+#include "postmortem/clocks.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace patroni::postmortem {
+namespace {
+
+using namespace std::chrono_literals;
+using Causes = std::vector<const Cause*>;
+
+std::chrono::milliseconds between(WallTime begin, WallTime end) {
+    return std::max(std::chrono::round<std::chrono::milliseconds>(end - begin), 0ms);
+}
+
+std::string name_of(const Outage& outage) {
+    return outage.leader.empty() ? "the old leader" : shown_word(outage.leader);
+}
+
+std::string sentence_of(const Cause& cause, const Outage& outage) {
+    std::string text(cause.text);
+    const std::size_t gap = text.find("{}");
+    return gap == std::string::npos ? text : text.replace(gap, 2, name_of(outage));
+}
+
+/// Without a stop in its log, the outage began after the last sign of life.
+void measure_outage(const Outage& outage, const Causes& causes, Incident& incident) {
+    const WallTime end = outage.end != nullptr ? outage.end->time : outage.during.back().time;
+    const Event* begin = outage.stop();
+    begin = begin != nullptr
+                ? begin
+                : outage.own({Kind::demotes_without_dcs, Kind::switchover, Kind::manual_failover});
+    incident.began = end;
+    if (begin == nullptr && !causes.empty() && causes.front()->leaves_primary) {
+        // Without commits, nothing shows that its PostgreSQL was not hung too.
+        incident.writes_down = kept_committing(outage) ? std::optional(0ms) : std::nullopt;
+        return;
+    }
+    incident.is_estimate = begin == nullptr;
+    if (begin == nullptr) {
+        begin = is_after(outage.last_commit(), outage.last_heartbeat()) ? outage.last_commit()
+                                                                        : outage.last_heartbeat();
+    }
+    incident.began = (begin != nullptr ? begin : outage.first_sign)->time;
+    if (begin != nullptr) {
+        incident.writes_down = between(begin->time, end);
+    }
+}
+
+void measure_two_primaries(const Outage& outage, const Causes& causes, Incident& incident) {
+    const auto ends_primary = [](const Cause* cause) { return !cause->leaves_primary; };
+    const Event* stop = outage.own_later(
+        {Kind::shutdown, Kind::crash, Kind::demotes_without_lock, Kind::interrupted});
+    const bool has_stopped =
+        outage.stop() != nullptr || outage.own({Kind::postgres_down}) != nullptr;
+    if (!outage.has_new_leader() || has_stopped) {
+        incident.two_primaries = 0ms;
+    } else if (stop != nullptr && stop->kind != Kind::interrupted) {
+        incident.two_primaries = between(outage.end->time, stop->time);
+    } else if (causes.size() == 1 && ends_primary(causes.front())) {
+        incident.two_primaries = 0ms;
+    }
+}
+
+void describe_data(const Outage& outage, Incident& incident) {
+    const std::string leader = name_of(outage);
+    if (!outage.has_new_leader()) {
+        incident.wal_discarded = false;
+        incident.data = "No other member took over, so no WAL was discarded.";
+        return;
+    }
+    const Event* rejoined = outage.own_later({Kind::streaming, Kind::follows});
+    const Event* rewound = outage.own_later({Kind::rewound});
+    // A later failover can rewind it as a replica.
+    if (rewound != nullptr && (rejoined == nullptr || rewound->time < rejoined->time + 60s)) {
+        const Event* commit = outage.last_commit();
+        const Event* stop =
+            outage.stop() != nullptr ? outage.stop() : outage.own_later({Kind::shutdown});
+        const bool ran_on = commit != nullptr && stop != nullptr &&
+                            stop->time - commit->time > 2s &&
+                            (outage.stop() != nullptr || incident.two_primaries > 0ms);
+        incident.wal_discarded = true;
+        incident.data =
+            leader + " had WAL that the new leader lacks, and discarded it. " +
+            (ran_on ? "It was a primary for " + duration_text(stop->time - commit->time) +
+                          " after the last transaction that arrived. "
+                    : "") +
+            "Logs cannot tell how many commits were lost, if any.";
+    } else if (outage.own_later({Kind::diverged}) != nullptr) {
+        incident.data = leader +
+                        " has WAL that the new leader lacks. Save its data directory before it is "
+                        "rewound or reinitialized.";
+    } else if (rejoined != nullptr) {
+        incident.wal_discarded = false;
+        incident.data = leader + " has rejoined without a rewind.";
+    } else {
+        incident.data =
+            "Unknown. The log of " + leader + " shows it when that member has rejoined.";
+    }
+}
+
+/// Patroni must renew the leader lock within `ttl`.
+std::string heartbeat_gap(const Outage& outage, const ClusterPast& cluster) {
+    const Event* last = outage.last_heartbeat();
+    const Kinds ends = {Kind::demotes_without_dcs, Kind::demotes_without_lock};
+    const Event* next = outage.own(ends) != nullptr ? outage.own(ends) : outage.own_later(ends);
+    std::set<std::string> endpoints;
+    for (const Event& event : outage.during) {
+        if (event.kind == Kind::dcs_endpoint && event.member == outage.leader &&
+            is_after(&event, last)) {
+            endpoints.insert(shown_word(event.subject));
+        }
+    }
+    std::string text;
+    if (last != nullptr && next != nullptr) {
+        text =
+            " Its last heartbeat was " + std::to_string(between(last->time, next->time) / 1s) +
+            " s before its demotion; ttl is " +
+            (cluster.ttl ? std::to_string(cluster.ttl->count()) + " s now." : "30 s by default.");
+    }
+    return text + (endpoints.empty() ? "" : " Its requests to " + joined(endpoints) + " failed.");
+}
+
+void explain(const Outage& outage, const Causes& causes, const ClusterPast& cluster,
+             Incident& incident) {
+    std::vector<std::string> sentences;
+    for (const Cause* cause : causes) {
+        sentences.push_back(sentence_of(*cause, outage));
+        incident.other_causes.emplace_back(cause->name);
+    }
+    const std::string deciding_log =
+        outage.has_info
+            ? "The logs of Patroni and PostgreSQL of all members would decide."
+            : "The log of Patroni on " + name_of(outage) + " at the level INFO would decide.";
+    incident.explanation =
+        causes.size() == 1 ? sentences.front() + heartbeat_gap(outage, cluster)
+        : causes.empty()   ? "It is unknown why " + name_of(outage) + " has failed. " + deciding_log
+                           : "One of these. " + joined(sentences, " Or: ") + " " + deciding_log;
+    if (causes.size() == 1 && !causes.front()->prevention.empty()) {
+        incident.prevention.emplace_back(causes.front()->prevention);
+    }
+    if (const Cause* obstacle = obstacle_of(outage)) {
+        incident.other_causes = {std::string(obstacle->name)};
+        incident.explanation = std::string(obstacle->text) + " " + incident.explanation;
+        incident.prevention.emplace(incident.prevention.begin(), obstacle->prevention);
+    }
+    if (!incident.other_causes.empty()) {
+        incident.cause = incident.other_causes.front();
+        incident.other_causes.erase(incident.other_causes.begin());
+    }
+    if (incident.wal_discarded == true) {
+        incident.prevention.emplace_back(
+            "With synchronous_mode, discarded WAL has no commit that was confirmed to a client.");
+    }
+}
+
+/// Has each description once: those of the old leader, and the first one of any other member.
+std::vector<Incident::Step> timeline_of(const Outage& outage, WallTime began) {
+    std::vector<Incident::Step> steps;
+    std::set<std::pair<bool, std::string>> shown;
+    const auto add = [&](const Event* event) {
+        std::string text = event != nullptr ? description_of(*event) : "";
+        const bool is_own = event != nullptr && event->member == outage.leader;
+        if (!text.empty() &&
+            shown.emplace(is_own, event->kind == Kind::dcs_endpoint ? "" : text).second) {
+            steps.push_back(
+                {event->time, event->member, std::move(text), event->file, event->line});
+        }
+    };
+    const Event* heartbeat = outage.last_heartbeat();
+    const WallTime since =
+        std::min(began, heartbeat != nullptr ? heartbeat->time : began - 30s) - 5s;
+    for (const Event& event : outage.during) {
+        const bool is_own = event.member == outage.leader;
+        const bool is_left_out =
+            event.kind == Kind::leads ? &event != heartbeat
+            : event.kind == Kind::last_commit
+                ? &event != outage.last_commit()
+                : event.kind == Kind::dcs_endpoint && (!is_own || is_after(heartbeat, &event));
+        add(event.time < since || is_left_out ? nullptr : &event);
+    }
+    const Event* rejoined = outage.own_later({Kind::rewound, Kind::follows});
+    for (const Event& event : outage.has_new_leader() ? outage.after : std::span<const Event>()) {
+        const bool is_needed = event.member == outage.leader && rejoined != nullptr &&
+                               &event <= rejoined && event.kind != Kind::postgres_down &&
+                               event.kind != Kind::dcs_endpoint && event.kind != Kind::leads;
+        add(is_needed ? &event : nullptr);
+    }
+    return steps;
+}
+
+Incident incident_of(const Outage& outage, const ClusterPast& cluster) {
+    const Causes causes = failures_of(outage);
+    Incident incident{.has_ended = outage.end != nullptr};
+    if (!outage.leader.empty()) {
+        incident.old_leader = outage.leader;
+    }
+    if (outage.has_new_leader()) {
+        incident.new_leader = outage.successor();
+    }
+    measure_outage(outage, causes, incident);
+    measure_two_primaries(outage, causes, incident);
+    describe_data(outage, incident);
+    explain(outage, causes, cluster, incident);
+    incident.timeline = timeline_of(outage, incident.began);
+    return incident;
+}
+
+/// Adds the promotions that the logs do not show, and the names that they lack.
+void add_history(const std::vector<HistoryEntry>& history, const std::vector<Outage>& outages,
+                 std::vector<Incident>& incidents) {
+    std::optional<std::string> leader;
+    for (const HistoryEntry& entry : history) {
+        const auto old_leader = std::exchange(leader, entry.new_leader);
+        const auto time = codec::time_of(entry);
+        const auto same = std::ranges::find_if(outages, [&](const Outage& outage) {
+            return time && outage.end != nullptr &&
+                   std::chrono::abs(outage.end->time - *time) < 15s;
+        });
+        if (same != outages.end()) {
+            auto& known = incidents[static_cast<std::size_t>(same - outages.begin())].old_leader;
+            known = known ? known : old_leader;
+        } else if (time) {
+            incidents.push_back(
+                {.began = *time,
+                 .old_leader = old_leader,
+                 .new_leader = leader == old_leader ? std::nullopt : leader,
+                 .explanation =
+                     "Unknown. Only the history of the cluster has this promotion, to timeline " +
+                     std::to_string(entry.timeline + 1) + ". The logs of that time would decide.",
+                 .data = "Unknown."});
+        }
+    }
+}
+
+}  // namespace
+
+PostmortemReport find_incidents(Events events, const ClusterPast& cluster) {
+    PostmortemReport report;
+    std::vector<WallTime> promotions;
+    for (const HistoryEntry& entry : cluster.history) {
+        if (const auto time = codec::time_of(entry)) {
+            promotions.push_back(*time);
+        }
+    }
+    report.is_utc = align_zones(events, std::move(promotions));
+    for (const auto& [member, lead] : align_clocks(events)) {
+        report.notes.push_back("The clock of " + shown_word(member) + " was " +
+                               duration_text(std::chrono::abs(lead)) +
+                               (lead > 0s ? " ahead" : " behind") + ". Its times are corrected.");
+    }
+    std::set<std::string> members;
+    for (const Event& event : events) {
+        members.insert(event.member);
+        if (event.kind != Kind::last_commit) {
+            report.covered = {report.covered ? report.covered->begins : event.time, event.time};
+        }
+    }
+    report.members.assign(members.begin(), members.end());
+    const std::vector<Outage> outages = find_outages(events);
+    for (const Outage& outage : outages) {
+        report.incidents.push_back(incident_of(outage, cluster));
+    }
+    add_history(cluster.history, outages, report.incidents);
+    std::ranges::stable_sort(report.incidents, {}, &Incident::began);
+    return report;
+}
+
+}  // namespace patroni::postmortem

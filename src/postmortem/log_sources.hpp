@@ -1,0 +1,29 @@
+#pragma once
+
+#include "doctor/doctor.hpp"
+#include "postmortem/event.hpp"
+#include "postmortem/log_scanner.hpp"
+
+#include <patroni/result.hpp>
+#include <patroni/status.hpp>
+
+#include <string>
+#include <vector>
+
+namespace patroni::postmortem {
+
+/// Each event has a member.
+struct Logs {
+    Events events = {};
+    std::vector<std::string> unread = {};  ///< Escaped sentences.
+};
+
+/// Reads files, directories, and "-" for standard input. A file in a directory need not be a log.
+Result<Logs> read_log_files(const std::vector<std::string>& paths, const Period& period);
+
+/// Reads the logs of this host, and of the others if the request has a route to them. The hosts
+/// send only the lines with a known message.
+Logs read_host_logs(const ClusterStatus& status, const Cluster& published,
+                    const doctor::Request& request, const Period& period);
+
+}  // namespace patroni::postmortem

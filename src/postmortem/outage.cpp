@@ -1,0 +1,224 @@
+#include "postmortem/outage.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <ranges>
+#include <set>
+#include <utility>
+
+namespace patroni::postmortem {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A leader fails at most `ttl` before the others notice it, and few clusters have a longer one.
+constexpr auto k_lead_time = 150s;
+
+bool is(const Event& event, Kinds kinds) {
+    return std::ranges::count(kinds, event.kind) > 0;
+}
+
+template <class Range, class Test>
+const Event* first(Range&& events, Test test) {
+    for (const Event& event : events) {
+        if (test(event)) {
+            return &event;
+        }
+    }
+    return nullptr;
+}
+
+/// Follows the leader through the events.
+class OutageFinder {
+public:
+    explicit OutageFinder(const Events& events) : events_(events) {
+        for (const Event& event : events) {
+            logs_.emplace(event.member, is_of_postgres(event.kind));
+            if (is(event, {Kind::leads, Kind::follows})) {
+                with_info_.insert(event.member);
+            }
+        }
+        for (const Event& event : events) {
+            read(event);
+        }
+        if (open_) {
+            add(nullptr);
+        }
+    }
+
+    std::vector<Outage> outages() && { return std::move(outages_); }
+
+private:
+    void read(const Event& event) {
+        if (!open_ && leader_.empty()) {
+            leader_ = first_leader(event);
+        }
+        if (!open_ && is_first_sign(event)) {
+            open_ = Outage{leader_, &event};
+            has_stopped_ = false;
+        }
+        if (!open_) {
+            return;
+        }
+        has_stopped_ = has_stopped_ || (event.member == leader_ && is_stop(event));
+        if (makes_primary(event)) {
+            add(&event);
+            leader_ = outages_.back().successor();
+        } else if (!has_stopped_ &&
+                   (event.kind == Kind::leads ? event.member == leader_ : is_recanted(event))) {
+            open_.reset();  // Only the lock was missing.
+        }
+    }
+
+    /// A replica logs that it is ready for read-only connections, which is another message.
+    static std::string first_leader(const Event& event) {
+        if (is(event, {Kind::follows, Kind::api_unreachable, Kind::api_refused, Kind::api_silent,
+                       Kind::api_failed})) {
+            return event.subject;
+        }
+        return is(event, {Kind::leads, Kind::ready, Kind::switchover, Kind::manual_failover,
+                          Kind::demotes_without_dcs})
+                   ? event.member
+                   : "";
+    }
+
+    static bool is_stop(const Event& event) {
+        return is(event, {Kind::shutdown, Kind::crash, Kind::disk_full, Kind::interrupted,
+                          Kind::postgres_down, Kind::demotes_without_dcs,
+                          Kind::demotes_without_lock, Kind::switchover, Kind::manual_failover});
+    }
+
+    bool is_first_sign(const Event& event) const {
+        // Slow members still report the previous outage, and a log in whole seconds is early.
+        const bool is_echo =
+            !outages_.empty() &&
+            event.time - outages_.back().end->time <
+                (is(event, {Kind::lock_free, Kind::lags, Kind::paused}) ? 15s : 2s);
+        if (event.member == leader_) {
+            return is_stop(event) && (!is_echo || is(event, {Kind::shutdown, Kind::crash}));
+        }
+        return (!is_echo && is(event, {Kind::lock_free, Kind::lags, Kind::paused})) ||
+               is(event, {Kind::promoted, Kind::promoting, Kind::ready}) ||
+               (!is_echo && follows_absent_leader(event));
+    }
+
+    bool is_recanted(const Event& event) const {
+        return event.kind == Kind::follows && event.subject == leader_ &&
+               event.member == open_->first_sign->member;
+    }
+
+    /// Only the log of PostgreSQL has the exact time. Other logs count if it is missing.
+    bool makes_primary(const Event& event) const {
+        const bool is_sign =
+            event.kind == Kind::promoted ||
+            (event.kind == Kind::leads && (has_stopped_ || event.member != leader_) &&
+             !logs_.contains({event.member, true}));
+        return event.kind == Kind::ready || (is_sign && !is_ready_soon(event)) ||
+               follows_absent_leader(event);
+    }
+
+    /// A new leader whose logs are missing appears only in the heartbeats of the others.
+    bool follows_absent_leader(const Event& event) const {
+        return event.kind == Kind::follows && event.subject != leader_ && !has_log(event.subject);
+    }
+
+    bool is_ready_soon(const Event& event) const {
+        const std::span later(&event, events_.data() + events_.size());
+        const Event* next = first(later, [&](const Event& one) {
+            return one.time > event.time + k_lead_time ||
+                   (one.member == event.member && one.kind == Kind::ready);
+        });
+        return next != nullptr && next->kind == Kind::ready && next->member == event.member;
+    }
+
+    bool has_log(const std::string& member) const {
+        return logs_.contains({member, true}) || logs_.contains({member, false});
+    }
+
+    void add(const Event* end) {
+        Outage outage = *std::exchange(open_, std::nullopt);
+        outage.end = end;
+        const Event* const limit = events_.data() + events_.size();
+        const Event* begin = &*std::ranges::lower_bound(
+            events_, outage.first_sign->time - k_lead_time, {}, &Event::time);
+        if (!outages_.empty()) {
+            begin = std::clamp(&outages_.back().during.back() + 1, begin, outage.first_sign);
+        }
+        // If a log has whole seconds, the last events before the end are sorted after it.
+        const bool is_coarse =
+            end != nullptr && end->time == std::chrono::floor<std::chrono::seconds>(end->time);
+        outage.during = {
+            begin, end == nullptr ? limit : std::find_if(end + 1, limit, [&](const Event& one) {
+                return !is_coarse || one.time >= end->time + 1s;
+            })};
+        if (outage.leader.empty()) {  // Without heartbeats, only its shutdown tells who it was.
+            const Event* stop = first(outage.during | std::views::reverse, [&](const Event& one) {
+                return is(one, {Kind::shutdown, Kind::crash}) &&
+                       (end == nullptr || one.member != end->member);
+            });
+            outage.leader = stop != nullptr ? stop->member : "";
+            outage.first_sign =
+                stop != nullptr ? std::min(stop, outage.first_sign) : outage.first_sign;
+        }
+        const std::span later(outage.during.data() + outage.during.size(), limit);
+        const Event* again = first(later, [&](const Event& one) {
+            return one.member == outage.leader && is(one, {Kind::promoted, Kind::promoting});
+        });
+        outage.after = {later.data(), again != nullptr ? again : limit};
+        outage.has_patroni_log = logs_.contains({outage.leader, false});
+        outage.has_info = with_info_.contains(outage.leader);
+        outages_.push_back(std::move(outage));
+    }
+
+    const Events& events_;
+    std::set<std::pair<std::string, bool>>
+        logs_;  ///< A member, and whether the log is PostgreSQL's.
+    std::set<std::string> with_info_;
+    std::vector<Outage> outages_;
+    std::string leader_;
+    std::optional<Outage> open_;
+    bool has_stopped_ = false;  ///< The PostgreSQL of the leader, in the open outage.
+};
+
+}  // namespace
+
+const Event* Outage::own(Kinds kinds) const {
+    return first(during,
+                 [&](const Event& event) { return event.member == leader && is(event, kinds); });
+}
+
+const Event* Outage::own_later(Kinds kinds) const {
+    return first(after,
+                 [&](const Event& event) { return event.member == leader && is(event, kinds); });
+}
+
+const Event* Outage::others(Kinds kinds) const {
+    return first(during, [&](const Event& event) {
+        return event.member != leader && is(event, kinds) &&
+               (event.subject.empty() || event.subject == leader);
+    });
+}
+
+const Event* Outage::last_heartbeat() const {
+    return first(during | std::views::reverse, [&](const Event& event) {
+        return event.member == leader && event.kind == Kind::leads && &event < first_sign;
+    });
+}
+
+const Event* Outage::last_commit() const {
+    return first(during | std::views::reverse, [&](const Event& event) {
+        return has_new_leader() && event.member == successor() && event.kind == Kind::last_commit;
+    });
+}
+
+const Event* Outage::stop() const {
+    const Event* found = own({Kind::shutdown, Kind::crash, Kind::disk_full});
+    const Event* restart = own({Kind::interrupted, Kind::recovers});
+    return restart != nullptr && is_after(found, restart) ? nullptr : found;
+}
+
+std::vector<Outage> find_outages(const Events& events) {
+    return OutageFinder(events).outages();
+}
+
+}  // namespace patroni::postmortem
