@@ -5,7 +5,7 @@ file(GLOB fuzz_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/*_fuzz.cpp
 
 if(PATRONI_BUILD_FUZZERS)
     # libFuzzer needs branch counters in the tested code.
-    foreach(layer base codec protocol topology dcs discovery config)
+    foreach(layer base codec protocol topology dcs discovery config doctor postmortem)
         target_compile_options(patroni_${layer} PRIVATE -fsanitize=fuzzer-no-link)
     endforeach()
     if(TARGET patctl_commands)
