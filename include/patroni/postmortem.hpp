@@ -61,7 +61,7 @@ struct PostmortemOptions {
     std::vector<std::string> logs = {};
     std::optional<Seeds> seeds = {};  ///< One cluster, for its history and its hosts.
     DoctorOptions access = {};        ///< How they are reached. A host gets 24 times the timeout.
-    std::optional<WallTime> since = {};  ///< Leaves out incidents that began earlier.
+    std::optional<WallTime> since = {};  ///< Leaves out incidents that ended earlier.
     std::optional<WallTime> until = {};  ///< Leaves out incidents that began later.
 };
 

@@ -142,6 +142,12 @@ Causes stop_failure(const Outage& outage, const Event* stop) {
         (noticed != nullptr && !(has_restarted && start < noticed))) {
         return {&k_crashed};
     }
+    if (!outage.has_patroni_log && outage.others({Kind::api_unreachable}) != nullptr) {
+        return {&k_isolated, &k_stopped};
+    }
+    if (!outage.has_patroni_log && outage.others({Kind::dcs_lost}) != nullptr) {
+        return {&k_dcs_down, &k_stopped};
+    }
     if (outage.own({Kind::patroni_stop}) != nullptr || has_restarted ||
         outage.others({Kind::api_refused, Kind::api_failed, Kind::api_unreachable}) != nullptr) {
         return {&k_stopped};
@@ -177,6 +183,10 @@ Causes silent_failure(const Outage& outage) {
     if (outage.others({Kind::api_silent}) != nullptr || (has_woken && !is_refused)) {
         return {&k_stalled};
     }
+    if (const Event* late = outage.own_later({Kind::demotes_without_dcs});
+        late != nullptr && (patroni == nullptr || late < patroni)) {
+        return {&k_stalled, &k_isolated, &k_dcs_unreachable};
+    }
     const bool has_run_on =
         kept_committing(outage) || (postgres != nullptr && postgres->kind == Kind::shutdown);
     if (has_run_on) {
@@ -188,7 +198,12 @@ Causes silent_failure(const Outage& outage) {
         return {&k_host_lost};
     }
     if (outage.others({Kind::api_unreachable}) != nullptr) {
-        return outage.has_info ? Causes{&k_host_lost} : Causes{&k_host_lost, &k_isolated};
+        // A log that ends long before the last commit is incomplete.
+        const Event* heartbeat = outage.last_heartbeat();
+        const Event* commit = outage.last_commit();
+        const bool is_complete =
+            heartbeat != nullptr && (commit == nullptr || commit->time < heartbeat->time + 12s);
+        return is_complete ? Causes{&k_host_lost} : Causes{&k_host_lost, &k_isolated};
     }
     if (is_refused || outage.others({Kind::api_failed}) != nullptr) {
         return has_ended_streams(outage)                         ? Causes{&k_stopped}

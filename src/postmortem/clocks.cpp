@@ -39,7 +39,8 @@ Zone best_zone(const std::vector<Event*>& log, const Times& known) {
             const auto found = distance(log[i]->time - zone.offset, known);
             zone.score += !found ? 0 : std::chrono::abs(*found) < 20s ? 3 : 1;
         }
-        best = zone.score > best.score ? zone : best;
+        // One weak match can be chance, so another zone must be clearly better than UTC.
+        best = zone.score > best.score + (step > 0 && best.offset == 0s ? 2 : 0) ? zone : best;
     }
     return best;
 }

@@ -16,7 +16,7 @@ constexpr auto k_messages = std::to_array<Message>({
     {"acquired session lock as a leader", Kind::leads},
     {"because i am not the healthiest node", Kind::lock_free},
     {"because I am not allowed to promote", Kind::lock_free},
-    {"exceeds maximum replication lag", Kind::lags},
+    {"My wal position exceeds maximum", Kind::lags},
     {"PAUSE: removed leader lock", Kind::paused},
     {"promoted self to leader", Kind::promoted},
     {"received switchover request", Kind::switchover_request},
@@ -39,6 +39,7 @@ constexpr auto k_messages = std::to_array<Message>({
     {"doing crash recovery in a single user mode", Kind::recovers},
     {"pg_rewind exit code=0", Kind::rewound},
     {"on_diverged_timelines is set", Kind::rewound},
+    {"replica has been created using", Kind::copied},
     {"Reloading PostgreSQL configuration", Kind::reloads},
     {"database system is ready to accept connections", Kind::ready},
     {"received promote request", Kind::promoting},
@@ -113,6 +114,8 @@ std::string description_of(const Event& event) {
             return "begins crash recovery";
         case Kind::rewound:
             return "discards its own WAL to follow the new leader";
+        case Kind::copied:
+            return "gets a new copy of the data";
         case Kind::ready:
             return "accepts writes";
         case Kind::shutdown:

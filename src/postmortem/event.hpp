@@ -38,6 +38,7 @@ enum class Kind : std::uint8_t {
     patroni_killed,
     recovers,
     rewound,
+    copied,
     reloads,
     // In the log of PostgreSQL.
     ready,

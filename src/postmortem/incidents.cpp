@@ -33,6 +33,11 @@ std::string sentence_of(const Cause& cause, const Outage& outage) {
 void measure_outage(const Outage& outage, const Causes& causes, Incident& incident) {
     const WallTime end = outage.end != nullptr ? outage.end->time : outage.during.back().time;
     const Event* begin = outage.stop();
+    if (begin != nullptr && !causes.empty() && causes.front()->leaves_primary &&
+        outage.end != nullptr && outage.end->kind == Kind::follows) {
+        incident.began = begin->time;
+        return;  // The new leader may have been promoted before that.
+    }
     begin = begin != nullptr
                 ? begin
                 : outage.own({Kind::demotes_without_dcs, Kind::switchover, Kind::manual_failover});
@@ -42,7 +47,9 @@ void measure_outage(const Outage& outage, const Causes& causes, Incident& incide
         incident.writes_down = kept_committing(outage) ? std::optional(0ms) : std::nullopt;
         return;
     }
-    incident.is_estimate = begin == nullptr;
+    incident.is_estimate =
+        begin == nullptr || (outage.end != nullptr && outage.end->kind != Kind::ready &&
+                             outage.end->kind != Kind::promoted);
     if (begin == nullptr) {
         begin = is_after(outage.last_commit(), outage.last_heartbeat()) ? outage.last_commit()
                                                                         : outage.last_heartbeat();
@@ -59,6 +66,10 @@ void measure_two_primaries(const Outage& outage, const Causes& causes, Incident&
         {Kind::shutdown, Kind::crash, Kind::demotes_without_lock, Kind::interrupted});
     const bool has_stopped =
         outage.stop() != nullptr || outage.own({Kind::postgres_down}) != nullptr;
+    if (outage.end != nullptr && outage.end->kind == Kind::follows &&
+        outage.own({Kind::demotes_without_lock}) != nullptr) {
+        return;  // The promotion was earlier, but only the missing log has its time.
+    }
     if (!outage.has_new_leader() || has_stopped) {
         incident.two_primaries = 0ms;
     } else if (stop != nullptr && stop->kind != Kind::interrupted) {
@@ -70,13 +81,17 @@ void measure_two_primaries(const Outage& outage, const Causes& causes, Incident&
 
 void describe_data(const Outage& outage, Incident& incident) {
     const std::string leader = name_of(outage);
+    if (outage.end == nullptr) {
+        incident.data = "Unknown. The logs end before there is a primary again.";
+        return;
+    }
     if (!outage.has_new_leader()) {
         incident.wal_discarded = false;
         incident.data = "No other member took over, so no WAL was discarded.";
         return;
     }
     const Event* rejoined = outage.own_later({Kind::streaming, Kind::follows});
-    const Event* rewound = outage.own_later({Kind::rewound});
+    const Event* rewound = outage.own_since_failure({Kind::rewound});
     // A later failover can rewind it as a replica.
     if (rewound != nullptr && (rejoined == nullptr || rewound->time < rejoined->time + 60s)) {
         const Event* commit = outage.last_commit();
@@ -92,16 +107,19 @@ void describe_data(const Outage& outage, Incident& incident) {
                           " after the last transaction that arrived. "
                     : "") +
             "Logs cannot tell how many commits were lost, if any.";
-    } else if (outage.own_later({Kind::diverged}) != nullptr) {
+    } else if (const Event* copied = outage.own_since_failure({Kind::copied});
+               copied != nullptr && (rejoined == nullptr || copied < rejoined)) {
+        incident.data = "Unknown. " + leader + " was reinitialized, which has removed its WAL.";
+    } else if (outage.own_since_failure({Kind::diverged}) != nullptr) {
         incident.data = leader +
                         " has WAL that the new leader lacks. Save its data directory before it is "
                         "rewound or reinitialized.";
-    } else if (rejoined != nullptr) {
+    } else if (rejoined != nullptr && outage.has_info) {
         incident.wal_discarded = false;
         incident.data = leader + " has rejoined without a rewind.";
     } else {
-        incident.data =
-            "Unknown. The log of " + leader + " shows it when that member has rejoined.";
+        incident.data = "Unknown. When " + leader +
+                        " has rejoined, the log of its Patroni shows it at the level INFO.";
     }
 }
 
@@ -220,7 +238,7 @@ void add_history(const std::vector<HistoryEntry>& history, const std::vector<Out
         const auto old_leader = std::exchange(leader, entry.new_leader);
         const auto time = codec::time_of(entry);
         const auto same = std::ranges::find_if(outages, [&](const Outage& outage) {
-            return time && outage.end != nullptr &&
+            return time && outage.end != nullptr && (!leader || *leader == outage.successor()) &&
                    std::chrono::abs(outage.end->time - *time) < 15s;
         });
         if (same != outages.end()) {

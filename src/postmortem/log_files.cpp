@@ -22,18 +22,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Error unreadable(const std::string& file, const std::string& reason) {
-    return Error{.kind = ErrorKind::config,
-                 .message = "cannot read the log " + escape_untrusted(file) + ": " + reason};
-}
-
 Result<Events> scan(int input, const std::string& name, const Period& period) {
     LogScanner scanner({name, period, wall_now()});
     std::vector<char> buffer(std::size_t{256} * 1024);
     while (true) {
         const ssize_t size = ::read(input, buffer.data(), buffer.size());
         if (size < 0 && errno != EINTR) {
-            return unreadable(name, std::generic_category().message(errno));
+            return unreadable_log(name, std::generic_category().message(errno));
         }
         if (size == 0 ||
             (size > 0 && !scanner.add({buffer.data(), static_cast<std::size_t>(size)}))) {
@@ -57,7 +52,7 @@ Result<Events> scan_compressed(int input, const std::string& name, const Period&
     int status = 0;
     ::waitpid(*gzip, &status, 0);
     return status == 0 || !events ? events
-                                  : unreadable(name, "it is damaged, or gzip is not installed");
+                                  : unreadable_log(name, "it is damaged, or gzip is not installed");
 }
 
 Result<Events> scan_file(const std::string& name, const Period& period) {
@@ -66,7 +61,7 @@ Result<Events> scan_file(const std::string& name, const Period& period) {
     }
     const Descriptor file(::open(name.c_str(), O_RDONLY | O_CLOEXEC));
     if (file.number() < 0) {
-        return unreadable(name, std::generic_category().message(errno));
+        return unreadable_log(name, std::generic_category().message(errno));
     }
     return (to_lower(name).ends_with(".gz") ? scan_compressed : scan)(file.number(), name, period);
 }
@@ -79,14 +74,15 @@ Result<std::set<std::string>> files_below(const std::string& directory) {
     for (fs::recursive_directory_iterator entry(directory, error), end; entry != end && !error;
          entry.increment(error)) {
         if (++entries > k_max_entries) {
-            return unreadable(directory,
-                              "it has more than 10,000 entries. Name the directories of the logs");
+            return unreadable_log(
+                directory, "it has more than 10,000 entries. Name the directories of the logs");
         }
         if (std::error_code ignored; entry->is_regular_file(ignored)) {
             files.insert(entry->path().string());
         }
     }
-    return error ? Result<std::set<std::string>>(unreadable(directory, error.message())) : files;
+    return error ? Result<std::set<std::string>>(unreadable_log(directory, error.message()))
+                 : files;
 }
 
 bool has_word(std::string_view text, std::string_view word) {
@@ -107,7 +103,7 @@ public:
                 directories_.insert(directory_of(event.file));
             }
             if (!event.member.empty()) {
-                named_.emplace(directory_of(event.file) / "", event.member);
+                named_.emplace(fs::absolute(event.file).lexically_normal(), event.member);
                 names_.insert(event.member);
             }
             if (!event.subject.empty() && event.kind != Kind::dcs_endpoint) {
@@ -117,11 +113,15 @@ public:
     }
 
     /// Tries the other logs of its directory, a name in its path, and the directories above it.
+    /// Returns an empty name if the log is among those of several members.
     std::string of(const std::string& file) const {
         const fs::path directory = directory_of(file);
         std::string name = only_member_below(directory);
         for (const std::string& known : names_) {
             name = name.empty() && has_word(file, known) ? known : name;
+        }
+        if (name.empty() && !members_with(directory / "").empty()) {
+            return member_with_similar_file(directory / fs::path(file).filename());
         }
         name = name.empty() ? only_member_below(directory.parent_path()) : name;
         return name.empty() ? own_part(directory) : name;
@@ -147,13 +147,28 @@ private:
                    : directory.filename();
     }
 
-    std::string only_member_below(const fs::path& directory) const {
+    /// Returns the members that have a log whose path has this beginning.
+    std::set<std::string> members_with(const std::string& beginning) const {
         std::set<std::string> members;
         for (const auto& [path, member] : named_) {
-            if (path.starts_with((directory / "").string())) {
+            if (path.starts_with(beginning)) {
                 members.insert(member);
             }
         }
+        return members;
+    }
+
+    std::string only_member_below(const fs::path& directory) const {
+        const auto members = members_with(directory / "");
+        return members.size() == 1 ? *members.begin() : "";
+    }
+
+    /// "host1-postgresql.log" belongs to "host1-patroni.log".
+    std::string member_with_similar_file(std::string path) const {
+        while (members_with(path).empty()) {
+            path.pop_back();
+        }
+        const auto members = members_with(path);
         return members.size() == 1 ? *members.begin() : "";
     }
 
@@ -162,15 +177,23 @@ private:
     std::set<fs::path> directories_;  ///< Those with a log of PostgreSQL.
 };
 
-void name_members(Events& events) {
-    const Owners owners(events);
+void name_members(Logs& logs) {
+    const Owners owners(logs.events);
     std::map<std::string, std::string> by_file;
-    for (Event& event : events) {
+    for (Event& event : logs.events) {
         if (event.member.empty()) {
             const auto [found, is_new] = by_file.try_emplace(event.file);
             event.member = found->second = is_new ? owners.of(event.file) : found->second;
         }
     }
+    for (const auto& [file, member] : by_file) {
+        if (member.empty()) {
+            logs.unread.push_back(
+                unreadable_log(file, "its member is unknown. Use one directory for each member")
+                    .message);
+        }
+    }
+    std::erase_if(logs.events, [](const Event& event) { return event.member.empty(); });
 }
 
 }  // namespace
@@ -194,12 +217,12 @@ Result<Logs> read_log_files(const std::vector<std::string>& paths, const Period&
                 return events.error();
             }
             if (logs.events.size() > k_max_events) {
-                return unreadable(
+                return unreadable_log(
                     file, "the logs have more than 100,000 events. Select a shorter period");
             }
         }
     }
-    name_members(logs.events);
+    name_members(logs);
     return logs;
 }
 

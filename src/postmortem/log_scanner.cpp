@@ -13,6 +13,7 @@ namespace patroni::postmortem {
 namespace {
 
 constexpr std::size_t k_read_of_line = 4096;
+constexpr std::ptrdiff_t k_csv_commas = 13;  ///< Before the message.
 constexpr std::uint64_t k_max_line_bytes = std::uint64_t{64} << 20U;
 
 /// Searches all messages at the same time (Wu and Manber). The last four bytes of a window tell how
@@ -71,8 +72,8 @@ std::string_view word_after(std::string_view text, std::string_view before, std:
 
 /// A client can put the words of any message into a statement, which PostgreSQL then logs.
 bool is_from_patroni(std::string_view before, std::string_view line) {
-    if (contains(before, ":  ") || contains(before, "\"error_severity\"") ||
-        contains(before, "\t")) {
+    const bool is_csv = !line.starts_with('{') && std::ranges::count(before, ',') >= k_csv_commas;
+    if (is_csv || contains(before, ":  ") || contains(before, "\"error_severity\"")) {
         return false;
     }
     return contains(before, "INFO") || contains(before, "WARNING") || contains(before, "ERROR") ||
@@ -112,8 +113,15 @@ bool is_repeated(Kind kind) {
 
 }  // namespace
 
+Error unreadable_log(const std::string& file, const std::string& reason) {
+    return Error{.kind = ErrorKind::config,
+                 .message = "cannot read the log " + escape_untrusted(file) + ": " + reason};
+}
+
 bool LogScanner::add(std::string_view part) {
-    if (line_number_ == 0 && line_bytes_ == 0) {
+    if (line_number_ == 0 &&
+        line_bytes_ == 0) {  // The option copytruncate of logrotate leaves zeros.
+        part.remove_prefix(std::min(part.find_first_not_of('\0'), part.size()));
         if (part.starts_with("\xff\xfe") || part.starts_with("\xfe\xff")) {
             error_ = "it is UTF-16 text. Save it as UTF-8";
         } else if (contains(part.substr(0, 256), std::string_view("\0", 1))) {
@@ -151,9 +159,7 @@ Result<Events> LogScanner::finish() {
             "log_line_prefix";
     }
     if (!error_.empty()) {
-        return Error{
-            .kind = ErrorKind::config,
-            .message = "cannot read the log " + escape_untrusted(options_.file) + ": " + error_};
+        return unreadable_log(options_.file, error_);
     }
     const auto named = std::ranges::find_if_not(events_, &std::string::empty, &Event::member);
     const std::string first_name = named != events_.end() ? named->member : member_;
@@ -173,7 +179,7 @@ void LogScanner::read_line(std::string_view line) {
         if (const auto found = find_time(line, options_.now)) {
             last_time_ = found->time;
             is_csv_ = !options_.is_numbered && is_digit(line.front()) &&
-                      std::ranges::count(line, ',') > 20;
+                      std::ranges::count(line, ',') >= k_csv_commas;
         }
     }
     const bool is_continuation = is_in_field_;
@@ -195,6 +201,9 @@ void LogScanner::read_message(std::string_view line, std::size_t position, const
     const WallTime near = last_time_.value_or(options_.now);
     auto time = find_time(before, near);
     std::string_view subject;
+    if (contains(before, "\t")) {
+        return;  // PostgreSQL continues a statement with a tab.
+    }
     if (is_of_postgres(kind)) {
         const auto text = postgres_message(line, message);
         if (!text || (kind == Kind::diverged && !contains(*text, "forked off"))) {
@@ -217,7 +226,7 @@ void LogScanner::read_message(std::string_view line, std::size_t position, const
         subject = word_at(after, ":");
         kind = kind_of_failed_request(after);
     } else if (kind == Kind::dcs_endpoint) {
-        subject = word_at(after, " ");
+        subject = after.starts_with("http") ? word_at(after, " ") : "?";
         subject.remove_prefix(subject.rfind('@') + 1);  // It could have a password.
     }
     time = time ? time : find_time(line, near);  // The order of the fields in JSON is free.

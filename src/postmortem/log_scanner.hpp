@@ -19,6 +19,8 @@ struct Period {
     WallTime until = WallTime::max();
 };
 
+Error unreadable_log(const std::string& file, const std::string& reason);
+
 /// Finds the events in one log of Patroni, PostgreSQL or both, which arrives in parts of any size.
 /// Of equal events in a row it keeps the first and the last, so memory does not grow with the log.
 class LogScanner {

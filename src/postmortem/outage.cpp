@@ -71,7 +71,12 @@ private:
     }
 
     /// A replica logs that it is ready for read-only connections, which is another message.
-    static std::string first_leader(const Event& event) {
+    std::string first_leader(const Event& event) const {
+        if (is(event,
+               {Kind::shutdown, Kind::crash})) {  // Only a primary returns without a promotion.
+            const Event* next = next_own(event, {Kind::ready, Kind::promoting, Kind::streaming});
+            return next != nullptr && next->kind == Kind::ready ? event.member : "";
+        }
         if (is(event, {Kind::follows, Kind::api_unreachable, Kind::api_refused, Kind::api_silent,
                        Kind::api_failed})) {
             return event.subject;
@@ -109,12 +114,13 @@ private:
 
     /// Only the log of PostgreSQL has the exact time. Other logs count if it is missing.
     bool makes_primary(const Event& event) const {
-        const bool is_sign =
-            event.kind == Kind::promoted ||
-            (event.kind == Kind::leads && (has_stopped_ || event.member != leader_) &&
-             !logs_.contains({event.member, true}));
-        return event.kind == Kind::ready || (is_sign && !is_ready_soon(event)) ||
-               follows_absent_leader(event);
+        // The last heartbeat of a leader can cross its shutdown.
+        const bool is_back = event.kind == Kind::leads &&
+                             (has_stopped_ || event.member != leader_) &&
+                             event.time > open_->first_sign->time + 3s;
+        return event.kind == Kind::ready || follows_absent_leader(event) ||
+               ((event.kind == Kind::promoted || is_back) &&
+                next_own(event, {Kind::ready}) == nullptr);
     }
 
     /// A new leader whose logs are missing appears only in the heartbeats of the others.
@@ -122,13 +128,30 @@ private:
         return event.kind == Kind::follows && event.subject != leader_ && !has_log(event.subject);
     }
 
-    bool is_ready_soon(const Event& event) const {
-        const std::span later(&event, events_.data() + events_.size());
-        const Event* next = first(later, [&](const Event& one) {
-            return one.time > event.time + k_lead_time ||
-                   (one.member == event.member && one.kind == Kind::ready);
-        });
-        return next != nullptr && next->kind == Kind::ready && next->member == event.member;
+    /// Returns the next such event of the same member, if it follows soon.
+    const Event* next_own(const Event& event, Kinds kinds) const {
+        const auto is_late = [&](const Event& one) { return one.time > event.time + k_lead_time; };
+        const Event* next =
+            first(std::span(&event, events_.data() + events_.size()), [&](const Event& one) {
+                return is_late(one) || (one.member == event.member && is(one, kinds));
+            });
+        return next == nullptr || is_late(*next) ? nullptr : next;
+    }
+
+    /// Without heartbeats, only a shutdown tells who the leader was. That of the new leader counts
+    /// last.
+    static void find_leader(Outage& outage) {
+        for (const bool may_be_successor : {false, true}) {
+            const Event* stop = first(outage.during | std::views::reverse, [&](const Event& one) {
+                return is(one, {Kind::shutdown, Kind::crash}) &&
+                       (may_be_successor || outage.end == nullptr ||
+                        one.member != outage.end->member);
+            });
+            if (outage.leader.empty() && stop != nullptr) {
+                outage.leader = stop->member;
+                outage.first_sign = std::min(stop, outage.first_sign);
+            }
+        }
     }
 
     bool has_log(const std::string& member) const {
@@ -151,18 +174,11 @@ private:
             begin, end == nullptr ? limit : std::find_if(end + 1, limit, [&](const Event& one) {
                 return !is_coarse || one.time >= end->time + 1s;
             })};
-        if (outage.leader.empty()) {  // Without heartbeats, only its shutdown tells who it was.
-            const Event* stop = first(outage.during | std::views::reverse, [&](const Event& one) {
-                return is(one, {Kind::shutdown, Kind::crash}) &&
-                       (end == nullptr || one.member != end->member);
-            });
-            outage.leader = stop != nullptr ? stop->member : "";
-            outage.first_sign =
-                stop != nullptr ? std::min(stop, outage.first_sign) : outage.first_sign;
-        }
+        find_leader(outage);
         const std::span later(outage.during.data() + outage.during.size(), limit);
         const Event* again = first(later, [&](const Event& one) {
-            return one.member == outage.leader && is(one, {Kind::promoted, Kind::promoting});
+            return one.member == outage.leader &&
+                   is(one, {Kind::promoted, Kind::promoting, Kind::ready});
         });
         outage.after = {later.data(), again != nullptr ? again : limit};
         outage.has_patroni_log = logs_.contains({outage.leader, false});
@@ -171,8 +187,8 @@ private:
     }
 
     const Events& events_;
-    std::set<std::pair<std::string, bool>>
-        logs_;  ///< A member, and whether the log is PostgreSQL's.
+    /// A member, and whether the log is that of PostgreSQL.
+    std::set<std::pair<std::string, bool>> logs_;
     std::set<std::string> with_info_;
     std::vector<Outage> outages_;
     std::string leader_;
@@ -189,6 +205,11 @@ const Event* Outage::own(Kinds kinds) const {
 
 const Event* Outage::own_later(Kinds kinds) const {
     return first(after,
+                 [&](const Event& event) { return event.member == leader && is(event, kinds); });
+}
+
+const Event* Outage::own_since_failure(Kinds kinds) const {
+    return first(std::span(first_sign, after.data() + after.size()),
                  [&](const Event& event) { return event.member == leader && is(event, kinds); });
 }
 

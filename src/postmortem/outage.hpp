@@ -36,6 +36,8 @@ struct Outage {
     const Event* own(Kinds kinds) const;
     /// Of the old leader, after the end.
     const Event* own_later(Kinds kinds) const;
+    /// Of the old leader, after the first sign.
+    const Event* own_since_failure(Kinds kinds) const;
     /// Of another member, until the end. If it is about a member, that is the old leader.
     const Event* others(Kinds kinds) const;
 

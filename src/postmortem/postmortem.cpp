@@ -73,6 +73,37 @@ Source read_source(const doctor::Request& request) {
     return source;
 }
 
+/// In one cluster, heartbeats connect each member with the others through their leaders.
+std::string why_not_one_cluster(const Events& events) {
+    constexpr std::size_t k_max_members = 64;
+    std::set<std::string_view> members;
+    std::set<std::pair<std::string_view, std::string_view>> pairs;
+    for (const Event& event : events) {
+        members.insert(event.member);
+        if (event.kind == Kind::follows) {
+            members.insert(event.subject);
+            pairs.emplace(event.member, event.subject);
+        }
+    }
+    if (members.size() > k_max_members) {
+        return "are of more than 64 members";
+    }
+    std::set<std::string_view> connected;
+    const auto connects = [&](const auto& pair) {
+        const bool is_connected =
+            connected.empty() || connected.contains(pair.first) || connected.contains(pair.second);
+        if (is_connected) {
+            connected.insert({pair.first, pair.second});
+        }
+        return is_connected;
+    };
+    while (std::erase_if(pairs, connects) > 0) {
+    }
+    return pairs.empty() ? ""
+                         : "of " + shown_word(*connected.begin()) + " and " +
+                               shown_word(pairs.begin()->first) + " are of different clusters";
+}
+
 }  // namespace
 
 Result<PostmortemReport> run(const std::vector<std::string>& logs,
@@ -83,7 +114,7 @@ Result<PostmortemReport> run(const std::vector<std::string>& logs,
     }
     const Source source = cluster ? read_source(*cluster) : Source();
     if (logs.empty() && cluster) {
-        // A host needs much longer for its logs than a server for a response.
+        // A host needs much longer for its logs than a server for a response. It gets twice this.
         doctor::Request request = *cluster;
         request.options.timeout *= 12;
         read = read_host_logs(source.status, source.published, request, period);
@@ -91,19 +122,20 @@ Result<PostmortemReport> run(const std::vector<std::string>& logs,
     if (source.failure && read->events.empty()) {
         return *source.failure;
     }
-    constexpr std::size_t k_max_members = 64;
-    std::set<std::string_view> members;
-    for (const Event& event : read->events) {
-        members.insert(event.member);
-    }
-    if (members.size() > k_max_members) {
+    if (const std::string reason = why_not_one_cluster(read->events); !reason.empty()) {
         return Error{.kind = ErrorKind::config,
-                     .message = "the logs are of more than 64 members. Pass those of one cluster"};
+                     .message = "the logs " + reason + ". Pass those of one cluster"};
     }
     PostmortemReport report = find_incidents(std::move(read->events), source.past);
     std::erase_if(report.incidents, [&](const Incident& incident) {
-        return incident.began < period.since || incident.began > period.until;
+        return incident.began + incident.writes_down.value_or(std::chrono::milliseconds(0)) <
+                   period.since ||
+               incident.began > period.until;
     });
+    if (auto& covered = report.covered) {
+        covered = {std::clamp(period.since, covered->begins, covered->ends),
+                   std::clamp(period.until, covered->begins, covered->ends)};
+    }
     report.unread = std::move(read->unread);
     if (source.failure) {
         report.unread.push_back("the history of the cluster: " + to_line(*source.failure));

@@ -25,7 +25,8 @@ for command in commands:
         continue  # they print no table
     if command == "health":  # needs a member
         continue
-    columns = LINES.get(command) or patctl(command, "--members", "127.0.0.1:1", "-f", "tsv").stdout.split("\n")[0].split("\t")
+    source = ["--logs", "/dev/null"] if command == "postmortem" else ["--members", "127.0.0.1:1"]
+    columns = LINES.get(command) or patctl(command, *source, "-f", "tsv").stdout.split("\n")[0].split("\t")
     table = rows(section(formats, f"Columns of `{command} -f tsv`"))
     report.filled(f"column of {command}", table)
     if list(table) != columns:

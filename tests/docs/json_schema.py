@@ -5,6 +5,7 @@ import re
 TYPES = {
     "null": lambda value: value is None,
     "boolean": lambda value: isinstance(value, bool),
+    "number": lambda value: type(value) in (int, float),
     "integer": lambda value: isinstance(value, int) and not isinstance(value, bool),
     "string": lambda value: isinstance(value, str),
     "array": lambda value: isinstance(value, list),

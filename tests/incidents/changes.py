@@ -1,5 +1,6 @@
 """Incidents in which a leader change or planned work can lose rows or stop all writes."""
 
+import json
 import re
 import time
 
@@ -63,3 +64,28 @@ class drain_of_the_second_etcd_host(Hazard):
         forecast = [line for line in text.splitlines() if "seems to have lost" not in line]  # That line is about the present.
         if not re.search("quorum|majority", "\n".join(forecast), re.IGNORECASE):
             yield "drain does not name the quorum of etcd"
+
+
+class morning_after_a_failover(Hazard):
+    """db1 lost the other hosts while the application still wrote there, and was rewound; postmortem runs on admin and on db1"""
+
+    uses_ssh = True
+
+    def faults(self, engineer):
+        for host in REPLICAS:
+            self.lab.cut("db1", host)
+            self.lab.cut(host, "db1")
+        wait_until("a failover", lambda: set(self.lab.primaries()) - {"db1"}, 120, 0.5)
+        self.lab.heal()
+        self.lab.wait_healthy()
+        if self.is_control:
+            return
+        if "patctl postmortem" not in engineer.run(["patctl", "status", *UNHURRIED])[0].text:
+            yield "status does not point to postmortem"
+        for host, more in (("admin", ["--ssh"]), ("db1", [])):
+            self.host = host
+            output, _ = engineer.run(["patctl", "postmortem", "--timeout", "15", "-f", "json", *more], 120)
+            found = [({one["cause"], *one["other_causes"]}, one["old_leader"], one["wal_discarded"]) for one in json.loads(output.text)["incidents"]]
+            causes = {"leader_isolated"} if more else {"leader_isolated", "dcs_unreachable_from_leader", "dcs_down"}
+            if found != [(causes, "db1", True)]:
+                yield f"postmortem on {host}: {found}"

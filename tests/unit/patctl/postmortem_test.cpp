@@ -58,6 +58,18 @@ TEST_F(Postmortem, WithoutAnyNameThePathsKeepTheMembersApart) {
     EXPECT_THAT(run().out, HasSubstr("Logs: db1, db2, db3"));
 }
 
+TEST_F(Postmortem, FilesInOneDirectoryAreMatchedByTheirNames) {
+    copy_and(
+        "for n in 1 2 3; do for f in patroni postgresql; do mv db$n/$f.log host$n-$f.log; done; "
+        "done; cp host1-postgresql.log x");
+    EXPECT_THAT(run().out, AllOf(StartsWith(title_), HasSubstr("x: its member is unknown")));
+}
+
+TEST_F(Postmortem, TheLogsOfTwoClustersAreRefused) {
+    copy_and("mkdir pg2; sed s/db/pg/g db2/patroni.log > pg2/patroni.log");
+    EXPECT_THAT(run().err, HasSubstr("db1 and pg2 are of different clusters"));
+}
+
 TEST_F(Postmortem, ABadFileInADirectoryIsLeftOut) {
     copy_and("gzip < db1/patroni.log | head -c 300 > db1/old.gz");
     const Printed printed = run();
@@ -70,7 +82,7 @@ TEST_F(Postmortem, ABadFileInADirectoryIsLeftOut) {
 
 TEST_F(Postmortem, APeriodSelectsIncidents) {
     copy_and("true");
-    EXPECT_THAT(run({"-fpretty", "--since", "2026-12-26T06:30Z", "--until", "2026-12-28"}).out,
+    EXPECT_THAT(run({"-fpretty", "--since", "2026-12-26T06:38Z", "--until", "2026-12-28"}).out,
                 StartsWith(title_));
     EXPECT_THAT(run({"-fpretty", "--since", "2026-12-26T06:40Z"}).out, StartsWith("No incident"));
     EXPECT_EQ(run({"--until", "yesterday"}).code, 2);

@@ -60,6 +60,8 @@ TEST(LogScanner, AClientCannotForgeAnEvent) {
             "2030-01-01 03:04:05 UTC [7] LOG:  statement: --" + k_beat,
             "2030-01-01 03:04:05 UTC [7] STATEMENT:  \n\t" + forged + "\n\t2030-01-01 03:04:05" +
                 k_beat,
+            "Jan 01 03:04:05 db1 patroni[7]: \t" + forged,
+            "first\n2030-01-01 03:04:05 UTC,,,7,,a,1,,b,,0,ERROR,0,\"promoted self to leader\"",
             "2030-01-01 03:04:05 UTC [7] ERROR:  received fast shutdown request",
             "2030-01-01 03:04:05 UTC,,,7,,a,1,,b,,0,LOG,00000,\"a\",,,,,,,,,,,\n2030-01-01 "
             "03:04:05 "
@@ -106,11 +108,12 @@ TEST(LogScanner, BadInputHasAClearMessage) {
 }
 
 // A power failure can leave zeros in a file.
-TEST(LogScanner, ALongLineOrZerosInTheMiddleAreSkipped) {
+TEST(LogScanner, ALongLineAndZerosAreSkipped) {
     const std::string beat = "2030-01-01 03:04:05" + k_beat + "\n";
-    EXPECT_THAT(
-        scanned(beat + std::string(100'000, 'x') + std::string(500, '\0') + "\n" + beat).value(),
-        SizeIs(2));
+    EXPECT_THAT(scanned(std::string(5000, '\0') + beat + std::string(100'000, 'x') +
+                        std::string(500, '\0') + "\n" + beat)
+                    .value(),
+                SizeIs(2));
 }
 
 }  // namespace

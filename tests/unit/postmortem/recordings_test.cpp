@@ -68,6 +68,9 @@ protected:
     /// With less evidence, the answer may be open. It must not be wrong.
     void expect_no_wrong_cause(Events events) const {
         for (Incident incident : find_incidents(std::move(events)).incidents) {
+            if (incident.wal_discarded) {
+                EXPECT_THAT(accepted("wal_discarded"), Contains(Value(*incident.wal_discarded)));
+            }
             incident.other_causes.push_back(incident.cause);
             const std::string cause = *truth("cause").if_string();
             if (incident.cause != "unknown" && !cause.starts_with("no_failover")) {
@@ -128,6 +131,11 @@ TEST_P(Recording, WithoutSomeLogsNoCauseIsWrong) {
         Events own = events_;
         std::erase_if(own, [&](const Event& event) { return event.member != member; });
         expect_no_wrong_cause(own);
+        Events without_patroni = events_;
+        std::erase_if(without_patroni, [&](const Event& event) {
+            return event.member == member && !is_of_postgres(event.kind);
+        });
+        expect_no_wrong_cause(without_patroni);
     }
     std::erase_if(events_, [](const Event& event) { return is_of_postgres(event.kind); });
     expect_no_wrong_cause(events_);
@@ -164,6 +172,18 @@ TEST(Incidents, ANightHasSeveral) {
     }
     EXPECT_THAT(causes, ElementsAre("switchover", "patroni_stalled with a rewind",
                                     "leader_isolated with a rewind"));
+}
+
+TEST(Incidents, EitherLogShowsARestartInPlace) {
+    for (const bool of_postgres : {true, false}) {
+        Events events = events_of("14");
+        std::erase_if(events, [&](const Event& event) {
+            return of_postgres ? !is_of_postgres(event.kind) : event.kind == Kind::ready;
+        });
+        const Incident incident = find_incidents(events).incidents.at(0);
+        EXPECT_EQ(incident.cause, "postgres_crashed");
+        EXPECT_LT(incident.writes_down.value(), 8s);
+    }
 }
 
 TEST(Incidents, TheHistoryAddsOnlyWhatTheLogsLack) {
