@@ -104,8 +104,7 @@ std::vector<DoctorFinding> check_api(const Request& request,
          .cause =
              "The REST API of " + joined(open) + " accepts changes from this host without a login",
          .scope = members.front().scope,
-         .effect =
-             "Whoever is admitted there can fail over, or run commands through archive_command",
+         .effect = "Each admitted client can fail over, or run commands through archive_command",
          .remedy = "Set restapi.authentication in each patroni.yml, and reload Patroni"})};
 }
 

@@ -41,7 +41,7 @@ constexpr std::array<std::string_view, 7> k_of_receiver = {
     "database system identifier differs"};
 constexpr std::array<std::string_view, 3> k_recovered = {
     "started streaming WAL", "database system is ready to accept", "redirecting log output"};
-/// Patroni logs these while all is well.
+/// Patroni logs these while it is healthy.
 constexpr std::array<std::string_view, 7> k_heartbeats = {
     "watchprefix failed",         "no action.",        "PAUSE: no action",         "Lock owner: ",
     "establishing a new patroni", "Got response from", "closed patroni connection"};

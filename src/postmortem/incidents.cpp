@@ -61,7 +61,6 @@ void measure_outage(const Outage& outage, const Causes& causes, Incident& incide
 }
 
 void measure_two_primaries(const Outage& outage, const Causes& causes, Incident& incident) {
-    const auto ends_primary = [](const Cause* cause) { return !cause->leaves_primary; };
     const Event* stop = outage.own_later(
         {Kind::shutdown, Kind::crash, Kind::demotes_without_lock, Kind::interrupted});
     const bool has_stopped =
@@ -70,11 +69,10 @@ void measure_two_primaries(const Outage& outage, const Causes& causes, Incident&
         outage.own({Kind::demotes_without_lock}) != nullptr) {
         return;  // The promotion was earlier, but only the missing log has its time.
     }
-    if (!outage.has_new_leader() || has_stopped) {
-        incident.two_primaries = 0ms;
-    } else if (stop != nullptr && stop->kind != Kind::interrupted) {
+    const bool may_overlap = outage.has_new_leader() && !has_stopped;
+    if (may_overlap && stop != nullptr && stop->kind != Kind::interrupted) {
         incident.two_primaries = between(outage.end->time, stop->time);
-    } else if (causes.size() == 1 && ends_primary(causes.front())) {
+    } else if (!may_overlap || (causes.size() == 1 && !causes.front()->leaves_primary)) {
         incident.two_primaries = 0ms;
     }
 }

@@ -24,7 +24,7 @@ def enable_ssh(lab):
     for host in DB_HOSTS:
         lab.write(host, "/etc/ssh/admin.pub", key)
         lab.write(host, "/etc/ssh/lab.conf", f"Port {PORT}\nHostKey /etc/ssh/lab_key\nAuthorizedKeysFile /etc/ssh/admin.pub\nPasswordAuthentication no\n")
-        host_key = lab.must(host, f"""usermod --password '*' postgres  # sshd refuses a locked account
+        host_key = lab.must(host, """usermod --password '*' postgres  # sshd refuses a locked account
                                       ssh-keygen -q -t ed25519 -N '' -f /etc/ssh/lab_key; cat /etc/ssh/lab_key.pub""", "root")
         start_sshd(lab, host)
         known_hosts += ",".join(f"[{name}]:{PORT}" for name in (host, f"{host}.{DOMAIN}", ADDRESS[host])) + f" {host_key}\n"
