@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
-#include <set>
+#include <map>
 #include <string>
 
 namespace patroni::postmortem {
@@ -99,35 +99,34 @@ Causes dcs_failure(const Outage& outage) {
     if (outage.others({Kind::api_unreachable}) != nullptr) {
         return {&k_isolated};
     }
-    // A member that was down tells nothing, even if it has a heartbeat after its start.
+    // The first thing that each other member logs decides. One that was down tells nothing. Equal
+    // heartbeats are left out, so the next one can be long after the end.
     const Event* loss = outage.own({Kind::demotes_without_dcs, Kind::shutdown});
-    std::set<std::string> without_dcs;
-    std::set<std::string> excused;
-    bool is_reached = false;
-    for (const Event& event : outage.during) {
-        if (event.member != outage.leader && is_after(&event, outage.last_heartbeat()) &&
-            event.kind == Kind::dcs_lost) {
-            without_dcs.insert(event.member);
-        }
-        if (event.kind == Kind::patroni_start) {
-            excused.insert(event.member);
-        }
+    std::map<std::string, Kind> witnesses;
+    for (const Event& event :
+         std::span(outage.during.data(), outage.after.data() + outage.after.size())) {
         const bool is_use = event.kind == Kind::follows || event.kind == Kind::promoted ||
                             event.kind == Kind::promoting;
-        is_reached =
-            is_reached || (is_use && is_after(&event, loss) && event.member != outage.leader &&
-                           !without_dcs.contains(event.member) && !excused.contains(event.member));
+        const bool is_trouble = event.kind == Kind::dcs_lost || event.kind == Kind::patroni_start;
+        if (event.member != outage.leader &&
+            (is_use ? is_after(&event, loss)
+                    : is_trouble && is_after(&event, outage.last_heartbeat()))) {
+            witnesses.emplace(event.member, is_use ? Kind::follows : event.kind);
+        }
     }
-    if (!is_reached) {
-        return without_dcs.empty() ? Causes{&k_dcs_down, &k_dcs_unreachable, &k_isolated}
-                                   : Causes{&k_dcs_down};
-    }
-    if (!outage.has_new_leader() && !without_dcs.empty()) {
-        return {&k_dcs_down, &k_dcs_unreachable};
+    const auto has = [&](Kind kind) {
+        return std::ranges::any_of(witnesses, [&](const auto& one) { return one.second == kind; });
+    };
+    if (!has(Kind::follows)) {
+        return has(Kind::dcs_lost) ? Causes{&k_dcs_down}
+                                   : Causes{&k_dcs_down, &k_dcs_unreachable, &k_isolated};
     }
     // The others query the leader only if its lock expires.
-    return outage.has_new_leader() ? Causes{&k_dcs_unreachable}
-                                   : Causes{&k_dcs_unreachable, &k_isolated};
+    if (outage.has_new_leader()) {
+        return {&k_dcs_unreachable};
+    }
+    return has(Kind::dcs_lost) ? Causes{&k_dcs_down, &k_dcs_unreachable}
+                               : Causes{&k_dcs_unreachable, &k_isolated, &k_dcs_down};
 }
 
 /// The PostgreSQL of the old leader has stopped before there was a new primary.

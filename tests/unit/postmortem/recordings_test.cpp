@@ -186,6 +186,16 @@ TEST(Incidents, EitherLogShowsARestartInPlace) {
     }
 }
 
+TEST(Incidents, HeartbeatsAroundAShortLossShowThatOthersHadTheDcs) {
+    const auto at = [](int second, Kind kind, const char* member, const char* subject = "") {
+        return Event{kind, WallTime(1ms + std::chrono::seconds(second)), true, member, subject};
+    };
+    const Events events = {at(0, Kind::follows, "db2", "db1"), at(900, Kind::leads, "db1"),
+                           at(910, Kind::demotes_without_dcs, "db1"), at(915, Kind::ready, "db1"),
+                           at(2000, Kind::follows, "db2", "db1")};
+    EXPECT_EQ(find_incidents(events).incidents.at(0).cause, "dcs_unreachable_from_leader");
+}
+
 TEST(Incidents, TheHistoryAddsOnlyWhatTheLogsLack) {
     const ClusterPast cluster{{{2, {}, "", "2026-12-26T06:37:04+00:00", "db1"},
                                {3, {}, "", "2026-12-26T06:38:18+00:00", "db2"}}};
