@@ -27,8 +27,9 @@ constexpr Cause k_isolated{"leader_isolated",
                            "Check the network of that host. A lower ttl shortens such an outage."};
 constexpr Cause k_dcs_down{"dcs_down", "No member could use the DCS, so {} demoted itself.",
                            k_use_failsafe};
-constexpr Cause k_host_lost{"host_lost", "The host or container of {} ended without a shutdown.",
-                            "Its system log may show why. A lower ttl shortens such an outage."};
+constexpr Cause k_host_lost{
+    "host_lost", "The host or container of {} ended without a shutdown.",
+    "The system log of that host may show why. A lower ttl shortens such an outage."};
 constexpr Cause k_stalled{"patroni_stalled",
                           "Patroni on {} did not renew the leader lock in time. Its log cannot "
                           "tell why: check swap, the disk, a paused VM, and a hung PostgreSQL.",
@@ -37,10 +38,16 @@ constexpr Cause k_killed{"patroni_killed", "Patroni on {} ended without stopping
                          k_use_watchdog, true};
 constexpr Cause k_stopped{"patroni_stopped", "Patroni on {} was stopped, and stopped PostgreSQL.",
                           "Before you stop a leader, run patctl drain."};
-constexpr Cause k_crashed{
-    "postgres_crashed", "PostgreSQL on {} crashed, or was stopped without Patroni.",
-    "Its log and the system log may show why. With a lower primary_start_timeout, Patroni fails "
-    "over instead of waiting for crash recovery."};
+constexpr Cause k_crashed{"postgres_crashed", "PostgreSQL on {} crashed.",
+                          "The logs of PostgreSQL and of the system may show why. With a lower "
+                          "primary_start_timeout, Patroni fails "
+                          "over instead of waiting for crash recovery."};
+constexpr Cause k_stopped_by_hand{
+    "postgres_crashed", "PostgreSQL on {} was stopped without Patroni.",
+    "Use patctl restart or patctl drain, and disable postgresql.service."};
+constexpr Cause k_start_failed{
+    "start_failed", "PostgreSQL on {} was stopped, and did not start again.",
+    "Before a restart, patctl doctor names settings that prevent a start."};
 constexpr Cause k_disk_full{
     "postgres_crashed", "PostgreSQL on {} crashed, because it could not write WAL.",
     "Monitor the free space of pg_wal. patctl doctor names what retains WAL."};
@@ -64,7 +71,7 @@ Causes requested_change(const Outage& outage) {
     };
     const Event* switchover = last_request(Kind::switchover_request);
     const Event* failover = last_request(Kind::failover_request);
-    // Before version 3.2, a leader calls each requested change a manual failover.
+    // An older Patroni calls each requested change a manual failover.
     if (outage.own({Kind::switchover, Kind::manual_failover}) != nullptr) {
         const bool is_switchover =
             outage.own({Kind::switchover}) != nullptr || is_after(switchover, failover);
@@ -107,11 +114,15 @@ Causes dcs_failure(const Outage& outage) {
          std::span(outage.during.data(), outage.after.data() + outage.after.size())) {
         const bool is_use = event.kind == Kind::follows || event.kind == Kind::promoted ||
                             event.kind == Kind::promoting;
-        const bool is_trouble = event.kind == Kind::dcs_lost || event.kind == Kind::patroni_start;
+        const bool is_trouble = event.kind == Kind::dcs_lost || event.kind == Kind::patroni_start ||
+                                (event.kind == Kind::dcs_endpoint && !outage.has_new_leader() &&
+                                 is_after(&event, loss));
         if (event.member != outage.leader &&
             (is_use ? is_after(&event, loss)
                     : is_trouble && is_after(&event, outage.last_heartbeat()))) {
-            witnesses.emplace(event.member, is_use ? Kind::follows : event.kind);
+            Kind& seen =
+                witnesses.emplace(event.member, is_use ? Kind::follows : event.kind).first->second;
+            seen = seen == Kind::dcs_endpoint && event.kind == Kind::dcs_lost ? event.kind : seen;
         }
     }
     const auto has = [&](Kind kind) {
@@ -137,9 +148,14 @@ Causes stop_failure(const Outage& outage, const Event* stop) {
     if (outage.own({Kind::disk_full}) != nullptr) {
         return {&k_disk_full};
     }
-    if (stop == nullptr || stop->kind == Kind::crash ||
-        (noticed != nullptr && !(has_restarted && start < noticed))) {
+    if (stop == nullptr || stop->kind == Kind::crash) {
         return {&k_crashed};
+    }
+    if (outage.own({Kind::start_failed}) != nullptr) {
+        return {&k_start_failed};
+    }
+    if (noticed != nullptr && !(has_restarted && start < noticed)) {
+        return {&k_stopped_by_hand};
     }
     if (!outage.has_patroni_log && outage.others({Kind::api_unreachable}) != nullptr) {
         return {&k_isolated, &k_stopped};
@@ -157,7 +173,9 @@ Causes stop_failure(const Outage& outage, const Event* stop) {
         return outage.has_patroni_log ? Causes{&k_restarted}
                                       : Causes{&k_restarted, &k_stopped, &k_crashed};
     }
-    return outage.has_info
+    // Only a running Patroni brings PostgreSQL back as a replica.
+    const Event* back = outage.own_later({Kind::patroni_start, Kind::streaming});
+    return outage.has_info && (back == nullptr || back->kind == Kind::patroni_start)
                ? Causes{&k_stopped}
                : Causes{&k_switchover, &k_manual_failover, &k_stopped, &k_dcs_unreachable};
 }
@@ -205,7 +223,7 @@ Causes silent_failure(const Outage& outage) {
         return is_complete ? Causes{&k_host_lost} : Causes{&k_host_lost, &k_isolated};
     }
     if (is_refused || outage.others({Kind::api_failed}) != nullptr) {
-        return has_ended_streams(outage)                         ? Causes{&k_stopped}
+        return has_ended_streams(outage) ? Causes{&k_stopped, &k_stopped_by_hand}
                : outage.others({Kind::stream_broken}) != nullptr ? Causes{&k_crashed, &k_host_lost}
                                                                  : Causes{&k_killed, &k_stopped};
     }

@@ -32,6 +32,8 @@ constexpr auto k_messages = std::to_array<Message>({
     {"Request failed to ", Kind::api_failed},
     {"Postgresql is not running", Kind::postgres_down},
     {"starting primary after failure", Kind::postgres_down},
+    {"failing to start postgres", Kind::start_failed},
+    {"failed to start postgres", Kind::start_failed},
     {"thread_stack_size = ", Kind::patroni_start},
     {"Started patroni", Kind::patroni_start},
     {"Stopping patroni", Kind::patroni_stop},
@@ -103,6 +105,8 @@ std::string description_of(const Event& event) {
             return "connects to the Patroni of " + subject + ", which does not respond";
         case Kind::postgres_down:
             return "Patroni finds PostgreSQL stopped";
+        case Kind::start_failed:
+            return "PostgreSQL does not start";
         case Kind::patroni_start:
             return "Patroni starts";
         case Kind::patroni_stop:

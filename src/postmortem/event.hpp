@@ -33,6 +33,7 @@ enum class Kind : std::uint8_t {
     api_silent,
     api_failed,
     postgres_down,
+    start_failed,
     patroni_start,
     patroni_stop,
     patroni_killed,
@@ -40,6 +41,8 @@ enum class Kind : std::uint8_t {
     rewound,
     copied,
     reloads,
+    // A promotion in the history of the cluster, if the logs of that member are missing.
+    in_history,
     // In the log of PostgreSQL.
     ready,
     promoting,

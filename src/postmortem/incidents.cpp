@@ -47,9 +47,9 @@ void measure_outage(const Outage& outage, const Causes& causes, Incident& incide
         incident.writes_down = kept_committing(outage) ? std::optional(0ms) : std::nullopt;
         return;
     }
-    incident.is_estimate =
-        begin == nullptr || (outage.end != nullptr && outage.end->kind != Kind::ready &&
-                             outage.end->kind != Kind::promoted);
+    incident.is_estimate = begin == nullptr ||
+                           (outage.end != nullptr &&
+                            (outage.end->kind == Kind::leads || outage.end->kind == Kind::follows));
     if (begin == nullptr) {
         begin = is_after(outage.last_commit(), outage.last_heartbeat()) ? outage.last_commit()
                                                                         : outage.last_heartbeat();
@@ -116,8 +116,8 @@ void describe_data(const Outage& outage, Incident& incident) {
         incident.wal_discarded = false;
         incident.data = leader + " has rejoined without a rewind.";
     } else {
-        incident.data = "Unknown. When " + leader +
-                        " has rejoined, the log of its Patroni shows it at the level INFO.";
+        incident.data =
+            "Unknown. The log of Patroni on " + leader + " at the level INFO would show a rewind.";
     }
 }
 
@@ -152,7 +152,7 @@ void explain(const Outage& outage, const Causes& causes, const ClusterPast& clus
     }
     const std::string deciding_log =
         outage.has_info
-            ? "The logs of Patroni and PostgreSQL of all members would decide."
+            ? "The logs of all members, with Patroni at the level INFO, would decide."
             : "The log of Patroni on " + name_of(outage) + " at the level INFO would decide.";
     incident.explanation =
         causes.size() == 1 ? sentences.front() + heartbeat_gap(outage, cluster)
@@ -165,6 +165,12 @@ void explain(const Outage& outage, const Causes& causes, const ClusterPast& clus
         incident.other_causes = {std::string(obstacle->name)};
         incident.explanation = std::string(obstacle->text) + " " + incident.explanation;
         incident.prevention.emplace(incident.prevention.begin(), obstacle->prevention);
+    } else if (const Event* idle = outage.others({Kind::lock_free});
+               is_after(idle, outage.last_heartbeat()) &&
+               outage.during.back().time - idle->time > 15s) {
+        incident.explanation += " No replica was eligible for " +
+                                duration_text(outage.during.back().time - idle->time) +
+                                ". In synchronous mode, only a synchronous standby is.";
     }
     if (!incident.other_causes.empty()) {
         incident.cause = incident.other_causes.front();
@@ -172,7 +178,7 @@ void explain(const Outage& outage, const Causes& causes, const ClusterPast& clus
     }
     if (incident.wal_discarded == true) {
         incident.prevention.emplace_back(
-            "With synchronous_mode, discarded WAL has no commit that was confirmed to a client.");
+            "If synchronous_mode is off, turn it on: commits then wait for a standby.");
     }
 }
 
@@ -199,10 +205,16 @@ std::vector<Incident::Step> timeline_of(const Outage& outage, WallTime began) {
             : event.kind == Kind::last_commit
                 ? &event != outage.last_commit()
                 : event.kind == Kind::dcs_endpoint && (!is_own || is_after(heartbeat, &event));
-        add(event.time < since || is_left_out ? nullptr : &event);
+        add(event.time < (is_own || !is_of_postgres(event.kind) || event.kind == Kind::last_commit
+                              ? since
+                              : began) ||
+                    is_left_out
+                ? nullptr
+                : &event);
     }
     const Event* rejoined = outage.own_later({Kind::rewound, Kind::follows});
-    for (const Event& event : outage.has_new_leader() ? outage.after : std::span<const Event>()) {
+    for (const Event& event :
+         outage.has_new_leader() || outage.is_stray ? outage.after : std::span<const Event>()) {
         const bool is_needed = event.member == outage.leader && rejoined != nullptr &&
                                &event <= rejoined && event.kind != Kind::postgres_down &&
                                event.kind != Kind::dcs_endpoint && event.kind != Kind::leads;
@@ -211,7 +223,42 @@ std::vector<Incident::Step> timeline_of(const Outage& outage, WallTime began) {
     return steps;
 }
 
+Incident stray_incident(const Outage& outage) {
+    const Event* stop = outage.own_later({Kind::shutdown, Kind::demotes_without_lock});
+    const bool is_rewound = outage.own_later({Kind::rewound}) != nullptr;
+    return {.began = outage.end->time,
+            .cause = "promoted_without_patroni",
+            .old_leader = outage.leader,
+            .writes_down = 0ms,
+            .two_primaries = stop != nullptr ? std::optional(between(outage.end->time, stop->time))
+                                             : std::nullopt,
+            .wal_discarded = is_rewound ? std::optional(true) : std::nullopt,
+            .explanation = name_of(outage) +
+                           " became a primary without the leader lock, and Patroni demoted it.",
+            .data = "What clients wrote to " + name_of(outage) +
+                    (is_rewound ? " was discarded." : " is on no other member."),
+            .prevention = {"Promote only through Patroni, and disable postgresql.service."},
+            .timeline = timeline_of(outage, outage.end->time)};
+}
+
+/// The history has the promotions of members whose logs are missing.
+void add_promotions(const std::vector<HistoryEntry>& history, const PostmortemReport& report,
+                    Events& events) {
+    for (const HistoryEntry& entry : history) {
+        const auto time = codec::time_of(entry);
+        if (time && entry.new_leader && report.covered && *time > report.covered->begins &&
+            *time < report.covered->ends &&
+            std::ranges::count(report.members, *entry.new_leader) == 0) {
+            events.push_back({Kind::in_history, *time, true, *entry.new_leader});
+        }
+    }
+    std::ranges::stable_sort(events, {}, &Event::time);
+}
+
 Incident incident_of(const Outage& outage, const ClusterPast& cluster) {
+    if (outage.is_stray) {
+        return stray_incident(outage);
+    }
     const Causes causes = failures_of(outage);
     Incident incident{.has_ended = outage.end != nullptr};
     if (!outage.leader.empty()) {
@@ -279,6 +326,7 @@ PostmortemReport find_incidents(Events events, const ClusterPast& cluster) {
         }
     }
     report.members.assign(members.begin(), members.end());
+    add_promotions(cluster.history, report, events);
     const std::vector<Outage> outages = find_outages(events);
     for (const Outage& outage : outages) {
         report.incidents.push_back(incident_of(outage, cluster));

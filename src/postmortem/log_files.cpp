@@ -211,10 +211,10 @@ Result<Logs> read_log_files(const std::vector<std::string>& paths, const Period&
             auto events = scan_file(file, period);
             if (events) {
                 std::ranges::move(*events, std::back_inserter(logs.events));
-            } else if (is_directory) {
+            } else if (!is_directory) {
+                return Error{.kind = ErrorKind::config, .message = events.error().message};
+            } else if (events.error().kind != ErrorKind::not_found) {
                 logs.unread.push_back(events.error().message);
-            } else {
-                return events.error();
             }
             if (logs.events.size() > k_max_events) {
                 return unreadable_log(

@@ -80,11 +80,20 @@ bool is_from_patroni(std::string_view before, std::string_view line) {
            contains(line, "\"levelname\"") || contains(before, " systemd[1]: ");
 }
 
-std::optional<std::string> postgres_message(std::string_view line, const Message& message) {
+/// With RAISE LOG, a session can log any text. Only a plain log does not name the type of process.
+bool is_of_session(const doctor::LogRecord& record, std::string_view before) {
+    const std::size_t at = before.find('@');
+    const bool has_user = at != std::string_view::npos && at > 0 && is_letter(before[at - 1]);
+    return record.process.empty() ? has_user && contains(before.substr(at), "LOG:  ")
+                                  : record.process == "client backend";
+}
+
+std::optional<std::string> postgres_message(std::string_view line, std::string_view before,
+                                            const Message& message) {
     const std::string_view beginning = word_at(message.text, "\"\\");
     for (doctor::LogRecord& record : doctor::read_records(line)) {
-        const bool is_of_server =
-            record.severity == "LOG" || record.severity == "FATAL" || record.severity == "PANIC";
+        const bool is_of_server = (record.severity == "LOG" && !is_of_session(record, before)) ||
+                                  record.severity == "FATAL" || record.severity == "PANIC";
         if (is_of_server && record.message.starts_with(beginning)) {
             return std::move(record.message);
         }
@@ -159,7 +168,10 @@ Result<Events> LogScanner::finish() {
             "log_line_prefix";
     }
     if (!error_.empty()) {
-        return unreadable_log(options_.file, error_);
+        Error error = unreadable_log(options_.file, error_);
+        error.kind =
+            line_number_ > 0 && !last_time_ && !has_message_ ? ErrorKind::not_found : error.kind;
+        return error;
     }
     const auto named = std::ranges::find_if_not(events_, &std::string::empty, &Event::member);
     const std::string first_name = named != events_.end() ? named->member : member_;
@@ -190,6 +202,7 @@ void LogScanner::read_line(std::string_view line) {
     }
     const auto [message, position] = search.find(line);
     if (message != nullptr && !is_continuation) {
+        has_message_ = true;
         read_message(line, position, *message);
     }
 }
@@ -205,7 +218,7 @@ void LogScanner::read_message(std::string_view line, std::size_t position, const
         return;  // PostgreSQL continues a statement with a tab.
     }
     if (is_of_postgres(kind)) {
-        const auto text = postgres_message(line, message);
+        const auto text = postgres_message(line, before, message);
         if (!text || (kind == Kind::diverged && !contains(*text, "forked off"))) {
             return;
         }

@@ -37,7 +37,8 @@ public:
 
     /// Returns false if this is no log, or is beyond a limit. Then `finish` has the error.
     bool add(std::string_view part);
-    /// The member of the events is empty if the log does not name it.
+    /// The member of the events is empty if the log does not name it. The error is not_found for
+    /// a text that has neither a time stamp nor a known message.
     Result<Events> finish();
 
 private:
@@ -54,6 +55,7 @@ private:
     std::uint64_t line_number_ = 0;
     std::optional<WallTime> last_time_;
     std::array<std::size_t, 64> last_of_kind_ = {};  ///< Positions in `events_`, from 1.
+    bool has_message_ = false;
     bool is_csv_ = false;
     bool is_in_field_ = false;  ///< A field of csvlog can have several lines.
 };

@@ -33,9 +33,8 @@ class OutageFinder {
 public:
     explicit OutageFinder(const Events& events) : events_(events) {
         for (const Event& event : events) {
-            logs_.emplace(event.member, is_of_postgres(event.kind));
-            if (is(event, {Kind::leads, Kind::follows})) {
-                with_info_.insert(event.member);
+            if (event.kind != Kind::in_history) {
+                logs_.emplace(event.member, is_of_postgres(event.kind));
             }
         }
         for (const Event& event : events) {
@@ -61,7 +60,11 @@ private:
             return;
         }
         has_stopped_ = has_stopped_ || (event.member == leader_ && is_stop(event));
-        if (makes_primary(event)) {
+        if (is_stray(event)) {
+            open_->leader = event.member;
+            open_->is_stray = true;
+            add(&event);
+        } else if (makes_primary(event)) {
             add(&event);
             leader_ = outages_.back().successor();
         } else if (!has_stopped_ &&
@@ -103,7 +106,7 @@ private:
             return is_stop(event) && (!is_echo || is(event, {Kind::shutdown, Kind::crash}));
         }
         return (!is_echo && is(event, {Kind::lock_free, Kind::lags, Kind::paused})) ||
-               is(event, {Kind::promoted, Kind::promoting, Kind::ready}) ||
+               is(event, {Kind::promoted, Kind::promoting, Kind::ready, Kind::in_history}) ||
                (!is_echo && follows_absent_leader(event));
     }
 
@@ -112,13 +115,25 @@ private:
                event.member == open_->first_sign->member;
     }
 
+    /// Patroni demotes a member that became a primary without the leader lock.
+    bool is_stray(const Event& event) const {
+        if (event.kind != Kind::ready || event.member == leader_ || has_stopped_ ||
+            open_->first_sign->member != event.member ||
+            !is(*open_->first_sign, {Kind::promoting, Kind::ready})) {
+            return false;
+        }
+        const Event* next =
+            next_own(event, {Kind::promoted, Kind::leads, Kind::demotes_without_lock});
+        return next != nullptr && next->kind == Kind::demotes_without_lock;
+    }
+
     /// Only the log of PostgreSQL has the exact time. Other logs count if it is missing.
     bool makes_primary(const Event& event) const {
         // The last heartbeat of a leader can cross its shutdown.
         const bool is_back = event.kind == Kind::leads &&
                              (has_stopped_ || event.member != leader_) &&
                              event.time > open_->first_sign->time + 3s;
-        return event.kind == Kind::ready || follows_absent_leader(event) ||
+        return is(event, {Kind::ready, Kind::in_history}) || follows_absent_leader(event) ||
                ((event.kind == Kind::promoted || is_back) &&
                 next_own(event, {Kind::ready}) == nullptr);
     }
@@ -182,14 +197,18 @@ private:
         });
         outage.after = {later.data(), again != nullptr ? again : limit};
         outage.has_patroni_log = logs_.contains({outage.leader, false});
-        outage.has_info = with_info_.contains(outage.leader);
+        const Event* before = outage.last_heartbeat();
+        const Event* later_beat =
+            outage.own_since_failure({Kind::leads, Kind::follows, Kind::promoted});
+        outage.has_info =
+            (before != nullptr && before->time > outage.first_sign->time - 45s) ||
+            (later_beat != nullptr && later_beat->time < outage.during.back().time + 45s);
         outages_.push_back(std::move(outage));
     }
 
     const Events& events_;
     /// A member, and whether the log is that of PostgreSQL.
     std::set<std::pair<std::string, bool>> logs_;
-    std::set<std::string> with_info_;
     std::vector<Outage> outages_;
     std::string leader_;
     std::optional<Outage> open_;

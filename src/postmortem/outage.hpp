@@ -22,7 +22,10 @@ struct Outage {
     /// The later ones, until the old leader is a primary again.
     std::span<const Event> after = {};
     bool has_patroni_log = false;  ///< Of the old leader.
-    bool has_info = false;         ///< Its Patroni logs at the level INFO.
+    bool has_info = false;         ///< Its Patroni logged at the level INFO at that time.
+    /// The member of `end` was promoted without Patroni, while the leader went on. Then `leader` is
+    /// that member.
+    bool is_stray = false;
 
     /// Returns the leader at the end, which must exist.
     const std::string& successor() const {

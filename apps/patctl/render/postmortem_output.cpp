@@ -33,10 +33,13 @@ std::string title_of(const Incident& incident) {
     const bool is_planned = incident.cause == "switchover" && incident.other_causes.empty();
     const bool is_open = incident.cause == "unknown" || incident.cause == "switchover";
     std::string text = is_planned ? "switchover" : is_open ? "leader change" : "failover";
-    text = incident.new_leader ? text + (old_leader.empty() ? "" : " from " + old_leader) + " to " +
-                                     shown_word(*incident.new_leader)
-                               : (incident.timeline.empty() ? "promotion" : "outage") +
-                                     (old_leader.empty() ? "" : " of " + old_leader);
+    text = incident.new_leader
+               ? text + (old_leader.empty() ? "" : " from " + old_leader) + " to " +
+                     shown_word(*incident.new_leader)
+               : (incident.timeline.empty() || incident.cause == "promoted_without_patroni"
+                      ? "promotion"
+                      : "outage") +
+                     (old_leader.empty() ? "" : " of " + old_leader);
     if (!incident.writes_down) {
         text += ", time without writes unknown";
     } else if (!incident.has_ended) {

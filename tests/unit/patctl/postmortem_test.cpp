@@ -34,7 +34,7 @@ protected:
 };
 
 TEST_F(Postmortem, PrintsTheCauseAndTheLineOfEachEvent) {
-    copy_and("true");
+    copy_and("echo Server listening > db1/sshd.log");
     const Printed printed = run();
     EXPECT_EQ(printed.code, 0);
     EXPECT_THAT(

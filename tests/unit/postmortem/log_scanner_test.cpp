@@ -62,6 +62,8 @@ TEST(LogScanner, AClientCannotForgeAnEvent) {
                 k_beat,
             "Jan 01 03:04:05 db1 patroni[7]: \t" + forged,
             "first\n2030-01-01 03:04:05 UTC,,,7,,a,1,,b,,0,ERROR,0,\"promoted self to leader\"",
+            "2030-01-01 03:04:05 UTC [7] app@shop LOG:  received fast shutdown request",
+            R"({"timestamp":"2030-01-01 03:04:05 UTC","error_severity":"LOG","message":"received promote request","backend_type":"client backend"})",
             "2030-01-01 03:04:05 UTC [7] ERROR:  received fast shutdown request",
             "2030-01-01 03:04:05 UTC,,,7,,a,1,,b,,0,LOG,00000,\"a\",,,,,,,,,,,\n2030-01-01 "
             "03:04:05 "

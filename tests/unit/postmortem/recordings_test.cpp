@@ -186,10 +186,32 @@ TEST(Incidents, EitherLogShowsARestartInPlace) {
     }
 }
 
+Event at(int second, Kind kind, const char* member, const char* subject = "") {
+    return {kind, WallTime(1ms + std::chrono::seconds(second)), true, member, subject};
+}
+
+TEST(Incidents, AReplicaThatIsPromotedByHandIsNoFailover) {
+    const auto incidents =
+        find_incidents({at(0, Kind::leads, "db1"), at(50, Kind::promoting, "db3"),
+                        at(51, Kind::ready, "db3"), at(55, Kind::demotes_without_lock, "db3"),
+                        at(58, Kind::rewound, "db3"), at(99, Kind::leads, "db1")})
+            .incidents;
+    ASSERT_EQ(incidents.size(), 1);
+    EXPECT_EQ(incidents[0].cause, "promoted_without_patroni");
+    EXPECT_EQ(incidents[0].two_primaries, 4s);
+}
+
+TEST(Incidents, TheHistoryEndsAnOutageIfTheNewLeaderHasNoLog) {
+    const auto incidents = find_incidents({at(0, Kind::leads, "db1"), at(5, Kind::shutdown, "db1"),
+                                           at(99, Kind::streaming, "db1")},
+                                          {{{1, {}, "", "1970-01-01T00:00:07.001+00:00", "db2"}}})
+                               .incidents;
+    ASSERT_EQ(incidents.size(), 1);
+    EXPECT_EQ(incidents[0].new_leader, "db2");
+    EXPECT_EQ(incidents[0].writes_down, 2s);
+}
+
 TEST(Incidents, HeartbeatsAroundAShortLossShowThatOthersHadTheDcs) {
-    const auto at = [](int second, Kind kind, const char* member, const char* subject = "") {
-        return Event{kind, WallTime(1ms + std::chrono::seconds(second)), true, member, subject};
-    };
     const Events events = {at(0, Kind::follows, "db2", "db1"), at(900, Kind::leads, "db1"),
                            at(910, Kind::demotes_without_dcs, "db1"), at(915, Kind::ready, "db1"),
                            at(2000, Kind::follows, "db2", "db1")};
