@@ -197,6 +197,7 @@ class Serve(LabTestCase):
             replica.sql("select pg_wal_replay_resume()")
             replica.request("PATCH", "/config", '{"pause": null}')
             wait_until("the pause has ended", lambda: not any(member.status().get("pause") for member in self.cluster.members), 20)
+            wait_until("the console has seen that", lambda: not self.seen()["status"]["clusters"][0]["paused"], 60)
         self.assertEqual(errors(found, json.loads((SCHEMAS / "diagnosis-1.json").read_text())), [])
         self.assertEqual([(one["kind"], one["member"], one["evidence"]) for one in found["findings"] if one["member"]],
                          [("replay_paused", replica.name, "pg_is_wal_replay_paused() is true")], found)
