@@ -68,7 +68,7 @@ void add_restrictions(const ServerFacts& leader, std::vector<Finding>& findings)
              .cause = "has default_transaction_read_only on for database " + shown_word(name),
              .severity = std::nullopt,
              .member = leader.member,
-             .effect = "Writes to it fail",
+             .effect = "Writes to it fail, unless a session turns that off",
              .remedy = "If this is not intended, use ALTER DATABASE to reset it"});
     }
 }

@@ -16,8 +16,6 @@
 namespace patroni::doctor {
 namespace {
 
-/// Each of them needs a process.
-constexpr std::size_t k_max_hosts = 32;
 constexpr std::chrono::milliseconds k_server_limit{2500};
 /// A host that does not respond takes all the time, but its PostgreSQL may respond.
 constexpr std::chrono::milliseconds k_min_server_limit{300};

@@ -153,8 +153,12 @@ void combine_advice(DoctorReport& report) {
         if (finding == report.findings.end()) {
             continue;
         }
+        // The advice for these refers to the log, whose lines the finding already has.
         const bool is_circular =
-            !finding->evidence.empty() && contains(member.advice, " log on that host");
+            !finding->evidence.empty() && (member.error == problem_kind::not_running ||
+                                           member.error == problem_kind::not_streaming ||
+                                           member.error == problem_kind::other_timeline ||
+                                           member.error == problem_kind::uninitialized);
         if (finding->remedy.empty() && !is_circular) {
             finding->remedy = escape_untrusted(member.advice);
         } else {

@@ -56,7 +56,8 @@ struct HostLogs {
 struct RefusedLogin {
     bool is_for_rewind = false;  ///< Otherwise it is for replication.
     std::string target = {};     ///< The other member.
-    std::string reason = {};     ///< Escaped.
+    std::string reason =
+        {};  ///< Escaped. Empty if it works, but lacks the functions for pg_rewind.
 };
 
 /// What the host of a member shows, also while its PostgreSQL is not running. Texts are untrusted.

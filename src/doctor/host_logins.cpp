@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <utility>
 
 namespace patroni::doctor {
@@ -122,16 +123,17 @@ std::string network_error_in(const HostShell::Output& output) {
     return {};
 }
 
-std::string test_rewind_login(HostShell& shell, const HostFacts& host,
-                              const postgres::Parameters& address) {
+/// Returns the `reason` of a RefusedLogin; nullopt if pg_rewind would work.
+std::optional<std::string> test_rewind_login(HostShell& shell, const HostFacts& host,
+                                             const postgres::Parameters& address) {
     auto login =
         configured_login(host.config, host.user("rewind").empty() ? "superuser" : "rewind");
     login.emplace_back("options", k_session_options);
     const auto output = shell.run(
         k_statement, arguments_for({host.programs, "postgres", k_may_rewind}, login, address));
-    return trim(output.text) == "f"
-               ? "its user may not execute pg_ls_dir, pg_stat_file or pg_read_binary_file"
-               : refusal_in(output, login);
+    std::string reason = refusal_in(output, login);
+    return !reason.empty() || trim(output.text) == "f" ? std::optional(std::move(reason))
+                                                       : std::nullopt;
 }
 
 /// Returns the address at which Patroni reaches its own PostgreSQL.
@@ -230,11 +232,10 @@ std::vector<RefusedLogin> test_logins(HostShell& shell, const HostFacts& host,
         if (std::string reason = refusal_in(output, login); !reason.empty()) {
             refused.push_back({false, target->name, std::move(reason)});
         }
-        if (std::string reason = uses_rewind && target == targets.front()
-                                     ? test_rewind_login(shell, host, address)
-                                     : "";
-            !reason.empty()) {
-            refused.push_back({true, target->name, std::move(reason)});
+        if (auto reason = uses_rewind && target == targets.front()
+                              ? test_rewind_login(shell, host, address)
+                              : std::nullopt) {
+            refused.push_back({true, target->name, *std::move(reason)});
         }
     }
     return refused;

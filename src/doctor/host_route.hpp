@@ -10,6 +10,9 @@
 
 namespace patroni::doctor {
 
+/// Each of them needs a process.
+inline constexpr std::size_t k_max_hosts = 32;
+
 /// How the shell on the host of a member is started.
 struct HostRoute {
     Words shell;

@@ -166,7 +166,7 @@ std::string login_remedy(const RefusedLogin& login, const HostFacts& host) {
     if (contains(login.reason, "pg_hba.conf")) {
         return hba_remedy(login.target);
     }
-    if (contains(login.reason, "may not execute")) {
+    if (login.reason.empty()) {
         return "On the leader, grant that user EXECUTE on these functions";
     }
     if (!contains(login.reason, "FATAL") && !contains(login.reason, "password")) {
@@ -202,7 +202,10 @@ std::vector<Finding> login_risks(const HostFacts& host) {
     std::vector<Finding> findings;
     for (const RefusedLogin& login : host.refused_logins) {
         std::string evidence =
-            "its test login to " + escape_untrusted(login.target) + " has failed: " + login.reason;
+            "its test login to " + escape_untrusted(login.target) + " has failed: " +
+            (login.reason.empty()
+                 ? "its user may not execute pg_ls_dir, pg_stat_file or pg_read_binary_file"
+                 : login.reason);
         std::string remedy = login_remedy(login, host);
         findings.push_back(
             login.is_for_rewind

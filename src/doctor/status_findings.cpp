@@ -96,9 +96,8 @@ void add_errors_of_healthy_members(const ClusterFacts& cluster, std::vector<Find
 }
 
 Finding finding_of(const ClusterProblem& problem, const ClusterFacts& cluster) {
-    // A cause continues the name of its member. `status` refers to the log, which follows here.
-    const std::string message =
-        problem.message.substr(0, problem.message.find(". If this persists"));
+    // A cause continues the name of its member.
+    const std::string& message = problem.message;
     const std::string_view word = split(message, ' ').front();
     const bool has_verb = (word.ends_with('s') && word != "its") || word == "may" ||
                           word == "did" || word == "cannot";

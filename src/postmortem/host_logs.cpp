@@ -17,7 +17,6 @@ using doctor::HostShell;
 using doctor::Script;
 using doctor::Words;
 
-constexpr std::size_t k_max_hosts = 32;
 constexpr std::size_t k_max_bytes = 3'000'000;
 
 /// Prints the newest files whose names have one of these beginnings, and that are recent enough.
@@ -155,7 +154,7 @@ Logs read_host_logs(const ClusterStatus& status, const Cluster& published,
     std::vector<std::future<Logs>> tasks;
     for (const MemberHealth& member : doctor::members_with_own(status, request)) {
         const auto route = doctor::route_to(request, status.scope, member, published.managed_by);
-        if (route && *route && tasks.size() < k_max_hosts) {
+        if (route && *route && tasks.size() < doctor::k_max_hosts) {
             tasks.push_back(std::async(std::launch::async, read, member, **route));
         } else {
             logs.unread.push_back(shown_word(member.name) + ", its host: " +

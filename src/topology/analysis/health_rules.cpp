@@ -40,15 +40,6 @@ std::string published_state(const MemberHealth& member) {
            ", " + (member.state.empty() ? "no state" : member.state);
 }
 
-/// Patroni repeats the start of a replica indefinitely, even if it fails each time.
-std::string restart_hint(const MemberHealth& member) {
-    const bool is_replica = member.holds_lock == false && member.role != Role::primary;
-    return is_replica &&
-                   (member.state == "starting" || member.state.find("fail") != std::string::npos)
-               ? ". If this persists, its log has the cause"
-               : "";
-}
-
 class HealthCheck {
 public:
     HealthCheck(MemberHealth& member, const MemberHealth* leader, const ClusterStatus& cluster,
@@ -149,9 +140,8 @@ private:
             add_reason(problem_kind::not_running,
                        member_.state.empty() ? "does not report the state of its PostgreSQL"
                        : member_.state.ends_with("start failed")
-                           ? "its PostgreSQL did not start (\"" + member_.state + "\")" +
-                                 restart_hint(member_)
-                           : "its PostgreSQL is \"" + member_.state + "\"" + restart_hint(member_));
+                           ? "its PostgreSQL did not start (\"" + member_.state + "\")"
+                           : "its PostgreSQL is \"" + member_.state + "\"");
         }
     }
 
