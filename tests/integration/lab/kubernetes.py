@@ -28,25 +28,28 @@ LABELS = {"application": "patroni"}
 class Kubernetes(processes.Server):
     """Has one namespace. `kubeconfig` has a context for each user, and the contexts of add_context."""
 
-    def __init__(self, workspace, name_space="default", uses_endpoints=False):
+    def __init__(self, workspace, name_space="default", uses_endpoints=False, further_users=()):
         self.workspace = workspace
         self.name_space = name_space
         self.uses_endpoints = uses_endpoints
         self.etcd = Etcd(workspace, version=parts.ETCD_OF_KUBERNETES)
         self.port = free_port()
         self.address = f"127.0.0.1:{self.port}"
-        self.tokens = {user: f"{user}-s3cret" for user in ("admin", *RIGHTS)}
+        self.tokens = {user: f"{user}-s3cret" for user in ("admin", *RIGHTS, *further_users)}
+        # kubectl accepts a token of OIDC only in this form, with {"exp": 99999999999} in the middle.
+        self.tokens["reader"] = "reader-s3cret.eyJleHAiOjk5OTk5OTk5OTk5fQ.x"
         self.kubeconfig = workspace.path / ".kube/config"  # The members use this directory as their home and find the file there.
         self._contexts = {}
         self._pods = 0
 
     def start(self):
         parts.loopback_only()
-        parts.kube_apiserver()
+        parts.kubernetes("kube-apiserver")
         authority = certificates.Authority(self.workspace, "kubernetes")
         self.authority = authority.certificate
         self._tls = authority.context()
         self._certificate, self._key = authority.issue("apiserver")
+        self.server_files = self._certificate, self._key
         self.workspace.write("tokens.csv", "".join(
             f"{token},{user},{user}{',system:masters' if user == 'admin' else ''}\n" for user, token in self.tokens.items()), 0o600)
         self.workspace.folder(".kube")
@@ -63,12 +66,13 @@ class Kubernetes(processes.Server):
     def again(self):
         """Restarts the server with its data. It has no history of earlier changes."""
         self._process = processes.start(
-            [parts.kube_apiserver(), f"--etcd-servers={self.etcd.url}", "--bind-address=127.0.0.1", f"--secure-port={self.port}",
+            [parts.kubernetes("kube-apiserver"), f"--etcd-servers={self.etcd.url}", "--bind-address=127.0.0.1", f"--secure-port={self.port}",
              f"--tls-cert-file={self._certificate}", f"--tls-private-key-file={self._key}", f"--token-auth-file={self.workspace.path}/tokens.csv",
              # The server does not start without a key for service accounts, even if there are none.
              "--service-account-issuer=https://kubernetes.default.svc", f"--service-account-signing-key-file={self._key}",
              f"--service-account-key-file={self._certificate}", "--disable-admission-plugins=ServiceAccount", "--authorization-mode=RBAC",
-             "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none"],
+             "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none",
+             "--feature-gates=TranslateStreamCloseWebsocketRequests=false"],  # The kubelet of the lab speaks WebSocket, not SPDY.
             self.workspace.path / "kube-apiserver.log", folder=self.workspace.path)
         wait_until("Kubernetes is ready", lambda: self._request("GET", "/readyz")[0] == 200, 120, 0.1)
         wait_until("Kubernetes has its namespace", lambda: self._request("GET", "/api/v1/namespaces/default")[0] == 200, 60, 0.1)
@@ -101,14 +105,17 @@ class Kubernetes(processes.Server):
     def add_context(self, name, user, address=None):
         """Adds a context to the kubeconfig with which `user` connects to this address."""
         self._contexts[name] = user, address or self.address
+        self.workspace.write(".kube/config", self.kubeconfig_text())
+
+    def kubeconfig_text(self, current=""):
         authority = base64.b64encode(self.authority.read_bytes()).decode()
-        self.workspace.write(".kube/config", json.dumps({  # JSON is YAML.
-            "apiVersion": "v1", "kind": "Config",
+        return json.dumps({  # JSON is YAML.
+            "apiVersion": "v1", "kind": "Config", "current-context": current,
             "clusters": [{"name": name, "cluster": {"server": f"https://{address}", "certificate-authority-data": authority}}
                          for name, (_, address) in self._contexts.items()],
             "users": [{"name": user, "user": {"token": token}} for user, token in self.tokens.items()],
             "contexts": [{"name": name, "context": {"cluster": name, "user": user}} for name, (user, _) in self._contexts.items()],
-        }, indent=1))
+        }, indent=1)
 
     # ---- its API
 

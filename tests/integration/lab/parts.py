@@ -110,10 +110,10 @@ def etcd(version=None):
     return path
 
 
-def kube_apiserver():
-    path = home() / "kube-apiserver-1.34.4/kube-apiserver"
+def kubernetes(name):
+    path = home() / "kubernetes-1.34/bin" / name
     if not os.access(path, os.X_OK):
-        raise Missing("no Kubernetes (scripts/lab-install --kubernetes builds its API server)")
+        raise Missing("no Kubernetes (scripts/lab-install --kubernetes installs it)")
     return path
 
 
