@@ -1,5 +1,5 @@
 # patroni-router for one cluster, as a Service of its own. See docs/operations/kubernetes.md for when to use it. Before use, replace the names
-# `demo` (cluster) and `apps` (namespace), the labels in patroni-router.yml, and the image.
+# `demo` (cluster) and `apps` (namespace), the section `kubernetes` in patroni-router.yml, and the image.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -13,7 +13,7 @@ metadata:
   namespace: apps
 rules:
   - apiGroups: [""]
-    resources: [pods, endpoints] # configmaps instead of endpoints, if Patroni has no use_endpoints
+    resources: [pods, configmaps, endpoints]
     verbs: [list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -41,8 +41,8 @@ data:
       demo:
         kubernetes:
           namespace: apps
-          use_endpoints: true
-          labels: {application: spilo} # Zalando's operator
+          labels: {application: spilo} # Zalando's operator 2.0
+          use_endpoints: false # as in Patroni's configuration: true for PGO, and by default before Zalando's 2.0
           # PGO: scope_label: postgres-operator.crunchydata.com/patroni, labels: {postgres-operator.crunchydata.com/cluster: demo}
         ports:
           primary: {listen: "0.0.0.0:5000", role: primary}

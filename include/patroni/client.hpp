@@ -40,6 +40,9 @@ struct ClientOptions {
     bool uses_member_names = false;
     /// Receives events with a level, including one for each request.
     Log log = {};
+    /// In Kubernetes: if this user may not reach the pods, `status` judges a cluster by what its
+    /// pods publish, and adds the problem "not_queried" to the report. Otherwise it is `unknown`.
+    bool accepts_published = false;
 };
 
 /// Finds the members of Patroni clusters and reports their status. To find out where to connect,

@@ -46,11 +46,22 @@ struct ScheduledSwitchover {
 
 /// The pod of a member in Kubernetes, as `kubectl get pods -o wide` shows it.
 struct Pod {
-    std::string ip;        ///< Empty if it has none yet.
-    std::string node;      ///< Empty if it is not scheduled yet.
-    std::string state;     ///< "Running", "CrashLoopBackOff".
-    std::string ready;     ///< The containers that are ready: "1/2".
-    std::string restarts;  ///< "3 (5h ago)".
+    std::string ip;              ///< Empty if it has none yet.
+    std::string node;            ///< Empty if it is not scheduled yet.
+    std::string state;           ///< "Running", "CrashLoopBackOff".
+    std::string ready;           ///< The containers that are ready: "1/2".
+    std::string restarts;        ///< "3 (5h ago)".
+    std::string container = {};  ///< The one that runs Patroni; empty if unknown.
+    /// Why the pod is not ready; empty if it is. A reason of Kubernetes, such as "Pending",
+    /// "CrashLoopBackOff" or "Evicted", or else "NodeNotReady" or "NotReady".
+    std::string fault = {};
+    /// What the status or an event of the pod says about the fault. Untrusted.
+    std::string detail = {};
+    /// Why the faulty container, or else that of Patroni, last ended: "OOMKilled". Can be empty.
+    std::string last_end = {};
+    std::optional<WallTime> last_ended_at = {};  ///< When that happened.
+    /// True if Patroni's container is running. nullopt if that is unknown, as on a lost node.
+    std::optional<bool> is_running = true;
 
     friend bool operator==(const Pod&, const Pod&) = default;
 };
@@ -191,12 +202,17 @@ struct Cluster {
     /// On Kubernetes, the objects that Patroni created for this cluster, such as "ConfigMap
     /// default/demo-config". `remove_cluster` deletes them. Set only by `Store`.
     std::optional<std::vector<std::string>> objects = {};
-    /// On Kubernetes with Endpoints: the IP addresses to which the Service of the cluster routes.
+    /// On Kubernetes: the IP addresses to which the Service with the name of the cluster routes.
     std::optional<std::vector<std::string>> service_addresses = {};
     /// The resource whose operator resets changes of the configuration: "PostgresCluster". Empty
     /// if there is none.
     std::string managed_by = {};
     std::optional<WallTime> promoted_at = {};  ///< The last promotion in the key `history`.
+    /// The labels that this Service selects and the leader's pod lacks, as far as they are known:
+    /// "spilo-role=master". nullopt if Patroni writes the addresses itself.
+    std::optional<std::vector<std::string>> missing_labels = {};
+    /// On Kubernetes, without a leader: the lock has been free at least since this time.
+    std::optional<WallTime> lock_expired_at = {};
 
     /// Returns nullptr if the member has no member key.
     const PublishedMember* find(std::string_view member) const;

@@ -83,6 +83,8 @@ struct Discovery {
     /// source does not respond.
     std::map<std::string, Value> configs = {};
     KnownStore store = {};  ///< The nodes of the DCS, for the next run.
+    /// Internal, for `ClientOptions::known`: `ClusterStatus::promotion_due_since` by scope.
+    std::map<std::string, WallTime> promotions_due = {};
 
     /// Replaces the members with those that a source lists at `now`. Members that are no longer
     /// listed stay for one day, with `seen_at`. They may be dead, and some sources list only

@@ -53,8 +53,8 @@ struct Seeds {
         std::vector<std::string> token_command = {};
         /// "NAME=value", only for `token_command`.
         std::vector<std::string> token_environment = {};
-        /// Sends requests to members through the API server, which can reach the pods from any
-        /// network. It removes passwords, so members that require one are read-only.
+        /// Sends all requests to members through the API server. Otherwise that happens only while
+        /// no pod has been reached directly. The API server removes the passwords of members.
         bool through_api_server = false;
         /// The path prefix of the API, for example with Rancher: "/k8s/clusters/c-m-abcd".
         std::string path = {};
@@ -65,7 +65,16 @@ struct Seeds {
         /// does not exist. Error `unauthorized` if it has no members and this user may not check
         /// whether the node exists.
         std::string node = {};
-        std::string context = {};  ///< Internal: the kubeconfig context; empty in a pod.
+        std::string context = {};     ///< Internal: the kubeconfig context; empty in a pod.
+        std::string kubeconfig = {};  ///< Internal: the files with `context`, as in KUBECONFIG.
+        /// For programs that people run by hand: if no other way to a member is permitted, or a
+        /// change needs the credentials in its pod, `kubectl exec` is used. That starts a process
+        /// in the pod for each request, so it is not for monitoring.
+        bool uses_kubectl = false;
+        /// Only clusters with a pod that has these labels, written as for `kubectl -l`.
+        std::string selector = {};
+        /// Internal: the headers that make requests on behalf of another user (`as`).
+        std::vector<std::pair<std::string, std::string>> impersonation = {};
     };
 
     Kind kind = Kind::members;

@@ -207,6 +207,8 @@ struct ClusterStatus {
     std::vector<ClusterProblem> problems;      ///< The problems of the cluster and of its members.
     std::vector<MemberHealth> members;         ///< Sorted by name.
     std::optional<WallTime> promoted_at = {};  ///< The last promotion, if the history was read.
+    /// Since when a member is known to be able to take the free leader lock; nullopt if none is.
+    std::optional<WallTime> promotion_due_since = {};
 
     /// nullptr if there is no such member.
     const MemberHealth* find(std::string_view member) const noexcept;

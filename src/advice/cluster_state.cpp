@@ -54,6 +54,7 @@ bool is_blocked_by_strict_mode(const ClusterProblem& problem) {
 
 bool awaits_failover(const ClusterStatus& cluster) {
     return cluster.paused != true && cluster.primaries_seen.empty() &&
+           !cluster.has_problem(problem_kind::promotion_overdue) &&
            std::ranges::any_of(cluster.members, &MemberHealth::takes_over);
 }
 

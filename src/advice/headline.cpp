@@ -12,8 +12,16 @@ std::string writes_part(const ClusterStatus& cluster) {
     if (cluster.has_problem(problem_kind::writes_wait)) {
         return ", but commits are blocked";
     }
-    return cluster.sync && cluster.sync->may_block_commits ? ", but commits may be blocked"
-                                                           : " accepts writes";
+    if (cluster.sync && cluster.sync->may_block_commits) {
+        return ", but commits may be blocked";
+    }
+    if (cluster.has_problem(problem_kind::service_address)) {
+        return ", but its Service misses it";
+    }
+    const MemberHealth* primary = cluster.leader();
+    return primary != nullptr && primary->role_source == FactSource::dcs
+               ? " renews its lock (not queried)"
+               : " accepts writes";
 }
 
 /// A split brain comes first.

@@ -17,17 +17,6 @@ namespace {
 
 constexpr std::size_t k_max_output_bytes = 1024 * 1024;
 
-/// The environment of this process with these variables.
-std::vector<std::string> environment_with(const std::vector<std::string>& variables) {
-    std::vector<std::string> all = own_environment();
-    for (const std::string& variable : variables) {
-        const std::string name = variable.substr(0, variable.find('=') + 1);
-        std::erase_if(all, [&](const std::string& one) { return one.starts_with(name); });
-        all.push_back(variable);
-    }
-    return all;
-}
-
 /// The remaining time of a program.
 class ProgramTime {
 public:

@@ -2,10 +2,12 @@
 
 #include "base/system.hpp"
 
+#include <cerrno>
 #include <csignal>
 #include <cstring>
 #include <spawn.h>
 #include <unistd.h>
+#include <utility>
 
 namespace patroni {
 namespace {
@@ -17,6 +19,11 @@ std::vector<char*> pointers_to(std::vector<std::string>& words) {
     }
     pointers.push_back(nullptr);
     return pointers;
+}
+
+Error cannot_run(const std::string& program, int error) {
+    return {.kind = ErrorKind::internal,
+            .message = "cannot run " + program + ": " + std::strerror(error)};
 }
 
 }  // namespace
@@ -64,10 +71,29 @@ Result<pid_t> start_program(std::vector<std::string> words, std::vector<std::str
     posix_spawnattr_destroy(&attributes);
     posix_spawn_file_actions_destroy(&files);
     if (error != 0) {
-        return Error{.kind = ErrorKind::internal,
-                     .message = "cannot run " + words.front() + ": " + std::strerror(error)};
+        return cannot_run(words.front(), error);
     }
     return process;
+}
+
+Error replace_program(std::vector<std::string> words, std::vector<std::string> environment) {
+    static_cast<void>(std::signal(SIGPIPE, SIG_DFL));
+    auto variables = pointers_to(environment);
+    char** const own = std::exchange(environ, variables.data());
+    ::execvp(words.front().c_str(), pointers_to(words).data());
+    const int error = errno;
+    environ = own;
+    return cannot_run(words.front(), error);
+}
+
+std::vector<std::string> environment_with(const std::vector<std::string>& variables) {
+    std::vector<std::string> all = own_environment();
+    for (const std::string& variable : variables) {
+        const std::string name = variable.substr(0, variable.find('=') + 1);
+        std::erase_if(all, [&](const std::string& one) { return one.starts_with(name); });
+        all.push_back(variable);
+    }
+    return all;
 }
 
 }  // namespace patroni

@@ -15,7 +15,13 @@ namespace patroni {
 Result<pid_t> start_program(std::vector<std::string> words, std::vector<std::string> environment,
                             int output = -1, int errors = -1, bool is_apart = true, int input = -1);
 
+/// Replaces this process by a program, which gets the terminal. Returns only if it cannot be
+/// started.
+Error replace_program(std::vector<std::string> words, std::vector<std::string> environment);
+
 /// The variables of this process as "NAME=VALUE".
 std::vector<std::string> own_environment();
+/// The same with these variables.
+std::vector<std::string> environment_with(const std::vector<std::string>& variables);
 
 }  // namespace patroni

@@ -4,6 +4,7 @@
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "change/check_parts.hpp"
+#include "codec/pod_text.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -32,15 +33,15 @@ void check_dcs(CheckedChange& change) {
 
 /// In Kubernetes, pods are often out of reach. The lock shows that the Patroni of the leader is
 /// running, and the request goes through the DCS.
-bool is_out_of_reach(const ClusterStatus& now) {
+bool are_pods_unreachable(const ClusterStatus& now) {
     const MemberHealth* holder = now.lock_holder ? now.find(*now.lock_holder) : nullptr;
-    return holder != nullptr && holder->pod && holder->pod->state == "Running" &&
+    return holder != nullptr && holder->pod && !codec::is_down(holder->pod) &&
            std::ranges::none_of(now.members, advice::is_responding);
 }
 
 void check_running_leader(CheckedChange& change) {
     const auto leader = advice::check_leader(change.now);
-    if (!leader && is_immediate(change) && !is_out_of_reach(change.now)) {
+    if (!leader && is_immediate(change) && !are_pods_unreachable(change.now)) {
         change.refuse(Finding::Kind::no_leader, "", leader.error().message);
     }
 }

@@ -22,14 +22,9 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
-rest::AnyRequest patch(const char* key, Value value) {
-    return PatchConfig{Value::object({{key, std::move(value)}})};
-}
-
-/// Returns the request for an action; nullopt: it is not sent to single members. In a patch of the
-/// dynamic configuration, null deletes the key.
+/// Returns the request for an action; nullopt: it is not sent to single members.
 struct RequestOf {
-    const Cluster& seen;
+    const OperationPlan& plan;
 
     std::optional<rest::AnyRequest> operator()(const RestartMembers& action) const {
         return action.how;
@@ -44,24 +39,16 @@ struct RequestOf {
     std::optional<rest::AnyRequest> operator()(const CancelScheduledSwitchover&) const {
         return CancelSwitchover{};
     }
-    std::optional<rest::AnyRequest> operator()(const SetPause& action) const {
-        return patch("pause", action.on ? Value(true) : Value());
-    }
-    std::optional<rest::AnyRequest> operator()(const ChangeConfig& action) const {
-        if (action.replaces) {
-            return PutConfig{action.patch};
-        }
-        return PatchConfig{action.patch};
-    }
-    std::optional<rest::AnyRequest> operator()(const DemoteCluster& action) const {
-        return PatchConfig{standby_patch(action.source, seen.config)};
-    }
-    std::optional<rest::AnyRequest> operator()(const PromoteCluster&) const {
-        return patch("standby_cluster", Value());
-    }
     template <class Other>
     std::optional<rest::AnyRequest> operator()(const Other&) const {
-        return std::nullopt;
+        auto patch = config_patch(plan);
+        if (!patch) {
+            return std::nullopt;
+        }
+        if (replaces_config(plan)) {
+            return PutConfig{*std::move(patch)};
+        }
+        return PatchConfig{*std::move(patch)};
     }
 };
 
@@ -218,7 +205,7 @@ private:
     /// Sends the request in the format of the member's Patroni version.
     void send() {
         const PlannedRequest& planned = plan_.requests[result_.steps.size()];
-        const auto request = std::visit(RequestOf{plan_.seen}, plan_.action);
+        const auto request = std::visit(RequestOf{plan_}, plan_.action);
         if (!request) {
             return on_outcome(Error{});
         }
@@ -377,6 +364,20 @@ private:
 };
 
 }  // namespace
+
+std::optional<Value> config_patch(const OperationPlan& plan) {
+    if (const auto* pause = std::get_if<SetPause>(&plan.action)) {
+        return Value::object({{"pause", pause->on ? Value(true) : Value()}});
+    }
+    if (const auto* demote = std::get_if<DemoteCluster>(&plan.action)) {
+        return standby_patch(demote->source, plan.seen.config);
+    }
+    if (std::holds_alternative<PromoteCluster>(plan.action)) {
+        return Value::object({{"standby_cluster", Value()}});
+    }
+    const auto* change = std::get_if<ChangeConfig>(&plan.action);
+    return change != nullptr ? std::optional(change->patch) : std::nullopt;
+}
 
 Outcome worst_outcome(const std::vector<OperationResult::Step>& steps) {
     Outcome worst;

@@ -26,6 +26,15 @@ Operation execute_plan(transport::HttpClient& http, const rest::MemberAccess& ac
                        std::chrono::milliseconds member_timeout,
                        Callback<void(Result<OperationResult>)> done);
 
+/// Returns the change of the dynamic configuration, in which null deletes a key; nullopt if the
+/// action is none.
+std::optional<Value> config_patch(const OperationPlan& plan);
+/// True if that is the whole new configuration.
+inline bool replaces_config(const OperationPlan& plan) {
+    const auto* change = std::get_if<ChangeConfig>(&plan.action);
+    return change != nullptr && change->replaces;
+}
+
 /// The result for several members: the worst of theirs, in the order done, scheduled, unsupported,
 /// rejected, unknown. There must be at least one step.
 Outcome worst_outcome(const std::vector<OperationResult::Step>& steps);

@@ -7,6 +7,7 @@
 #include "client/runtime_impl.hpp"
 #include "client/shared_store.hpp"
 #include "client/status_round.hpp"
+#include "codec/gone_members.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "discovery/discover.hpp"
 #include "topology/problem_ages.hpp"
@@ -32,6 +33,7 @@ public:
           on_waiting_(std::move(options.on_waiting)),
           waiting_after_(options.waiting_after),
           uses_member_names_(options.uses_member_names),
+          accepts_published_(options.accepts_published),
           known_(std::make_shared<Discovery>(std::move(options.known))) {
         if (seeds_.endpoints.empty() && !dcs::must_find_endpoints(seeds_)) {
             throw Failure(
@@ -59,6 +61,7 @@ public:
                                                      Callback<void(Result<StatusReport>)> next) {
                 request.published = published;
                 request.uses_member_names = uses_member_names_;
+                request.accepts_published = accepts_published_;
                 const auto timer =
                     std::make_shared<boost::asio::steady_timer>(loop_.runtime().impl().context);
                 auto round = std::make_shared<StatusRound>(
@@ -67,6 +70,7 @@ public:
                         timer->cancel();
                         if (report) {
                             ages_.update(*report);
+                            known_->promotions_due = codec::promotions_due(*report);
                             count_requests(*report);
                         }
                         next(std::move(report));
@@ -193,6 +197,7 @@ private:
     std::function<void(const std::vector<std::string>&)> on_waiting_;
     std::chrono::milliseconds waiting_after_;
     bool uses_member_names_;
+    bool accepts_published_;
     std::shared_ptr<Discovery> known_;
     std::shared_ptr<RoundMemory> memory_ =
         std::make_shared<RoundMemory>(RoundMemory{.poll = {.checks_stalls = true}});

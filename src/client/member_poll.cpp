@@ -27,6 +27,8 @@ constexpr std::size_t k_budget_bytes = std::size_t{128} * 1024 * 1024;
 constexpr std::size_t k_min_batch = 8;
 /// `silent_since` is continued if the last poll is not older than this.
 constexpr std::chrono::minutes k_max_gap{1};
+/// After a longer time, a cluster may have had a leader without a promotion.
+constexpr std::chrono::minutes k_max_leaderless_gap{10};
 
 /// True if the source may respond later. A rejected password or a missing cluster is final.
 bool is_temporary(ErrorKind kind) {
@@ -67,6 +69,9 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
     done_ = std::move(done);
     started_at_ = steady_clock::now();
     memory_.further_requests = 0;
+    if (request_.known && wall_now() - request_.known->found_at > k_max_leaderless_gap) {
+        request_.known->promotions_due.clear();
+    }
     for (const DiscoveredMember& member : known()) {
         if (member.silent_since && member.api) {
             were_silent_.insert(*member.api);
@@ -139,6 +144,9 @@ void MemberPoll::poll(Result<Discovery> listed) {
         request_.store->find_nodes();
     }
     merge_known_members();
+    if (request_.known) {
+        discovery_.promotions_due = request_.known->promotions_due;
+    }
     add_former_leaders();
     if (discovery_.seed) {
         add_unlisted_seeds();

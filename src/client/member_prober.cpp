@@ -1,5 +1,6 @@
 #include "client/member_prober.hpp"
 
+#include "base/proxy.hpp"
 #include "base/random_engine.hpp"
 
 #include <algorithm>
@@ -214,9 +215,7 @@ void MemberProber::get_status(const TopologyMember& member, milliseconds connect
 }
 
 void MemberProber::connect(const TopologyMember& member) {
-    // Behind an HTTP proxy only the REST API is reachable.
-    const bool is_behind_proxy = member.api && member.api->proxy;
-    if (!member.postgres || is_behind_proxy || connections_.contains(member.name)) {
+    if (!member.postgres || is_behind_proxy(member.api) || connections_.contains(member.name)) {
         return;
     }
     const auto started_at = steady_clock::now();

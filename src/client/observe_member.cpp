@@ -1,6 +1,7 @@
 #include "client/observe_member.hpp"
 
 #include "base/host.hpp"
+#include "base/proxy.hpp"
 #include "base/wall_now.hpp"
 #include "client/hang_check.hpp"
 #include "client/postgres_port.hpp"
@@ -35,11 +36,11 @@ bool must_check_port(const Result<MemberStatus>& response) {
 void query(transport::HttpClient& http, const std::optional<Origin>& api,
            const std::optional<HostPort>& port, rest::MemberAccess access,
            const std::shared_ptr<Operation>& step, Callback<void(topology::Observation)> done) {
-    auto on_response = [&http, port, step, started_at = steady_clock::now(),
+    auto on_response = [&http, api, port, step, started_at = steady_clock::now(),
                         timeout = port_timeout(access.deadlines.total),
                         done = std::move(done)](Result<MemberStatus>&& response) mutable {
         const auto time = steady_clock::now() - started_at;
-        const bool checks_port = port && must_check_port(response);
+        const bool checks_port = port && must_check_port(response) && !is_behind_proxy(api);
         topology::Observation seen{std::move(response), wall_now(),
                                    std::chrono::duration_cast<std::chrono::microseconds>(time)};
         if (!checks_port) {
@@ -85,8 +86,7 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
                          const std::optional<HostPort>& postgres, rest::MemberAccess access,
                          PortChecks checks, Callback<void(topology::Observation)> done) {
     const auto step = std::make_shared<Operation>();
-    // Behind an HTTP proxy only the REST API is reachable.
-    auto port = api && api->proxy ? std::nullopt : postgres;
+    auto port = is_behind_proxy(api) ? std::nullopt : postgres;
     if (const std::string ip = port ? ip_of(api, *port) : ""; !ip.empty()) {
         port->host = ip;
     }

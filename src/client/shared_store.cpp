@@ -147,13 +147,14 @@ bool is_same_store(const Seeds& left, const Seeds& right) {
                      exhibitor_poll_interval, exhibitor_names_tls, found_with_tls, kubernetes, tls,
                      uses_proxies] = seeds;
         const auto& [labels, scope_label, uses_endpoints, token_file, token_command,
-                     token_environment, through_api_server, path, login, login_place, node,
-                     context] = kubernetes;
+                     token_environment, through_api_server, path, login, login_place, node, context,
+                     kubeconfig, uses_kubectl, selector, impersonation] = kubernetes;
         return std::tie(kind, endpoints, name_space, user, password.reveal(), token.reveal(),
                         datacenter, chroot, acl, srv_domain, srv_suffix, exhibitors,
                         exhibitor_poll_interval, exhibitor_names_tls, found_with_tls, labels,
                         scope_label, uses_endpoints, token_file, token_command, token_environment,
-                        through_api_server, path, node, tls, uses_proxies);
+                        through_api_server, path, node, uses_kubectl, selector, impersonation, tls,
+                        uses_proxies);
     };
     return fields(left) == fields(right) &&
            std::ranges::equal(left.auth_data, right.auth_data, [](const auto& a, const auto& b) {

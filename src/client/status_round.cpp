@@ -6,6 +6,7 @@
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/published_status.hpp"
 
 #include <algorithm>
 #include <numeric>
@@ -44,6 +45,7 @@ StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request
       deadline_(request.deadline),
       seeds_(request.seeds),
       uses_member_names_(request.uses_member_names),
+      accepts_published_(request.accepts_published),
       memory_(memory ? std::move(memory) : std::make_shared<RoundMemory>()),
       is_repeated_(std::exchange(memory_->is_repeated, true)),
       skips_seeds_(memory_->listed.has_value()),
@@ -369,6 +371,9 @@ Result<StatusReport> StatusRound::make_report() {
     const auto completed = complete_identities();
     StatusReport report = topology::assemble_report(completed ? *completed : members_.discovery(),
                                                     members_.observations(), overviews_);
+    if (accepts_published_) {
+        topology::judge_by_pods(members_.discovery(), wall_now(), report);
+    }
     report.store = members_.discovery().store;
     report.observed_at = wall_now();
     report.elapsed = duration_cast<microseconds>(steady_clock::now() - started_at_);

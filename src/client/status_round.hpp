@@ -87,6 +87,7 @@ private:
     transport::SteadyTime deadline_;
     Seeds seeds_;
     bool uses_member_names_;
+    bool accepts_published_;
     std::shared_ptr<RoundMemory> memory_;
     bool is_repeated_;
     bool skips_seeds_;  ///< The list of members is that of an earlier round.

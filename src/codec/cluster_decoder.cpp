@@ -11,6 +11,7 @@
 #include <map>
 #include <set>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 namespace patroni::codec {
@@ -119,6 +120,10 @@ private:
     void use_object(const ObjectFacts& object) {
         if (object.service_addresses) {
             cluster_.service_addresses = object.service_addresses;
+            cluster_.missing_labels = object.missing_labels;
+        }
+        if (object.lock_expires_at) {
+            cluster_.lock_expired_at = object.lock_expires_at;
         }
         if (!object.managed_by.empty()) {
             cluster_.managed_by = object.managed_by;
@@ -243,6 +248,14 @@ private:
 Cluster decode_cluster(std::string scope, std::string path, std::vector<Entry> keys,
                        RawKeys raw_keys) {
     return ClusterDecoder(std::move(scope), std::move(path), std::move(keys), raw_keys).decode();
+}
+
+bool has_same_facts(const Entry& left, const Entry& right) {
+    const auto facts = [](const ObjectFacts& object) {
+        return std::tie(object.pod, object.service_addresses, object.lock_expires_at);
+    };
+    return left.object && right.object ? facts(*left.object) == facts(*right.object)
+                                       : left.object == right.object;
 }
 
 }  // namespace patroni::codec

@@ -3,6 +3,7 @@
 #include <patroni/cluster.hpp>
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -16,6 +17,11 @@ struct ObjectFacts {
     std::optional<Pod> pod = {};
     std::optional<std::vector<std::string>> service_addresses = {};  ///< See Cluster.
     std::string managed_by = {};                                     ///< See Cluster.
+    std::optional<std::vector<std::string>> missing_labels = {};     ///< See Cluster.
+    /// When the leader lock in this object expires, or has expired, by the clock of its holder.
+    std::optional<WallTime> lock_expires_at = {};
+    std::map<std::string, std::string> labels = {};  ///< Of a pod.
+    std::string uid = {};  ///< Of a pod. Its predecessor had the same name.
 };
 
 /// A key in the form that all kinds of DCS share.
@@ -28,6 +34,9 @@ struct Entry {
     std::uint64_t revision = 0;
     std::shared_ptr<const ObjectFacts> object = nullptr;  ///< Only in Kubernetes.
 };
+
+/// False if a difference of the objects changes the decoded Cluster.
+bool has_same_facts(const Entry& left, const Entry& right);
 
 /// Whether a Cluster keeps the keys that it was decoded from. They need much memory.
 enum class RawKeys { dropped, kept };

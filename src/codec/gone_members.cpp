@@ -169,4 +169,14 @@ std::vector<GoneMember> GoneMembers::members() && {
     return members;
 }
 
+std::map<std::string, WallTime> promotions_due(const StatusReport& report) {
+    std::map<std::string, WallTime> due;
+    for (const ClusterStatus& cluster : report.clusters) {
+        if (cluster.promotion_due_since) {
+            due.emplace(cluster.scope, *cluster.promotion_due_since);
+        }
+    }
+    return due;
+}
+
 }  // namespace patroni::codec

@@ -5,6 +5,7 @@
 #include <patroni/cluster.hpp>
 #include <patroni/discovery.hpp>
 #include <patroni/history.hpp>
+#include <patroni/status.hpp>
 
 #include <algorithm>
 #include <map>
@@ -73,5 +74,8 @@ private:
     std::set<std::string, std::less<>> known_slots_;
     std::map<std::string, GoneMember, std::less<>> gone_;  ///< By name in lower case.
 };
+
+/// Returns `Discovery::promotions_due` for the next report.
+std::map<std::string, WallTime> promotions_due(const StatusReport& report);
 
 }  // namespace patroni::codec

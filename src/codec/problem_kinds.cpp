@@ -22,6 +22,8 @@ constexpr std::array k_rows = {
     ProblemKind{unfenced_leader, "Old primary not fenced", critical, {2s}},
     ProblemKind{former_leader_unseen, "Old primary unreachable", warning, {10s}},
     ProblemKind{no_leader, "No leader", critical, {15s}},
+    // `no_leader` has already paged someone.
+    ProblemKind{promotion_overdue, "Promotion overdue", warning, {0s}, Remedy::doctor},
     ProblemKind{leader_unseen, "Leader unreachable", critical, {10s, k_plus_ttl}, Remedy::doctor},
     ProblemKind{lock_without_primary, "Leader not ready", critical, {30s}},
     ProblemKind{without_lock, "Primary without lock", critical, {0s, k_plus_ttl}},
@@ -45,6 +47,7 @@ constexpr std::array k_rows = {
                 Remedy::doctor,
                 "The Patroni log on that host shows whether it reaches this DCS."},
     ProblemKind{not_running, "PostgreSQL not running", warning, {60s}},
+    ProblemKind{pod_not_ready, "Pod not ready", warning, {2min}, Remedy::doctor},
     ProblemKind{uninitialized, "No data yet", warning, {1h}},
     ProblemKind{demoted, "Demoted", warning, {60s}},
     ProblemKind{role_unknown, "Role unknown", warning, {60s}},

@@ -80,9 +80,11 @@ std::string name_of(const Seeds& source) {
     return name;
 }
 
-/// False for a fixed list of members, and for members that are only reachable through the source.
+/// False for a fixed list of members, for members that are only reachable through the source, and
+/// for a selection of its clusters.
 bool is_kept(const Seeds& source) {
-    return source.kind != Seeds::Kind::members && !source.kubernetes.through_api_server;
+    return source.kind != Seeds::Kind::members && !source.kubernetes.through_api_server &&
+           source.kubernetes.selector.empty();
 }
 
 /// nullopt without a cache directory.
@@ -180,6 +182,11 @@ Discovery known_of(const Value& document) {
     for (const Value& cluster : list_field(document, "clusters")) {
         known.configs[text_field(cluster, "scope")] = cluster;
     }
+    for (const Value& due : list_field(document, "promotions_due")) {
+        if (const auto since = codec::timestamp_field(due, "since"); since && since->time) {
+            known.promotions_due[text_field(due, "scope")] = *since->time;
+        }
+    }
     known.store.id = text_field(document, "store_id");
     for (const Value& node : list_field(document, "store_nodes")) {
         const std::string* url = node.if_string();
@@ -209,10 +216,15 @@ Value document_of(const std::string& source, const Discovery& known) {
     for (const Origin& node : known.store.nodes) {
         nodes.push_back(node.text());
     }
+    Value due = Value::array();
+    for (const auto& [scope, since] : known.promotions_due) {
+        due.push_back(Value::object({{"scope", scope}, {"since", to_iso(since)}}));
+    }
     return Value::object({{"source", source},
                           {"found_at", to_iso(known.found_at)},
                           {"members", std::move(rows)},
                           {"clusters", std::move(clusters)},
+                          {"promotions_due", std::move(due)},
                           {"store_id", known.store.id},
                           {"store_nodes", std::move(nodes)}});
 }
@@ -378,6 +390,7 @@ void save_known_members(const Seeds& source, const StatusReport& report,
         }
     }
     known.remember(std::move(members), report.observed_at);
+    known.promotions_due = codec::promotions_due(report);
     if (!report.store.nodes.empty() || known.store.id.empty()) {
         known.store = report.store;
     }

@@ -4,14 +4,16 @@
 #include "base/named_file.hpp"
 #include "base/pem.hpp"
 #include "base/text.hpp"
+#include "base/url_encoding.hpp"
+#include "base/wall_now.hpp"
 #include "codec/fields.hpp"
+#include "codec/json.hpp"
 #include "codec/setting_value.hpp"
 #include "codec/yaml.hpp"
 #include "config/proxy_environment.hpp"
 #include "config/section.hpp"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <system_error>
 
@@ -120,29 +122,71 @@ void read_cluster(Section& cluster, const Configuration& entry, const Environmen
     tls.verify = !cluster.flag("insecure-skip-tls-verify", false);
 }
 
-/// kubectl had these built in, and now uses plugins.
-void refuse_provider(Section& user, const Configuration& entry) {
-    constexpr std::array<std::pair<std::string_view, std::string_view>, 3> k_plugins = {
-        {{"gcp", "gke-gcloud-auth-plugin"},
-         {"azure", "kubelogin"},
-         {"oidc", "kubectl oidc-login"}}};
-    const Value* name = entry.find("auth-provider.name");
-    std::string plugin = "a plugin";
-    for (const auto& [provider, program] : k_plugins) {
-        plugin = name != nullptr && *name == Value(provider) ? program : plugin;
+/// kubectl renews the token of this provider when it is used, and saves it in the kubeconfig.
+constexpr const char* k_renew_oidc = R"sh(
+kubectl --context="$1" get --raw /version >/dev/null &&
+token=$(kubectl --context="$1" config view --minify --raw -o 'jsonpath={..auth-provider.config.id-token}') &&
+printf '{"status": {"token": "%s"}}' "$token")sh";
+
+/// True if the `exp` of a JSON Web Token has passed, or will within a minute.
+bool has_expired(std::string_view token) {
+    const auto parts = split(token, '.');
+    std::string claims(parts.size() == 3 ? parts[1] : "");
+    std::ranges::replace(claims, '-', '+');
+    std::ranges::replace(claims, '_', '/');
+    claims.append((4 - claims.size() % 4) % 4, '=');
+    const auto document = codec::parse_json(decode_base64(claims).value_or(""));
+    const auto end = document ? codec::int_field(*document, "exp") : std::nullopt;
+    const auto now =
+        std::chrono::floor<std::chrono::seconds>(wall_now()).time_since_epoch().count();
+    return end && *end < now + 60;
+}
+
+/// kubectl has replaced the other providers by plugins.
+void read_provider(Section& user, const Configuration& entry, Seeds& seeds) {
+    const Value provider = codec::object_field(entry.value(), "auth-provider");
+    const Value config = codec::object_field(provider, "config");
+    const std::string name = codec::text_field(provider, "name");
+    if (name != "oidc") {
+        const std::string plugin = name == "gcp"     ? "gke-gcloud-auth-plugin"
+                                   : name == "azure" ? "kubelogin"
+                                                     : "a plugin";
+        return user.fail("auth-provider",
+                         "kubectl does not support this since 1.26. Log in again with " + plugin +
+                             ", which writes 'exec' instead");
     }
-    user.fail("auth-provider", "kubectl does not support this since 1.26. Log in again with " +
-                                   plugin + ", which writes 'exec' instead");
+    seeds.token = Secret(codec::text_field(config, "id-token"));
+    if (!codec::text_field(config, "refresh-token").empty()) {
+        auto& how = seeds.kubernetes;
+        how.token_command = {"sh", "-c", k_renew_oidc, "sh", how.context};
+        how.token_environment = {"KUBECONFIG=" + how.kubeconfig};
+        seeds.token = has_expired(seeds.token.reveal()) ? Secret() : seeds.token;
+    }
+}
+
+void read_impersonation(Section& user, const Configuration& entry, Seeds& seeds) {
+    auto& headers = seeds.kubernetes.impersonation;
+    for (const auto& [key, header] :
+         {std::pair{"as", "Impersonate-User"}, {"as-uid", "Impersonate-Uid"}}) {
+        if (std::string value = user.text(key); !value.empty()) {
+            headers.emplace_back(header, std::move(value));
+        }
+    }
+    for (const Value& group : codec::list_field(entry.value(), "as-groups")) {
+        headers.emplace_back("Impersonate-Group", codec::scalar_text(group));
+    }
+    if (const Value extra = codec::object_field(entry.value(), "as-user-extra"); !extra.is_null()) {
+        for (const auto& [name, values] : *extra.if_object()) {
+            for (const Value& value : codec::list_field(extra, name)) {
+                headers.emplace_back("Impersonate-Extra-" + percent_encode_query(name),
+                                     codec::scalar_text(value));
+            }
+        }
+    }
 }
 
 void read_user(Section& user, const Configuration& entry, Seeds& seeds) {
-    if (user.has("auth-provider")) {
-        refuse_provider(user, entry);
-    }
-    if (user.has("as")) {
-        user.fail("as", "impersonation is not supported. Use a context with its own user",
-                  ErrorKind::unsupported);
-    }
+    read_impersonation(user, entry, seeds);
     seeds.tls.certificate_file = pem_of(user, entry, "client-certificate");
     seeds.tls.key_file = pem_of(user, entry, "client-key");
     // A certificate file can also contain the key.
@@ -155,6 +199,9 @@ void read_user(Section& user, const Configuration& entry, Seeds& seeds) {
     seeds.kubernetes.token_file = readable_file(user, entry, "tokenFile");
     if (seeds.kubernetes.token_file.empty()) {
         seeds.token = user.token("token");
+    }
+    if (user.has("auth-provider") && seeds.token.empty() && seeds.kubernetes.token_file.empty()) {
+        read_provider(user, entry, seeds);
     }
     seeds.user = user.text("username");
     seeds.password = user.secret("password");
@@ -261,6 +308,10 @@ Result<Configuration> Kubeconfig::part_of(const Configuration& context,
     if (section.error()) {
         return *section.error();
     }
+    // Like kubectl, it then sends no credentials. A proxy such as `kubectl proxy` adds them.
+    if (kind == "user" && !entry(kind, name)) {
+        return Configuration(Value::object(), {{"", *context.place("")}}, context.dialect());
+    }
     if (name.empty()) {
         return context.error_at("", "the context has no " + kind +
                                         ". Set it with kubectl config set-context NAME --" + kind +
@@ -273,10 +324,12 @@ Result<Configuration> Kubeconfig::part_of(const Configuration& context,
                                       ". List them with kubectl config get-" + kind + "s");
 }
 
+std::string Kubeconfig::file_names() const {
+    return joined(files_, ":", [](const Configuration& file) { return file.place("")->source; });
+}
+
 Error Kubeconfig::missing_context(const std::string& context) const {
-    const std::string files =
-        joined(files_, ":", [](const Configuration& file) { return file.place("")->source; });
-    return kubeconfig_error(files,
+    return kubeconfig_error(file_names(),
                             (context.empty() ? std::string("no context is selected (--context)")
                                              : "there is no context " + in_quotes(context)) +
                                 ". " + choice_of_contexts());
@@ -288,6 +341,8 @@ Result<void> Kubeconfig::log_in(const std::string& context, const Environment& e
     if (!found) {
         return missing_context(context);
     }
+    seeds.kubernetes.context = context;
+    seeds.kubernetes.kubeconfig = file_names();
     const auto cluster = part_of(*found, "cluster");
     const auto user = part_of(*found, "user");
     auto done = cluster && user ? read_context(*found, *cluster, *user, environment, seeds)
@@ -297,9 +352,9 @@ Result<void> Kubeconfig::log_in(const std::string& context, const Environment& e
         error.message = "context " + in_quotes(context) + ": " + error.message;
         return error;
     }
-    seeds.kubernetes.context = context;
-    seeds.kubernetes.login = "context " + escape_untrusted(context, 80) + ", user " +
-                             escape_untrusted(codec::scalar_text(*found->find("user")), 80);
+    const std::string name = Section(*found, "").text("user");
+    seeds.kubernetes.login = "context " + escape_untrusted(context, 80) +
+                             (name.empty() ? ", no user" : ", user " + escape_untrusted(name, 80));
     if (const auto& proxy = seeds.endpoints.front().way) {
         seeds.kubernetes.login += ", through the proxy " + proxy->text();
     }

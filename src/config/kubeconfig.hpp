@@ -34,6 +34,7 @@ private:
     std::optional<Configuration> entry(const std::string& kind, std::string_view name) const;
     /// An advice for errors: "Choose one of: a, b".
     std::string choice_of_contexts() const;
+    std::string file_names() const;
     Error missing_context(const std::string& context) const;
     Result<Configuration> part_of(const Configuration& context, const std::string& kind) const;
 

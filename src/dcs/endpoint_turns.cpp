@@ -89,6 +89,7 @@ transport::Call StoreAccess::call(std::size_t index, protocol::Request request) 
     call.request = std::move(request);
     call.deadlines.next_byte = silence;
     call.tls = tls;
+    call.lane = lane;
     return call;
 }
 

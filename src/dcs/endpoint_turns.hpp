@@ -33,6 +33,7 @@ struct StoreAccess {
     /// password is only sent to an endpoint that has responded, and the response is awaited.
     bool has_password = false;
     bool has_alternatives = false;  ///< `only` has left out other endpoints.
+    unsigned lane = 0;              ///< See transport::Call.
 
     /// True if the endpoint is configured, false if the DCS reported it.
     bool is_configured(std::size_t index) const;

@@ -31,7 +31,7 @@ std::size_t size_of(const dcs::Entry& entry) {
 }
 
 bool differ(const dcs::Entry& a, const dcs::Entry& b) {
-    return a.revision != b.revision || a.value != b.value;
+    return a.revision != b.revision || a.value != b.value || !codec::has_same_facts(a, b);
 }
 
 }  // namespace

@@ -33,6 +33,7 @@ struct Request {
     bool is_repeated = false;
     /// Members from registrator get the names that Patroni uses, not those of their containers.
     bool uses_member_names = false;
+    bool accepts_published = false;  ///< See ClientOptions.
 };
 
 /// Finds the members of one or more clusters in a DCS, in registrator, through a member, or in a

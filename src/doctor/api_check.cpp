@@ -61,9 +61,6 @@ bool accepts_anyone(const std::string& url, const Request& request,
 
 std::vector<DoctorFinding> check_api(const Request& request,
                                      std::vector<DoctorReport::Member>& members) {
-    if (request.seeds.kubernetes.through_api_server) {  // It removes credentials.
-        return {};
-    }
     const auto auth = request.configured ? request.configured->members->auth : std::nullopt;
     const auto end = std::chrono::steady_clock::now() + request.options.timeout / 2;
     const auto left = [end] {

@@ -1,5 +1,6 @@
 #include "doctor/cluster_reader.hpp"
 
+#include "base/proxy.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/host_logins.hpp"
 #include "doctor/host_reader.hpp"
@@ -64,7 +65,7 @@ public:
     ClusterFacts read() const {
         std::vector<std::future<MemberFacts>> tasks;
         for (const MemberHealth& member : members_with_own(status_, request_)) {
-            Route route = route_to(request_, status_.scope, member, published_.managed_by);
+            Route route = route_to(request_, status_.scope, member);
             if (route && *route && !(*route)->is_local && tasks.size() >= k_max_hosts) {
                 route = Error{.kind = ErrorKind::unreachable, .message = "only 32 hosts are read"};
             }
@@ -109,12 +110,13 @@ private:
             }
         }
         if (facts.host && may_be_copy(*facts.host, member)) {
-            if (const Route remote = remote_route(request_, member, published_.managed_by);
+            if (const Route remote = remote_route(request_, member, status_.scope);
                 remote || member.observed_at) {
                 return read_member(member, remote);
             }
         }
-        if (login_ && member.postgres && (!facts.server || facts.server->failure)) {
+        if (login_ && member.postgres && !is_behind_proxy(member.discovered.api) &&
+            (!facts.server || facts.server->failure)) {
             ServerFacts server = read_with_libpq(member, facts.host.value_or(HostFacts()));
             if (!facts.server || !server.failure) {
                 facts.server = std::move(server);
@@ -138,14 +140,12 @@ private:
                            MemberFacts& facts) const {
         HostFacts& host = *facts.host;
         host.is_local = route.is_local;
-        std::string output =
-            route.logs.empty() || member.healthy ? "" : read_pod_log(route, false, end_);
-        const auto opened = HostShell::open(route.shell, route.environment, end_);
+        host.is_pod = !route.logs.empty();
+        std::string output = host.is_pod ? read_output(member, route) : "";
+        const auto opened = open_shell(route, member, end_);
         if (!opened) {
             host.failure = opened.error();
-            if (!route.logs.empty() && !member.healthy) {
-                host.logs = logs_in_output(read_pod_log(route, true, end_) + output);
-            }
+            host.logs = logs_in_output(output);
             return;
         }
         HostShell& shell = **opened;
@@ -164,6 +164,16 @@ private:
             return;
         }
         facts.server = read_server(member.name, open_session(shell, host));
+    }
+
+    /// A lost node does not respond.
+    std::string read_output(const MemberHealth& member, const HostRoute& route) const {
+        if (status_.verdict == Verdict::ok || !member.pod->is_running.has_value()) {
+            return {};
+        }
+        const bool has_crashed = !member.healthy && !member.pod->last_end.empty();
+        return (has_crashed ? read_pod_log(route, true, end_) : "") +
+               read_pod_log(route, false, end_);
     }
 
     void read_files(HostShell& shell, const MemberHealth& member, std::string output,
@@ -205,9 +215,9 @@ std::string own_name(const Request& request, const std::string& scope) {
 }
 
 std::vector<Finding> findings_of(const ClusterFacts& cluster) {
-    constexpr std::array k_groups = {&startup_findings, &patroni_findings, &replication_findings,
-                                     &replay_findings,  &client_findings,  &capacity_findings,
-                                     &setting_findings, &risk_findings};
+    constexpr std::array k_groups = {&pod_findings,         &startup_findings, &patroni_findings,
+                                     &replication_findings, &replay_findings,  &client_findings,
+                                     &capacity_findings,    &setting_findings, &risk_findings};
     std::vector<Finding> findings;
     for (const auto group : k_groups) {
         std::ranges::move(group(cluster), std::back_inserter(findings));
@@ -217,6 +227,7 @@ std::vector<Finding> findings_of(const ClusterFacts& cluster) {
     add_status_findings(cluster, findings);
     for (Finding& finding : findings) {
         finding.scope = cluster.status.scope;
+        adapt_to_pod(cluster, finding);
     }
     return findings;
 }
@@ -228,7 +239,8 @@ ClusterResult read_cluster(const ClusterStatus& status, const Cluster& published
     const ClusterReader reader(status, published, request, end);
     const ClusterFacts cluster = reader.read();
     ClusterResult result{findings_of(cluster), unexamined_parts(cluster, reader.password())};
-    if (!reader.has_login() && cluster.servers.empty() && !status.members.empty()) {
+    const bool has_pods = std::ranges::any_of(cluster.hosts, &HostFacts::is_pod);
+    if (!reader.has_login() && cluster.servers.empty() && !status.members.empty() && !has_pods) {
         result.unexamined.push_back(
             {.scope = status.scope,
              .member = {},
@@ -251,12 +263,11 @@ std::vector<MemberHealth> members_with_own(const ClusterStatus& status, const Re
 }
 
 std::optional<Result<HostRoute>> route_to(const Request& request, const std::string& scope,
-                                          const MemberHealth& member,
-                                          const std::string& managed_by) {
+                                          const MemberHealth& member) {
     if (!member.name.empty() && member.name == own_name(request, scope)) {
         return local_route();
     }
-    return remote_route(request, member, managed_by);
+    return remote_route(request, member, scope);
 }
 
 std::optional<std::string> own_scope(const Request& request) {

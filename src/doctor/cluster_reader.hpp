@@ -31,7 +31,6 @@ std::vector<MemberHealth> members_with_own(const ClusterStatus& status, const Re
 
 /// Returns the local route for the member of this host, or else `remote_route`.
 std::optional<Result<HostRoute>> route_to(const Request& request, const std::string& scope,
-                                          const MemberHealth& member,
-                                          const std::string& managed_by);
+                                          const MemberHealth& member);
 
 }  // namespace patroni::doctor

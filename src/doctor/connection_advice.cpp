@@ -1,6 +1,7 @@
 #include "doctor/connection_advice.hpp"
 
 #include "advice/cluster_state.hpp"
+#include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "codec/problem_kinds.hpp"
 
@@ -61,6 +62,11 @@ std::string role_commands(const Seeds& seeds, const Error& error, const std::str
            (is_everywhere ? "cluster" : "") + "role=" + name + " --user=" + shell_word(user);
 }
 
+/// The state of a cluster can be in either of two kinds of objects.
+std::string refused_resource(const Error& error) {
+    return contains(error.server_text.raw(), "resource \"pods\"") ? "pods" : "configmaps,endpoints";
+}
+
 /// Returns " (/etc/patroni.yml:3)", or an empty text.
 std::string at(const std::string& place) {
     return place.empty() ? std::string() : " (" + escape_untrusted(place) + ")";
@@ -84,8 +90,7 @@ std::string unauthorized_advice(const EndpointDiagnosis& diagnosis, const Seeds&
     }
     if (seeds.kind == Seeds::Kind::kubernetes) {
         return error.http_status == 403
-                   ? role_commands(seeds, error, "--verb=get,list,watch",
-                                   "pods,configmaps,endpoints")
+                   ? role_commands(seeds, error, "--verb=get,list,watch", refused_resource(error))
                    : "The credentials are invalid or expired. Log in again until kubectl get pods "
                      "works.";
     }
@@ -325,17 +330,12 @@ std::string member_advice(const MemberHealth& member, const Seeds& seeds) {
     const Error& error = *member.error;
     const Origin& api = *member.discovered.api;
     const bool is_silent = error.kind == ErrorKind::unreachable || error.kind == ErrorKind::timeout;
-    if (seeds.kind == Seeds::Kind::kubernetes) {
-        if (api.proxy && error.kind == ErrorKind::unauthorized) {
-            return role_commands(seeds, error, "--verb=get", "pods/proxy");
-        }
-        if (is_silent || (!api.proxy && error.kind == ErrorKind::connect_refused)) {
-            return api.proxy
-                       ? "The API server of Kubernetes gets no answer from the pod. kubectl get "
-                         "pods shows whether it is running."
-                       : "Pods usually cannot be reached from outside Kubernetes. With "
-                         "--through-api-server its API server forwards the requests.";
-        }
+    if (is_out_of_reach(error)) {
+        return role_commands(seeds, error, "--verb=get", "pods/proxy");
+    }
+    if (is_silent && is_behind_proxy(api)) {
+        return "Its Patroni is hung, or its node does not respond. Kubernetes notices a lost node "
+               "within a minute.";
     }
     if (error.kind == ErrorKind::tls || (is_silent && error.tls_cause == TlsCause::not_tls)) {
         return member_tls_advice(error);

@@ -3,7 +3,9 @@
 #include "advice/cluster_state.hpp"
 #include "advice/words.hpp"
 #include "base/deadline_after.hpp"
+#include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "codec/pod_text.hpp"
 #include "config/load.hpp"
 #include "doctor/api_check.hpp"
 #include "doctor/cluster_reader.hpp"
@@ -54,12 +56,21 @@ DoctorReport::Member check_member(const ClusterStatus& cluster, const MemberHeal
     checked.name = member.name;
     const auto& api = member.discovered.api;
     checked.api_url = api ? api->text() : std::string();
-    if (member.role == Role::gone) {
+    if (member.role == Role::gone && codec::has_pods(cluster)) {
+        checked.message = "has no pod";
+        checked.error = "not_found";
+        checked.advice =
+            "If it should have one, kubectl describe statefulset shows why it has none.";
+    } else if (member.role == Role::gone) {
         checked.message = "has no member key, but " + member.named_by + " still lists it";
         checked.error = "not_found";
         checked.advice =
             "Check that its Patroni is running and reaches the DCS. The member key of a stopped "
             "Patroni expires after ttl.";
+    } else if (member.error && codec::is_down(member.pod)) {
+        checked.message = codec::pod_cause(*member.pod);
+        checked.error = to_string(member.error->kind);
+        checked.advice = codec::pod_remedy(*member.pod) + ".";
     } else if (!api) {
         checked.message = "publishes no REST API";
         checked.error = "config";
@@ -215,6 +226,15 @@ void check_servers(Client& client, const StatusReport& status, const Request& re
     }
 }
 
+/// The API server of Kubernetes removes credentials, and has its own.
+bool is_direct(const StatusReport& status) {
+    return std::ranges::none_of(status.clusters, [](const ClusterStatus& cluster) {
+        return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
+            return is_behind_proxy(member.discovered.api);
+        });
+    });
+}
+
 void check_members(const Request& request, Deadline end, DoctorReport& report) {
     auto& scope = report.scope;
     try {
@@ -230,10 +250,18 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
             if (problem.kind == problem_kind::certificate_expires) {
                 report.findings.push_back(
                     {.kind = problem.kind, .cause = problem.where + ": " + problem.message});
+            } else if (problem.kind == "not_queried") {
+                report.unexamined.push_back(
+                    {.scope = {},
+                     .member = {},
+                     .reason = "the members themselves: only what their pods publish was read",
+                     .remedy = "Ask for the permission to create pods/exec"});
             }
         }
-        auto risks = std::async(std::launch::async, &check_api, std::cref(request),
-                                std::ref(report.members));
+        auto risks = std::async(std::launch::async, [&] {
+            return is_direct(status) ? check_api(request, report.members)
+                                     : std::vector<DoctorFinding>();
+        });
         check_servers(client, status, request, end, report);
         append(risks.get(), report.findings);
         combine_advice(report);

@@ -58,6 +58,7 @@ std::vector<Finding> replication_findings(const ClusterFacts& cluster);
 /// What blocks or delays the replay.
 std::vector<Finding> replay_findings(const ClusterFacts& cluster);
 /// Why a PostgreSQL is not running, and what a starting one waits for.
+std::vector<Finding> pod_findings(const ClusterFacts& cluster);
 std::vector<Finding> startup_findings(const ClusterFacts& cluster);
 /// What will stop the cluster soon: WAL that piles up, old transactions, full disks.
 std::vector<Finding> capacity_findings(const ClusterFacts& cluster);
@@ -98,5 +99,8 @@ bool is_recent(const LogError& error, const ServerFacts& server, std::chrono::mi
 
 /// Makes a finding from an error in the log of a member.
 Finding finding_of(const LogError& error, std::string_view member, const ClusterFacts& cluster);
+
+/// Replaces a remedy that needs a host, if the member runs in Kubernetes.
+void adapt_to_pod(const ClusterFacts& cluster, Finding& finding);
 
 }  // namespace patroni::doctor

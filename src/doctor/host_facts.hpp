@@ -64,6 +64,7 @@ struct RefusedLogin {
 struct HostFacts {
     std::string member = {};  ///< Empty: no host was examined.
     bool is_local = false;
+    bool is_pod = false;
     /// Why the host or the configuration of its Patroni could not be read.
     std::optional<Error> failure = {};
     bool is_interrupted = false;  ///< The time has ended, so facts are missing.

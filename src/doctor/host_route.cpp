@@ -3,6 +3,8 @@
 #include "base/host.hpp"
 #include "base/start_program.hpp"
 #include "base/text.hpp"
+#include "codec/kubectl.hpp"
+#include "codec/pod_text.hpp"
 #include "doctor/log_errors.hpp"
 
 #include <set>
@@ -54,19 +56,6 @@ Words ssh_shell(const std::string& host, const std::string& script) {
             "sh -c '" + script + "'"};
 }
 
-Words kubectl(const char* command, const Seeds& seeds, const std::string& pod,
-              const std::string& managed_by, const Words& more) {
-    Words words{"kubectl", command, pod, "--namespace=" + seeds.name_space};
-    if (!seeds.kubernetes.context.empty()) {
-        words.push_back("--context=" + seeds.kubernetes.context);
-    }
-    if (managed_by == "PostgresCluster") {
-        words.emplace_back("--container=database");
-    }
-    words.insert(words.end(), more.begin(), more.end());
-    return words;
-}
-
 }  // namespace
 
 HostRoute local_route() {
@@ -74,12 +63,11 @@ HostRoute local_route() {
 }
 
 std::optional<Result<HostRoute>> remote_route(const Request& request, const MemberHealth& member,
-                                              const std::string& managed_by) {
+                                              const std::string& scope) {
     const Seeds& seeds = request.seeds;
     const bool uses_ssh = request.options.uses_ssh;
     // Without a context, this program runs in a pod, and kubectl could choose another cluster.
-    const bool uses_kubectl = seeds.kind == Seeds::Kind::kubernetes && seeds.name_space != "*" &&
-                              !seeds.kubernetes.context.empty();
+    const bool uses_kubectl = member.pod && !seeds.kubernetes.context.empty();
     if ((!uses_ssh && !uses_kubectl) || !request.environment.set("PATH")) {
         return std::nullopt;
     }
@@ -91,10 +79,31 @@ std::optional<Result<HostRoute>> remote_route(const Request& request, const Memb
     if (uses_ssh) {
         return HostRoute{ssh_shell(name, limited_shell(request)), std::move(environment)};
     }
-    return HostRoute{kubectl("exec", seeds, name, managed_by,
-                             {"--stdin", "--", "sh", "-c", limited_shell(request)}),
-                     std::move(environment),
-                     kubectl("logs", seeds, name, managed_by, {"--tail=1000"})};
+    const codec::PodAccess pod(seeds, scope, name, *member.pod);
+    std::erase_if(environment, [&](const std::string& one) {
+        return one.starts_with("KUBECONFIG=") && !pod.variables().empty();
+    });
+    environment.insert(environment.end(), pod.variables().begin(), pod.variables().end());
+    return HostRoute{pod.exec({"sh", "-c", limited_shell(request)}, {"--stdin"}),
+                     std::move(environment), pod.logs({"--tail=1000"})};
+}
+
+Result<std::unique_ptr<HostShell>> open_shell(const HostRoute& route, const MemberHealth& member,
+                                              Deadline end) {
+    if (route.logs.empty()) {
+        return HostShell::open(route.shell, route.environment, end);
+    }
+    if (codec::is_down(member.pod)) {
+        return Error{.kind = ErrorKind::not_found,
+                     .message = member.pod->is_running.has_value() ? "its container is not running"
+                                                                   : "its node is not ready"};
+    }
+    auto shell = HostShell::open(route.shell, route.environment, end);
+    auto refusal = shell ? std::nullopt : codec::kubectl_error(shell.error().message);
+    if (refusal && refusal->kind == ErrorKind::unauthorized) {
+        return Error{.kind = refusal->kind, .message = std::move(refusal->message)};
+    }
+    return shell;
 }
 
 std::string read_pod_log(const HostRoute& route, bool is_previous, Deadline end) {

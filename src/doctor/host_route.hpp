@@ -24,10 +24,13 @@ struct HostRoute {
 HostRoute local_route();
 
 /// Returns the route through `kubectl` or `ssh`; nullopt if the request has none. It is an error if
-/// the name of the pod or host could be mistaken for an option. `managed_by` is that of the
-/// Cluster.
+/// the name of the pod or host could be mistaken for an option.
 std::optional<Result<HostRoute>> remote_route(const Request& request, const MemberHealth& member,
-                                              const std::string& managed_by);
+                                              const std::string& scope);
+
+/// Starts the shell, unless Kubernetes reports that the member's container is not running.
+Result<std::unique_ptr<HostShell>> open_shell(const HostRoute& route, const MemberHealth& member,
+                                              Deadline end);
 
 /// Runs `logs`. With `is_previous`, it returns the output of the container's previous run.
 std::string read_pod_log(const HostRoute& route, bool is_previous, Deadline end);

@@ -55,7 +55,8 @@ void add_host_findings(const ClusterFacts& cluster, std::vector<Finding>& findin
         const bool has_finding = std::ranges::any_of(findings, [&](const Finding& one) {
             return is_cause(one) && one.member == host.member;
         });
-        if (has_finding || !host.is_known() || (is_listed && needs_no_promotion)) {
+        if (has_finding || (!host.is_known() && !host.logs.has_patroni) ||
+            (is_listed && needs_no_promotion)) {
             continue;
         }
         Finding finding{.kind = is_listed ? "not_leading" : "not_joined",

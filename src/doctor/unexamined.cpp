@@ -58,6 +58,11 @@ std::optional<Gap> gap_in_log(const ServerFacts& server) {
 
 /// Logs are needed only to explain a problem.
 std::optional<Gap> gap_in(const HostFacts& host, bool is_healthy) {
+    if (host.failure && host.is_pod) {
+        return Gap{
+            "its pod: " + escape_untrusted(host.failure->message, 400),
+            host.failure->kind == ErrorKind::unreachable ? "Check that kubectl exec works" : ""};
+    }
     if (host.failure) {
         const bool is_reached = host.failure->kind != ErrorKind::unreachable;
         return Gap{"its host: " + escape_untrusted(to_line(*host.failure), 400),
@@ -75,6 +80,9 @@ std::optional<Gap> gap_in(const HostFacts& host, bool is_healthy) {
     }
     if (!is_healthy && !host.logs.obstacle.empty()) {
         return Gap{"the PostgreSQL log: " + host.logs.obstacle};
+    }
+    if (!is_healthy && !host.logs.has_patroni && host.is_pod) {
+        return Gap{"the log of Patroni", "Check that kubectl logs works"};
     }
     if (!is_healthy && !host.logs.has_patroni) {
         return Gap{

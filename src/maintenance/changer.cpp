@@ -7,6 +7,7 @@
 #include "change/plan_match.hpp"
 #include "client/plan_check.hpp"
 #include "maintenance/announced_change.hpp"
+#include "maintenance/pod_change.hpp"
 #include "maintenance/server_files.hpp"
 
 #include <algorithm>
@@ -220,12 +221,13 @@ Result<void> Changer::send(ChangeReport& report) {
         [&](auto done) { return client().send(report.plan, std::move(done)); },
         requests.size() == 1 ? "the response of " + escape_untrusted(requests.front().member)
                              : "responses");
+    if (needs_pod(report.plan, result, session_.seeds()) && !loop().is_cancelled()) {
+        try_in_pod(report.plan, result);
+    }
     if (!result) {
         return std::move(result).error();
     }
-    if (!options_.fallback || !options_.fallback(report.plan, *result)) {
-        report.steps = result->steps;
-    }
+    report.steps = result->steps;
     report.outcome = result->outcome;
     session_.reader().forget_overview();
     const bool may_have_begun = result->outcome.kind != OutcomeKind::rejected &&
@@ -235,6 +237,18 @@ Result<void> Changer::send(ChangeReport& report) {
     }
     report.elapsed = loop().change_duration();
     return {};
+}
+
+void Changer::try_in_pod(const OperationPlan& plan, Result<OperationResult>& result) {
+    loop().report_state("running patronictl in a pod with kubectl exec");
+    auto changed = change_in_pod(plan, result ? *result : OperationResult(), session_.seeds(),
+                                 std::chrono::steady_clock::now() + loop().time_left());
+    if (changed) {
+        result = std::move(changed);
+    } else {
+        (result ? result->outcome.message : result.error().message) +=
+            ". " + changed.error().message;
+    }
 }
 
 void Changer::verify(ChangeReport& report, const OperationResult& result) {

@@ -6,7 +6,6 @@
 
 #include <patroni/maintenance_tasks.hpp>
 
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -26,12 +25,9 @@ public:
     struct Options {
         /// If true, changes in the DCS are reported as progress.
         bool reports_cluster = false;
-        /// Called after the members have refused a request for lack of credentials. Returns true if
-        /// it has made the change in another way, and has replaced the outcome.
-        std::function<bool(const OperationPlan&, OperationResult&)> fallback = {};
     };
 
-    Changer(Session& session, Options options) : session_(session), options_(std::move(options)) {}
+    Changer(Session& session, Options options) : session_(session), options_(options) {}
 
     Session& session() { return session_; }
 
@@ -71,6 +67,7 @@ private:
     Result<void> check_members(OperationPlan& plan);
     Result<void> check_replication(OperationPlan& plan);
     Result<void> send(ChangeReport& report);
+    void try_in_pod(const OperationPlan& plan, Result<OperationResult>& result);
     void verify(ChangeReport& report, const OperationResult& result);
     Operation start_watch(const OperationPlan& plan);
 

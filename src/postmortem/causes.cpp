@@ -30,6 +30,8 @@ constexpr Cause k_dcs_down{"dcs_down", "No member could use the DCS, so {} demot
 constexpr Cause k_host_lost{
     "host_lost", "The host or container of {} ended without a shutdown.",
     "The system log of that host may show why. A lower ttl shortens such an outage."};
+constexpr Cause k_out_of_memory{"host_lost", "The container of {} was OOMKilled.",
+                                "Raise its memory limit, or let PostgreSQL use less memory."};
 constexpr Cause k_stalled{"patroni_stalled",
                           "Patroni on {} did not renew the leader lock in time. Its log cannot "
                           "tell why: check swap, the disk, a paused VM, and a hung PostgreSQL.",
@@ -238,6 +240,11 @@ std::vector<const Cause*> failures_of(const Outage& outage) {
     }
     if (has_lost_dcs(outage) && outage.others({Kind::api_silent}) == nullptr) {
         return dcs_failure(outage);
+    }
+    // Kubernetes has whole seconds.
+    if (const Event *killed = outage.own({Kind::out_of_memory}), *alive = outage.last_heartbeat();
+        killed != nullptr && (alive == nullptr || killed->time > alive->time - 2s)) {
+        return {&k_out_of_memory};
     }
     const Event* stop = outage.stop();
     const Event* woken = outage.own({Kind::demotes_without_lock});

@@ -113,6 +113,8 @@ std::string description_of(const Event& event) {
             return "systemd stops Patroni";
         case Kind::patroni_killed:
             return "Patroni is killed";
+        case Kind::out_of_memory:
+            return "its container is OOMKilled";
         case Kind::recovers:
         case Kind::interrupted:
             return "begins crash recovery";

@@ -43,6 +43,8 @@ enum class Kind : std::uint8_t {
     reloads,
     // A promotion in the history of the cluster, if the logs of that member are missing.
     in_history,
+    // In the status of a pod.
+    out_of_memory,
     // In the log of PostgreSQL.
     ready,
     promoting,

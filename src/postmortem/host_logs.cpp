@@ -1,5 +1,6 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "codec/pod_text.hpp"
 #include "doctor/cluster_reader.hpp"
 #include "doctor/host_reader.hpp"
 #include "doctor/host_route.hpp"
@@ -53,10 +54,11 @@ public:
     Logs read(const doctor::HostRoute& route, const MemberHealth& member, const std::string& scope,
               const Cluster& published, const doctor::Request& request) && {
         const auto end = std::chrono::steady_clock::now() + request.options.timeout * 2;
-        if (!route.logs.empty()) {
+        if (!route.logs.empty() && member.pod->is_running.has_value()) {
             read_pod(route, end);
+            add_last_end(*member.pod);
         }
-        const auto shell = HostShell::open(route.shell, route.environment, end);
+        const auto shell = doctor::open_shell(route, member, end);
         auto config = !shell ? shell.error()
                       : route.is_local
                           ? doctor::local_member_config(**shell, request.configured->configuration)
@@ -82,6 +84,17 @@ private:
             scan(**shell, "log of the pod", command);
             command.emplace_back("--previous");
             scan(**shell, "previous log of the pod", command);
+        }
+    }
+
+    /// A container that is killed logs nothing about it.
+    void add_last_end(const Pod& pod) {
+        if (pod.last_end == "OOMKilled" && pod.last_ended_at >= period_.since &&
+            pod.last_ended_at <= period_.until) {
+            logs_.events.push_back({.kind = Kind::out_of_memory,
+                                    .time = *pod.last_ended_at,
+                                    .member = member_,
+                                    .file = "status of the pod"});
         }
     }
 
@@ -153,12 +166,14 @@ Logs read_host_logs(const ClusterStatus& status, const Cluster& published,
     Logs logs;
     std::vector<std::future<Logs>> tasks;
     for (const MemberHealth& member : doctor::members_with_own(status, request)) {
-        const auto route = doctor::route_to(request, status.scope, member, published.managed_by);
+        const auto route = doctor::route_to(request, status.scope, member);
         if (route && *route && tasks.size() < doctor::k_max_hosts) {
             tasks.push_back(std::async(std::launch::async, read, member, **route));
         } else {
             logs.unread.push_back(shown_word(member.name) + ", its host: " +
-                                  (!route   ? "add --ssh, or pass its logs with --logs"
+                                  (!route && !member.pod && codec::has_pods(status)
+                                       ? "it has no pod"
+                                   : !route ? "add --ssh, or pass its logs with --logs"
                                    : *route ? "only 32 hosts are read"
                                             : route->error().message));
         }

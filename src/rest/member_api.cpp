@@ -62,7 +62,7 @@ Operation get_status(transport::HttpClient& http, const MemberAccess& access,
             if (status && by_our_clock) {
                 correct_clock(*status, protocol::date_of(*result));
             }
-            if (status && !origin.proxy) {
+            if (status) {
                 status->certificate = result->certificate;
             }
             done(std::move(status));

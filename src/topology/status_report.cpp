@@ -114,12 +114,15 @@ public:
             add_store_problem(status_, leader, is_store_silent());
         }
         check_members(leader);
+        const auto due = discovery_.promotions_due.find(group_.scope);
+        check_promotion(
+            status_, view_,
+            due == discovery_.promotions_due.end() ? std::nullopt : std::optional(due->second));
         add_cluster_problems();
         set_verdict(status_, discovery_.source != "api" || discovery_.members.size() > 1);
         // It does not affect the cluster yet, so it does not change the verdict.
         std::ranges::move(find_certificate_problems(status_), std::back_inserter(status_.problems));
         status_.succession = describe_failover(status_);
-        add_pod_hint();
         const bool has_hidden = has_hidden_primary(status_);
         for (auto& problem : status_.problems) {
             set_severity(problem, status_, has_hidden);
@@ -317,20 +320,6 @@ private:
             add(find_config_problems);
             add(find_slot_problems);
             add(find_service_problems);
-        }
-    }
-
-    void add_pod_hint() {
-        const bool queried_pods =
-            discovery_.source == "kubernetes" &&
-            std::ranges::none_of(status_.members, [](const MemberHealth& member) {
-                return (member.discovered.api && member.discovered.api->proxy) ||
-                       (member.error && !is_silent(*member.error));
-            });
-        const auto problem = std::ranges::find(status_.problems, problem_kind::nobody_answered,
-                                               &ClusterProblem::kind);
-        if (queried_pods && problem != status_.problems.end()) {
-            problem->message += "; pod addresses are usually unreachable from outside Kubernetes";
         }
     }
 

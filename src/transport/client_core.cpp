@@ -22,6 +22,19 @@ ClientCore::ClientCore(boost::asio::io_context& context, HttpClient::Options opt
     options_.max_connections = std::max<std::size_t>(1, options_.max_connections);
     const NoFork no_fork;
     protocol::prepare_header_table();
+    shared_->kept().push_back(&kept_);
+}
+
+/// The client that has just read the DCS has connections to the API server of Kubernetes. A new
+/// one would cost two more round trips.
+std::unique_ptr<Stream> ClientCore::take_kept(const Call& call) {
+    auto stream = kept_.take(call);
+    if (call.behind && call.keep_alive) {
+        for (KeptStreams* other : shared_->kept()) {
+            stream = stream ? std::move(stream) : other->take(call);
+        }
+    }
+    return stream;
 }
 
 Operation ClientCore::start(Call call, Callback<void(Result<protocol::Response>)> done) {
@@ -37,7 +50,7 @@ Operation ClientCore::start(Call call, Callback<void(Result<protocol::Response>)
         refuse(std::move(exchange).error(), call.origin, std::move(done));
         return {};
     }
-    const HostPort address = call.host();
+    const HostPort address = call.queue();
     const auto started =
         std::make_shared<HttpCall>(*this, weak_from_this(), std::move(call), *std::move(exchange),
                                    std::move(done), ++last_number_);
@@ -134,7 +147,7 @@ void ClientCore::start_ready_calls() {
         host.active = std::move(host.waiting.extract(host.waiting.begin()).mapped());
         ++active_;
         const std::shared_ptr<HttpCall> call = host.active;
-        auto stream = kept_.take(call->call());
+        auto stream = take_kept(call->call());
         // Idle connections count as well.
         kept_.shrink_to(options_.max_connections - active_);
         call->run(std::move(stream));
@@ -143,7 +156,7 @@ void ClientCore::start_ready_calls() {
 }
 
 void ClientCore::on_call_ended(HttpCall& call, std::unique_ptr<Stream> reusable) {
-    const HostPort address = call.call().host();
+    const HostPort address = call.call().queue();
     const auto found = hosts_.find(address);
     if (found == hosts_.end()) {
         return;
@@ -196,6 +209,7 @@ void ClientCore::close() {
     }
     ready_.clear();
     kept_.clear();
+    std::erase(shared_->kept(), &kept_);
     options_.resolver.reset();
 }
 

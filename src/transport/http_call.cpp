@@ -87,7 +87,9 @@ void HttpCall::connect() {
     }
     connector_ = *connector;
     connector_->start([self = shared_from_this()](Result<std::unique_ptr<Stream>> stream) {
-        if (stream) {
+        if (stream && self->call_.may_send && !self->call_.may_send()) {
+            self->cancel();
+        } else if (stream) {
             self->use(*std::move(stream));
         } else {
             self->finish(std::move(stream).error());

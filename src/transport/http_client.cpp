@@ -1,8 +1,8 @@
 #include "transport/http_client.hpp"
 
+#include "base/proxy.hpp"
 #include "protocol/tunnel.hpp"
 #include "transport/client_core.hpp"
-#include "transport/connect_limit.hpp"
 #include "transport/resolver.hpp"
 
 #include <utility>
@@ -11,27 +11,6 @@ namespace patroni::transport {
 namespace {
 
 using Done = Callback<void(Result<protocol::Response>)>;
-
-/// Redirects the call to its Proxy. Returns a callback that checks the proxy's response.
-Done through_proxy(Call& call, Done done) {
-    const Origin host = call.origin;
-    call.behind = host.address;
-    host.proxy->redirect(call);
-    extend_connect_limit(call.deadlines);
-    return [host, proxy = call.origin,
-            done = std::move(done)](Result<protocol::Response> result) mutable {
-        if (result) {
-            result = host.proxy->check_response(*std::move(result));
-        }
-        if (!result && result.error().delivery != Delivery::not_sent) {
-            Error error = std::move(result).error();
-            error.endpoint = host.text();
-            error.message += " (through " + proxy.text() + ")";
-            result = std::move(error);
-        }
-        done(std::move(result));
-    };
-}
 
 /// Turns a plain HTTP request into one for a forward proxy.
 Done by_proxy(Call& call, Done done) {
@@ -63,8 +42,8 @@ HttpClient::~HttpClient() {
 }
 
 Operation HttpClient::start(Call call, Callback<void(Result<protocol::Response>)> done) {
-    if (call.origin.proxy) {
-        done = through_proxy(call, std::move(done));
+    if (const auto proxy = std::exchange(call.origin.proxy, nullptr)) {
+        return proxy->start(*this, std::move(call), std::move(done));
     }
     if (protocol::uses_forward_proxy(call.origin)) {
         done = by_proxy(call, std::move(done));

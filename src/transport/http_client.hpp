@@ -13,6 +13,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -49,7 +50,7 @@ struct BodySink {
 
 struct Call {
     Origin origin;
-    /// The host behind `origin` if that is a Proxy: calls queue for this host. Set by HttpClient.
+    /// The host behind `origin` if that forwards the request: calls queue for this host.
     std::optional<HostPort> behind = std::nullopt;
     protocol::Request request;
     Deadlines deadlines;
@@ -70,8 +71,16 @@ struct Call {
     bool occupies_server = false;
     /// If set, `limits.body_bytes` applies to each part, and the final response has no body.
     std::shared_ptr<BodySink> sink;
+    /// Calls in different lanes don't wait for each other. Not for Patroni, which has few workers.
+    unsigned lane = 0;
+    /// Called when a new connection is ready. If it returns false, the call is cancelled unsent.
+    std::function<bool()> may_send = {};
 
     const HostPort& host() const { return behind ? *behind : origin.address; }
+    /// Calls with the same queue run one at a time.
+    HostPort queue() const {
+        return lane == 0 ? host() : HostPort{host().host + "#" + std::to_string(lane), host().port};
+    }
 };
 
 /// One SRV record.
@@ -147,21 +156,3 @@ private:
 };
 
 }  // namespace patroni::transport
-
-namespace patroni {
-
-/// Forwards requests to a host that this client cannot reach itself. Set in Origin::proxy.
-class Proxy {
-public:
-    Proxy() = default;
-    virtual ~Proxy() = default;
-    Proxy(const Proxy&) = delete;
-    Proxy& operator=(const Proxy&) = delete;
-
-    /// Turns a call to the host into a call to the proxy.
-    virtual void redirect(transport::Call& call) const = 0;
-    /// Returns the host's response, or an Error if the response is the proxy's own.
-    virtual Result<protocol::Response> check_response(protocol::Response response) const = 0;
-};
-
-}  // namespace patroni

@@ -10,10 +10,12 @@ namespace patroni::transport {
 using Clock = std::chrono::steady_clock;
 
 std::unique_ptr<Stream> KeptStreams::take(const Call& call) {
-    const auto found = by_address_.find(call.origin.address);
-    if (found == by_address_.end()) {
+    // The newest one, so that connections beyond the need expire.
+    const auto [first, end] = by_address_.equal_range(call.origin.address);
+    if (first == end) {
         return nullptr;
     }
+    const auto found = std::prev(end);
     Entry entry = std::move(*found->second);
     entries_.erase(found->second);
     by_address_.erase(found);
@@ -33,7 +35,7 @@ void KeptStreams::put(const Call& call, std::unique_ptr<Stream> stream) {
         return;
     }
     entries_.push_back({call.origin, call.tls, std::move(stream), Clock::now() + limit_});
-    by_address_[call.origin.address] = std::prev(entries_.end());
+    by_address_.emplace(call.origin.address, std::prev(entries_.end()));
     start_timer();
 }
 
@@ -45,7 +47,7 @@ void KeptStreams::shrink_to(std::size_t count) {
 
 void KeptStreams::close_first() {
     entries_.front().stream->send_close_notify();
-    by_address_.erase(entries_.front().origin.address);
+    by_address_.erase(by_address_.lower_bound(entries_.front().origin.address));
     entries_.pop_front();
 }
 

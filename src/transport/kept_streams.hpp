@@ -45,7 +45,7 @@ private:
     LoopTimer timer_;
     std::chrono::milliseconds limit_;
     Entries entries_;  ///< The first one expires first.
-    std::map<HostPort, Entries::iterator> by_address_;
+    std::multimap<HostPort, Entries::iterator> by_address_;
 };
 
 }  // namespace patroni::transport

@@ -16,6 +16,8 @@
 
 namespace patroni::transport {
 
+class KeptStreams;
+
 /// What all HttpClients of one io_context share: resolver, TLS contexts, read buffer, and the
 /// queues for each host. A member never gets two requests of one program at a time, because Patroni
 /// has only five workers since 3.3.9, 4.0.8 and 4.1.1.
@@ -40,6 +42,8 @@ public:
     std::shared_ptr<Resolver> resolver();
     TlsContextCache& tls_contexts() noexcept { return tls_contexts_; }
     UnansweredCalls& unanswered() noexcept { return unanswered_; }
+    /// Those of all open clients.
+    std::vector<KeptStreams*>& kept() noexcept { return kept_; }
     /// See ClientCore::read_buffer().
     std::span<char> read_buffer();
 
@@ -54,6 +58,7 @@ private:
     std::shared_ptr<Resolver> resolver_;
     TlsContextCache tls_contexts_;
     UnansweredCalls unanswered_;
+    std::vector<KeptStreams*> kept_;
     std::vector<char> read_buffer_;
 };
 

@@ -1,11 +1,14 @@
 """Access to a Kubernetes API server from a laptop: through proxies, with permission for some namespaces only, and by node name."""
 
+import base64
+import http.server
 import json
 import os
 import re
+import threading
 import unittest
 
-from lab import http_client, processes
+from lab import http_client, parts, processes
 from lab.kubernetes import LABELS, ROLES, Kubernetes
 from lab.parts import REPOSITORY
 from lab.ports import free_port
@@ -61,6 +64,60 @@ class AccessKubernetes(LabTestCase):
             self.tunnel.hosts.clear()
             self.assertEqual(self.clusters(*reader, environment={**variables, **self.with_cluster(**keys)}), ["demo"])
             self.assertEqual(set(self.tunnel.hosts), {host})
+
+    def with_user(self, user):
+        document = json.loads(self.kubernetes.kubeconfig.read_text(encoding="utf-8"))
+        document["users"].append({"name": "other", "user": user})
+        document["contexts"].append({"name": "other", "context": {"cluster": "reader", "user": "other"}})
+        document["current-context"] = "other"
+        return {"KUBECONFIG": str(self.workspace.write("user.json", json.dumps(document))), "PATH": f"{parts.kubernetes('kubectl').parent}:{os.environ['PATH']}"}
+
+    def test_impersonation(self):
+        admin = self.kubernetes.tokens["admin"]
+        self.assertEqual(self.clusters(environment=self.with_user({"token": admin, "as": "reader"})), ["demo"])
+        refused = self.patctl("status", "-n", "apps", environment=self.with_user({"token": admin, "as": "no-pods"}))
+        self.assertIn("not allowed to list pods in apps", refused.err, refused)
+
+    def test_kubectl_renews_a_token_of_oidc(self):
+        def token(expires):
+            return "a." + base64.urlsafe_b64encode(json.dumps({"exp": expires}).encode()).decode().rstrip("=") + ".c"
+
+        class Issuer(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                self.send_response(200)
+                self.send_header("Content-Type", "application/json")
+                self.end_headers()
+                self.wfile.write(json.dumps({"token_endpoint": url, "access_token": "a", "id_token": fresh}).encode())
+
+            def do_POST(self):
+                self.rfile.read(int(self.headers["Content-Length"]))
+                self.do_GET()
+
+            def log_message(self, *_):
+                pass
+
+        issuer = http.server.HTTPServer(("127.0.0.1", 0), Issuer)
+        threading.Thread(target=issuer.serve_forever, daemon=True).start()
+        self.addCleanup(issuer.server_close)
+        self.addCleanup(issuer.shutdown)
+        url, fresh = f"http://127.0.0.1:{issuer.server_port}", self.kubernetes.tokens["reader"]
+        config = {"idp-issuer-url": url, "client-id": "lab", "id-token": token(1), "refresh-token": "r"}
+        self.assertEqual(self.clusters(environment=self.with_user({"auth-provider": {"name": "oidc", "config": config}})), ["demo"])
+
+    def test_a_watch_follows_a_move_to_config_maps(self):
+        self.make_cluster("moved", "endpoints")
+        labels = {**LABELS, "cluster-name": "moved"}
+        for resource in ("pods", "endpoints", "configmaps"):
+            self.addCleanup(self.kubernetes.delete_all, resource, labels)
+        log = self.workspace.path / "watch.log"
+        watch = processes.start([self.patctl.program, "watch", "kubernetes://reader/default", "moved", "-f", "json"], log, environment=self.patctl.variables)
+        self.addCleanup(processes.kill, watch)
+
+        def leaders():
+            return [json.loads(line)["cluster"]["leader"] for line in log.read_text().split("\n")[:-1] if json.loads(line).get("cluster")]
+        wait_until("the first leader", lambda: leaders() == ["moved-0"], 30)
+        self.kubernetes.annotate("configmaps", "moved-leader", labels, {"leader": "moved-1", "renewTime": "2099-01-01T00:00:00+00:00"})
+        wait_until("the leader in the ConfigMap", lambda: leaders()[-1] == "moved-1", 30)
 
     def test_a_proxy_that_refuses(self):
         self.tunnel.refusal = "HTTP/1.1 407 Who are you?"

@@ -47,12 +47,11 @@ class PodsKubernetes(LabTestCase):
     def test_1_without_access_to_the_pods(self):
         result = self.patctl("status", *self.source("reader"), "-f", "pretty")
         self.show("status", result)
-        self.assert_exit(result, 5)
+        self.assert_exit(result, 0)
         first, *rows = result.out.splitlines()
-        self.assertIn(self.leader().name, first, result)
+        self.assertIn(f"primary {self.leader().name} renews its lock (not queried)", first, result)
         self.assertEqual(sum(row.lstrip("!* ").startswith("node") and " Kubernetes" in row for row in rows), 3, result)
-        self.assertIn("pod addresses are usually unreachable from outside Kubernetes", result.out)
-        self.assertIn(f"patctl status --kubernetes default --context reader {THROUGH}", result.out)
+        self.assertIn("Not checked", result.out)
 
     def test_1_status_through_the_api_server(self):
         result = status_until(self.patctl, [*self.source(), THROUGH], caught_up, "verdict ok and no lag")
@@ -63,8 +62,8 @@ class PodsKubernetes(LabTestCase):
 
     def test_2_user_without_permission(self):
         result = self.patctl("status", *self.source("reader"), THROUGH, "-f", "pretty")
-        self.assert_exit(result, 5)
-        self.assertIn("pods/proxy", result.out)
+        self.assert_exit(result, 0)
+        self.assertIn("not allowed to get pods/proxy", result.out)
 
     def test_2_doctor(self):
         result = self.patctl("doctor", *self.source(), "demo", THROUGH)
@@ -88,7 +87,7 @@ class PodsKubernetes(LabTestCase):
         (folder / "kubectl").chmod(0o755)
         environment = {"PATH": f"{folder}:{os.environ['PATH']}"}
         result = self.patctl("failover", *self.source("reader"), "demo", "--candidate", self.replica().name, "--yes", environment=environment)
-        self.assertIn("Forbidden", result.out + result.err, result)
+        self.assertIn("not allowed to create pods/exec", result.out + result.err, result)
         self.assertIn("-- patronictl failover demo", (folder / "kubectl.arguments").read_text())
 
     def test_3_a_wrong_name_gets_a_hint(self):

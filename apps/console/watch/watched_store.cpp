@@ -253,14 +253,11 @@ void WatchedStore::publish_outage() {
         outage_ = "The DCS " + name_ + " cannot be read: " + to_line(*error_);
         poll_all();  // Primaries may demote themselves now, which only the members report.
     } else if (is_isolated_) {
-        outage_ =
-            "The members of many clusters of " + name_ +
-            " do not respond to this host, but still have their member keys: " +
-            (seeds_.kubernetes.through_api_server ? "the API server cannot reach the pods, or the "
-                                                    "permission for pods/proxy is missing"
-             : seeds_.kind == patroni::Seeds::Kind::kubernetes
-                 ? "run patctl serve inside Kubernetes, or use --through-api-server"
-                 : "check the network of this host");
+        outage_ = "The members of many clusters of " + name_ +
+                  " do not respond to this host, but still have their member keys: " +
+                  (seeds_.kind == patroni::Seeds::Kind::kubernetes
+                       ? "run patctl serve inside Kubernetes, or allow it to get pods/proxy"
+                       : "check the network of this host");
     }
     changed_(*this, nullptr, nullptr);
 }

@@ -1,7 +1,7 @@
 #include "patctl/change/change_dialog.hpp"
 
+#include "base/proxy.hpp"
 #include "base/text.hpp"
-#include "patctl/change/pod_change.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/change.hpp"
@@ -23,8 +23,7 @@ patroni::maintenance::Changer& ChangeDialog::changer() {
     if (!changer_) {
         changer_.emplace(access_.session(),
                          patroni::maintenance::Changer::Options{
-                             .reports_cluster = access_.reporter().shows_progress(),
-                             .fallback = std::bind_front(&ChangeDialog::change_in_pod, this)});
+                             .reports_cluster = access_.reporter().shows_progress()});
     }
     return *changer_;
 }
@@ -102,7 +101,7 @@ patroni::codec::OperationReport ChangeDialog::conclude(std::string_view command,
     } else if (change.problem) {
         report.advice = text_of(*change.problem, cluster);
     } else if (change.outcome) {
-        report.advice = advice_for(*change.outcome);
+        report.advice = advice_for(change);
     }
     return report;
 }
@@ -131,7 +130,8 @@ int ChangeDialog::fail(const std::string& about, std::string_view command, const
 }
 
 /// Returns which option can prevent this outcome; empty: none.
-std::string ChangeDialog::advice_for(const Outcome& outcome) const {
+std::string ChangeDialog::advice_for(const patroni::ChangeReport& change) const {
+    const Outcome& outcome = *change.outcome;
     if (outcome.reason == Reason::already_scheduled) {
         return "patctl status shows the scheduled restart: wait for it, or cancel it with patctl "
                "flush";
@@ -143,43 +143,16 @@ std::string ChangeDialog::advice_for(const Outcome& outcome) const {
     if (outcome.reason != Reason::not_authenticated) {
         return "";
     }
-    if (access_.source().seeds.kubernetes.through_api_server) {
-        return "members require a password, but the Kubernetes API server removes it. Run the "
-               "change inside the Kubernetes cluster, for example with kubectl exec POD -- "
-               "patronictl";
+    if (std::ranges::any_of(change.plan.requests, patroni::is_behind_proxy,
+                            &patroni::PlannedRequest::api)) {
+        return "members require a password, but the Kubernetes API server removes it. Ask for the "
+               "permission to create pods/exec, or run the change inside the Kubernetes cluster";
     }
     return options_.api_user
                ? "the members refused the user " + patroni::in_quotes(*options_.api_user) +
                      ": check its name and password"
                : "members require credentials: use --api-user NAME --api-password-file FILE, or "
                  "-c FILE with restapi.authentication";
-}
-
-/// If members require credentials, a pod of the cluster may have them. Returns true if patronictl
-/// ran there.
-bool ChangeDialog::change_in_pod(const patroni::OperationPlan& plan,
-                                 patroni::OperationResult& result) {
-    const patroni::Seeds& seeds = access_.source().seeds;
-    const auto command = needs_pod(plan, result, seeds)
-                             ? pod_command(plan, seeds, options_.kubeconfig)
-                             : std::nullopt;
-    if (!command) {
-        return false;
-    }
-    const auto& loop = access_.session().loop();
-    loop.report_state(
-        "members require credentials that their pods have: running patronictl in a pod with "
-        "kubectl exec");
-    auto outcome = run_in_pod(*command, loop.time_left());
-    if (!outcome) {
-        result.outcome.message += ". " + outcome.error().message;
-        return false;
-    }
-    result.outcome = *std::move(outcome);
-    if (result.outcome.kind == patroni::OutcomeKind::done && is_scheduled(plan.action)) {
-        result.outcome.kind = patroni::OutcomeKind::scheduled;
-    }
-    return true;
 }
 
 int exit_code(const patroni::ChangeReport& report) {

@@ -43,8 +43,7 @@ public:
                                              const patroni::ChangeReport& change);
 
 private:
-    std::string advice_for(const patroni::Outcome& outcome) const;
-    bool change_in_pod(const patroni::OperationPlan& plan, patroni::OperationResult& result);
+    std::string advice_for(const patroni::ChangeReport& change) const;
 
     const Options& options_;
     Terminal& terminal_;

@@ -216,11 +216,6 @@ private:
             report_.error = error;
             print_result();
         }
-        if (error.kind == patroni::ErrorKind::connect_refused ||
-            error.kind == patroni::ErrorKind::unreachable ||
-            error.kind == patroni::ErrorKind::timeout) {
-            access_.suggest_api_server();
-        }
         return report_failure(error, terminal_, access_.source().tls_advice());
     }
 

@@ -57,14 +57,17 @@ int run_doctor(const Options& options, Terminal& terminal) {
         return report_failure(source.error(), terminal);
     }
     const auto format = options.format_for(terminal.out_is_terminal);
+    // Each use of kubectl needs several round trips to the API server.
+    const bool is_slow =
+        source->seeds.kind == patroni::Seeds::Kind::kubernetes && !options.has_timeout;
+    const auto timeout = options.timeout * (is_slow ? 4 : 1);
     try {
-        DoctorReport report = patroni::doctor::run({.seeds = source->seeds,
-                                                    .options = {.client = source->client,
-                                                                .timeout = options.timeout,
-                                                                .uses_ssh = options.ssh},
-                                                    .configured = source->configured,
-                                                    .environment = terminal.environment,
-                                                    .source = source->described});
+        DoctorReport report = patroni::doctor::run(
+            {.seeds = source->seeds,
+             .options = {.client = source->client, .timeout = timeout, .uses_ssh = options.ssh},
+             .configured = source->configured,
+             .environment = terminal.environment,
+             .source = source->described});
         add_options(options, report);
         terminal.out(render::doctor_text(report, format, options.verbosity > 0));
         return exit_code(report, options.strict);

@@ -1,4 +1,5 @@
 #include "base/host.hpp"
+#include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "config/known_members.hpp"
 #include "patctl/commands/commands.hpp"
@@ -109,7 +110,6 @@ int report_no_member(patroni::Error error, ClusterAccess& access, Terminal& term
     // Without an endpoint, the error is about the state of the cluster.
     const bool is_timeout = error.kind == patroni::ErrorKind::timeout;
     if (is_timeout && error.endpoint.empty()) {
-        access.suggest_api_server();
         return report_failure(refused(error.message), terminal);
     }
     if (is_timeout && error.delivery == patroni::Delivery::answered) {
@@ -121,7 +121,7 @@ int report_no_member(patroni::Error error, ClusterAccess& access, Terminal& term
 /// A Monitor selects a member whose PostgreSQL accepts connections, even if its Patroni is hung.
 void warn_of_hung_patroni(const patroni::TopologyMember& member, const ResolvedSource& source,
                           Terminal& terminal) {
-    if (!member.api || source.seeds.kubernetes.through_api_server) {
+    if (!member.api || patroni::is_behind_proxy(member.api)) {
         return;
     }
     constexpr milliseconds k_limit{500};
@@ -180,8 +180,16 @@ int run_dsn(const Options& options, Terminal& terminal) {
                                      .known = load_known_members(seeds, terminal.environment),
                                      .trace = source.client.trace});
     const auto source_error = watch_source(monitor);
-    Selector selector = selector_of(options, seeds.scope);
-    const auto selection = select_member(monitor, selector, options, access.reporter());
+    Options wanted = options;
+    if (source.pod) {
+        wanted.members_named.push_back(*source.pod);
+    }
+    // The first state needs a dozen round trips to the API server.
+    if (seeds.kind == patroni::Seeds::Kind::kubernetes && !options.has_timeout) {
+        wanted.patience = options.patience.value_or(4 * k_default_limit);
+    }
+    Selector selector = selector_of(wanted, seeds.scope);
+    const auto selection = select_member(monitor, selector, wanted, access.reporter());
     if (!selection) {
         return report_no_member(selection.error(), access, terminal);
     }

@@ -7,7 +7,8 @@
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/source.hpp"
-#include "patctl/source/status_client.hpp"
+
+#include <patroni/client.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -202,9 +203,6 @@ public:
         style_.details = options.verbosity > 0;
         style_.source = source_.described;
         style_.scope = options.scope;
-        if (source_.seeds.kind == patroni::Seeds::Kind::kubernetes && !options.through_api_server) {
-            style_.detour = " --through-api-server";
-        }
         if (terminal.err_is_terminal && options.verbosity < 2) {  // -vv traces every request.
             source_.client.on_waiting = [this](const auto& names) { waiting_.show(names); };
         }
@@ -212,7 +210,7 @@ public:
 
     int run() {
         try {
-            StatusClient client(source_.seeds, source_.client);
+            patroni::Client client(source_.seeds, source_.client);
             const Screen screen(terminal_, options_.repeat);
             while (options_.repeat) {
                 show_or_fail(client, screen);
@@ -226,7 +224,7 @@ public:
     }
 
 private:
-    int show(StatusClient& client, const Screen& screen) {
+    int show(patroni::Client& client, const Screen& screen) {
         StatusReport report = client.status(options_.timeout);
         waiting_.clear();
         save_known_members(source_.seeds, report, terminal_.environment);
@@ -238,7 +236,7 @@ private:
         return options_.check ? worst_code(report) : exit_code(report);
     }
 
-    void show_or_fail(StatusClient& client, const Screen& screen) {
+    void show_or_fail(patroni::Client& client, const Screen& screen) {
         try {
             show(client, screen);
         } catch (const patroni::Failure& failure) {
@@ -297,7 +295,11 @@ int run_status(const Options& options, Terminal& terminal) {
     if (!options.forgotten.empty()) {
         forget_members(options, *source, terminal);
     }
-    return StatusCommand(options, *std::move(source), terminal).run();
+    Options selected = options;
+    if (source->pod) {
+        selected.scope = source->seeds.scope;
+    }
+    return StatusCommand(selected, *std::move(source), terminal).run();
 }
 
 }  // namespace patctl

@@ -59,6 +59,21 @@ constexpr std::array k_commands = {
                "patctl dsn batman --uri\n"
                "patctl dsn batman --role replica --wait 30",
                run_dsn},
+    CommandRow{"psql", "[SOURCE] [SCOPE] [MEMBER] [-- ARGUMENT...]",
+               "open psql in a pod (Kubernetes)",
+               "Runs psql as user postgres in the pod of the primary, or of the named member. It\n"
+               "needs kubectl and the permission to create pods/exec. The exit code is that of\n"
+               "psql.",
+               "patctl psql batman -- -d shop -c 'select 1'\n"
+               "patctl psql batman --role replica",
+               run_psql},
+    CommandRow{"logs", "[SOURCE] [SCOPE] [MEMBER] [-- OPTION...]",
+               "print the log of a pod (Kubernetes)",
+               "Prints the output of Patroni's container in the pod of the primary, or of the\n"
+               "named member. It needs kubectl, which also gets the options after --.",
+               "patctl logs batman --follow --tail 20\n"
+               "patctl logs batman-1 --previous",
+               run_logs},
     CommandRow{"doctor", "[SOURCE] [SCOPE]", "find configuration, DCS and member problems",
                "Checks the DCS, the REST API and PostgreSQL of each member, and the files of this\n"
                "host, or of all hosts with --ssh. The first line has the cause, and each failure\n"

@@ -34,6 +34,8 @@ int run_status(const Options& options, Terminal& terminal);
 int run_explain(const Options& options, Terminal& terminal);
 int run_wait(const Options& options, Terminal& terminal);
 int run_dsn(const Options& options, Terminal& terminal);
+int run_psql(const Options& options, Terminal& terminal);
+int run_logs(const Options& options, Terminal& terminal);
 int run_doctor(const Options& options, Terminal& terminal);
 int run_postmortem(const Options& options, Terminal& terminal);
 int run_switchover(const Options& options, Terminal& terminal);

@@ -108,6 +108,9 @@ void put_all_namespaces(const Values&, Options& options) {
 /// cluster.
 void put_scope(const Values& values, Options& options) {
     std::string scope = values.back();
+    if (scope.starts_with("pod/") && is_pod_name(scope)) {  // As `kubectl get -o name` prints it.
+        scope.erase(0, scope.find('/') + 1);
+    }
     const std::size_t slash = scope.find('/');
     const std::string_view rest =
         slash == std::string::npos ? "" : std::string_view(scope).substr(slash + 1);
@@ -175,8 +178,11 @@ constexpr std::array k_rows = {
         {"kubeconfig", "--kubeconfig", k_file,
          "kubeconfig file (default: $KUBECONFIG, or ~/.kube/config)", "", "", k_access}},
     Row{&put<&Options::through_api_server>,
-        {"through-api-server", "--through-api-server", k_switch,
-         "reach pods through the Kubernetes API server", "", "", k_access}},
+        {"through-api-server", "--through-api-server", k_switch, "never try to reach pods directly",
+         "", "", k_access}},
+    Row{&put<&Options::selector>,
+        {"selector", "--selector,-l", k_text,
+         "only clusters with a pod that has these labels: team=acid", "", "LABELS", k_access}},
     Row{&put<&Options::ca_file>,
         {"cacert", "--cacert", k_file, "CA file or directory for the DCS and the members", "", "",
          k_access}},
@@ -207,10 +213,19 @@ constexpr std::array k_rows = {
          k_access}},
     Row{&put<&Options::members_named>,
         {"member", "--member,-m", k_text, "only this member", "", "NAME", k_question,
-         "api,dsn,restart,reinit,reload,flush,silence"}},
+         "api,dsn,psql,logs,restart,reinit,reload,flush,silence"}},
     Row{&put<&Options::role>,
         {"role", "--role,-r", k_text, "only members with this role",
-         "leader,primary,standby-leader,replica,any", "", k_question, "dsn,restart,reload,flush"}},
+         "leader,primary,standby-leader,replica,any", "", k_question,
+         "dsn,psql,logs,restart,reload,flush"}},
+    Row{&put<&Options::follows>,
+        {"follow", "--follow", k_switch, "keep printing new lines; also -f", "", "", k_question,
+         "logs"}},
+    Row{&put<&Options::previous>,
+        {"previous", "--previous", k_switch, "the previous run of the container; also -p", "", "",
+         k_question, "logs"}},
+    Row{&put<&Options::tail>,
+        {"tail", "--tail", k_text, "only the last lines", "", "COUNT", k_question, "logs"}},
     Row{&put<&Options::data>,
         {"data", "--data", k_text, "file with the request body; - for standard input", "", "FILE",
          k_question, "api"}},

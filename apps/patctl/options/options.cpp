@@ -171,6 +171,9 @@ Result<void> assign_arguments(std::string_view command, Parsed& parsed) {
 }
 
 Result<void> check_arguments(std::string_view command, const Parsed& parsed) {
+    if (command == "drain" && parsed.flag("selector")) {
+        return misuse("drain has no option --selector: it would leave other leaders on the host");
+    }
     if (command == "drain" && !parsed.flag("word")) {
         return misuse("drain needs one HOST or MEMBER, optionally followed by a SCOPE");
     }
@@ -185,7 +188,39 @@ Result<void> check_arguments(std::string_view command, const Parsed& parsed) {
     return {};
 }
 
+/// Removes the words after `--` and returns them. `logs` has the short options of kubectl.
+std::vector<std::string> take_passed_on(std::string_view command, std::vector<std::string>& words) {
+    if (command != "psql" && command != "logs") {
+        return {};
+    }
+    const auto dashes = std::ranges::find(words, "--");
+    std::vector<std::string> rest(dashes == words.end() ? dashes : dashes + 1, words.end());
+    words.erase(dashes, words.end());
+    if (command == "logs") {
+        std::ranges::replace(words, std::string("-f"), std::string("--follow"));
+        std::ranges::replace(words, std::string("-p"), std::string("--previous"));
+    }
+    return rest;
+}
+
+void set_kubernetes_habits(std::string_view command, Options& options) {
+    const auto is = [command](std::string_view names) {
+        return std::ranges::count(parts_of(names), command) > 0;
+    };
+    // `restart demo-1` must not restart all members of its cluster.
+    options.scope_may_be_pod = !is("restart,reinit,reload,flush,remove,drain,silence,serve,follow");
+    options.uses_kubectl = !is("serve,follow,check fleet") && !options.all;
+    options.accepts_published = is("status,wait,doctor,postmortem");
+}
+
 }  // namespace
+
+bool is_pod_name(std::string_view name) {
+    name = name.substr(0, name.find('@'));
+    const auto dash = name.rfind('-');
+    return dash != std::string_view::npos &&
+           patroni::parse_integer<unsigned>(name.substr(dash + 1));
+}
 
 std::size_t command_index(const std::vector<std::string>& arguments) {
     std::size_t i = 0;
@@ -207,6 +242,7 @@ Result<Options> parse_options(std::string_view command, std::span<const std::str
     if (command == "pause" || command == "resume") {
         std::erase(words, "--wait");  // Earlier versions had it.
     }
+    auto passed_on = take_passed_on(command, words);
     auto read = read_command_line(option_rows(), arguments_of(command), help, words);
     if (const auto* mistake = std::get_if<Mistake>(&read)) {
         return misuse(message_for(*mistake, command));
@@ -226,7 +262,10 @@ Result<Options> parse_options(std::string_view command, std::span<const std::str
     if (auto checked = check_arguments(command, parsed); !checked) {
         return std::move(checked).error();
     }
-    return options_of(parsed);
+    Options options = options_of(parsed);
+    options.passed_on = std::move(passed_on);
+    set_kubernetes_habits(command, options);
+    return options;
 }
 
 }  // namespace patctl

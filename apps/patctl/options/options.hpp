@@ -47,7 +47,12 @@ struct ConnectionOptions {
     std::optional<std::string> name_space;
     std::optional<std::string> context;  ///< Of the kubeconfig.
     std::optional<std::string> kubeconfig;
-    bool through_api_server = false;  ///< Of Kubernetes.
+    bool through_api_server = false;      ///< Of Kubernetes.
+    std::optional<std::string> selector;  ///< Of the labels of pods.
+    // These follow from the command.
+    bool scope_may_be_pod = false;
+    bool uses_kubectl = false;
+    bool accepts_published = false;
     std::string ca_file;
     std::string certificate_file;
     std::string key_file;
@@ -78,6 +83,10 @@ struct QueryOptions {
     std::optional<std::string> data;     ///< File of the body; "-": standard input.
     std::vector<std::string> explained;  ///< Settings of `edit-config --explain`.
     std::optional<std::chrono::milliseconds> lock_grace;  ///< Of `follow`.
+    bool follows = false;
+    bool previous = false;
+    std::optional<std::string> tail;
+    std::vector<std::string> passed_on;  ///< The words after `--`, for psql or kubectl logs.
 };
 
 struct ChangeOptions {
@@ -176,6 +185,9 @@ bool is_about_source(const OptionSpec& option);
 /// True if SCOPE selects this cluster: by its name, or by that of the Citus cluster whose group it
 /// is. A cluster without a name is selected by any SCOPE.
 bool is_wanted(const std::string& scope, const Options& options);
+
+/// True if the name ends with a number, as that of a pod of a StatefulSet does.
+bool is_pod_name(std::string_view name);
 
 /// Reads the arguments after the command word. An Error of kind `config` says what is wrong, and
 /// what was probably meant.

@@ -38,9 +38,6 @@ std::vector<std::string> next_commands(const ClusterStatus& worst, bool is_only,
     if (patroni::advice::has_dcs_problem(worst)) {
         return {"patctl doctor" + source + named};
     }
-    if (worst.has_problem(patroni::problem_kind::nobody_answered) && !style.detour.empty()) {
-        return {"patctl status" + source + named + style.detour};
-    }
     if (is_only && !worst.scope.empty() && !worst.problems.empty()) {
         auto commands = patroni::advice::next_commands(worst);
         for (std::string& command : commands) {

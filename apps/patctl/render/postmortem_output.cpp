@@ -56,8 +56,8 @@ std::string title_of(const Incident& incident) {
 
 Lines cells_of(const Incident::Step& step) {
     return {patroni::to_iso(step.time).substr(11, 8), shown_word(step.member), step.text,
-            patroni::escape_untrusted(step.file.substr(step.file.rfind('/') + 1)) + ":" +
-                std::to_string(step.line)};
+            patroni::escape_untrusted(step.file.substr(step.file.rfind('/') + 1)) +
+                (step.line == 0 ? "" : ":" + std::to_string(step.line))};
 }
 
 /// What was read, and what was not.

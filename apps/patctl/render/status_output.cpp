@@ -6,6 +6,7 @@
 #include "base/text.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
+#include "codec/pod_text.hpp"
 #include "patctl/render/next_steps.hpp"
 #include "patctl/render/table.hpp"
 #include "patctl/render/words.hpp"
@@ -42,6 +43,9 @@ std::string address(const MemberHealth& member) {
 std::string state(const MemberHealth& member) {
     if (member.role == Role::gone) {
         return "-";
+    }
+    if (member.role_source != FactSource::live && patroni::codec::is_down(member.pod)) {
+        return safe(member.pod->fault);
     }
     if (member.state == "running" && member.replication_state) {
         return safe(*member.replication_state);
@@ -95,11 +99,6 @@ std::string position(const MemberHealth& member) {
     return best ? best->text() : "?";
 }
 
-bool has_pods(const ClusterStatus& cluster) {
-    return std::ranges::any_of(cluster.members,
-                               [](const MemberHealth& member) { return member.pod.has_value(); });
-}
-
 void add_columns(Table& table, bool details, bool has_pods) {
     table.add_column("");
     table.add_column("MEMBER");
@@ -134,7 +133,7 @@ void add_pod(const std::optional<patroni::Pod>& pod, std::vector<std::string>& c
 std::string member_table(const ClusterStatus& cluster, const StatusStyle& style,
                          const std::string& store) {
     Table table;
-    add_columns(table, style.details, has_pods(cluster));
+    add_columns(table, style.details, patroni::codec::has_pods(cluster));
     for (const auto& member : cluster.members) {
         std::vector<std::string> cells = {mark(member, cluster),
                                           safe(member.name),
@@ -152,7 +151,7 @@ std::string member_table(const ClusterStatus& cluster, const StatusStyle& style,
             cells.push_back(member.discovered.api ? member.discovered.api->text() : "?");
             cells.push_back(member.tags.is_null() ? ""
                                                   : safe(patroni::codec::to_json(member.tags)));
-            if (has_pods(cluster)) {
+            if (patroni::codec::has_pods(cluster)) {
                 add_pod(member.pod, cells);
             }
         }

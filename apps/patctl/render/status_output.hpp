@@ -16,8 +16,6 @@ struct StatusStyle {
     /// The options that select the source, and the requested cluster, for the hints.
     std::string source;
     std::optional<std::string> scope;
-    /// Another option that may reach members which do not respond; can be empty.
-    std::string detour = {};
 };
 
 /// The output of `patctl status`.

@@ -6,7 +6,6 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/member_choice.hpp"
-#include "patctl/source/status_client.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -16,14 +15,6 @@ namespace {
 
 using patroni::k_status_timeout;
 using patroni::Result;
-
-/// A member whose certificate is refused is reachable.
-bool is_unreachable(const patroni::ClusterStatus& cluster) {
-    return cluster.has_problem(patroni::problem_kind::nobody_answered) &&
-           std::ranges::none_of(cluster.members, [](const patroni::MemberHealth& member) {
-               return member.error && member.error->kind == patroni::ErrorKind::tls;
-           });
-}
 
 }  // namespace
 
@@ -72,33 +63,10 @@ Result<void> ClusterAccess::open() {
     return {};
 }
 
-/// Like `patctl status`, uses the API server of Kubernetes if only that reaches the pods.
-void ClusterAccess::choose_route(const std::string& scope) {
-    const bool is_in_pod = terminal_.environment.set("KUBERNETES_SERVICE_HOST").has_value();
-    if (source_.seeds.kind != patroni::Seeds::Kind::kubernetes ||
-        source_.seeds.kubernetes.through_api_server || is_in_pod || options_.api_user) {
-        return;
-    }
-    const auto query = [&] {
-        patroni::Client client = client_for(scope);
-        return loop_.run<patroni::StatusReport>([&](auto done) {
-            return client.start_status(
-                options_.has_timeout ? options_.timeout / 3 : k_status_timeout, std::move(done));
-        });
-    };
-    // The command itself reports an error of the source.
-    if (const auto direct = query(); direct && are_pods_unreachable(source_.seeds, *direct)) {
-        source_.seeds.kubernetes.through_api_server = true;
-        const auto through = query();
-        source_.seeds.kubernetes.through_api_server = through && !has_no_response(*through);
-    }
-}
-
 Result<std::string> ClusterAccess::open_all() {
     if (auto opened = open(); !opened) {
         return std::move(opened).error();
     }
-    choose_route(source_.seeds.scope);
     if (!is_store(source_.seeds.kind) || source_.seeds.scope.empty()) {
         return std::string();
     }
@@ -108,9 +76,7 @@ Result<std::string> ClusterAccess::open_all() {
 }
 
 Result<std::string> ClusterAccess::only_cluster() {
-    patroni::Client client = client_for("");
-    auto found = loop_.run<patroni::Discovery>(
-        [&](auto done) { return client.start_discover(k_status_timeout, std::move(done)); });
+    auto found = discover("");
     if (!found) {
         return std::move(found).error();
     }
@@ -135,7 +101,8 @@ Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
     if (auto opened = open(); !opened) {
         return std::move(opened).error();
     }
-    std::string scope = options_.scope.value_or(source_.seeds.scope);
+    std::string scope =
+        source_.pod ? source_.seeds.scope : options_.scope.value_or(source_.seeds.scope);
     if (scope.empty() && is_store(source_.seeds.kind)) {
         auto only = must_be_named ? misuse("the cluster name (SCOPE) is missing") : only_cluster();
         if (!only) {
@@ -143,18 +110,19 @@ Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
         }
         scope = *std::move(only);
     }
-    choose_route(scope);
     return options_.group ? scope + "/" + std::to_string(*options_.group) : scope;
 }
 
-patroni::Client ClusterAccess::client_for(const std::string& scope) {
+Result<patroni::Discovery> ClusterAccess::discover(const std::string& scope) {
     patroni::Seeds seeds = source_.seeds;
     seeds.scope = scope;
     auto options = source_.client;
     if (auto known = load_known_members(seeds, terminal_.environment); !known.members.empty()) {
         options.known = std::move(known);
     }
-    return {loop_.runtime(), std::move(seeds), std::move(options)};
+    patroni::Client client(loop_.runtime(), std::move(seeds), std::move(options));
+    return loop_.run<patroni::Discovery>(
+        [&](auto done) { return client.start_discover(k_status_timeout, std::move(done)); });
 }
 
 patroni::maintenance::Session& ClusterAccess::session() {
@@ -183,9 +151,6 @@ void ClusterAccess::on_report(const patroni::Seeds& seeds, const patroni::Status
         const patroni::Problem& problem = report.problems.front();
         warn_of_unresponsive_source(problem.where + ": " + problem.message);
     }
-    if (std::ranges::any_of(report.clusters, is_unreachable)) {
-        suggest_api_server();
-    }
 }
 
 void ClusterAccess::catch_signals() {
@@ -206,16 +171,6 @@ std::string ClusterAccess::command_line(std::string_view command,
         line += " --api-password-file " + patroni::shell_word(*options_.api_password_file);
     }
     return line + std::string(command.substr(end));
-}
-
-void ClusterAccess::suggest_api_server() {
-    if (source_.seeds.kind == patroni::Seeds::Kind::kubernetes &&
-        !source_.seeds.kubernetes.through_api_server &&
-        !std::exchange(has_suggested_api_server_, true)) {
-        terminal_.err(
-            "patctl: no pod responds at its address, which is usually unreachable from outside "
-            "Kubernetes: use --through-api-server\n");
-    }
 }
 
 void ClusterAccess::warn_of_unresponsive_source(const std::string& reason) {

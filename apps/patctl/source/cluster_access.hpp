@@ -39,6 +39,9 @@ public:
     /// configuration names; empty: none.
     patroni::Result<std::string> open_all();
 
+    /// Reads the source, but queries no member. An empty `scope` is all clusters.
+    patroni::Result<patroni::Discovery> discover(const std::string& scope);
+
     const ResolvedSource& source() const { return source_; }
     Reporter& reporter() { return reporter_; }
     /// Only after the source was opened.
@@ -51,16 +54,12 @@ public:
     /// source and its credentials.
     std::string command_line(std::string_view command, const std::string& cluster) const;
 
-    /// Prints a hint if pods cannot be reached from outside Kubernetes.
-    void suggest_api_server();
     /// Prints once that members found earlier were asked, because the source did not respond.
     void warn_of_unresponsive_source(const std::string& reason);
 
 private:
     patroni::Result<void> open();
     patroni::Result<std::string> only_cluster();
-    void choose_route(const std::string& scope);
-    patroni::Client client_for(const std::string& scope);
     void on_report(const patroni::Seeds& seeds, const patroni::StatusReport& report);
 
     const Options& options_;
@@ -74,7 +73,6 @@ private:
     std::optional<patroni::Store> login_;
     std::optional<patroni::maintenance::Session> session_;
     std::optional<StopSignals> signals_;
-    bool has_suggested_api_server_ = false;
     bool has_warned_of_source_ = false;
 };
 

@@ -182,6 +182,7 @@ std::string option_conflict(const Options& options, const ResolvedSource& source
          "--kubernetes already has the namespace; leave out --namespace"},
         {options.name_space == "*" && !is_kubernetes, "--all-namespaces is for Kubernetes"},
         {options.context && !is_kubernetes, "--context is for --kubernetes"},
+        {options.selector && !is_kubernetes, "--selector is for Kubernetes"},
         {options.kubeconfig && !is_kubernetes, "--kubeconfig is for --kubernetes"},
         {options.context && source.configured,
          "--context does not work with a configuration file: set kubernetes.context there"},
@@ -348,6 +349,12 @@ Result<void> apply_options(const Options& options, Terminal& terminal, ResolvedS
         seeds.kubernetes.through_api_server = true;
         source.described += " --through-api-server";
     }
+    if (options.selector) {
+        seeds.kubernetes.selector = *options.selector;
+        source.described += " --selector " + patroni::shell_word(*options.selector);
+    }
+    seeds.kubernetes.uses_kubectl = options.uses_kubectl && seeds.kind == Seeds::Kind::kubernetes;
+    source.client.accepts_published = options.accepts_published;
     if (options.scope && is_store(seeds.kind)) {
         seeds.scope = *options.scope;
         set_namespace_from_scope(seeds, seeds.scope);
@@ -362,6 +369,30 @@ Result<void> apply_options(const Options& options, Terminal& terminal, ResolvedS
     }
     apply_tls(options, seeds.tls);
     return {};
+}
+
+/// Replaces the name of a pod by that of its cluster. A cluster of that name takes precedence.
+void select_by_pod(ResolvedSource& source) {
+    Seeds all = source.seeds;
+    if (all.kind != Seeds::Kind::kubernetes) {
+        return;
+    }
+    const std::string name = std::exchange(all.scope, "");
+    const std::size_t at = std::min(name.find('@'), name.size());
+    try {
+        const auto found = patroni::Client(all).discover();
+        for (const auto& [scope, cluster] : found.clusters) {
+            const std::string whole =
+                scope.substr(0, scope.find('/'));  // Without a group of Citus.
+            if (!found.clusters.contains(name) && whole.ends_with(name.substr(at)) &&
+                cluster.find(name.substr(0, at)) != nullptr) {
+                source.seeds.scope = whole;
+                source.pod = name.substr(0, at);
+            }
+        }
+    } catch (const patroni::Failure&) {
+        return;  // The command itself reports the error.
+    }
 }
 
 }  // namespace
@@ -414,6 +445,9 @@ Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal
     }
     if (auto applied = apply_options(options, terminal, *source); !applied) {
         return std::move(applied).error();
+    }
+    if (options.scope_may_be_pod && options.scope && is_pod_name(*options.scope)) {
+        select_by_pod(*source);
     }
     source->client.known = load_known_members(source->seeds, terminal.environment);
     if (std::ranges::all_of(source->client.known.members,

@@ -19,6 +19,7 @@ struct ResolvedSource {
     std::string described;  ///< The options that select this source, for hints. It has no secrets.
     /// Empty if an option names the source.
     std::optional<patroni::config::Settings> configured;
+    std::optional<std::string> pod = {};  ///< If SCOPE names a pod; `seeds` has its cluster.
 
     /// Returns the credentials for writes of the REST API; nullptr if the configuration has none.
     const patroni::config::MemberAuth* member_auth() const {
@@ -28,8 +29,8 @@ struct ResolvedSource {
     std::string tls_advice() const { return configured ? configured->store->tls_advice : ""; }
 };
 
-/// Sends no request. It may ask for a password on the terminal, and prints warnings. Errors have
-/// the kind `config` or `unsupported`.
+/// Sends no request, except to find the cluster of a pod. It may ask for a password on the
+/// terminal, and prints warnings. Errors have the kind `config` or `unsupported`.
 patroni::Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal);
 
 /// The same for a command that needs a DCS. `what` begins the message for other sources: "watch

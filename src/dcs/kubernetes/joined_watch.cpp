@@ -11,108 +11,122 @@ constexpr std::chrono::seconds k_lease_interval{1};
 }  // namespace
 
 JoinedWatch::JoinedWatch(transport::HttpClient& http, const Seeds& seeds, const Access& access,
-                         Callback<void(WatchEvent)> on_event)
+                         WatchRequest request, Callback<void(WatchEvent)> on_event)
     : http_(http),
       store_(access_of(http, seeds)),
-      access_(access),
+      request_(std::move(request)),
+      objects_(parse_key(request_.prefix), access),
       on_event_(std::move(on_event)),
       timer_(http.context()) {}
 
-void JoinedWatch::start(const WatchRequest& request) {
-    request_ = request;
-    for (Listing& listing : listings_of(parse_key(request.prefix), access_)) {
-        parts_.push_back({std::move(listing)});
-    }
-    start(Kind::state);
+void JoinedWatch::start() {
+    choose_streams();
     expire_leaders();
 }
 
-void JoinedWatch::start(Kind kind) {
-    for (Part& part : parts_) {
-        if (part.listing.kind != kind) {
-            continue;
+/// One cluster needs only the streams for its labels. Pods follow when those are known.
+void JoinedWatch::choose_streams() {
+    const bool has_state = !streams_.empty() && are_all(&Stream::is_complete);
+    if (!streams_.empty() && !has_state) {
+        return;
+    }
+    for (ListedObjects::Part& part : objects_.parts()) {
+        const auto found = std::ranges::find(streams_, &part, &Stream::part);
+        const bool is_needed = objects_.is_needed(part);
+        if (found == streams_.end() && is_needed &&
+            (has_state || part.listing.kind == Kind::state)) {
+            open(part);
+        } else if (found != streams_.end() && !is_needed) {
+            if (const auto runner = (*found)->runner.lock()) {
+                runner->drop();
+            }
+            part.entries.clear();
+            streams_.erase(found);
         }
-        const auto runner = std::make_shared<WatchRunner>(
-            http_, store_,
-            std::make_unique<WatchObjects>(request_.prefix, part.listing, part.clock),
-            request_.silence, [self = shared_from_this(), &part](WatchEvent event) {
-                self->on_part_event(part, std::move(event));
-            });
-        part.runner = runner;
-        runner->start();
     }
 }
 
+void JoinedWatch::open(ListedObjects::Part& part) {
+    const auto stream = streams_.emplace_back(std::make_shared<Stream>(Stream{&part}));
+    const auto runner = std::make_shared<WatchRunner>(
+        http_, store_, std::make_unique<WatchObjects>(request_.prefix, part.listing, stream->clock),
+        request_.silence, [self = shared_from_this(), stream](WatchEvent event) {
+            self->on_stream_event(*stream, std::move(event));
+        });
+    stream->runner = runner;
+    runner->start();
+}
+
 void JoinedWatch::cancel() {
-    for (Part& part : parts_) {
-        if (const auto runner = part.runner.lock()) {
+    is_cancelled_ = true;
+    for (const auto& stream : streams_) {
+        if (const auto runner = stream->runner.lock()) {
             runner->cancel();
         }
     }
 }
 
 void JoinedWatch::drop() {
-    is_dropped_ = true;
+    is_dropped_ = is_cancelled_ = true;
     on_event_ = nullptr;
     timer_.stop();
-    for (Part& part : parts_) {
-        if (const auto runner = part.runner.lock()) {
+    for (const auto& stream : streams_) {
+        if (const auto runner = stream->runner.lock()) {
             runner->drop();
         }
     }
 }
 
-void JoinedWatch::on_part_event(Part& part, WatchEvent event) {
+bool JoinedWatch::are_all(bool Stream::* state) const {
+    return std::ranges::all_of(streams_, state);
+}
+
+void JoinedWatch::on_stream_event(Stream& stream, WatchEvent event) {
     if (auto* snapshot = std::get_if<WatchSnapshot>(&event)) {
-        on_snapshot(part, std::move(*snapshot));
+        on_snapshot(stream, std::move(*snapshot));
     } else if (auto* changes = std::get_if<WatchChanges>(&event)) {
-        on_changes(part, std::move(*changes));
+        on_changes(stream, std::move(*changes));
     } else if (const auto* connected = std::get_if<WatchConnected>(&event)) {
         endpoint_ = connected->endpoint;
-        on_connected(part);
+        on_connected(stream);
     } else if (const auto* loss = std::get_if<WatchLost>(&event)) {
-        on_lost(part, *loss);
+        on_lost(stream, *loss);
     } else {
-        on_ended(part, std::get<WatchEnded>(std::move(event)));
+        on_ended(stream, std::get<WatchEnded>(std::move(event)));
     }
 }
 
 /// One outage affects all streams, and is reported once.
-void JoinedWatch::on_lost(Part& part, WatchLost event) {
-    const bool is_reported = std::ranges::any_of(parts_, [&](const Part& other) {
-        return &other != &part && !other.is_connected && other.loss;
+void JoinedWatch::on_lost(Stream& stream, WatchLost event) {
+    const bool is_reported = std::ranges::any_of(streams_, [&](const auto& other) {
+        return other.get() != &stream && !other->is_connected && other->loss;
     });
-    part.is_connected = false;
-    part.loss = event;
+    stream.is_connected = is_connected_ = false;
+    stream.loss = event;
     if (!is_reported) {
         notify(std::move(event));
     }
 }
 
-void JoinedWatch::on_connected(Part& part) {
-    part.is_connected = true;
-    if (std::ranges::all_of(parts_, &Part::is_connected)) {
-        notify(WatchConnected{endpoint_});
-        // A stream that has read everything again reports its snapshot right after this event.
-        transport::post(http_.context(), [weak = weak_from_this()] {
-            if (const auto self = weak.lock()) {
-                self->publish_snapshot();
-            }
-        });
-    }
+/// A stream that has read everything again reports its snapshot right after this event.
+void JoinedWatch::on_connected(Stream& stream) {
+    stream.is_connected = true;
+    transport::post(http_.context(), [weak = weak_from_this()] {
+        if (const auto self = weak.lock()) {
+            self->settle();
+        }
+    });
 }
 
-/// If all clusters are watched, other layouts may be permitted.
-void JoinedWatch::on_ended(Part& part, WatchEnded event) {
-    const auto is_state = [](const Part& one) { return one.listing.kind == Kind::state; };
-    if (event.error.http_status == 403 && is_state(part) &&
-        std::ranges::count_if(parts_, is_state) > 1) {
-        part.refused = std::move(event);
-        part.is_complete = true;
-        on_connected(part);
-        return watch_pods();
+void JoinedWatch::on_ended(Stream& stream, WatchEnded event) {
+    if (event.error.http_status != 403) {
+        return end(std::move(event));
     }
-    end(std::move(event));
+    stream.part->forbidden = std::move(event.error);
+    stream.part->entries.clear();
+    stream.is_complete = stream.is_connected = true;
+    waiting_ = waiting_.value_or(WatchSnapshot());
+    settle();
 }
 
 void JoinedWatch::end(WatchEnded event) {
@@ -122,123 +136,115 @@ void JoinedWatch::end(WatchEnded event) {
     on_event_ = nullptr;
 }
 
-/// The pods have the labels that the first read of the state has found.
-void JoinedWatch::watch_pods() {
-    const bool is_known = std::ranges::all_of(parts_, [](const Part& part) {
-        return part.listing.kind == Kind::pods || part.is_complete;
-    });
-    if (!is_known) {
-        return;
-    }
-    for (const Part& part : parts_) {
-        const auto has_some = [&](const Part& other) {
-            return other.listing.name_space == part.listing.name_space && !other.entries.empty();
-        };
-        if (part.refused && std::ranges::none_of(parts_, has_some)) {
-            return end(*part.refused);
-        }
-    }
-    start(Kind::pods);
-}
-
-void JoinedWatch::on_snapshot(Part& part, WatchSnapshot snapshot) {
-    // Without objects, everything is read repeatedly: see WatchObjects::request_stream.
-    if (part.is_complete && part.entries.empty()) {
-        if (snapshot.now.entries.empty()) {
-            return;
-        }
-        snapshot.gap = false;
-    }
-    // A renewed lease is no change, see on_changes.
-    const auto before = std::exchange(part.entries, {});
-    for (Entry& entry : snapshot.now.entries) {
+void JoinedWatch::on_snapshot(Stream& stream, WatchSnapshot snapshot) {
+    stream.part->entries.clear();
+    for (Entry& entry : std::exchange(snapshot.now.entries, {})) {
         std::string key = entry.key;
-        const auto known = before.find(key);
-        if (known != before.end() && known->second.value == entry.value &&
-            !key.ends_with("/config")) {
-            entry.revision = known->second.revision;
-        }
-        part.entries.emplace(std::move(key), std::move(entry));
+        stream.part->entries.emplace(std::move(key), std::move(entry));
     }
-    const bool is_first = !std::exchange(part.is_complete, true);
-    snapshot.now.entries.clear();
+    stream.is_complete = true;
     snapshot.gap = snapshot.gap || (waiting_ && waiting_->gap);
     waiting_ = std::move(snapshot);
-    if (is_first && part.listing.kind == Kind::state) {
-        watch_pods();
-    }
-    publish_snapshot();
+    settle();
 }
 
-/// Publishes the state when all parts are complete and connected. The first time, complete is
+/// Publishes the state when all streams are complete and connected. The first time, complete is
 /// enough: with a bad network they are rarely connected at the same time.
-void JoinedWatch::publish_snapshot() {
-    const bool is_connected = std::ranges::all_of(parts_, &Part::is_connected);
-    if (!waiting_ || !std::ranges::all_of(parts_, &Part::is_complete) ||
-        (has_snapshot_ && !is_connected)) {
+void JoinedWatch::settle() {
+    if (is_cancelled_) {
         return;
     }
+    if (auto refusal = are_all(&Stream::is_complete) ? objects_.refusal() : std::nullopt) {
+        return end({*std::move(refusal)});
+    }
+    choose_streams();
+    if (!are_all(&Stream::is_complete) || (has_snapshot_ && !are_all(&Stream::is_connected))) {
+        return;
+    }
+    if (!std::exchange(is_connected_, true)) {
+        notify(WatchConnected{endpoint_});
+    }
+    if (waiting_) {
+        publish_snapshot();
+    }
+}
+
+void JoinedWatch::publish_snapshot() {
     WatchSnapshot snapshot = *std::exchange(waiting_, std::nullopt);
-    for (const Part& part : parts_) {
-        for (const auto& [key, entry] : part.entries) {
+    auto paths = objects_.paths();
+    std::erase_if(published_, [&](const auto& cluster) { return !paths.contains(cluster.first); });
+    std::vector<Change> changes;
+    for (const std::string& path : paths) {
+        update(path, changes);
+        for (const auto& [key, entry] : published_[path]) {
             snapshot.now.entries.push_back(entry);
         }
     }
-    join(snapshot.now.entries);
-    if (!std::exchange(has_snapshot_, true) && !is_connected) {
-        notify(WatchConnected{endpoint_});
-    }
+    std::ranges::sort(snapshot.now.entries, {}, &Entry::key);
+    has_snapshot_ = true;
     notify(std::move(snapshot));
-    for (const Part& part : parts_) {
-        if (!part.is_connected && part.loss) {
-            notify(*part.loss);
+    for (const auto& stream : streams_) {
+        if (!stream->is_connected && stream->loss) {
+            is_connected_ = false;
+            notify(*stream->loss);
         }
     }
 }
 
-std::optional<Entry> JoinedWatch::find(const std::string& key) const {
-    for (const Part& part : parts_) {
-        if (const auto found = part.entries.find(key); found != part.entries.end()) {
-            return found->second;
+/// An event has all keys of an object, and a renewed lease changes none of them. Only `config` is
+/// also reported for a new revision, because a write depends on that of the whole object.
+void JoinedWatch::update(const std::string& path, std::vector<Change>& changes) {
+    auto before = std::move(published_[path]);
+    std::map<std::string, Entry> now;
+    for (Entry& entry : objects_.keys_of(path)) {
+        auto known = before.extract(entry.key);
+        if (known && known.mapped().value == entry.value && has_same_facts(known.mapped(), entry) &&
+            (known.mapped().revision == entry.revision || !entry.key.ends_with("/config"))) {
+            now.insert(std::move(known));
+        } else {
+            now.emplace(entry.key, entry);
+            changes.push_back({std::move(entry), false});
         }
     }
-    return std::nullopt;
+    for (const auto& [key, entry] : before) {
+        changes.push_back({Entry{key, "", 0}, true});
+    }
+    published_[path] = std::move(now);
 }
 
-void JoinedWatch::on_changes(Part& part, WatchChanges changes) {
-    // Each event has all keys of an object. Only `config` is also reported when another key of its
-    // object has changed, because a write depends on their common revision.
-    const auto is_new = [](const std::optional<Entry>& before, const Entry& now) {
-        return !before || before->value != now.value || before->key.ends_with("/config");
-    };
-    std::vector<Change> changed;
-    for (Change& change : changes.changes) {
+void JoinedWatch::on_changes(Stream& stream, WatchChanges changes) {
+    std::set<std::string> paths;
+    for (Change& change : std::exchange(changes.changes, {})) {
         const std::string key = change.entry.key;
-        const auto before = find(key);
+        paths.insert(cluster_path(key));
         if (change.removed) {
-            part.entries.erase(key);
-        } else if (const auto known = part.entries.find(key);
-                   known == part.entries.end() || is_new(known->second, change.entry)) {
-            part.entries[key] = change.entry;
-        }
-        if (const auto now = find(key)) {
-            if (is_new(before, *now)) {
-                changed.push_back({*now, false});
-            }
-        } else if (before) {
-            changed.push_back(std::move(change));
+            stream.part->entries.erase(key);
+        } else {
+            stream.part->entries[key] = std::move(change.entry);
         }
     }
-    changes.changes = std::move(changed);
-    if (!changes.changes.empty() && !waiting_ && std::ranges::all_of(parts_, &Part::is_complete)) {
+    settle();
+    if (waiting_ || !are_all(&Stream::is_complete)) {
+        return;
+    }
+    for (const std::string& path : paths) {
+        update(path, changes.changes);
+        if (published_[path].empty()) {
+            published_.erase(path);
+        }
+    }
+    for (Change& change : changes.changes) {
+        change.entry.revision = change.removed ? changes.revision : change.entry.revision;
+    }
+    if (!changes.changes.empty()) {
         notify(std::move(changes));
     }
 }
 
 void JoinedWatch::expire_leaders() {
-    for (Part& part : parts_) {
-        for (std::string& key : part.clock->expire(std::chrono::steady_clock::now())) {
-            on_changes(part, {{Change{Entry{std::move(key), "", 0}, true}}, 0});
+    for (const auto& stream : std::vector(streams_)) {
+        for (std::string& key : stream->clock->expire(std::chrono::steady_clock::now())) {
+            on_changes(*stream, {{Change{Entry{std::move(key), "", 0}, true}}, 0});
         }
     }
     timer_.start(k_lease_interval, [weak = weak_from_this()] {

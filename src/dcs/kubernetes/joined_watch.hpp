@@ -19,49 +19,51 @@ namespace patroni::dcs::kubernetes {
 class JoinedWatch : public std::enable_shared_from_this<JoinedWatch> {
 public:
     JoinedWatch(transport::HttpClient& http, const Seeds& seeds, const Access& access,
-                Callback<void(WatchEvent)> on_event);
+                WatchRequest request, Callback<void(WatchEvent)> on_event);
 
-    void start(const WatchRequest& request);
+    void start();
     /// See WatchRunner.
     void cancel();
     void drop();
 
 private:
-    struct Part {
-        Listing listing;
+    struct Stream {
+        ListedObjects::Part* part;
         std::shared_ptr<LeaderClock> clock = std::make_shared<LeaderClock>();
         std::weak_ptr<WatchRunner> runner = {};
-        std::map<std::string, Entry> entries = {};
         bool is_connected = false;
         std::optional<WatchLost> loss = {};  ///< The last one.
         bool is_complete = false;
-        std::optional<WatchEnded> refused = {};  ///< Other kinds of objects may be permitted.
     };
 
-    void start(Kind kind);
-    void watch_pods();
-    void on_part_event(Part& part, WatchEvent event);
-    void on_connected(Part& part);
-    void on_lost(Part& part, WatchLost event);
-    void on_ended(Part& part, WatchEnded event);
-    void on_snapshot(Part& part, WatchSnapshot snapshot);
-    void on_changes(Part& part, WatchChanges changes);
+    void choose_streams();
+    void open(ListedObjects::Part& part);
+    void on_stream_event(Stream& stream, WatchEvent event);
+    void on_connected(Stream& stream);
+    void on_lost(Stream& stream, WatchLost event);
+    void on_ended(Stream& stream, WatchEnded event);
+    void on_snapshot(Stream& stream, WatchSnapshot snapshot);
+    void on_changes(Stream& stream, WatchChanges changes);
+    void settle();
     void publish_snapshot();
+    void update(const std::string& path, std::vector<Change>& changes);
     void expire_leaders();
     void end(WatchEnded event);
-    /// The entry that join() keeps.
-    std::optional<Entry> find(const std::string& key) const;
+    bool are_all(bool Stream::* state) const;
     void notify(WatchEvent event);
 
     transport::HttpClient& http_;
     StoreAccess store_;
-    Access access_;
-    std::vector<Part> parts_;
     WatchRequest request_;
-    std::optional<WatchSnapshot> waiting_;  ///< Without entries, until all parts are complete.
+    ListedObjects objects_;
+    std::vector<std::shared_ptr<Stream>> streams_;
+    std::map<std::string, std::map<std::string, Entry>> published_;  ///< By cluster and key.
+    std::optional<WatchSnapshot> waiting_;  ///< Without entries, until all streams are complete.
     bool has_snapshot_ = false;             ///< One was published.
+    bool is_connected_ = false;             ///< As last reported.
     std::string endpoint_;
     Callback<void(WatchEvent)> on_event_;
+    bool is_cancelled_ = false;
     bool is_dropped_ = false;
     transport::LoopTimer timer_;
 };

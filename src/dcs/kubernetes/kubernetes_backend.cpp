@@ -2,6 +2,7 @@
 
 #include "base/operation_of.hpp"
 #include "dcs/http_backend.hpp"
+#include "dcs/kubernetes/joined_read.hpp"
 #include "dcs/kubernetes/joined_watch.hpp"
 #include "dcs/kubernetes/kubernetes_dialogues.hpp"
 
@@ -13,12 +14,16 @@ namespace {
 /// A watch of all clusters has seven streams for each namespace, and a client has 256 connections.
 constexpr std::size_t k_max_namespaces = 30;
 
-class ReadsAndWrites final : public Dialogues {
+class Writes final : public Dialogues {
 public:
-    explicit ReadsAndWrites(Access access) : access_(std::move(access)) {}
+    explicit Writes(Access access) : access_(std::move(access)) {}
 
-    std::unique_ptr<ReadDialogue> read(const std::string& prefix) const override {
-        return std::make_unique<ReadClusters>(prefix, access_);
+    /// Only a write needs it, for its own key. See JoinedRead.
+    std::unique_ptr<ReadDialogue> read(const std::string& key) const override {
+        const KeyPath path = parse_key(key);
+        Access access = access_.found_for(path.name_space, path.scope).value_or(access_);
+        const Kind kind = object_of(path, access).kind;
+        return std::make_unique<ReadObjects>(key, Listing{std::move(access), kind});
     }
     std::unique_ptr<WriteDialogue> write(StoreWrite write) const override {
         if (write.kind == StoreWrite::Kind::remove_prefix) {
@@ -37,7 +42,7 @@ private:
     Access access_;
 };
 
-/// Reads and writes like each DCS with HTTP; only a watch needs several streams.
+/// Writes like each DCS with HTTP. A read and a watch need several listings.
 class KubernetesBackend final : public Backend {
 public:
     KubernetesBackend(transport::HttpClient& http, Seeds seeds, Access access);
@@ -55,13 +60,16 @@ private:
     Access access_;
     HttpBackend http_backend_;
     std::vector<std::weak_ptr<JoinedWatch>> watches_;
+    /// A read drops its callback when this has expired with the backend.
+    std::shared_ptr<char> alive_ = std::make_shared<char>();
+    std::shared_ptr<RecentDetails> details_ = std::make_shared<RecentDetails>();
 };
 
 KubernetesBackend::KubernetesBackend(transport::HttpClient& http, Seeds seeds, Access access)
     : http_(http),
       seeds_(std::move(seeds)),
       access_(std::move(access)),
-      http_backend_(http, seeds_, std::make_unique<ReadsAndWrites>(access_)) {}
+      http_backend_(http, seeds_, std::make_unique<Writes>(access_)) {}
 
 KubernetesBackend::~KubernetesBackend() {
     for (const auto& watch : watches_) {
@@ -73,7 +81,13 @@ KubernetesBackend::~KubernetesBackend() {
 
 Operation KubernetesBackend::start_read(std::string prefix, transport::SteadyTime deadline,
                                         Callback<void(Result<Snapshot>)> done) {
-    return http_backend_.start_read(std::move(prefix), deadline, std::move(done));
+    return read_joined(
+        http_, access_of(http_, seeds_), {std::move(prefix), access_, details_}, deadline,
+        [alive = std::weak_ptr(alive_), done = std::move(done)](Result<Snapshot> read) mutable {
+            if (!alive.expired()) {
+                done(std::move(read));
+            }
+        });
 }
 
 Operation KubernetesBackend::start_write(StoreWrite write, transport::SteadyTime deadline,
@@ -85,36 +99,37 @@ Operation KubernetesBackend::start_write(StoreWrite write, transport::SteadyTime
                           });
     }
     const KeyPath path = parse_key(write.key);
-    if (access_.for_cluster(path.name_space, path.scope).layouts().is_found()) {
+    if (access_.found_for(path.name_space, path.scope)) {
         return http_backend_.start_write(std::move(write), deadline, std::move(done));
     }
     // A read finds the layout of the objects.
     const auto steps = std::make_shared<Operation>();
     std::string prefix = write.key.substr(0, write.key.find('/', write.key.find('/', 1) + 1) + 1);
-    *steps = http_backend_.start_read(
-        std::move(prefix), deadline,
-        [this, steps, write = std::move(write), deadline,
-         done = std::move(done)](Result<Snapshot> seen) mutable {
-            // Without the right to read, the response to the write is more useful.
-            if (!seen && seen.error().delivery != Delivery::answered) {
-                seen.error().delivery = Delivery::not_sent;
-                return done(std::move(seen).error());
-            }
-            *steps = http_backend_.start_write(
-                std::move(write), deadline,
-                [steps, done = std::move(done)](Result<StoreOutcome> outcome) mutable {
-                    done(std::move(outcome));
-                });
-        });
+    *steps =
+        start_read(std::move(prefix), deadline,
+                   [this, steps, write = std::move(write), deadline,
+                    done = std::move(done)](Result<Snapshot> seen) mutable {
+                       // Without the right to read, the response to the write is more useful.
+                       if (!seen && seen.error().delivery != Delivery::answered) {
+                           seen.error().delivery = Delivery::not_sent;
+                           return done(std::move(seen).error());
+                       }
+                       *steps = http_backend_.start_write(
+                           std::move(write), deadline,
+                           [steps, done = std::move(done)](Result<StoreOutcome> outcome) mutable {
+                               done(std::move(outcome));
+                           });
+                   });
     return operation_of(steps);
 }
 
 Operation KubernetesBackend::start_watch(WatchRequest request,
                                          Callback<void(WatchEvent)> on_event) {
     std::erase_if(watches_, [](const auto& watch) { return watch.expired(); });
-    const auto watch = std::make_shared<JoinedWatch>(http_, seeds_, access_, std::move(on_event));
+    const auto watch = std::make_shared<JoinedWatch>(http_, seeds_, access_, std::move(request),
+                                                     std::move(on_event));
     watches_.push_back(watch);
-    watch->start(request);
+    watch->start();
     return operation_of(watch);
 }
 
@@ -127,6 +142,10 @@ Result<std::shared_ptr<Backend>> make_backend(transport::HttpClient& http, const
                                 std::to_string(k_max_namespaces) +
                                 ". Use \"*\" for all namespaces"};
     }
+    auto selector = codec::LabelSelector::parse(seeds.kubernetes.selector);
+    if (!selector) {
+        return std::move(selector).error();
+    }
     auto tokens = TokenSource::create(seeds);
     if (!tokens) {
         return std::move(tokens).error();
@@ -136,7 +155,7 @@ Result<std::shared_ptr<Backend>> make_backend(transport::HttpClient& http, const
         known.tls.certificate_file = file;
         known.tls.key_file.clear();
     }
-    const Access access(known, *std::move(tokens));
+    const Access access(known, *std::move(tokens), *std::move(selector));
     return std::shared_ptr<Backend>(
         std::make_shared<KubernetesBackend>(http, std::move(known), access));
 }

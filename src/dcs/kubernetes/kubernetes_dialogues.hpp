@@ -1,5 +1,6 @@
 #pragma once
 
+#include "dcs/kubernetes/listed_objects.hpp"
 #include "dcs/kubernetes/object_keys.hpp"
 #include "dcs/kubernetes/object_table.hpp"
 #include "dcs/line_watch.hpp"
@@ -14,22 +15,6 @@
 #include <vector>
 
 namespace patroni::dcs::kubernetes {
-
-/// The namespaces in "a,b"; an empty one means all.
-std::vector<std::string> each_namespace(std::string_view text);
-
-/// The objects that one request can list: of one kind, in one layout.
-struct Listing {
-    Access access;
-    Kind kind = Kind::state;
-    std::string name_space = {};  ///< Empty: that of the prefix.
-};
-/// All objects of the clusters below a prefix. In each namespace the state comes first.
-std::vector<Listing> listings_of(const KeyPath& path, const Access& access);
-
-/// Sorts the entries of several listings. Of duplicate keys the first one is kept; the others are
-/// left over from a former layout.
-void join(std::vector<Entry>& entries);
 
 /// Detects dead leaders. Kubernetes does not remove their names; members take over when the lease
 /// has not changed for its `ttl`.
@@ -51,29 +36,7 @@ private:
     std::map<std::string, Leader> leaders_;
 };
 
-/// Reads the keys below a prefix: all listings, at the same revision.
-class ReadClusters final : public ReadDialogue {
-public:
-    ReadClusters(std::string prefix, const Access& access);
-
-    protocol::Request start() override;
-    Step resume(const protocol::Response& response) override;
-
-private:
-    protocol::Request begin();
-    Step finish();
-
-    std::string prefix_;
-    std::vector<Listing> listings_;
-    std::size_t index_ = 0;
-    std::unique_ptr<ReadDialogue> reading_;  ///< Of the current listing.
-    std::optional<Refusal> refused_;         ///< Other kinds of objects may be permitted.
-    bool has_state_ = false;                 ///< In this namespace.
-    bool has_pods_ = false;
-    Snapshot snapshot_;
-};
-
-/// Reads one listing, in pages, and finds the layout of a cluster.
+/// Reads one listing, in pages.
 class ReadObjects final : public ReadDialogue {
 public:
     /// `clock` gets the leases. `moment` is the requested revision; 0: the current one.
@@ -88,8 +51,6 @@ private:
     Step on_list(const protocol::Response& response);
     void add_object(const Value& object, const std::optional<WallTime>& now);
     Step finish();
-    /// The first request with another layout if this one has no objects; nullopt to stay.
-    std::optional<Step> try_layout();
 
     std::string prefix_;
     KeyPath path_;
@@ -99,8 +60,6 @@ private:
     bool is_expired_ = false;  ///< The server no longer has the requested revision.
     std::shared_ptr<LeaderClock> clock_;
     std::uint64_t moment_;
-    std::optional<Refusal> refused_;  ///< Other kinds of objects may be permitted.
-    bool has_listed_ = false;         ///< The user may list the objects of one layout.
     Snapshot snapshot_;
     PatronisObjects objects_;
 };

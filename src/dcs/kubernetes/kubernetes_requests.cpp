@@ -7,23 +7,33 @@
 #include "codec/json.hpp"
 #include "codec/seeds_url.hpp"
 #include "dcs/kubernetes/object_table.hpp"
+#include "dcs/kubernetes/pod_route.hpp"
+
+#include <algorithm>
+#include <iterator>
 
 namespace patroni::dcs::kubernetes {
 namespace {
 
-/// Patroni keeps everything in the metadata, and the rest of a pod has 20 KB. Servers without
+/// Patroni keeps everything in the metadata. Servers without
 /// support for this form return whole objects, which is fine.
 constexpr const char* k_list_of_metadata =
     "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
 constexpr const char* k_metadata =
     "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json";
 
-/// Those of operators come first, so that a test cluster does not hide them.
-std::vector<Layout> known_layouts() {
-    return {{{}, "cluster-name", true},
-            {{}, "postgres-operator.crunchydata.com/patroni", true},
-            {{}, "stackgres.io/cluster-scope", true},
-            {{}, "cluster-name", false}};
+std::vector<Layout> layouts_of(const Seeds::KubernetesAccess& how) {
+    if (how.labels.empty()) {
+        return {{{}, "cluster-name", true},
+                {{}, "postgres-operator.crunchydata.com/patroni", true},
+                {{}, "stackgres.io/cluster-scope", true},
+                {{}, "cluster-name", false}};
+    }
+    std::vector<Layout> all{{how.labels, how.scope_label, how.uses_endpoints}};
+    if (!how.uses_endpoints) {
+        all.push_back({how.labels, how.scope_label, true, false});
+    }
+    return all;
 }
 
 }  // namespace
@@ -34,32 +44,44 @@ void ApiServer::authorize(protocol::Request& request) const {
     } else if (!user.empty()) {
         request.headers.emplace_back("Authorization", basic_authorization(user, password.reveal()));
     }
+    std::ranges::copy(impersonation, std::back_inserter(request.headers));
 }
 
-Access::Access(const Seeds& seeds, std::shared_ptr<TokenSource> tokens)
+Access::Access(const Seeds& seeds, std::shared_ptr<TokenSource> tokens,
+               codec::LabelSelector pod_selector)
     : server_(std::make_shared<const ApiServer>(
           ApiServer{seeds.endpoints.empty() ? Origin() : seeds.endpoints.front(),
                     std::make_shared<const TlsSettings>(seeds.tls), std::move(tokens), seeds.user,
-                    seeds.password})),
-      uses_pod_proxy_(seeds.kubernetes.through_api_server),
+                    seeds.password, seeds.kubernetes.impersonation})),
+      routes_(std::make_shared<PodRoutes>(server_, seeds)),
       path_(seeds.kubernetes.path),
       name_space_(seeds.name_space),
       node_(seeds.kubernetes.node),
-      layouts_(seeds.kubernetes) {}
+      layouts_(std::make_shared<Layouts>(
+          Layouts{layouts_of(seeds.kubernetes), std::move(pod_selector)})) {}
 
-Access Access::for_cluster(const std::string& name_space, const std::string& scope) const {
+std::vector<Access> Access::each() const {
+    std::vector<Access> all(layouts_->all.size(), *this);
+    for (std::size_t index = 0; index < all.size(); ++index) {
+        all[index].layout_ = index;
+    }
+    return all;
+}
+
+std::optional<Access> Access::found_for(const std::string& name_space,
+                                        const std::string& scope) const {
+    const auto found = layouts_->found.find(name_space + "/" + scope);
+    const bool is_configured = !layout().labels.empty();
+    if (found == layouts_->found.end() && !is_configured) {
+        return std::nullopt;
+    }
     Access copy = *this;
-    copy.layouts_ = layouts_.for_cluster(name_space + "/" + scope);
+    copy.layout_ = is_configured ? 0 : found->second;
     return copy;
 }
 
-std::vector<Access> Access::each() const {
-    std::vector<Access> all;
-    for (Layouts& layout : layouts_.each()) {
-        all.push_back(*this);
-        all.back().layouts_ = std::move(layout);
-    }
-    return all;
+void Access::keep_for(const std::string& name_space, const std::string& scope) const {
+    layouts_->found[name_space + "/" + scope] = layout_;
 }
 
 std::string Access::prefix(const std::string& name_space, const std::string& scope) const {
@@ -72,9 +94,14 @@ std::string_view Access::resource(Kind kind) const {
 }
 
 std::string Access::path(const std::string& name_space, Kind kind, const std::string& name) const {
+    return path_of(name_space, resource(kind), name);
+}
+
+std::string Access::path_of(const std::string& name_space, std::string_view resource,
+                            const std::string& name) const {
     return path_ + percent_encode_path(
                        "/api/v1/" + (name_space.empty() ? "" : "namespaces/" + name_space + "/") +
-                       std::string(resource(kind)) + (name.empty() ? "" : "/" + name));
+                       std::string(resource) + (name.empty() ? "" : "/" + name));
 }
 
 std::string Access::describe(const std::string& action, Kind kind,
@@ -88,7 +115,7 @@ Refusal Access::explain(const protocol::Response& response, const std::string& a
     std::string hint;
     if (name_space.empty()) {
         hint = "Name the namespaces instead: -n A,B";
-    } else if (name_space == "default") {
+    } else if (name_space == "default" && action == "list") {
         hint = "If the cluster is in another namespace, add -n NAME";
     }
     return server()->explain(response, describe(action, kind, name_space), hint);
@@ -117,7 +144,7 @@ std::optional<protocol::Request> Access::node_request() const {
     if (node_.empty()) {
         return std::nullopt;
     }
-    return request("GET", path_ + percent_encode_path("/api/v1/nodes/" + node_), Form::single);
+    return request("GET", path_of("", "nodes", node_), Form::single);
 }
 
 std::optional<Error> Access::node_error(const protocol::Response& response) const {
@@ -152,6 +179,10 @@ protocol::Request Access::read(Kind kind, std::string target, Form form) const {
     if (kind == Kind::pods || layout().uses_endpoints) {
         read.headers.front().second = k_table;
     }
+    // The cells of a pod on a lost node still say "Running" and "1/1".
+    if (kind == Kind::pods) {
+        read.target += "&includeObject=Object";
+    }
     return read;
 }
 
@@ -181,10 +212,8 @@ Refusal ApiServer::explain(const protocol::Response& response, const std::string
         error.message = "the Kubernetes token is invalid or has expired. Log in again";
     } else if (response.status == 403) {
         error.kind = ErrorKind::unauthorized;
-        error.message =
-            "this Kubernetes user is not allowed to " + what + (hint.empty() ? "" : ". " + hint) +
-            ". Its Role needs get, list and watch on pods and on configmaps or endpoints. Changes "
-            "also need patch and create, and removing a cluster needs delete";
+        error.message = "this Kubernetes user is not allowed to " + what +
+                        ". Add that to its Role" + (hint.empty() ? "" : ". " + hint);
     } else if (response.status == 404 &&
                (!status || codec::text_field(*status, "reason").empty())) {
         error.kind = ErrorKind::unsupported;
@@ -193,41 +222,6 @@ Refusal ApiServer::explain(const protocol::Response& response, const std::string
         refusal.try_next = response.status >= 500 || response.status == 429;
     }
     return refusal;
-}
-
-Layouts::Layouts(const Seeds::KubernetesAccess& how) {
-    shared_->all = how.labels.empty()
-                       ? known_layouts()
-                       : std::vector<Layout>{{how.labels, how.scope_label, how.uses_endpoints}};
-}
-
-Layouts Layouts::for_cluster(std::string cluster) const {
-    Layouts copy = *this;
-    copy.cluster_ = std::move(cluster);
-    copy.tried_ = std::make_shared<Tried>();
-    copy.begin();
-    return copy;
-}
-
-std::vector<Layouts> Layouts::each() const {
-    std::vector<Layouts> all;
-    for (const Layout& layout : shared_->all) {
-        Layouts alone = *this;
-        alone.shared_ = std::make_shared<Shared>(Shared{{layout}, {}});
-        alone.tried_ = std::make_shared<Tried>();
-        all.push_back(std::move(alone));
-    }
-    return all;
-}
-
-void Layouts::begin() const {
-    const auto found = shared_->found.find(cluster_);
-    tried_->first = tried_->current = found == shared_->found.end() ? 0 : found->second;
-}
-
-bool Layouts::try_next() const {
-    tried_->current = (tried_->current + 1) % shared_->all.size();
-    return tried_->current != tried_->first;
 }
 
 }  // namespace patroni::dcs::kubernetes

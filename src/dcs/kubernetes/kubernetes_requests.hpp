@@ -1,5 +1,6 @@
 #pragma once
 
+#include "codec/label_selector.hpp"
 #include "dcs/dialogues.hpp"
 #include "dcs/kubernetes/token_source.hpp"
 
@@ -29,40 +30,7 @@ struct Layout {
     std::vector<std::pair<std::string, std::string>> labels;  ///< Empty: unknown.
     std::string scope_label;                                  ///< Has the name of the cluster.
     bool uses_endpoints = false;
-};
-
-/// The configured layout, or else all known ones. Then the first read of a cluster tries them in
-/// turn, and the first layout with objects is kept for this cluster.
-///
-/// Each read, write and watch uses its own for_cluster(). Copies of that one share the current
-/// layout.
-class Layouts {
-public:
-    explicit Layouts(const Seeds::KubernetesAccess& how);
-    Layouts for_cluster(std::string cluster) const;
-    /// Each layout alone, to search for all clusters.
-    std::vector<Layouts> each() const;
-
-    const Layout& current() const { return shared_->all[tried_->current]; }
-    bool is_found() const { return shared_->all.size() == 1 || shared_->found.contains(cluster_); }
-    void keep() const { shared_->found[cluster_] = tried_->current; }
-    /// Starts a read with the layout that was found before.
-    void begin() const;
-    /// Returns false after the last layout, and selects the first one again.
-    bool try_next() const;
-
-private:
-    struct Shared {
-        std::vector<Layout> all;
-        std::map<std::string, std::size_t> found;  ///< By cluster.
-    };
-    struct Tried {
-        std::size_t first = 0;
-        std::size_t current = 0;
-    };
-    std::shared_ptr<Shared> shared_ = std::make_shared<Shared>();
-    std::shared_ptr<Tried> tried_ = std::make_shared<Tried>();
-    std::string cluster_;
+    bool has_state = true;  ///< False: the objects only show where Services route to.
 };
 
 /// The address of the API server, and the credentials.
@@ -72,6 +40,7 @@ struct ApiServer {
     std::shared_ptr<TokenSource> tokens;
     std::string user;
     Secret password;
+    std::vector<protocol::Header> impersonation;
 
     void authorize(protocol::Request& request) const;
     /// The error for users. `what` is the request: "read configmaps". A refused token is renewed.
@@ -80,22 +49,28 @@ struct ApiServer {
                     const std::string& hint = "") const;
 };
 
-/// Builds requests.
+class PodRoutes;
+
+/// Builds requests for one layout: the configured one, or one of the known ones.
 class Access {
 public:
-    Access(const Seeds& seeds, std::shared_ptr<TokenSource> tokens);
+    Access(const Seeds& seeds, std::shared_ptr<TokenSource> tokens,
+           codec::LabelSelector pod_selector = {});
 
     const std::shared_ptr<const ApiServer>& server() const noexcept { return server_; }
-    /// True if the REST API of members is reached through the API server.
-    bool uses_pod_proxy() const noexcept { return uses_pod_proxy_; }
+    const std::shared_ptr<PodRoutes>& routes() const noexcept { return routes_; }
 
     /// The prefix of a cluster's keys; see object_keys.hpp.
     std::string prefix(const std::string& name_space, const std::string& scope) const;
-    const Layouts& layouts() const noexcept { return layouts_; }
-    const Layout& layout() const { return layouts_.current(); }
-    Access for_cluster(const std::string& name_space, const std::string& scope) const;
+    const Layout& layout() const { return layouts_->all[layout_]; }
     /// One for each layout.
     std::vector<Access> each() const;
+    /// With the layout that was last found for this cluster; nullopt if that is unknown.
+    std::optional<Access> found_for(const std::string& name_space, const std::string& scope) const;
+    /// Sets the result of `found_for`, in all copies.
+    void keep_for(const std::string& name_space, const std::string& scope) const;
+    /// The selection of clusters by the labels of their pods.
+    const codec::LabelSelector& pod_selector() const noexcept { return layouts_->pod_selector; }
 
     /// "configmaps", "endpoints" or "pods".
     std::string_view resource(Kind kind) const;
@@ -104,6 +79,9 @@ public:
     std::string path(const std::string& name_space, Kind kind, const std::string& name = "") const;
     /// For messages: "list pods in default".
     std::string describe(const std::string& action, Kind kind, const std::string& name_space) const;
+    /// "/api/v1/namespaces/default/events".
+    std::string path_of(const std::string& name_space, std::string_view resource,
+                        const std::string& name = "") const;
     /// Like `ApiServer::explain`, for a request about objects of one kind.
     Refusal explain(const protocol::Response& response, const std::string& action, Kind kind,
                     const std::string& name_space) const;
@@ -122,12 +100,19 @@ public:
     protocol::Request read(Kind kind, std::string target, Form form) const;
 
 private:
+    struct Layouts {
+        std::vector<Layout> all;
+        codec::LabelSelector pod_selector;
+        std::map<std::string, std::size_t> found = {};  ///< By namespace and scope.
+    };
+
     std::shared_ptr<const ApiServer> server_;
-    bool uses_pod_proxy_;
+    std::shared_ptr<PodRoutes> routes_;
     std::string path_;        ///< Of the API on the server.
     std::string name_space_;  ///< Of the seeds.
     std::string node_;        ///< Only members on this node; empty: all.
-    Layouts layouts_;
+    std::shared_ptr<Layouts> layouts_;
+    std::size_t layout_ = 0;
 };
 
 /// How often a write is repeated after other clients have changed the object.
@@ -135,9 +120,5 @@ inline constexpr int k_max_conflicts = 5;
 
 /// The `reason` of a Status, such as "AlreadyExists".
 std::string reason_of(const protocol::Response& response);
-
-/// The way to a member's REST API through the API server. `pod` is the path of the pod.
-std::shared_ptr<const Proxy> make_pod_proxy(std::shared_ptr<const ApiServer> server,
-                                            std::string pod);
 
 }  // namespace patroni::dcs::kubernetes

@@ -8,8 +8,6 @@
 namespace patroni::dcs::kubernetes {
 namespace {
 
-/// Without objects the layout is unknown. Then each one is watched for this time.
-constexpr int k_search_seconds = 5;
 constexpr std::chrono::seconds k_min_stream{1};
 constexpr int k_max_early_ends = 3;
 
@@ -65,12 +63,10 @@ std::unique_ptr<ReadDialogue> WatchObjects::make_probe() const {
 
 /// Bookmarks keep the cursor up to date while nothing changes.
 WatchStep WatchObjects::request_stream() {
-    const std::string limit =
-        access_.layouts().is_found() ? "" : "&timeoutSeconds=" + std::to_string(k_search_seconds);
     return {.next = Open{access_.read(kind_,
                                       target() +
                                           "&watch=true&allowWatchBookmarks=true&resourceVersion=" +
-                                          std::to_string(cursor()) + limit,
+                                          std::to_string(cursor()),
                                       Access::Form::single)}};
 }
 
@@ -79,7 +75,7 @@ WatchStep WatchObjects::request_stream() {
 WatchStep WatchObjects::on_stream_closed() {
     const bool is_early = std::chrono::steady_clock::now() - opened_at_ < k_min_stream;
     early_ends_ = is_early ? early_ends_ + 1 : 0;
-    return access_.layouts().is_found() && early_ends_ < k_max_early_ends ? open() : read_again();
+    return early_ends_ < k_max_early_ends ? open() : read_again();
 }
 
 WatchStep WatchObjects::on_response(const protocol::Response& response) {

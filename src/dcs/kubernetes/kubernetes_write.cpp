@@ -29,7 +29,7 @@ std::optional<Error> WriteKey::check(const StoreWrite& write) {
 WriteKey::WriteKey(StoreWrite write, const Access& access)
     : write_(std::move(write)),
       path_(parse_key(write_.key)),
-      access_(access.for_cluster(path_.name_space, path_.scope)),
+      access_(access.found_for(path_.name_space, path_.scope).value_or(access)),
       object_(object_of(path_, access_)),
       annotations_(wanted_annotations(write_).value_or(Value())),
       labels_(Value::object({{access_.layout().scope_label, path_.scope}})) {
@@ -154,7 +154,7 @@ StoreOutcome WriteKey::done(const protocol::Response& response) const {
 RemoveObjects::RemoveObjects(std::string prefix, const Access& access)
     : prefix_(std::move(prefix)),
       path_(parse_key(prefix_)),
-      access_(access.for_cluster(path_.name_space, path_.scope)) {}
+      access_(access.found_for(path_.name_space, path_.scope).value_or(access)) {}
 
 protocol::Request RemoveObjects::start() {
     is_deleting_ = false;

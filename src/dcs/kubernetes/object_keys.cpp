@@ -5,6 +5,8 @@
 #include "codec/json.hpp"
 #include "codec/seeds_url.hpp"
 #include "dcs/kubernetes/object_table.hpp"
+#include "dcs/kubernetes/pod_route.hpp"
+#include "dcs/kubernetes/pod_status.hpp"
 
 #include <algorithm>
 #include <array>
@@ -118,7 +120,48 @@ bool holds_data(const Value& object) {
                });
 }
 
+std::map<std::string, std::string> labels_in(const Value& metadata) {
+    const Value object = codec::object_field(metadata, "labels");
+    std::map<std::string, std::string> labels;
+    for (const auto& [label, value] : *object.if_object()) {
+        labels.emplace(label, codec::text_field(object, label));
+    }
+    return labels;
+}
+
+std::chrono::seconds ttl_in(const Value& annotations) {
+    const auto ttl = parse_integer<std::int64_t>(codec::text_field(annotations, "ttl"));
+    return std::chrono::seconds(std::clamp<std::int64_t>(ttl.value_or(30), 1, 86'400));
+}
+
+/// A leader that releases its lock leaves the time of its last renewal.
+std::shared_ptr<const ObjectFacts> lock_facts(const Value& annotations) {
+    const auto renewed = codec::timestamp_field(annotations, "renewTime");
+    return renewed && renewed->time ? std::make_shared<const ObjectFacts>(ObjectFacts{
+                                          .lock_expires_at = *renewed->time + ttl_in(annotations)})
+                                    : nullptr;
+}
+
+/// Endpoints in which Patroni once kept its lock may be left over, unless a controller of
+/// Kubernetes has written them since.
+std::shared_ptr<const ObjectFacts> service_facts(const Value& object, const Value& metadata) {
+    const Value annotations = codec::object_field(metadata, "annotations");
+    const bool is_routed =
+        annotations.find("renewTime") == nullptr ||
+        annotations.find("endpoints.kubernetes.io/last-change-trigger-time") != nullptr ||
+        labels_in(metadata).contains("endpoints.kubernetes.io/managed-by");
+    ObjectFacts facts{.service_addresses = addresses_of(object)};
+    if (is_routed) {
+        facts.missing_labels.emplace();
+    }
+    return std::make_shared<const ObjectFacts>(std::move(facts));
+}
+
 }  // namespace
+
+std::string cluster_path(const std::string& key) {
+    return key.substr(0, key.size() - parse_key(key).name.size());
+}
 
 KeyPath parse_key(std::string_view key) {
     KeyPath path;
@@ -206,12 +249,12 @@ ObjectKeys keys_of(const Value& object, Kind kind, const Access& access) {
     if (kind == Kind::pods) {
         add(std::string(k_members) + name, member_status(metadata, access));
         if (!keys.entries.empty()) {
-            ObjectFacts facts{.pod = pod_of(object), .managed_by = manager_of(metadata)};
-            if (access.uses_pod_proxy()) {
-                facts.proxy = make_pod_proxy(
-                    access.server(),
-                    access.path(codec::text_field(metadata, "namespace"), Kind::pods, name));
-            }
+            ObjectFacts facts{.pod = pod_of(object),
+                              .managed_by = manager_of(metadata),
+                              .labels = labels_in(metadata),
+                              .uid = codec::text_field(metadata, "uid")};
+            const std::string name_space = codec::text_field(metadata, "namespace");
+            facts.proxy = make_pod_route(access.routes(), {name_space, name, facts.pod->container});
             keys.entries.front().object = std::make_shared<const ObjectFacts>(std::move(facts));
         }
         return keys;
@@ -221,14 +264,18 @@ ObjectKeys keys_of(const Value& object, Kind kind, const Access& access) {
         return codec::find_text(annotations, annotation) != nullptr;
     };
     for (const KeyPlace& place : k_places) {
-        if (name == object_name(owner->begin, place.object, access)) {
+        if (access.layout().has_state && name == object_name(owner->begin, place.object, access)) {
             keys.is_written = keys.is_written || std::ranges::any_of(place.annotations, is_present);
             add(std::string(place.key), value_at(place, annotations));
-            if (place.key == k_leader && access.layout().uses_endpoints && !keys.entries.empty()) {
-                keys.entries.back().object = std::make_shared<const ObjectFacts>(
-                    ObjectFacts{.service_addresses = addresses_of(object)});
-            }
         }
+    }
+    const auto lock = lock_facts(annotations);
+    for (Entry& entry : keys.entries) {
+        entry.object = lock;
+    }
+    if (access.layout().uses_endpoints && name == owner->begin) {
+        add(std::string(k_service), "");
+        keys.entries.back().object = service_facts(object, metadata);
     }
     return keys;
 }
@@ -239,16 +286,12 @@ void PatronisObjects::add(const Value& object, const ObjectKeys& keys, const Acc
         return;
     }
     const Value metadata = codec::object_field(object, "metadata");
-    const Value labels = codec::object_field(metadata, "labels");
-    Found one{.name = codec::text_field(metadata, "name"),
-              .version = codec::text_field(metadata, "resourceVersion"),
-              .shown = access.name_of(object),
-              .labels = {},
-              .is_written = keys.is_written};
-    for (const auto& [label, value] : *labels.if_object()) {
-        one.labels.emplace(label, codec::text_field(labels, label));
-    }
-    found.push_back(std::move(one));
+    const auto labels = labels_in(metadata);
+    found.push_back({.name = codec::text_field(metadata, "name"),
+                     .version = codec::text_field(metadata, "resourceVersion"),
+                     .shown = access.name_of(object),
+                     .labels = {labels.begin(), labels.end()},
+                     .is_written = keys.is_written});
 }
 
 /// An object without annotations must have all labels that Patroni's other objects share, and no
@@ -286,7 +329,7 @@ std::optional<Lease> lease_of(const Value& object, const Access& access) {
     const Value annotations = codec::object_field(metadata, "annotations");
     const auto owner = owner_of(metadata, access);
     const std::string leader = codec::text_field(annotations, k_leader);
-    if (!owner || leader.empty() ||
+    if (!owner || leader.empty() || !access.layout().has_state ||
         codec::text_field(metadata, "name") != object_name(owner->begin, k_leader, access)) {
         return std::nullopt;
     }
@@ -294,8 +337,7 @@ std::optional<Lease> lease_of(const Value& object, const Access& access) {
     for (const char* part : {"acquireTime", "renewTime", "transitions"}) {
         lease.state += " " + codec::text_field(annotations, part);
     }
-    const auto ttl = parse_integer<std::int64_t>(codec::text_field(annotations, "ttl"));
-    lease.ttl = std::chrono::seconds(std::clamp<std::int64_t>(ttl.value_or(30), 1, 86'400));
+    lease.ttl = ttl_in(annotations);
     if (const auto renewed = codec::timestamp_field(annotations, "renewTime")) {
         lease.renewed = renewed->time;
     }

@@ -31,6 +31,13 @@ struct KeyPath {
 };
 KeyPath parse_key(std::string_view key);
 
+/// The path of the cluster of a key: "/default/demo/".
+std::string cluster_path(const std::string& key);
+
+/// An entry with this name has the addresses of a Service. It is no key of Patroni, and
+/// ListedObjects does not pass it on.
+inline constexpr std::string_view k_service = "service";
+
 /// The object with the value of a key. `name` is empty if Patroni does not have this key.
 struct ObjectPath {
     Kind kind = Kind::state;

@@ -4,6 +4,8 @@
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 
+#include <patroni/url.hpp>
+
 #include <algorithm>
 
 namespace patroni::dcs::kubernetes {
@@ -11,7 +13,8 @@ namespace {
 
 constexpr const char* k_cells = "cells";
 
-/// Returns a cell as text; empty if there is none.
+}  // namespace
+
 std::string cell_of(const Value& object, std::string_view column) {
     const Value cells = codec::object_field(object, k_cells);
     const Value* cell = cells.find(column);
@@ -21,8 +24,6 @@ std::string cell_of(const Value& object, std::string_view column) {
     std::string text = cell->if_string() != nullptr ? *cell->if_string() : codec::to_json(*cell);
     return text == "<none>" || text == "<unset>" ? std::string() : text;
 }
-
-}  // namespace
 
 std::vector<Value> ObjectTable::objects_in(const Value& document) {
     if (codec::text_field(document, "kind") != "Table") {
@@ -48,22 +49,6 @@ std::vector<Value> ObjectTable::objects_in(const Value& document) {
         }
     }
     return objects;
-}
-
-Pod pod_of(const Value& object) {
-    if (object.find(k_cells) != nullptr) {
-        return {.ip = cell_of(object, "IP"),
-                .node = cell_of(object, "Node"),
-                .state = cell_of(object, "Status"),
-                .ready = cell_of(object, "Ready"),
-                .restarts = cell_of(object, "Restarts")};
-    }
-    const Value status = codec::object_field(object, "status");
-    return {.ip = codec::text_field(status, "podIP"),
-            .node = codec::text_field(codec::object_field(object, "spec"), "nodeName"),
-            .state = codec::text_field(status, "phase"),
-            .ready = {},
-            .restarts = {}};
 }
 
 std::optional<std::vector<std::string>> addresses_of(const Value& object) {

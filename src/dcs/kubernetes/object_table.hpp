@@ -1,17 +1,16 @@
 #pragma once
 
-#include <patroni/cluster.hpp>
 #include <patroni/value.hpp>
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace patroni::dcs::kubernetes {
 
 /// The Accept header for tables. They have the metadata of each object, and the cells that
-/// `kubectl get -o wide` shows. A whole pod would have 20 KB. Servers without tables return whole
-/// objects.
+/// `kubectl get -o wide` shows. Servers without tables return whole objects.
 inline constexpr const char* k_table =
     "application/json;as=Table;g=meta.k8s.io;v=v1,application/json";
 
@@ -27,7 +26,8 @@ private:
 
 // For objects of ObjectTable.
 
-Pod pod_of(const Value& object);
+/// Returns a cell as text; empty if there is none.
+std::string cell_of(const Value& object, std::string_view column);
 /// The IP addresses in an Endpoints object; nullopt if they are unknown.
 std::optional<std::vector<std::string>> addresses_of(const Value& object);
 /// See Cluster::managed_by.

@@ -45,7 +45,7 @@ Result<std::shared_ptr<TokenSource>> TokenSource::create(const Seeds& seeds,
             return std::move(token).error();
         }
     }
-    if (!source->program_.words.empty()) {
+    if (!source->program_.words.empty() && seeds.token.empty()) {
         TokenProgram login = source->program_;
         login.limit = login_limit;
         auto token = run(login);

@@ -35,8 +35,8 @@ public:
     TokenSource(const TokenSource&) = delete;
     TokenSource& operator=(const TokenSource&) = delete;
 
-    /// Runs the program and waits for it, because its user may have to log in. Later runs have
-    /// `limit`. Error `config`: it prints no token.
+    /// Without a token, runs the program and waits for it, because its user may have to log in.
+    /// Later runs have `limit`. Error `config`: it prints no token.
     static Result<std::shared_ptr<TokenSource>> create(
         const Seeds& seeds, std::chrono::milliseconds login_limit = std::chrono::minutes(5),
         std::chrono::milliseconds limit = std::chrono::seconds(10));

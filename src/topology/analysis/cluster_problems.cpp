@@ -6,6 +6,7 @@
 #include "base/text.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/setting_value.hpp"
+#include "topology/published_health.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -271,21 +272,10 @@ Problems find_slot_problems(const ClusterStatus& cluster, const PublishedView& p
 
 Problems find_service_problems(const ClusterStatus& cluster, const PublishedView& published) {
     const Cluster* stored = published.cluster();
-    const PublishedMember* leader =
-        stored != nullptr && stored->leader && cluster.is_led_by(*stored->leader)
-            ? stored->find(*stored->leader)
-            : nullptr;
-    const std::string ip = leader != nullptr && leader->pod ? leader->pod->ip : "";
-    if (ip.empty() || !stored->service_addresses ||
-        std::ranges::count(*stored->service_addresses, ip) > 0) {
-        return {};
-    }
-    const std::string addresses = joined(*stored->service_addresses);
-    return {{problem_kind::service_address, leader->name,
-             "has the address " + ip + ", but the Service of the cluster routes to " +
-                 (addresses.empty() ? "no address" : addresses) +
-                 ". Clients cannot reach the leader. Restart its Patroni, which reads "
-                 "kubernetes.pod_ip only when it starts"}};
+    auto problem = stored != nullptr && cluster.is_led_by(stored->leader.value_or(""))
+                       ? service_problem(*stored)
+                       : std::nullopt;
+    return problem ? Problems{*std::move(problem)} : Problems();
 }
 
 Problems find_certificate_problems(const ClusterStatus& cluster) {

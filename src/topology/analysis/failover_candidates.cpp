@@ -1,11 +1,15 @@
 #include "topology/analysis/failover_candidates.hpp"
 
 #include "base/text.hpp"
+#include "codec/dynamic_config.hpp"
+#include "codec/pod_text.hpp"
 #include "codec/setting_value.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/promotion_rules.hpp"
+#include "topology/selection.hpp"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 
 namespace patroni::topology {
@@ -110,6 +114,55 @@ bool has_streaming_replica(const ClusterStatus& cluster) {
     });
 }
 
+std::optional<ClusterProblem> overdue_promotion(const PublishedView& published, WallTime free_since,
+                                                WallTime now) {
+    // An HA loop can have begun just before, and each of them can repeat its requests to the DCS.
+    const std::chrono::seconds retries(std::clamp<std::int64_t>(
+        codec::number_in_effect(published.config(), "retry_timeout"), 0, 3600));
+    if (now - free_since <= 2 * codec::loop_wait(published.config()) + retries) {
+        return std::nullopt;
+    }
+    const bool has_pods = published.cluster() != nullptr && codec::has_pods(*published.cluster());
+    return ClusterProblem{
+        problem_kind::promotion_overdue, "",
+        "the promotion is overdue: no member has become the leader for " +
+            duration_text(now - free_since) + ". " +
+            (has_pods ? "Patroni's service account" : "Patroni") +
+            " may lack the permission to write the leader lock, or a pre_promote script may fail"};
+}
+
+void check_promotion(ClusterStatus& cluster, const PublishedView& published,
+                     std::optional<WallTime> before) {
+    const auto next = std::ranges::find_if(cluster.members, [](const MemberHealth& member) {
+        return member.takes_over && member.observed_at;
+    });
+    // A member releases the lock again if its pre_promote script fails.
+    const MemberHealth* holder = cluster.find(cluster.lock_holder.value_or(""));
+    const bool is_attempt = holder != nullptr && holder->observed_at && is_standby(holder->role) &&
+                            holder->state == "running";
+    const bool has_store = std::ranges::none_of(
+        std::array{problem_kind::store_silent, problem_kind::store_unseen, problem_kind::failsafe},
+        [&](const char* kind) { return cluster.has_problem(kind); });
+    if (is_attempt && cluster.leader() == nullptr) {
+        cluster.promotion_due_since = before;
+    }
+    if (cluster.lock_holder || next == cluster.members.end() || !cluster.primaries_seen.empty() ||
+        cluster.leader() != nullptr || cluster.lock_source == FactSource::none || !has_store ||
+        has_streaming_replica(cluster)) {
+        return;
+    }
+    WallTime since = before > cluster.promoted_at ? *before : *next->observed_at;
+    if (const Cluster* stored = published.cluster(); stored != nullptr && stored->lock_expired_at) {
+        const auto& started = next->postmaster_start_time;
+        since = std::min(
+            since, *std::max(stored->lock_expired_at, started ? started->time : std::nullopt));
+    }
+    cluster.promotion_due_since = since;
+    if (auto problem = overdue_promotion(published, since, *next->observed_at)) {
+        cluster.problems.push_back(*std::move(problem));
+    }
+}
+
 std::string describe_failover(const ClusterStatus& cluster) {
     if (cluster.has_problem(problem_kind::cluster_unread) && cluster.members.size() == 1) {
         return "the next leader is unknown, because the other members are not listed";
@@ -133,6 +186,9 @@ std::string describe_failover(const ClusterStatus& cluster) {
         return "Patroni can promote " + joined(next, " or ") +
                " only if it reaches the DCS, and the leader lock has expired";
     }
+    if (cluster.has_problem(problem_kind::promotion_overdue)) {
+        return "Patroni should have promoted " + joined(next, " or ") + " by now";
+    }
     const std::string promotion = "Patroni will promote " + joined(next, " or ");
     if (cluster.starting_leader() != nullptr) {
         const auto timeout = cluster.primary_start_timeout.count();
@@ -152,7 +208,10 @@ std::string describe_failover(const ClusterStatus& cluster) {
                "promote " +
                joined(next, " or ") + " only if that leader no longer responds as primary";
     }
-    return promotion + " in its next HA loop";
+    // One report rarely shows for how long the lock has been free.
+    return promotion + " in its next HA loop" +
+           (cluster.leader() == nullptr ? ". If that does not happen, patctl doctor shows why"
+                                        : "");
 }
 
 }  // namespace patroni::topology

@@ -17,6 +17,14 @@ void check_candidates(ClusterStatus& cluster, const PublishedView& published,
 /// True if a replica streams, and not from another replica: the primary may be running.
 bool has_streaming_replica(const ClusterStatus& cluster);
 
+/// Sets `promotion_due_since`, and adds the problem if that is long ago. `before` is its value in
+/// the previous report. Needs the result of `check_candidates`.
+void check_promotion(ClusterStatus& cluster, const PublishedView& published,
+                     std::optional<WallTime> before);
+/// Returns the problem if the leader lock has been free for too long at `now`.
+std::optional<ClusterProblem> overdue_promotion(const PublishedView& published, WallTime free_since,
+                                                WallTime now);
+
 /// Returns what happens without a leader: "Patroni will promote pg2 in its next HA loop".
 std::string describe_failover(const ClusterStatus& cluster);
 

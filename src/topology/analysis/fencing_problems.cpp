@@ -91,7 +91,7 @@ Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView
     for (const MemberHealth& member : cluster.members) {
         if (!may_have_led(member, cluster) || successor(cluster) == member.name ||
             member.postgres_listens == false || member.state == "stopped" ||
-            is_renamed(member, cluster)) {
+            (member.pod && member.pod->is_running == false) || is_renamed(member, cluster)) {
             continue;
         }
         const NamedConnections connections = find_connections(member, cluster);

@@ -1,7 +1,9 @@
 #include "topology/analysis/health_rules.hpp"
 
 #include "base/byte_size.hpp"
+#include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "codec/pod_text.hpp"
 #include "codec/setting_value.hpp"
 #include "topology/lag.hpp"
 #include "topology/selection.hpp"
@@ -51,7 +53,10 @@ public:
           problems_(problems) {}
 
     void run() {
-        if (member_.role == Role::gone) {
+        if (member_.role == Role::gone && codec::has_pods(cluster_)) {
+            add_reason(problem_kind::gone,
+                       "has no pod: it was deleted, or the cluster was scaled down");
+        } else if (member_.role == Role::gone) {
             add_reason(problem_kind::gone,
                        member_.named_by.starts_with('/')
                            ? "its member key has expired (" + member_.named_by +
@@ -64,6 +69,11 @@ public:
             check_responsive();
         }
         member_.healthy = member_.reasons.empty();
+        // Another container or a probe can fail while Patroni works. Services leave out such a pod.
+        if (member_.healthy && member_.pod && !member_.pod->fault.empty()) {
+            problems_.push_back(
+                {problem_kind::pod_not_ready, member_.name, codec::pod_problem(*member_.pod)});
+        }
     }
 
 private:
@@ -74,13 +84,17 @@ private:
 
     void check_unresponsive() {
         const auto& error = member_.error;
-        if (!member_.discovered.api) {
+        if (codec::is_down(member_.pod)) {
+            add_reason(problem_kind::no_answer, codec::pod_problem(*member_.pod));
+        } else if (!member_.discovered.api) {
             add_reason(problem_kind::no_address,
                        "its REST API address is unknown" + published_state(member_));
         } else if (error && error->kind == ErrorKind::conflict) {
             add_mismatch(published_state(member_));
         } else {
-            const bool is_hung = error && error->kind == ErrorKind::timeout &&
+            // The API server accepts a request for a pod that is gone, too.
+            const bool is_hung = error && !is_behind_proxy(member_.discovered.api) &&
+                                 error->kind == ErrorKind::timeout &&
                                  error->delivery == Delivery::may_have_been_sent;
             add_reason(problem_kind::no_answer,
                        (is_hung ? "Patroni accepts connections, but does not respond"

@@ -2,6 +2,7 @@
 
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "codec/pod_text.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
@@ -17,7 +18,8 @@ bool has_responded(const MemberHealth& member) {
 
 /// The host responds, but Patroni is not running. Without Patroni no primary keeps the lock.
 bool has_no_patroni(const MemberHealth& member) {
-    return member.error && member.error->kind == ErrorKind::connect_refused;
+    return member.error && (member.error->kind == ErrorKind::connect_refused ||
+                            (member.pod && member.pod->is_running == false));
 }
 
 bool has_unknown_role(const MemberHealth& member) {
@@ -83,14 +85,15 @@ Verdict without_response(ClusterStatus& cluster) {
     const std::string last = last_leader(cluster);
     const bool have_running_pods = std::ranges::all_of(
         cluster.members,
-        [](const MemberHealth& member) { return member.pod && member.pod->state == "Running"; });
+        [](const MemberHealth& member) { return member.pod && !codec::is_down(member.pod); });
     cluster.problems.push_back(
         {problem_kind::nobody_answered, "",
          "no member responded" +
              (have_running_pods ? " to this host, but all pods are running"
-              : last.empty()    ? ""
-                                : ". If all are down, start Patroni on " + last +
-                                   " first: it was the last leader, and others may lack commits")});
+              : last.empty() || codec::has_pods(cluster)
+                  ? ""
+                  : ". If all are down, start Patroni on " + last +
+                        " first: it was the last leader, and others may lack commits")});
     return Verdict::unknown;
 }
 

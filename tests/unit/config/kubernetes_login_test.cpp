@@ -94,6 +94,37 @@ TEST_F(Kubernetes, AToken) {
     EXPECT_THAT(seeds.kubernetes.token_command, IsEmpty());
 }
 
+TEST_F(Kubernetes, AContextNeedsNoUser) {
+    write(".kube/config",
+          "current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, "
+          "cluster: {server: 'http://127.0.0.1:8001'}}]");
+    EXPECT_EQ(login().kubernetes.login, "context a, no user");
+}
+
+TEST_F(Kubernetes, KubectlRenewsAnExpiredTokenOfOidc) {
+    const auto with = [&](const std::string& claims, const std::string& more) {
+        write(".kube/config", kubeconfig("auth-provider: {name: oidc, config: {id-token: a." +
+                                         claims + ".c" + more + "}}"));
+        return login();
+    };
+    const std::string expired = "eyJleHAiOjF9";              // {"exp":1}
+    const std::string valid = "eyJleHAiOjk5OTk5OTk5OTk5fQ";  // {"exp":99999999999}
+    EXPECT_THAT(with(expired, "").kubernetes.token_command, IsEmpty());
+    EXPECT_EQ(with(valid, ", refresh-token: r").token.reveal(), "a." + valid + ".c");
+    const Seeds renewed = with(expired, ", refresh-token: r");
+    EXPECT_TRUE(renewed.token.empty());
+    EXPECT_THAT(renewed.kubernetes.token_command,
+                ElementsAre("sh", "-c", HasSubstr("kubectl"), "sh", "prod"));
+}
+
+TEST_F(Kubernetes, Impersonation) {
+    write(".kube/config",
+          kubeconfig("token: t, as: anna, as-groups: [dba], as-user-extra: {a/b: [c]}"));
+    EXPECT_THAT(login().kubernetes.impersonation,
+                ElementsAre(Pair("Impersonate-User", "anna"), Pair("Impersonate-Group", "dba"),
+                            Pair("Impersonate-Extra-a%2Fb", "c")));
+}
+
 TEST_F(Kubernetes, FilesAreBesideTheKubeconfig) {
     for (const char* file : {".kube/t", "c.pem", ".kube/ca.pem"}) {
         write(file, "");
@@ -276,11 +307,6 @@ INSTANTIATE_TEST_SUITE_P(
                       "current-context: a\ncontexts:\n- {name: a, context: {cluster: c, user: u}}",
                       "~/.kube/config:3: context \"a\": cluster: there is no cluster \"c\". List "
                       "them with kubectl config get-clusters"},
-        BadKubeconfig{"no_user",
-                      "current-context: a\ncontexts:\n- {name: a, context: {cluster: c}}\n"
-                      "clusters: [{name: c}]",
-                      "~/.kube/config:3: context \"a\": the context has no user. Set it with "
-                      "kubectl config set-context NAME --user=..."},
         BadKubeconfig{"no_server",
                       "current-context: a\ncontexts:\n- {name: a, context: {cluster: c, user: u}}\n"
                       "clusters: [{name: c}]\nusers: [{name: u}]",
@@ -299,9 +325,6 @@ INSTANTIATE_TEST_SUITE_P(
             "provider", kubeconfig("auth-provider: {name: gcp}"),
             "~/.kube/config:8: context \"prod\": auth-provider: kubectl does not support this "
             "since 1.26. Log in again with gke-gcloud-auth-plugin, which writes 'exec' instead"},
-        BadKubeconfig{"impersonation", kubeconfig("as: admin"),
-                      "~/.kube/config:8: context \"prod\": as: impersonation is not supported. Use "
-                      "a context with its own user"},
         BadKubeconfig{"exec_without_command", kubeconfig(k_exec + "}"),
                       "~/.kube/config:8: context \"prod\": exec: expected 'command', the program "
                       "that prints the token"},

@@ -3,8 +3,8 @@
 
 #include "codec/cluster_decoder.hpp"
 #include "codec/json.hpp"
+#include "dcs/kubernetes/pod_status.hpp"
 #include "support/store_samples.hpp"
-#include "transport/http_client.hpp"
 #include "unit/dcs/dialogue_checks.hpp"
 #include "unit/dcs/kubernetes_access.hpp"
 #include "unit/dcs/watch_checks.hpp"
@@ -21,7 +21,6 @@ using dcs::Snapshot;
 using dcs::kubernetes::Access;
 using dcs::kubernetes::Kind;
 using dcs::kubernetes::LeaderClock;
-using dcs::kubernetes::ReadClusters;
 using dcs::kubernetes::ReadObjects;
 using dcs::kubernetes::WatchObjects;
 using dcs::kubernetes::WriteKey;
@@ -33,69 +32,8 @@ using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 using ::testing::Not;
 
-ReadClusters whole(const std::string& prefix = "/default/demo/") {
-    return {prefix, access()};
-}
-
 std::string patched(const Request& request) {
     return codec::to_json(*codec::parse_json(request.body)->find("metadata")->find("annotations"));
-}
-
-TEST(KubernetesRead, BothKindsAreOfOneMoment) {
-    ReadClusters reading = whole();
-    const Request objects = reading.start();
-    EXPECT_THAT(objects.target, HasSubstr("/api/v1/namespaces/default/configmaps?labelSelector="
-                                          "application%3Dpatroni%2Ccluster-name%3Ddemo"));
-    EXPECT_EQ(header_of(objects, "Authorization"), "Bearer t0ken");
-    const auto pods =
-        expect_step<Request>(reading.resume(store_sample("kubernetes-list-common-snapshot", 1)));
-    EXPECT_THAT(pods.target, HasSubstr("/pods?"));
-    EXPECT_THAT(pods.target, HasSubstr("resourceVersion=2881&resourceVersionMatch=Exact"));
-    const auto now =
-        expect_step<Snapshot>(reading.resume(store_sample("kubernetes-list-common-snapshot", 0)));
-    EXPECT_EQ(now.revision, 2881U);
-    EXPECT_THAT(now.objects, ElementsAre(::testing::Pair(
-                                 "/default/demo/", ElementsAre("ConfigMap default/demo-config",
-                                                               "ConfigMap default/demo-failover",
-                                                               "ConfigMap default/demo-leader"))));
-    EXPECT_THAT(keys_of(now), ElementsAre("/default/demo/config", "/default/demo/failover",
-                                          "/default/demo/history", "/default/demo/initialize",
-                                          "/default/demo/leader", "/default/demo/members/demo-0",
-                                          "/default/demo/members/demo-1",
-                                          "/default/demo/members/demo-2", "/default/demo/status"));
-    std::vector<codec::Entry> keys;
-    for (const auto& entry : now.entries) {
-        keys.push_back({entry.key.substr(14), entry.value, entry.revision});
-    }
-    const Cluster cluster =
-        codec::decode_cluster("demo", "/default/demo/", std::move(keys), codec::RawKeys::kept);
-    EXPECT_THAT(cluster.problems, IsEmpty());
-    EXPECT_EQ(cluster.leader, "demo-0");
-    EXPECT_TRUE(cluster.leader_lsn);
-    EXPECT_FALSE(cluster.waiting_switchover);
-}
-
-TEST(KubernetesRead, AMomentThatIsForgottenIsNoError) {
-    ReadClusters reading = whole();
-    reading.start();
-    reading.resume(store_sample("kubernetes-list-common-snapshot", 1));
-    const auto pods =
-        expect_step<Request>(reading.resume(store_sample("kubernetes-list-exact-expired")));
-    EXPECT_THAT(pods.target, HasSubstr("/pods?"));
-    EXPECT_THAT(pods.target, Not(HasSubstr("Exact")));
-}
-
-TEST(KubernetesRead, ADeadLeaderHasNoKey) {
-    auto pods = store_sample("kubernetes-list-common-snapshot", 0);
-    auto objects = store_sample("kubernetes-list-common-snapshot", 1);
-    for (auto& [name, value] : objects.headers) {
-        value = name == "Date" ? "Mon, 23 Nov 2026 20:04:35 GMT" : value;
-    }
-    ReadClusters reading = whole();
-    reading.start();
-    reading.resume(objects);
-    EXPECT_THAT(keys_of(expect_step<Snapshot>(reading.resume(pods))),
-                Not(::testing::Contains("/default/demo/leader")));
 }
 
 TEST(KubernetesRead, EndpointsHaveTheSameKeys) {
@@ -107,102 +45,6 @@ TEST(KubernetesRead, EndpointsHaveTheSameKeys) {
     EXPECT_THAT(keys_of(now),
                 ::testing::IsSupersetOf({"/default/demoep/config", "/default/demoep/initialize",
                                          "/default/demoep/status"}));
-}
-
-TEST(KubernetesRead, MissingRightsAreNamed) {
-    ReadClusters reading = whole();
-    reading.start();
-    const auto forbidden =
-        expect_step<Refusal>(reading.resume(store_sample("kubernetes-auth-forbidden", 0)));
-    EXPECT_EQ(forbidden.error.kind, ErrorKind::unauthorized);
-    EXPECT_THAT(forbidden.error.message, HasSubstr("list configmaps in default"));
-    EXPECT_THAT(forbidden.error.message, HasSubstr("Role"));
-    EXPECT_FALSE(forbidden.try_next);
-}
-
-/// A list without objects, and one with the leader of the cluster `hippo-ha`.
-const protocol::Response k_nothing =
-    response(200, R"({"metadata":{"resourceVersion":"7"},"items":[]})");
-
-protocol::Response leader_of_hippo(const std::string& labels) {
-    return response(200, R"({"metadata":{"resourceVersion":"7"},"items":[{"metadata":{"name":)"
-                         R"("hippo-ha","namespace":"pg","resourceVersion":"6","labels":{)" +
-                             labels + R"(},"annotations":{"leader":"hippo-0"}}}]})");
-}
-
-const std::string k_label_of_hippo = R"("postgres-operator.crunchydata.com/patroni":"hippo-ha")";
-
-TEST(KubernetesLayout, TheObjectsOfAnOperatorAreFound) {
-    const Access shared = access_of(Seeds());
-    ReadClusters reading("/pg/hippo-ha/", shared);
-    EXPECT_THAT(reading.start().target,
-                HasSubstr("/endpoints?labelSelector=cluster-name%3Dhippo-ha&"));
-    EXPECT_THAT(expect_step<Request>(reading.resume(k_nothing)).target,
-                HasSubstr("/endpoints?labelSelector=postgres-operator.crunchydata.com"));
-    const auto pods = expect_step<Request>(reading.resume(leader_of_hippo(k_label_of_hippo)));
-    EXPECT_THAT(pods.target, HasSubstr("/pods?labelSelector=postgres-operator.crunchydata.com"));
-    EXPECT_THAT(keys_of(expect_step<Snapshot>(reading.resume(k_nothing))),
-                ElementsAre("/pg/hippo-ha/leader"));
-    ReadClusters again("/pg/hippo-ha/", shared);
-    EXPECT_THAT(again.start().target, HasSubstr("postgres-operator.crunchydata.com"))
-        << "it is looked for once";
-    EXPECT_THAT(expect_step<Request>(again.resume(k_nothing)).target, HasSubstr("stackgres.io"))
-        << "it may have been made anew in another layout";
-    EXPECT_THAT(ReadClusters("/pg/demo/", shared).start().target, HasSubstr("cluster-name"))
-        << "each cluster has its own";
-}
-
-/// A list with one object that names a leader.
-protocol::Response leader_object(const std::string& name, const std::string& label,
-                                 const std::string& scope, const std::string& leader) {
-    return response(200, R"({"metadata":{"resourceVersion":"7"},"items":[{"metadata":{"name":")" +
-                             name + R"(","namespace":"pg","labels":{")" + label + R"(":")" + scope +
-                             R"("},"annotations":{"leader":")" + leader + R"("}}}]})");
-}
-
-dcs::Step read_all(const std::vector<std::pair<std::string, protocol::Response>>& answers) {
-    ReadClusters reading("/pg/", access_of(Seeds()));
-    dcs::Step step = reading.start();
-    while (const auto* request = std::get_if<Request>(&step)) {
-        const auto answer = std::ranges::find_if(answers, [&](const auto& one) {
-            return request->target.find(one.first) != std::string::npos;
-        });
-        step = reading.resume(answer == answers.end() ? k_nothing : answer->second);
-    }
-    return step;
-}
-
-TEST(KubernetesLayout, AllClustersMayHaveSeveral) {
-    const auto acid = leader_object("acid", "cluster-name", "acid", "acid-0");
-    const auto demo = leader_object("demo-leader", "cluster-name", "demo", "demo-0");
-    const auto hippo =
-        leader_object("hippo", "postgres-operator.crunchydata.com/patroni", "hippo", "hippo-0");
-    const auto forbidden = store_sample("kubernetes-auth-forbidden", 0);
-    EXPECT_THAT(keys_of(expect_step<Snapshot>(
-                    read_all({{"/endpoints?labelSelector=cluster-name", acid},
-                              {"/endpoints?labelSelector=postgres-operator", hippo},
-                              {"/configmaps", demo}}))),
-                ElementsAre("/pg/acid/leader", "/pg/demo/leader", "/pg/hippo/leader"));
-    EXPECT_THAT(keys_of(expect_step<Snapshot>(
-                    read_all({{"/endpoints", forbidden}, {"/configmaps", demo}}))),
-                ElementsAre("/pg/demo/leader"));
-    EXPECT_THAT(expect_step<Refusal>(read_all({{"/endpoints", forbidden}})).error.message,
-                HasSubstr("list endpoints in pg"))
-        << "there nobody has looked";
-    EXPECT_EQ(expect_step<Refusal>(read_all({{"/pods", forbidden}})).error.kind,
-              ErrorKind::unauthorized)
-        << "without pods it is no cluster";
-}
-
-/// A cluster that has moved from ConfigMaps to Endpoints can leave the old objects.
-TEST(KubernetesLayout, OneClusterIsNotTwo) {
-    const auto now = expect_step<Snapshot>(read_all(
-
-        {{"/endpoints?labelSelector=cluster-name",
-          leader_object("demo", "cluster-name", "demo", "demo-1")},
-         {"/configmaps", leader_object("demo-leader", "cluster-name", "demo", "demo-0")}}));
-    EXPECT_THAT(keys_of(now), ElementsAre("/pg/demo/leader"));
-    EXPECT_EQ(now.entries.front().value, "demo-1");
 }
 
 TEST(KubernetesLayout, ANewObjectGetsTheLabelsOfItsCluster) {
@@ -221,111 +63,6 @@ TEST(KubernetesLayout, ANewObjectGetsTheLabelsOfItsCluster) {
     writing.resume(missing);
     EXPECT_EQ(expect_step<Refusal>(writing.resume(missing)).error.kind, ErrorKind::not_found)
         << "there is no such cluster";
-}
-
-TEST(KubernetesLayout, OneKindOfObjectsCanBeForbidden) {
-    ReadClusters reading("/pg/demo/", access_of(Seeds()));
-    reading.start();
-    const auto forbidden = store_sample("kubernetes-auth-forbidden", 0);
-    expect_step<Request>(reading.resume(forbidden));
-    expect_step<Request>(reading.resume(k_nothing));  // Another operator's label.
-    EXPECT_THAT(expect_step<Request>(reading.resume(k_nothing)).target, HasSubstr("/configmaps?"));
-    EXPECT_THAT(expect_step<Request>(reading.resume(k_nothing)).target, HasSubstr("/pods?"));
-    EXPECT_EQ(expect_step<Snapshot>(reading.resume(k_nothing)).forbidden, "list endpoints in pg");
-}
-
-TEST(KubernetesRead, AllNamespaces) {
-    Seeds seeds;
-    seeds.name_space = "*";
-    seeds.kubernetes.labels = {{"application", "patroni"}};
-    const Access shared = access_of(seeds);
-    ReadClusters reading("/*/", shared);
-    EXPECT_THAT(reading.start().target, HasSubstr("/api/v1/configmaps?"));
-    EXPECT_THAT(
-        expect_step<Request>(reading.resume(store_sample("kubernetes-list-common-snapshot", 1)))
-            .target,
-        HasSubstr("/api/v1/pods?"));
-    EXPECT_THAT(keys_of(expect_step<Snapshot>(reading.resume(k_nothing))),
-                ::testing::Contains("/*/demo@default/leader"));
-    EXPECT_THAT(ReadObjects("/*/demo@default/", {shared, Kind::pods}).start().target,
-                HasSubstr("/api/v1/namespaces/default/pods?labelSelector=application%3Dpatroni%2C"
-                          "cluster-name%3Ddemo&"));
-    EXPECT_EQ(WriteKey(StoreWrite::put("/*/demo@default/2/config", "{}"), shared).start().target,
-              "/api/v1/namespaces/default/configmaps/demo-2-config");
-}
-
-TEST(KubernetesRead, AListOfNamespaces) {
-    Seeds seeds;
-    seeds.name_space = "default, apps,default";
-    seeds.kubernetes.labels = {{"application", "patroni"}};
-    const Access shared = access_of(seeds);
-    ReadClusters reading("/default, apps,default/", shared);
-    const auto next = [&](const protocol::Response& answer) {
-        const std::string target = expect_step<Request>(reading.resume(answer)).target;
-        return target.substr(0, target.find('?'));
-    };
-    const auto forbidden = store_sample("kubernetes-auth-forbidden", 0);
-    EXPECT_THAT(reading.start().target, HasSubstr("/api/v1/namespaces/default/configmaps?"));
-    EXPECT_EQ(next(store_sample("kubernetes-list-common-snapshot", 1)),
-              "/api/v1/namespaces/default/pods");
-    EXPECT_EQ(next(k_nothing), "/api/v1/namespaces/apps/configmaps");
-    EXPECT_THAT(expect_step<Refusal>(reading.resume(forbidden)).error.message,
-                HasSubstr("list configmaps in apps"))
-        << "what is in the others does not hide it";
-    reading.start();
-    next(store_sample("kubernetes-list-common-snapshot", 1));
-    next(k_nothing);
-    EXPECT_EQ(next(k_nothing), "/api/v1/namespaces/apps/pods");
-    EXPECT_THAT(keys_of(expect_step<Snapshot>(reading.resume(k_nothing))),
-                ::testing::Contains("/default, apps,default/demo@default/leader"));
-    EXPECT_EQ(WriteKey(StoreWrite::put("/default, apps,default/demo@apps/config", "{}"), shared)
-                  .start()
-                  .target,
-              "/api/v1/namespaces/apps/configmaps/demo-config");
-}
-
-TEST(KubernetesRead, TheMembersOfANode) {
-    Seeds seeds;
-    seeds.kubernetes.labels = {{"application", "patroni"}};
-    seeds.kubernetes.node = "worker 7";
-    const Access shared = access_of(seeds);
-    const auto begin = [&] {
-        auto reading = std::make_unique<ReadClusters>("/default/", shared);
-        EXPECT_THAT(reading->start().target, Not(HasSubstr("fieldSelector")));
-        const auto state = store_sample("kubernetes-list-common-snapshot", 1);
-        EXPECT_THAT(
-            expect_step<Request>(reading->resume(state)).target,
-            HasSubstr("/pods?labelSelector=application%3Dpatroni%2Ccluster-name&fieldSelector="
-                      "spec.nodeName%3Dworker%207&"));
-        return reading;
-    };
-    const auto pods = store_sample("kubernetes-list-common-snapshot", 0);
-    EXPECT_THAT(keys_of(expect_step<Snapshot>(begin()->resume(pods))), Not(IsEmpty()));
-    // Without members, the node is checked.
-    const auto judged = [&](const protocol::Response& answer) {
-        const auto reading = begin();
-        EXPECT_EQ(expect_step<Request>(reading->resume(k_nothing)).target,
-                  "/api/v1/nodes/worker%207");
-        return reading->resume(answer);
-    };
-    EXPECT_THAT(keys_of(expect_step<Snapshot>(judged(response(200, "{}")))), Not(IsEmpty()));
-    EXPECT_EQ(expect_step<Refusal>(judged(response(404, R"({"reason":"NotFound"})"))).error.kind,
-              ErrorKind::not_found);
-    EXPECT_EQ(expect_step<Refusal>(judged(store_sample("kubernetes-auth-forbidden", 0))).error.kind,
-              ErrorKind::unauthorized);
-}
-
-/// The path to a member through the API server.
-std::shared_ptr<const Proxy> way_to_a_member() {
-    Seeds seeds;
-    seeds.token = Secret("t0ken");
-    seeds.endpoints = {Origin{true, {"api.example", 6443}}};
-    seeds.kubernetes.through_api_server = true;
-    ReadObjects reading("/default/", {access_of(seeds), Kind::pods});
-    reading.start();
-    return expect_step<Snapshot>(reading.resume(store_sample("kubernetes-list-common-snapshot", 0)))
-        .entries.front()
-        .object->proxy;
 }
 
 // As kube-apiserver 1.34 returns it.
@@ -380,39 +117,6 @@ TEST(KubernetesTables, HaveTheAddressesOfAService) {
     EXPECT_THAT(addresses("10.20.0.1:5432,10.20.0.1:8008").value(), ElementsAre("10.20.0.1"));
     EXPECT_THAT(addresses("<none>").value(), IsEmpty());
     EXPECT_FALSE(addresses("10.20.0.1:1,10.20.0.2:1,10.20.0.3:1 + 2 more..."));
-}
-
-TEST(KubernetesProxy, ReachesAPod) {
-    for (const bool tls : {false, true}) {
-        transport::Call call;
-        call.origin = {tls, {"10.20.0.1", 8008}};
-        call.request.target = "/patroni?x=1";
-        call.request.headers = {{"Authorization", "Basic cGF0cm9uaTpwdw=="}};
-        way_to_a_member()->redirect(call);
-        EXPECT_EQ(call.origin.text(), "https://api.example:6443");
-        EXPECT_EQ(call.request.target, "/api/v1/namespaces/default/pods/" +
-                                           std::string(tls ? "https:" : "") +
-                                           "demo-0:8008/proxy/patroni?x=1");
-        EXPECT_THAT(call.request.headers,
-                    ElementsAre(::testing::Pair("Authorization", "Bearer t0ken")))
-            << "the password of the member does not go this way";
-    }
-}
-
-TEST(KubernetesProxy, DistinguishesPatroniFromTheApiServer) {
-    const auto way = way_to_a_member();
-    EXPECT_EQ(way->check_response(response(503, R"({"state":"starting"})"))->status, 503);
-    const auto status = [](const std::string& code) {
-        return R"({"kind":"Status","status":"Failure","message":"because","code":)" + code + "}";
-    };
-    for (const auto& [code, kind] :
-         {std::pair{503, ErrorKind::unreachable}, std::pair{403, ErrorKind::unauthorized},
-          std::pair{401, ErrorKind::unauthorized}, std::pair{404, ErrorKind::not_found}}) {
-        const auto result = way->check_response(response(code, status(std::to_string(code))));
-        ASSERT_FALSE(result) << code;
-        EXPECT_EQ(result.error().kind, kind) << code;
-        EXPECT_EQ(result.error().server_text.raw(), "because");
-    }
 }
 
 class KubernetesWatch : public ::testing::Test {
@@ -553,7 +257,7 @@ TEST(KubernetesWrite, OnlyPatronisKeys) {
 TEST(KubernetesRead, AServerBelowAPath) {
     Seeds seeds;
     seeds.kubernetes.path = "/k8s/clusters/c-1";
-    EXPECT_THAT(ReadClusters("/pg/", access_of(seeds)).start().target,
+    EXPECT_THAT(ReadObjects("/pg/", {access_of(seeds)}).start().target,
                 ::testing::StartsWith("/k8s/clusters/c-1/api/v1/namespaces/pg/"));
 }
 

@@ -89,6 +89,7 @@ protected:
         request_.seeds.kind = Seeds::Kind::kubernetes;
         request_.seeds.name_space = "shop";
         request_.seeds.kubernetes.context = "prod";
+        member_.pod.emplace().container = "database";
     }
 
     Request request_;
@@ -123,7 +124,7 @@ if [ "$1" = logs ]; then echo "$@"; exit; fi
 export called="$*"; shift 7; exec "$@")sh"),
                                  std::filesystem::perms::owner_all);
     use_kubeconfig();
-    const HostRoute route = remote_route(request_, member_, "PostgresCluster").value().value();
+    const HostRoute route = remote_route(request_, member_, "demo").value().value();
     const auto shell = HostShell::open(route.shell, route.environment, late()).value();
     EXPECT_THAT(
         shell->run(R"(echo "$called")").text,

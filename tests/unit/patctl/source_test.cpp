@@ -157,10 +157,10 @@ TEST_F(Source, AClusterOfKubernetesIsFoundByItsNameWithANamespace) {
         patctl({command, "kubernetes:///other", "demo@apps"}, {.variables = {{"HOME", root_}}});
     }
     const auto targets = store_.targets();
-    EXPECT_EQ(targets.size(), 6U);
+    EXPECT_EQ(targets.size(), 6U * 7) << "each command asks for all layouts";
     for (const std::string& target : targets) {
         EXPECT_THAT(target, AllOf(::testing::StartsWith("/api/v1/namespaces/apps/"),
-                                  HasSubstr("cluster-name%3Ddemo&")));
+                                  HasSubstr("%3Ddemo&")));
     }
 }
 

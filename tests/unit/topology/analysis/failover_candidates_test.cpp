@@ -165,13 +165,70 @@ TEST(FailoverCandidates, LeaderIsNoCandidate) {
     EXPECT_FALSE(cluster.members[0].can_take_over);
 }
 
+class OverduePromotion : public ::testing::Test {
+protected:
+    OverduePromotion() {
+        cluster.lock_source = FactSource::dcs;
+        cluster.members = {standby("pg2")};
+        cluster.members[0].observed_at = now;
+    }
+    /// `seconds` ago, an earlier report found the promotion due.
+    ClusterStatus checked(std::optional<int> seconds = std::nullopt) const {
+        ClusterStatus result = cluster;
+        topology::check_candidates(result, {}, 1048576);
+        topology::check_promotion(result, topology::PublishedView(stored),
+                                  seconds ? std::optional(ago(*seconds)) : std::nullopt);
+        return result;
+    }
+    bool is_overdue(std::optional<int> seconds = std::nullopt) const {
+        return checked(seconds).has_problem(problem_kind::promotion_overdue);
+    }
+    WallTime ago(int seconds) const { return now - std::chrono::seconds(seconds); }
+
+    const WallTime now{std::chrono::hours(500'000)};
+    ClusterStatus cluster;
+    Cluster stored;
+};
+
+TEST_F(OverduePromotion, NeedsTwoHaLoopsAndTheirRetries) {
+    EXPECT_EQ(checked().promotion_due_since, now);
+    EXPECT_FALSE(is_overdue(30));
+    EXPECT_TRUE(is_overdue(31));
+    EXPECT_EQ(topology::describe_failover(checked(31)), "Patroni should have promoted pg2 by now");
+    cluster.promoted_at = ago(20);
+    EXPECT_FALSE(is_overdue(600)) << "this is another outage";
+}
+
+TEST_F(OverduePromotion, KubernetesShowsWhenTheLockHasExpired) {
+    stored.lock_expired_at = ago(1200);
+    EXPECT_TRUE(is_overdue());
+    cluster.members[0].postmaster_start_time = Timestamp::parse(to_iso(ago(5)));
+    EXPECT_FALSE(is_overdue()) << "the candidate has only just started";
+}
+
+TEST_F(OverduePromotion, AFailedAttemptDoesNotRestartTheTime) {
+    cluster.lock_holder = "pg2";
+    EXPECT_FALSE(is_overdue(600)) << "it may be replaying its WAL";
+    EXPECT_EQ(checked(600).promotion_due_since, ago(600));
+}
+
+TEST_F(OverduePromotion, IsNotDueWithoutAnAutomaticFailover) {
+    cluster.paused = true;
+    EXPECT_FALSE(checked(600).promotion_due_since);
+    cluster.paused = false;
+    cluster.problems = {{problem_kind::store_unseen, "", ""}};
+    EXPECT_FALSE(checked(600).promotion_due_since);
+}
+
 TEST(FailoverDescription, DescribesTheFailover) {
     ClusterStatus cluster;
     cluster.lock_source = FactSource::dcs;
     cluster.members = {standby("pg2"), standby("pg3")};
     cluster.members[1].tags = Value::object({{"nofailover", true}});
     topology::check_candidates(cluster, {}, 1048576);
-    EXPECT_EQ(topology::describe_failover(cluster), "Patroni will promote pg2 in its next HA loop");
+    EXPECT_EQ(topology::describe_failover(cluster),
+              "Patroni will promote pg2 in its next HA loop. If that does not happen, patctl "
+              "doctor shows why");
     cluster.lock_holder = "pg1";
     EXPECT_EQ(topology::describe_failover(cluster),
               "Patroni will promote pg2 when the leader lock expires (within 30 s)");

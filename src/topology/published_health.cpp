@@ -1,0 +1,148 @@
+#include "topology/published_health.hpp"
+
+#include "base/byte_size.hpp"
+#include "base/text.hpp"
+#include "codec/dynamic_config.hpp"
+#include "codec/pod_text.hpp"
+#include "codec/setting_value.hpp"
+#include "topology/lag.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::topology {
+namespace {
+
+/// Patroni >= 3.0.4 publishes how a standby receives its WAL instead of "running".
+bool reports_wal_source(const PublishedMember& member) {
+    return member.state == "streaming" || member.state == "in archive recovery";
+}
+
+/// True if a standby receives no WAL, or a replica only from the archive. The PostgreSQL version is
+/// not published, so another member must report its source.
+bool lacks_stream(const PublishedMember& standby, bool is_leader, const Cluster& cluster) {
+    return standby.state != "streaming" && !(is_leader && reports_wal_source(standby)) &&
+           !codec::is_truthy(standby.tags.find("nostream")) &&
+           knows_replication(standby.patroni_version) &&
+           std::ranges::any_of(cluster.members, reports_wal_source);
+}
+
+bool is_leading(const PublishedMember& holder) {
+    const Role role = parse_role(holder.role_reported);
+    return is_running(holder) &&
+           (holder.role_reported.empty() || role == Role::primary || role == Role::standby_leader);
+}
+
+const PublishedMember* holder_of_lock(const Cluster& cluster) {
+    return cluster.leader ? cluster.find(*cluster.leader) : nullptr;
+}
+
+void check_published(const PublishedMember& member, const Cluster& cluster, std::int64_t max_lag,
+                     std::vector<ClusterProblem>& problems) {
+    const auto add = [&](const char* kind, std::string message) {
+        problems.push_back({kind, member.name, std::move(message)});
+    };
+    // A pod keeps what its member last published.
+    if (codec::is_down(member.pod)) {
+        return add(problem_kind::not_running, codec::pod_problem(*member.pod));
+    }
+    if (member.state.empty()) {
+        return add(problem_kind::bad_value, "has published no state");
+    }
+    if (!is_running(member)) {
+        return add(problem_kind::not_running, "its PostgreSQL is \"" + member.state + "\"");
+    }
+    if (member.pod && !member.pod->fault.empty()) {
+        add(problem_kind::pod_not_ready, codec::pod_problem(*member.pod));
+    }
+    const PublishedMember* leader = holder_of_lock(cluster);
+    const bool is_leader = &member == leader;
+    if (leader != nullptr && (!is_leader || cluster.standby_cluster) &&
+        lacks_stream(member, is_leader, cluster)) {
+        add(problem_kind::not_streaming, "is not streaming");
+    }
+    if (is_leader || leader == nullptr) {
+        return;
+    }
+    if (member.lag && std::cmp_greater(*member.lag, max_lag)) {
+        add(problem_kind::lagging,
+            "is " + byte_size_text(*member.lag) + " of WAL behind the leader");
+    }
+    if (member.timeline && leader->timeline && *member.timeline != *leader->timeline) {
+        add(problem_kind::other_timeline, "is on timeline " + std::to_string(*member.timeline) +
+                                              ", but the leader is on " +
+                                              std::to_string(*leader->timeline));
+    }
+}
+
+std::string service_remedy(const Cluster& cluster, const Pod& pod) {
+    if (cluster.missing_labels && !cluster.missing_labels->empty()) {
+        return "The Service selects " + joined(*cluster.missing_labels) +
+               ", which this pod lacks. Correct the selector, or Patroni's "
+               "kubernetes.leader_label_value";
+    }
+    if (!pod.fault.empty()) {
+        return "A Service leaves out pods that are not ready";
+    }
+    if (cluster.missing_labels) {
+        return "Compare the selector of the Service with the labels of this pod";
+    }
+    return "Restart its Patroni, which reads kubernetes.pod_ip only when it starts";
+}
+
+}  // namespace
+
+bool is_running(const PublishedMember& member) {
+    return (member.state == "running" || reports_wal_source(member)) && !codec::is_down(member.pod);
+}
+
+std::vector<ClusterProblem> published_problems(const Cluster& cluster) {
+    std::vector<ClusterProblem> problems;
+    const auto max_lag = codec::number_in_effect(cluster.config, "maximum_lag_on_failover");
+    for (const PublishedMember& member : cluster.members) {
+        check_published(member, cluster, max_lag, problems);
+    }
+    const PublishedMember* leader = holder_of_lock(cluster);
+    if (!cluster.leader) {
+        problems.push_back({problem_kind::no_leader, "", "the leader lock is free"});
+    } else if (leader == nullptr || leader->state.empty()) {
+        problems.push_back({problem_kind::leader_unseen, *cluster.leader,
+                            "holds the leader lock, but has published no state"});
+    } else if (!is_leading(*leader)) {
+        problems.push_back({problem_kind::lock_without_primary, leader->name,
+                            "holds the leader lock, but is not a running primary"});
+    } else if (auto service = service_problem(cluster)) {
+        problems.push_back(*std::move(service));
+    }
+    return problems;
+}
+
+std::optional<ClusterProblem> service_problem(const Cluster& cluster) {
+    const PublishedMember* leader = holder_of_lock(cluster);
+    if (leader == nullptr || !leader->pod || leader->pod->ip.empty() ||
+        !cluster.service_addresses ||
+        std::ranges::count(*cluster.service_addresses, leader->pod->ip) > 0) {
+        return std::nullopt;
+    }
+    const std::string addresses = joined(*cluster.service_addresses);
+    return ClusterProblem{
+        problem_kind::service_address, leader->name,
+        "has the address " + leader->pod->ip + ", but the Service of the cluster routes to " +
+            (addresses.empty() ? "no address" : addresses) + ". Clients cannot reach the leader. " +
+            service_remedy(cluster, *leader->pod)};
+}
+
+Verdict published_verdict(const Cluster& cluster, bool has_problem) {
+    if (!cluster.leader) {
+        const bool may_have_primary =
+            cluster.paused == true || codec::is_truthy(cluster.config.find("failsafe_mode"));
+        return may_have_primary ? Verdict::unknown : Verdict::no_leader;
+    }
+    const PublishedMember* leader = holder_of_lock(cluster);
+    if (leader == nullptr || !is_leading(*leader)) {
+        return Verdict::unknown;
+    }
+    return has_problem ? Verdict::degraded : Verdict::ok;
+}
+
+}  // namespace patroni::topology

@@ -1,0 +1,21 @@
+// The health of a cluster by its keys alone, without a response of any member.
+#pragma once
+
+#include <patroni/status.hpp>
+
+#include <vector>
+
+namespace patroni::topology {
+
+/// By its member key and its pod.
+bool is_running(const PublishedMember& member);
+
+/// The problems of the members, and why there is no leader.
+std::vector<ClusterProblem> published_problems(const Cluster& cluster);
+
+/// If the Service of the cluster misses the holder of the leader lock.
+std::optional<ClusterProblem> service_problem(const Cluster& cluster);
+
+Verdict published_verdict(const Cluster& cluster, bool has_problem);
+
+}  // namespace patroni::topology

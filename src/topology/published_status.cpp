@@ -1,0 +1,102 @@
+#include "topology/published_status.hpp"
+
+#include "base/proxy.hpp"
+#include "codec/pod_text.hpp"
+#include "codec/setting_value.hpp"
+#include "topology/analysis/failover_candidates.hpp"
+#include "topology/analysis/severity.hpp"
+#include "topology/published_health.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+
+namespace patroni::topology {
+namespace {
+
+bool was_not_queried(const MemberHealth& member) {
+    return member.error && is_out_of_reach(*member.error);
+}
+
+bool holds_without_response(const ClusterProblem& problem) {
+    return problem.kind == problem_kind::gone || problem.kind == problem_kind::bad_value ||
+           problem.kind == problem_kind::switchover_waits;
+}
+
+void add_lock_problems(const Cluster& stored, WallTime now, ClusterStatus& cluster) {
+    const bool has_candidate =
+        std::ranges::any_of(stored.members, [](const PublishedMember& member) {
+            return is_running(member) && codec::allows_promotion(member.tags);
+        });
+    if (stored.lock_expired_at && has_candidate && cluster.paused != true) {
+        if (auto overdue = overdue_promotion(PublishedView(stored), *stored.lock_expired_at, now)) {
+            cluster.problems.push_back(*std::move(overdue));
+        }
+    }
+    if (stored.leader && cluster.sync && cluster.sync->commits_wait == true &&
+        cluster.sync->standbys.empty()) {
+        cluster.sync->may_block_commits = cluster.sync->strict;
+        if (cluster.sync->strict || stored.members.size() > 1) {
+            cluster.problems.push_back(
+                {problem_kind::not_synchronous, "",
+                 "synchronous_mode is on, but there is no synchronous standby"});
+        }
+    }
+}
+
+void judge_cluster(const Cluster& stored, WallTime now, ClusterStatus& cluster) {
+    std::erase_if(cluster.problems, std::not_fn(holds_without_response));
+    std::ranges::move(published_problems(stored), std::back_inserter(cluster.problems));
+    add_lock_problems(stored, now, cluster);
+    for (MemberHealth& member : cluster.members) {
+        if (member.role == Role::gone) {
+            continue;
+        }
+        member.reasons.clear();
+        for (const ClusterProblem& problem : cluster.problems) {
+            if (problem.member == member.name && problem.kind != problem_kind::service_address) {
+                member.reasons.push_back(problem.kind);
+            }
+        }
+        member.healthy = member.reasons.empty();
+        member.obstacle = "was not queried";
+        if (!codec::is_down(member.pod)) {
+            member.error.reset();
+        }
+    }
+    cluster.verdict = published_verdict(stored, !cluster.problems.empty());
+    if (cluster.verdict == Verdict::ok || cluster.verdict == Verdict::degraded) {
+        (stored.standby_cluster ? cluster.standby_leader : cluster.primary) = stored.leader;
+    }
+    cluster.succession = "the next leader is unknown, because no member was queried";
+    for (ClusterProblem& problem : cluster.problems) {
+        set_severity(problem, cluster, false);
+    }
+}
+
+}  // namespace
+
+void judge_by_pods(const Discovery& discovery, WallTime now, StatusReport& report) {
+    std::string reason;
+    for (ClusterStatus& cluster : report.clusters) {
+        const auto stored = discovery.clusters.find(cluster.scope);
+        const auto refused = std::ranges::find_if(cluster.members, was_not_queried);
+        if (stored != discovery.clusters.end() && refused != cluster.members.end() &&
+            std::ranges::none_of(cluster.members, [](const MemberHealth& member) {
+                return member.observed_at.has_value();
+            })) {
+            reason = refused->error->message;
+            judge_cluster(stored->second, now, cluster);
+        }
+    }
+    if (!reason.empty()) {
+        report.problems.push_back(
+            {"not_queried", "pods",
+             "not queried: " + reason +
+                 ". This is what they have published. Not checked: whether PostgreSQL accepts "
+                 "connections and commits, a second primary, the current lag, failover "
+                 "candidates"});
+    }
+}
+
+}  // namespace patroni::topology

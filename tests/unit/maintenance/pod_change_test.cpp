@@ -1,0 +1,91 @@
+#include "maintenance/pod_change.hpp"
+
+#include "base/text.hpp"
+#include "codec/kubectl.hpp"
+#include "unit/change/clusters.hpp"
+
+#include <gmock/gmock.h>
+
+namespace patroni::testing::pod_change {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::EndsWith;
+
+class PodChange : public ::testing::Test {
+protected:
+    PodChange() {
+        plan.scope = "hippo-ha@shop";
+        plan.seen = demo_cluster();
+    }
+    std::string command(Action action) {
+        plan.action = std::move(action);
+        const auto words = maintenance::patronictl_command(plan, "pg3");
+        return words ? joined(*words, " ") : "";
+    }
+    OutcomeKind kind(const std::string& text) const {
+        return maintenance::patronictl_outcome(plan, text).value().kind;
+    }
+
+    OperationPlan plan;
+};
+
+TEST_F(PodChange, IsMadeByPatronictl) {
+    EXPECT_EQ(command(SwitchLeader{.candidate = "pg2"}),
+              "patronictl switchover hippo-ha --leader pg1 --candidate pg2 --force");
+    EXPECT_EQ(command(RestartMembers{.how = {.only_if_pending = true}}),
+              "patronictl restart hippo-ha pg3 --pending --force");
+    EXPECT_EQ(command(CancelRestarts{}), "patronictl flush hippo-ha pg3 restart --force");
+    EXPECT_THAT(command(SetPause{true}), EndsWith(R"(sh {"pause":true} hippo-ha --apply)"));
+    EXPECT_THAT(command(PromoteCluster{}),
+                EndsWith(R"(sh {"standby_cluster":null} hippo-ha --apply)"));
+    EXPECT_EQ(command(RemoveCluster{}), "");
+}
+
+TEST_F(PodChange, KubectlGetsTheLoginOfTheSource) {
+    Seeds seeds;
+    seeds.name_space = "*";
+    seeds.kubernetes.context = "west";
+    seeds.kubernetes.kubeconfig = "a:b";
+    Pod pod;
+    pod.container = "database";
+    const codec::PodAccess access(seeds, "hippo-ha@shop/1", "pg2", pod);
+    EXPECT_EQ(joined(access.exec({"true"}), " "),
+              "kubectl exec pg2 --namespace=shop --context=west --container=database -- true");
+    EXPECT_THAT(access.variables(), ElementsAre("KUBECONFIG=a:b"));
+}
+
+TEST_F(PodChange, TheOutputHasTheResult) {
+    plan.leader_request.emplace();
+    EXPECT_EQ(kind("2026-12-23 Successfully switched over to \"pg2\""), OutcomeKind::done);
+    EXPECT_EQ(kind("Switchover failed, details: 412, no candidate\n"), OutcomeKind::rejected);
+    EXPECT_EQ(kind("Switchover failed, details: 503, Switchover status unknown\n"),
+              OutcomeKind::unknown);
+    EXPECT_EQ(kind("Error: Member pg1 is not the leader\ncommand terminated with exit code 1"),
+              OutcomeKind::rejected);
+    EXPECT_EQ(kind("error: connection lost"), OutcomeKind::unknown)
+        << "the change may have been made";
+    EXPECT_FALSE(
+        maintenance::patronictl_outcome(plan, "Error from server (Forbidden): pods is forbidden"))
+        << "nothing was started";
+    plan.action = SwitchLeader{.at = WallTime()};
+    EXPECT_EQ(kind("2026-12-23 10:00:00 Switchover scheduled\n"), OutcomeKind::scheduled);
+}
+
+TEST_F(PodChange, MembersThatHaveMadeTheChangeAreLeftOut) {
+    plan.action = ReloadMembers{};
+    plan.requests = {{"pg1", {}, ""}, {"pg3", {}, ""}};
+    Outcome done;
+    done.kind = OutcomeKind::done;
+    OperationResult before;
+    for (const char* name : {"pg1", "pg3"}) {
+        before.steps.push_back({name, done});
+    }
+    EXPECT_EQ(maintenance::change_in_pod(plan, before, {}, {})->outcome.kind, OutcomeKind::done);
+    before.steps.pop_back();
+    EXPECT_THAT(maintenance::change_in_pod(plan, before, {}, {}).error().message,
+                ::testing::HasSubstr("No pod is running"));
+}
+
+}  // namespace
+}  // namespace patroni::testing::pod_change
