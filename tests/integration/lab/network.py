@@ -1,8 +1,10 @@
 """A network namespace, like that of Kubernetes pods: its addresses are unreachable from outside. Requires root."""
 
+import collections
 import ctypes
 import os
 import subprocess
+import threading
 
 from . import parts
 from .cutting_proxy import CuttingProxy
@@ -16,6 +18,7 @@ class Network:
 
     def __init__(self, addresses):
         self.addresses = addresses
+        self._depths = collections.Counter()  # by thread
 
     def start(self):
         if os.geteuid() != 0:
@@ -29,15 +32,18 @@ class Network:
             for address in self.addresses:
                 subprocess.run(["ip", "address", "add", f"{address}/32", "dev", "lo"], check=True)
         finally:
-            self.__exit__()
+            _check(_libc.setns(self._outside, _NETWORK))
         return self
 
     def __enter__(self):
+        self._depths[threading.get_ident()] += 1
         _check(_libc.setns(self._inside, _NETWORK))
         return self
 
     def __exit__(self, *_):
-        _check(_libc.setns(self._outside, _NETWORK))
+        self._depths[threading.get_ident()] -= 1
+        if not self._depths[threading.get_ident()]:
+            _check(_libc.setns(self._outside, _NETWORK))
 
     def stop(self):
         """The namespace ends with its last process."""
