@@ -69,7 +69,7 @@ struct Seeds {
         std::string kubeconfig = {};  ///< Internal: the files with `context`, as in KUBECONFIG.
         /// For programs that people run by hand: if no other way to a member is permitted, or a
         /// change needs the credentials in its pod, `kubectl exec` is used. That starts a process
-        /// in the pod for each request, so it is not for monitoring.
+        /// in the pod for each request, so it is not for frequent polls.
         bool uses_kubectl = false;
         /// Only clusters with a pod that has these labels, written as for `kubectl -l`.
         std::string selector = {};

@@ -2,6 +2,7 @@
 
 #include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
+#include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "change/change_leader.hpp"
 #include "change/plan_match.hpp"
@@ -263,28 +264,8 @@ private:
         }
     }
 
-    /// True after a failed restart or reinitialization. Its reason, such as a wrong setting, could
-    /// stop one member after the other.
-    bool must_stop() const {
-        const auto* restart = std::get_if<RestartMembers>(&plan_.action);
-        const bool is_disruptive = restart != nullptr
-                                       ? !restart->how.schedule
-                                       : std::holds_alternative<ReinitializeMembers>(plan_.action);
-        if (!is_disruptive) {
-            return false;
-        }
-        const Result<Outcome>& last = result_.steps.back().outcome;
-        return !last || !(last->as_asked() || last->reason == Reason::conditions_not_met);
-    }
-
     void on_outcome(Result<Outcome> outcome) {
-        const auto* restart = std::get_if<RestartMembers>(&plan_.action);
-        if (restart != nullptr && restart->how.only_if_pending && !restart->how.role &&
-            !restart->how.postgres_version && outcome &&
-            outcome->reason == Reason::conditions_not_met) {
-            outcome->kind = OutcomeKind::done;
-            outcome->message = "no restart was pending";
-        }
+        accept_without_pending_restart(plan_.action, outcome);
         if (std::holds_alternative<CancelRestarts>(plan_.action) && outcome &&
             outcome->reason == Reason::nothing_to_do) {
             outcome->message =
@@ -298,7 +279,7 @@ private:
         if ((plan_.one_is_enough && has_response) || plan_.leader_request) {
             return finish();
         }
-        if (must_stop()) {
+        if (must_stop(plan_.action, result_.steps.back().outcome)) {
             skip_rest(cancelled_ ? std::string(k_cancelled)
                                  : "not sent, because it failed for " +
                                        in_quotes(result_.steps.back().member));
@@ -328,7 +309,12 @@ private:
         const bool nothing_sent = std::ranges::none_of(
             result_.steps, [](const auto& step) { return step.outcome.has_value(); });
         if (nothing_sent && (plan_.one_is_enough || result_.steps.size() == 1)) {
-            return done_(std::move(result_.steps.front().outcome).error());
+            // The caller may have another way if only a permission is missing.
+            const auto forbidden = std::ranges::find_if(result_.steps, [](const auto& step) {
+                return is_out_of_reach(step.outcome.error());
+            });
+            return done_((forbidden != result_.steps.end() ? *forbidden : result_.steps.front())
+                             .outcome.error());
         }
         result_.outcome = plan_.one_is_enough ? last_response() : worst_outcome(result_.steps);
         done_(std::move(result_));
@@ -401,6 +387,25 @@ Operation execute_plan(transport::HttpClient& http, const rest::MemberAccess& ac
                                                  std::move(done));
     execution->start();
     return operation_of(execution);
+}
+
+bool must_stop(const Action& action, const Result<Outcome>& last) {
+    const auto* restart = std::get_if<RestartMembers>(&action);
+    const bool is_disruptive = restart != nullptr
+                                   ? !restart->how.schedule
+                                   : std::holds_alternative<ReinitializeMembers>(action);
+    return is_disruptive &&
+           (!last || !(last->as_asked() || last->reason == Reason::conditions_not_met));
+}
+
+void accept_without_pending_restart(const Action& action, Result<Outcome>& outcome) {
+    const auto* restart = std::get_if<RestartMembers>(&action);
+    if (restart != nullptr && restart->how.only_if_pending && !restart->how.role &&
+        !restart->how.postgres_version && outcome &&
+        outcome->reason == Reason::conditions_not_met) {
+        outcome->kind = OutcomeKind::done;
+        outcome->message = "no restart was pending";
+    }
 }
 
 }  // namespace patroni::change

@@ -39,4 +39,10 @@ inline bool replaces_config(const OperationPlan& plan) {
 /// rejected, unknown. There must be at least one step.
 Outcome worst_outcome(const std::vector<OperationResult::Step>& steps);
 
+/// True after a failed restart or reinitialization. Its reason, such as a wrong setting, could
+/// stop one member after the other.
+bool must_stop(const Action& action, const Result<Outcome>& last);
+/// Turns a refusal into `done` if a pending restart was the only condition.
+void accept_without_pending_restart(const Action& action, Result<Outcome>& outcome);
+
 }  // namespace patroni::change

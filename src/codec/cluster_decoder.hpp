@@ -12,7 +12,7 @@ namespace patroni::codec {
 
 /// What an object of Kubernetes has besides the values of keys.
 struct ObjectFacts {
-    /// The way to a member that is not reachable directly.
+    /// Chooses the way to the REST API of a pod.
     std::shared_ptr<const Proxy> proxy = nullptr;
     std::optional<Pod> pod = {};
     std::optional<std::vector<std::string>> service_addresses = {};  ///< See Cluster.

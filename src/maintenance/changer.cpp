@@ -242,7 +242,8 @@ Result<void> Changer::send(ChangeReport& report) {
 void Changer::try_in_pod(const OperationPlan& plan, Result<OperationResult>& result) {
     loop().report_state("running patronictl in a pod with kubectl exec");
     auto changed = change_in_pod(plan, result ? *result : OperationResult(), session_.seeds(),
-                                 std::chrono::steady_clock::now() + loop().time_left());
+                                 std::chrono::steady_clock::now() + loop().time_left(),
+                                 [this] { return loop().is_cancelled(); });
     if (changed) {
         result = std::move(changed);
     } else {

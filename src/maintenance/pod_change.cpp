@@ -68,6 +68,9 @@ struct PatronictlArguments {
         if (action.how.postgres_version) {
             options.insert(options.end(), {"--pg-version", *action.how.postgres_version});
         }
+        if (action.how.role) {
+            return std::nullopt;  // patronictl would check it in the DCS, not on the member.
+        }
         if (action.how.timeout) {
             options.insert(options.end(),
                            {"--timeout", std::to_string(action.how.timeout->count())});
@@ -130,6 +133,14 @@ std::optional<protocol::Response> quoted_response(std::string_view output) {
     return std::nullopt;
 }
 
+/// `patronictl reinit --force` also cancels what the member is doing.
+bool would_interrupt(const OperationPlan& plan, const std::string& name) {
+    const auto* reinit = std::get_if<ReinitializeMembers>(&plan.action);
+    const PublishedMember* member = plan.seen.find(name);
+    return reinit != nullptr && !reinit->how.force && member != nullptr &&
+           (member->state == "creating replica" || member->state == "restarting");
+}
+
 Result<Outcome> run_in_pod(const OperationPlan& plan, const std::string& member, const Seeds& seeds,
                            std::chrono::steady_clock::time_point end) {
     const PublishedMember* host = running_pod(plan.seen);
@@ -138,6 +149,10 @@ Result<Outcome> run_in_pod(const OperationPlan& plan, const std::string& member,
         return Error{.kind = ErrorKind::unsupported,
                      .message = command ? "No pod is running in which patronictl could do it"
                                         : "patronictl in a pod cannot do it either"};
+    }
+    if (would_interrupt(plan, member)) {
+        return Error{.kind = ErrorKind::conflict,
+                     .message = "It is being created or restarted; only --anyway interrupts that"};
     }
     const codec::PodAccess pod(seeds, plan.scope, host->name, *host->pod);
     const std::atomic<bool> is_cancelled = false;
@@ -168,8 +183,11 @@ bool needs_pod(const OperationPlan& plan, const Result<OperationResult>& result,
     const bool lacks_password =
         outcome.reason == Reason::not_authenticated &&
         std::ranges::any_of(plan.requests, is_behind_proxy, &PlannedRequest::api);
-    const bool lacks_permission = (outcome.reason == Reason::access_denied && result->store) ||
-                                  (outcome.error && is_out_of_reach(*outcome.error));
+    // Another reason, such as a new leader, would also be one for patronictl, which has --force.
+    const bool lacks_permission =
+        (outcome.reason == Reason::access_denied && result->store) ||
+        ((outcome.reason == Reason::none || outcome.reason == Reason::access_denied) &&
+         outcome.error && is_out_of_reach(*outcome.error));
     return outcome.kind == OutcomeKind::rejected &&
            (lacks_password || lacks_permission || outcome.reason == Reason::certificate_required);
 }
@@ -212,9 +230,9 @@ Result<Outcome> patronictl_outcome(const OperationPlan& plan, const std::string&
     constexpr std::array<std::string_view, 5> k_refusals = {
         " failed, details: ", "Failed: ", "\nError: ", "No scheduled restart",
         "No pending scheduled"};
-    constexpr std::array<std::string_view, 7> k_successes = {
-        "Success",     "Switchover scheduled",  "Failover scheduled", "Reload request",
-        "Not changed", "Configuration changed", "No changes to apply"};
+    constexpr std::array<std::string_view, 6> k_successes = {
+        "Success",        "Switchover scheduled",  "Failover scheduled",
+        "Reload request", "Configuration changed", "No changes to apply"};
     Outcome outcome;
     if (std::ranges::any_of(k_refusals, has) || output.starts_with("Error: ")) {
         outcome.kind = OutcomeKind::rejected;
@@ -233,8 +251,8 @@ Result<Outcome> patronictl_outcome(const OperationPlan& plan, const std::string&
 }
 
 Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult refused,
-                                      const Seeds& seeds,
-                                      std::chrono::steady_clock::time_point end) {
+                                      const Seeds& seeds, std::chrono::steady_clock::time_point end,
+                                      const std::function<bool()>& is_cancelled) {
     OperationResult result;
     if (plan.one_is_enough || plan.leader_request || plan.requests.empty()) {
         auto outcome = run_in_pod(plan, "", seeds, end);
@@ -255,19 +273,20 @@ Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult
         if (step.outcome && step.outcome->as_asked()) {
             continue;
         }
-        step.outcome = has_failed
-                           ? Error{.kind = ErrorKind::cancelled,
-                                   .message = "not sent, because it failed for another member"}
-                           : run_in_pod(plan, request.member, seeds, end);
+        if (has_failed || is_cancelled() || std::chrono::steady_clock::now() >= end) {
+            step.outcome = Error{
+                .kind = ErrorKind::cancelled,
+                .message = has_failed ? "not sent, because it failed for another member"
+                                      : "not sent, because it was cancelled or the time was over"};
+            continue;
+        }
+        step.outcome = run_in_pod(plan, request.member, seeds, end);
         if (!step.outcome && !has_run) {
             return step.outcome.error();
         }
         has_run = true;
-        // As for a request: with --pending, a member without a pending restart is no failure.
-        if (step.outcome && step.outcome->reason == Reason::conditions_not_met) {
-            step.outcome->kind = OutcomeKind::done;
-        }
-        has_failed = !step.outcome || !step.outcome->as_asked();
+        change::accept_without_pending_restart(plan.action, step.outcome);
+        has_failed = change::must_stop(plan.action, step.outcome);
     }
     result.outcome = change::worst_outcome(result.steps);
     return result;

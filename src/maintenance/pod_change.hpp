@@ -9,6 +9,7 @@
 #include <patroni/seeds.hpp>
 
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -28,10 +29,10 @@ std::optional<std::vector<std::string>> patronictl_command(const OperationPlan& 
 /// started.
 Result<Outcome> patronictl_outcome(const OperationPlan& plan, const std::string& output);
 
-/// Makes the part of the change that `refused` has not made. Like `execute_plan`, it stops at the
-/// first member that fails. An Error means that patronictl was not started.
+/// Makes the part of the change that `refused` has not made. `is_cancelled` is called before each
+/// member. An Error means that patronictl was not started.
 Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult refused,
-                                      const Seeds& seeds,
-                                      std::chrono::steady_clock::time_point end);
+                                      const Seeds& seeds, std::chrono::steady_clock::time_point end,
+                                      const std::function<bool()>& is_cancelled);
 
 }  // namespace patroni::maintenance

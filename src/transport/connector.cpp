@@ -124,6 +124,9 @@ void Connector::address_failed(Error error) {
 }
 
 void Connector::on_tcp_ready() {
+    if (on_reached) {
+        on_reached();
+    }
     if (!is_at_proxy_) {
         on_host_ready();
     } else if (origin_.way->scheme == "https") {

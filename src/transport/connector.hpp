@@ -10,6 +10,7 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -38,6 +39,8 @@ public:
     void cancel();
     /// Called when the Deadline has expired. Tries the next address, or fails with `timeout`.
     void on_deadline();
+
+    std::function<void()> on_reached;  ///< Called when TCP is connected. May be empty.
 
 private:
     using Socket = boost::asio::ip::tcp::socket;

@@ -86,6 +86,7 @@ void HttpCall::connect() {
         return finish(connector.error());
     }
     connector_ = *connector;
+    connector_->on_reached = call_.on_reached;
     connector_->start([self = shared_from_this()](Result<std::unique_ptr<Stream>> stream) {
         if (stream && self->call_.may_send && !self->call_.may_send()) {
             self->cancel();

@@ -73,6 +73,8 @@ struct Call {
     std::shared_ptr<BodySink> sink;
     /// Calls in different lanes don't wait for each other. Not for Patroni, which has few workers.
     unsigned lane = 0;
+    /// Called when the host has accepted a new connection, before the TLS handshake.
+    std::function<void()> on_reached = {};
     /// Called when a new connection is ready. If it returns false, the call is cancelled unsent.
     std::function<bool()> may_send = {};
 

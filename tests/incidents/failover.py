@@ -5,7 +5,7 @@ import time
 from typing import ClassVar
 
 from hosts.machines import DB_HOSTS, call
-from incident import REPLICAS, Breakdown
+from incident import REPLICAS, Breakdown, Hazard
 from lab.waiting import wait_until
 
 
@@ -50,6 +50,18 @@ class no_failover_candidate(Breakdown):
     def act(self):
         for host in REPLICAS:
             self.edit(host)
+
+
+class promotion_fails(Hazard):
+    """the host of the primary failed, and the pre_promote script of both replicas fails"""
+
+    def faults(self, _engineer):
+        for host in REPLICAS:
+            self.edit(host, {"postgresql": {"pre_promote": "/bin/false"}})
+        self.lab.power_off("db1")
+        self.wait_logged("db2", "pre.promote script")
+        if not self.is_control and not self.lab.run("admin", "timeout 60 patctl status --watch -f json | grep -m 1 promotion_overdue").stdout:
+            yield "status keeps promising a promotion"
 
 
 class dcs_down(Breakdown):

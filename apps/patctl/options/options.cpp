@@ -203,7 +203,7 @@ std::vector<std::string> take_passed_on(std::string_view command, std::vector<st
     return rest;
 }
 
-void set_kubernetes_habits(std::string_view command, Options& options) {
+void set_kubernetes_options(std::string_view command, Options& options) {
     const auto is = [command](std::string_view names) {
         return std::ranges::count(parts_of(names), command) > 0;
     };
@@ -264,7 +264,7 @@ Result<Options> parse_options(std::string_view command, std::span<const std::str
     }
     Options options = options_of(parsed);
     options.passed_on = std::move(passed_on);
-    set_kubernetes_habits(command, options);
+    set_kubernetes_options(command, options);
     return options;
 }
 

@@ -20,6 +20,8 @@ using codec::ObjectFacts;
 constexpr unsigned k_lanes = 7;
 constexpr std::size_t k_max_questions = 7;
 constexpr std::chrono::seconds k_details_interval{30};
+/// The rest of the time is for the members.
+constexpr std::chrono::seconds k_details_timeout{1};
 
 /// One request. `use` returns why its response ends the read.
 class ReadOne final : public ReadDialogue {
@@ -58,13 +60,19 @@ public:
           done_(std::move(done)) {}
 
     void start() { send(read_.start()); }
-    void cancel() { std::ranges::for_each(operations_, &Operation::cancel); }
+    void cancel() {
+        is_cancelled_ = true;
+        std::ranges::for_each(operations_, &Operation::cancel);
+    }
 
 private:
     void send(JoinedRead::Round round) {
         results_.assign(round.size(), Snapshot());
         pending_ = round.size();
         operations_.clear();
+        if (read_.asks_for_details()) {
+            deadline_ = std::min(deadline_, std::chrono::steady_clock::now() + k_details_timeout);
+        }
         for (std::size_t index = 0; index < round.size(); ++index) {
             store_.lane = static_cast<unsigned>(index % k_lanes);
             operations_.push_back(
@@ -79,6 +87,9 @@ private:
         results_[index] = std::move(result);
         if (--pending_ > 0) {
             return;
+        }
+        if (is_cancelled_) {
+            return done_(Error{.kind = ErrorKind::cancelled, .message = "cancelled"});
         }
         auto next = read_.resume(std::move(results_));
         if (auto* round = std::get_if<JoinedRead::Round>(&next)) {
@@ -95,6 +106,7 @@ private:
     Callback<void(Result<Snapshot>)> done_;
     std::vector<Result<Snapshot>> results_;
     std::size_t pending_ = 0;
+    bool is_cancelled_ = false;
     std::vector<Operation> operations_;
 };
 
@@ -233,7 +245,7 @@ void JoinedRead::ask(protocol::Request request, std::function<void(const Value&)
     request.headers.front().second = "application/json";
     ReadOne::Use on_response = [details = details_, target = request.target,
                                 use = std::move(use)](const protocol::Response& response) {
-        details->responses.try_emplace(target, response);
+        details->responses.insert_or_assign(target, response);
         if (const auto document = codec::parse_json(response.body);
             document && response.status == 200) {
             use(*document);
@@ -242,8 +254,9 @@ void JoinedRead::ask(protocol::Request request, std::function<void(const Value&)
     };
     if (const auto known = details_->responses.find(request.target);
         known != details_->responses.end()) {
-        on_response(known->second);
+        on_response(protocol::Response(known->second));
     } else {
+        details_->responses[request.target] = {};  // Without a response, it is not repeated either.
         round.push_back(std::make_unique<ReadOne>(std::move(request), std::move(on_response)));
     }
 }

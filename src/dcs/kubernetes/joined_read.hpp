@@ -38,6 +38,8 @@ public:
     Round start();
     /// `results` has one for each dialogue of the last round.
     Next resume(std::vector<Result<Snapshot>> results);
+    /// True if the keys are complete without the current round.
+    bool asks_for_details() const { return questions_ > 0; }
 
 private:
     using Part = ListedObjects::Part;

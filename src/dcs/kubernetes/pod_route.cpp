@@ -16,7 +16,7 @@ using std::chrono::steady_clock;
 
 /// Within a Kubernetes cluster, a connection takes a few milliseconds.
 constexpr milliseconds k_head_start{50};
-constexpr milliseconds k_min_patience{300};
+constexpr milliseconds k_min_connect_time{300};
 constexpr int k_max_programs = 8;
 /// The limit of a call is for Patroni. kubectl needs about seven round trips before that.
 constexpr std::chrono::seconds k_kubectl_time{5};
@@ -37,8 +37,8 @@ public:
             return use_proxy();
         }
         transport::Call call = call_;
+        call.on_reached = [routes = routes_] { routes->reach = Reach::direct; };
         call.may_send = [self = shared_from_this()] {
-            self->routes_->reach = Reach::direct;
             return self->is_direct_ = !self->is_on_detour_;
         };
         direct_ = http_.start(std::move(call), bound(&RoutedCall::on_direct));
@@ -67,10 +67,8 @@ private:
     std::string permission(const char* resource) const { return pod_.name_space + "/" + resource; }
 
     void on_direct(Answer answer) {
-        if (!answer && answer.error().kind == ErrorKind::tls) {
-            routes_->reach = Reach::direct;
-        }
-        if (is_direct_ || (!is_on_detour_ && routes_->reach == Reach::direct)) {
+        const bool was_stopped = !answer && answer.error().kind == ErrorKind::cancelled;
+        if (is_direct_ || (!is_on_detour_ && routes_->reach == Reach::direct && !was_stopped)) {
             return finish(std::move(answer));
         }
         direct_error_ = answer ? Error() : std::move(answer).error();
@@ -178,7 +176,7 @@ private:
     }
 
     /// Only the direct way is left. A person does not wait long for it: the API server has
-    /// responded twice in this time, and a pod is rarely further away.
+    /// responded meanwhile, and a pod is rarely further away.
     void refuse(std::string why) {
         refusal_ = std::move(why);
         if (direct_error_ || routes_->reach == Reach::direct) {
@@ -187,7 +185,7 @@ private:
         is_on_detour_ = false;
         if (how().uses_kubectl) {
             const auto elapsed = std::chrono::ceil<milliseconds>(steady_clock::now() - started_at_);
-            step_ = http_.wait(std::max(k_min_patience - elapsed, milliseconds(0)),
+            step_ = http_.wait(std::max(k_min_connect_time - elapsed, milliseconds(0)),
                                bound(&RoutedCall::give_up));
         }
     }
@@ -205,7 +203,9 @@ private:
         Error error = direct_error_.value_or(Error{.kind = ErrorKind::unreachable,
                                                    .message = "no connection",
                                                    .endpoint = call_.origin.text()});
-        if (routes_->reach != Reach::direct && !is_cancelled_) {
+        // For a client in a pod, a refusal comes from the member, not from a firewall on the way.
+        const bool is_down = error.kind == ErrorKind::connect_refused && how().context.empty();
+        if (routes_->reach != Reach::direct && !is_cancelled_ && !is_down) {
             error.http_status = 403;
             error.message += ", and " + *refusal_;
         }

@@ -26,6 +26,11 @@ protected:
     OutcomeKind kind(const std::string& text) const {
         return maintenance::patronictl_outcome(plan, text).value().kind;
     }
+    Result<OperationResult> change(const OperationResult& before, bool is_cancelled = false) const {
+        return maintenance::change_in_pod(plan, before, {},
+                                          std::chrono::steady_clock::time_point::max(),
+                                          [=] { return is_cancelled; });
+    }
 
     OperationPlan plan;
 };
@@ -40,6 +45,8 @@ TEST_F(PodChange, IsMadeByPatronictl) {
     EXPECT_THAT(command(PromoteCluster{}),
                 EndsWith(R"(sh {"standby_cluster":null} hippo-ha --apply)"));
     EXPECT_EQ(command(RemoveCluster{}), "");
+    EXPECT_EQ(command(RestartMembers{.how = {.role = Restart::Role::replica}}), "")
+        << "it would lose the condition";
 }
 
 TEST_F(PodChange, KubectlGetsTheLoginOfTheSource) {
@@ -81,10 +88,31 @@ TEST_F(PodChange, MembersThatHaveMadeTheChangeAreLeftOut) {
     for (const char* name : {"pg1", "pg3"}) {
         before.steps.push_back({name, done});
     }
-    EXPECT_EQ(maintenance::change_in_pod(plan, before, {}, {})->outcome.kind, OutcomeKind::done);
+    EXPECT_EQ(change(before)->outcome.kind, OutcomeKind::done);
     before.steps.pop_back();
-    EXPECT_THAT(maintenance::change_in_pod(plan, before, {}, {}).error().message,
-                ::testing::HasSubstr("No pod is running"));
+    EXPECT_THAT(change(before).error().message, ::testing::HasSubstr("No pod is running"));
+    EXPECT_EQ(change(before, true)->steps.back().outcome.error().kind, ErrorKind::cancelled);
+}
+
+TEST_F(PodChange, ARefusalForAnotherReasonIsNotForced) {
+    Seeds seeds;
+    seeds.kubernetes.uses_kubectl = true;
+    OperationResult result;
+    result.outcome.kind = OutcomeKind::rejected;
+    result.outcome.error.emplace().http_status = 403;
+    EXPECT_TRUE(maintenance::needs_pod(plan, result, seeds));
+    for (const Reason reason : {Reason::leader_mismatch, Reason::conflict, Reason::cancelled}) {
+        result.outcome.reason = reason;
+        EXPECT_FALSE(maintenance::needs_pod(plan, result, seeds));
+    }
+}
+
+TEST_F(PodChange, ARunningReinitializationIsNotInterrupted) {
+    plan.action = ReinitializeMembers{};
+    plan.requests = {{"pg3", {}, ""}};
+    plan.seen.members.front().pod.emplace();
+    plan.seen.members.back().state = "creating replica";
+    EXPECT_EQ(change({}).error().kind, ErrorKind::conflict);
 }
 
 }  // namespace
