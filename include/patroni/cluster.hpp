@@ -213,6 +213,9 @@ struct Cluster {
     std::optional<std::vector<std::string>> missing_labels = {};
     /// On Kubernetes, without a leader: the lock has been free at least since this time.
     std::optional<WallTime> lock_expired_at = {};
+    /// On Kubernetes: when the leader last renewed its lock, by its own clock. A watch leaves it
+    /// out.
+    std::optional<WallTime> lock_renewed_at = {};
 
     /// Returns nullptr if the member has no member key.
     const PublishedMember* find(std::string_view member) const;

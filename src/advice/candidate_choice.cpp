@@ -4,6 +4,7 @@
 #include "advice/state_text.hpp"
 #include "base/refused.hpp"
 #include "base/text.hpp"
+#include "codec/pod_text.hpp"
 #include "codec/setting_value.hpp"
 
 #include <algorithm>
@@ -61,7 +62,8 @@ std::string standby_with_lower_limits(const ClusterStatus& cluster, const Member
 Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const MemberFilter& filter) {
     auto members = cluster.successors();
     std::ranges::stable_sort(members, {}, [&](const MemberHealth* member) {
-        return std::tuple(member->has_reason(problem_kind::not_streaming), member->replays_late(),
+        return std::tuple(codec::is_being_deleted(member->pod),
+                          member->has_reason(problem_kind::not_streaming), member->replays_late(),
                           !standby_with_lower_limits(cluster, *member).empty());
     });
     const auto found = std::ranges::find_if(members, [&](const MemberHealth* member) {
@@ -74,6 +76,10 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
                                  joined(members, "; ", [](const MemberHealth* member) {
                                      return escape_untrusted(member->name + " " + member->obstacle);
                                  }));
+    }
+    if (codec::is_being_deleted((*found)->pod)) {
+        return refused("the only failover candidate has a pod that is being deleted: " +
+                       escape_untrusted((*found)->name));
     }
     if ((*found)->has_reason(problem_kind::not_streaming)) {
         return refused(

@@ -20,7 +20,7 @@ std::string writes_part(const ClusterStatus& cluster) {
     }
     const MemberHealth* primary = cluster.leader();
     return primary != nullptr && primary->role_source == FactSource::dcs
-               ? " renews its lock (not queried)"
+               ? " holds its lock (not queried)"
                : " accepts writes";
 }
 

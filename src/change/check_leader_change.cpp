@@ -84,7 +84,7 @@ bool patroni_accepts(const CheckedChange& change, const MemberHealth* candidate)
 std::string why_ineligible(const CheckedChange& change, const MemberHealth* candidate) {
     if (candidate != nullptr) {
         const std::string name = in_quotes(candidate->name);
-        if (candidate->pod && candidate->pod->state == "Terminating") {
+        if (codec::is_being_deleted(candidate->pod)) {
             return "the pod of " + name + " is being deleted";
         }
         if (!advice::is_responding(*candidate)) {

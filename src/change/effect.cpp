@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "change/plan.hpp"
+#include "codec/pod_text.hpp"
 #include "codec/setting_value.hpp"
 
 #include <algorithm>
@@ -79,7 +80,7 @@ public:
                 codec::is_truthy(now_.config.find("pause")) == action.on) &&
                std::ranges::all_of(now_.members, [&](const PublishedMember& member) {
                    return plan_.seen.find(member.name) == nullptr || !member.api ||
-                          member.paused == action.on;
+                          codec::is_down(member.pod) || member.paused == action.on;
                });
     }
     bool operator()(const ChangeConfig& action) const {

@@ -122,6 +122,7 @@ private:
             cluster_.service_addresses = object.service_addresses;
             cluster_.missing_labels = object.missing_labels;
         }
+        cluster_.lock_renewed_at = std::max(cluster_.lock_renewed_at, object.lock_renewed_at);
         if (object.lock_expires_at) {
             cluster_.lock_expired_at = object.lock_expires_at;
         }

@@ -20,6 +20,7 @@ struct ObjectFacts {
     std::optional<std::vector<std::string>> missing_labels = {};     ///< See Cluster.
     /// When the leader lock in this object expires, or has expired, by the clock of its holder.
     std::optional<WallTime> lock_expires_at = {};
+    std::optional<WallTime> lock_renewed_at = {};    ///< See Cluster.
     std::map<std::string, std::string> labels = {};  ///< Of a pod.
     std::string uid = {};  ///< Of a pod. Its predecessor had the same name.
 };

@@ -19,6 +19,10 @@ inline bool is_down(const std::optional<Pod>& pod) {
     return pod && !pod->fault.empty() && pod->is_running != true;
 }
 
+inline bool is_being_deleted(const std::optional<Pod>& pod) {
+    return pod && pod->state == "Terminating";
+}
+
 /// Continues the name of its member: "has a pod in CrashLoopBackOff: ...". Untrusted.
 std::string pod_cause(const Pod& pod);
 /// A sentence without a full stop.

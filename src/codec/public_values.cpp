@@ -3,6 +3,7 @@
 #include "codec/float_text.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/json.hpp"
+#include "codec/pod_text.hpp"
 
 #include <patroni/cluster.hpp>
 #include <patroni/discovery.hpp>
@@ -139,10 +140,11 @@ std::vector<const MemberHealth*> ClusterStatus::successors() const {
         const bool is_synchronous =
             member->role == Role::sync_standby || member->role == Role::quorum_standby;
         const bool streams = !member->has_reason(problem_kind::not_streaming);
+        const bool is_leaving = codec::is_being_deleted(member->pod);
         constexpr auto k_unknown = std::numeric_limits<std::uint64_t>::max();
         // Replicas can be ahead of the last position that a failed primary published.
         const Lsn position = std::max(member->received_lsn, member->replayed_lsn).value_or(Lsn());
-        return std::make_tuple(!*member->can_take_over, has_leader && !streams,
+        return std::make_tuple(!*member->can_take_over, has_leader && (!streams || is_leaving),
                                has_leader ? late : 0, !member->takes_over, !is_synchronous,
                                !streams, member->lag_bytes.value_or(k_unknown),
                                k_unknown - position.bytes(), late);

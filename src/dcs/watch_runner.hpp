@@ -24,6 +24,8 @@ public:
                 std::unique_ptr<WatchDialogue> dialogue, std::chrono::milliseconds silence,
                 Callback<void(WatchEvent)> on_event);
 
+    /// For one of several streams of a watch, which together must not reconnect more often.
+    void share_retries() { first_retry_ *= 4; }
     void start();
     /// The last event, WatchEnded with `cancelled`, comes from the loop.
     void cancel();
@@ -80,7 +82,8 @@ private:
     bool served_ = false;
     bool probing_ = false;
     bool has_snapshot_ = false;
-    std::size_t failures_ = 0;        ///< Endpoints in a row that reported nothing.
+    std::size_t failures_ = 0;  ///< Endpoints in a row that reported nothing.
+    std::chrono::milliseconds first_retry_{50};
     std::size_t other_services_ = 0;  ///< Configured endpoints in a row that are another service.
     std::chrono::steady_clock::time_point last_data_at_{};
     std::chrono::steady_clock::time_point next_read_{};  ///< The earliest time.

@@ -33,11 +33,22 @@ Evidence evidence_of(const ClusterFacts& cluster, std::string_view member) {
     return evidence;
 }
 
+bool fails_pre_promote(const std::vector<std::string>& log_lines) {
+    return std::ranges::any_of(log_lines, [](const std::string& line) {
+        return contains(line, "pre_promote script failure") ||
+               contains(line, "pre-promote script failed");
+    });
+}
+
 void add_evidence(const ClusterFacts& cluster, Finding& finding) {
     auto [lines, context] = evidence_of(cluster, finding.member);
     if (cluster.lacks_patroni(cluster.host(finding.member))) {
         finding.remedy = "Start Patroni on the host of " + escape_untrusted(finding.member) +
                          ". If it exits again, run it in the foreground, which shows why";
+    } else if (finding.kind == "not_leading" &&
+               (fails_pre_promote(lines) || fails_pre_promote(context))) {
+        finding.cause += ", because its pre_promote script fails";
+        finding.remedy = "Correct or remove postgresql.pre_promote";
     } else if (!lines.empty()) {
         finding.remedy = "If one of these errors is the cause, correct it";
     }

@@ -222,7 +222,8 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
         return;
     }
     for (const ClusterProblem& problem : now.problems) {
-        if (problem.severity == Severity::critical) {
+        if (problem.severity == Severity::critical ||
+            problem.kind == problem_kind::former_leader_unseen) {
             findings.push_back(
                 make_warning(Finding::Kind::unhealthy, problem.member,
                              escape_untrusted(trim(problem.member + " " + problem.message))));

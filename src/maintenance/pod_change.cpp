@@ -150,6 +150,11 @@ Result<Outcome> run_in_pod(const OperationPlan& plan, const std::string& member,
                      .message = command ? "No pod is running in which patronictl could do it"
                                         : "patronictl in a pod cannot do it either"};
     }
+    if (const auto* target = plan.seen.find(member);
+        target != nullptr && codec::is_down(target->pod)) {
+        return Error{.kind = ErrorKind::unreachable,
+                     .message = "It " + codec::pod_cause(*target->pod)};
+    }
     if (would_interrupt(plan, member)) {
         return Error{.kind = ErrorKind::conflict,
                      .message = "It is being created or restarted; only --anyway interrupts that"};
@@ -274,14 +279,13 @@ Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult
             continue;
         }
         if (has_failed || is_cancelled() || std::chrono::steady_clock::now() >= end) {
-            step.outcome = Error{
-                .kind = ErrorKind::cancelled,
-                .message = has_failed ? "not sent, because it failed for another member"
-                                      : "not sent, because it was cancelled or the time was over"};
+            step.outcome = Error{.kind = ErrorKind::cancelled,
+                                 .message = has_failed ? "it failed for another member"
+                                                       : "it was cancelled, or the time was over"};
             continue;
         }
         step.outcome = run_in_pod(plan, request.member, seeds, end);
-        if (!step.outcome && !has_run) {
+        if (!step.outcome && !has_run && step.outcome.error().kind != ErrorKind::unreachable) {
             return step.outcome.error();
         }
         has_run = true;

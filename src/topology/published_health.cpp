@@ -139,6 +139,10 @@ Verdict published_verdict(const Cluster& cluster, bool has_problem) {
         return may_have_primary ? Verdict::unknown : Verdict::no_leader;
     }
     const PublishedMember* leader = holder_of_lock(cluster);
+    if (leader != nullptr && leader->pod && leader->pod->is_running == false &&
+        std::ranges::none_of(cluster.members, is_leading)) {
+        return Verdict::no_leader;  // PostgreSQL has ended with its container.
+    }
     if (leader == nullptr || !is_leading(*leader)) {
         return Verdict::unknown;
     }

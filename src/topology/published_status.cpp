@@ -1,8 +1,11 @@
 #include "topology/published_status.hpp"
 
 #include "base/proxy.hpp"
+#include "base/text.hpp"
+#include "codec/dynamic_config.hpp"
 #include "codec/pod_text.hpp"
 #include "codec/setting_value.hpp"
+#include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/analysis/severity.hpp"
 #include "topology/published_health.hpp"
@@ -44,6 +47,20 @@ void add_lock_problems(const Cluster& stored, WallTime now, ClusterStatus& clust
     }
 }
 
+/// Returns a problem if the leader should have renewed its lock by now.
+std::optional<ClusterProblem> late_renewal(const Cluster& stored, WallTime now) {
+    const std::chrono::seconds retries(
+        std::clamp<std::int64_t>(codec::number_in_effect(stored.config, "retry_timeout"), 0, 3600));
+    if (!stored.leader || !stored.lock_renewed_at ||
+        now - *stored.lock_renewed_at <= codec::loop_wait(stored.config) + retries) {
+        return std::nullopt;
+    }
+    return ClusterProblem{problem_kind::leader_unseen, *stored.leader,
+                          "has not renewed the leader lock for " +
+                              duration_text(now - *stored.lock_renewed_at) +
+                              ": its Patroni may be hung, or a clock is wrong"};
+}
+
 void judge_cluster(const Cluster& stored, WallTime now, ClusterStatus& cluster) {
     std::erase_if(cluster.problems, std::not_fn(holds_without_response));
     std::ranges::move(published_problems(stored), std::back_inserter(cluster.problems));
@@ -65,8 +82,16 @@ void judge_cluster(const Cluster& stored, WallTime now, ClusterStatus& cluster) 
         }
     }
     cluster.verdict = published_verdict(stored, !cluster.problems.empty());
-    if (cluster.verdict == Verdict::ok || cluster.verdict == Verdict::degraded) {
+    const bool has_leader = cluster.verdict == Verdict::ok || cluster.verdict == Verdict::degraded;
+    if (auto late = has_leader ? late_renewal(stored, now) : std::nullopt) {
+        cluster.problems.insert(cluster.problems.begin(), *std::move(late));
+        cluster.verdict = Verdict::unknown;
+    } else if (has_leader) {
         (stored.standby_cluster ? cluster.standby_leader : cluster.primary) = stored.leader;
+        for (ClusterProblem& problem : find_fencing_problems(cluster, PublishedView(stored))) {
+            cluster.problems.insert(cluster.problems.begin(), std::move(problem));
+            cluster.verdict = Verdict::degraded;
+        }
     }
     cluster.succession = "the next leader is unknown, because no member was queried";
     for (ClusterProblem& problem : cluster.problems) {

@@ -49,7 +49,7 @@ class PodsKubernetes(LabTestCase):
         self.show("status", result)
         self.assert_exit(result, 0)
         first, *rows = result.out.splitlines()
-        self.assertIn(f"primary {self.leader().name} renews its lock (not queried)", first, result)
+        self.assertIn(f"primary {self.leader().name} holds its lock (not queried)", first, result)
         self.assertEqual(sum(row.lstrip("!* ").startswith("node") and " Kubernetes" in row for row in rows), 3, result)
         self.assertIn("Not checked", result.out)
 

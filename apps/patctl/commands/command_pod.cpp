@@ -42,7 +42,8 @@ patroni::Result<const PublishedMember*> chosen_member(const patroni::Cluster& cl
         patroni::escape_untrusted(patroni::joined(cluster.members, ", ", &PublishedMember::name)));
 }
 
-patroni::Result<PodAccess> chosen_pod(const Options& options, Terminal& terminal) {
+patroni::Result<PodAccess> chosen_pod(const Options& options, Terminal& terminal,
+                                      bool needs_container) {
     ClusterAccess access(options, terminal);
     const auto name = access.open_cluster();
     if (!name) {
@@ -75,6 +76,12 @@ patroni::Result<PodAccess> chosen_pod(const Options& options, Terminal& terminal
     if (!member) {
         return member.error();
     }
+    // kubectl would fail obscurely, or wait for a lost node.
+    if (const auto& pod = (*member)->pod;
+        patroni::codec::is_down(pod) && (needs_container || !pod->is_running.has_value())) {
+        return refused(patroni::in_quotes((*member)->name) + " " +
+                       patroni::codec::pod_problem(*pod));
+    }
     return PodAccess(source.seeds, cluster->first, (*member)->name,
                      (*member)->pod.value_or(patroni::Pod()));
 }
@@ -88,7 +95,7 @@ int hand_over(const PodAccess& pod, PodAccess::Words words, Terminal& terminal) 
 }  // namespace
 
 int run_psql(const Options& options, Terminal& terminal) {
-    const auto pod = chosen_pod(options, terminal);
+    const auto pod = chosen_pod(options, terminal, true);
     if (!pod) {
         return report_failure(pod.error(), terminal);
     }
@@ -99,7 +106,7 @@ int run_psql(const Options& options, Terminal& terminal) {
 }
 
 int run_logs(const Options& options, Terminal& terminal) {
-    const auto pod = chosen_pod(options, terminal);
+    const auto pod = chosen_pod(options, terminal, false);
     if (!pod) {
         return report_failure(pod.error(), terminal);
     }

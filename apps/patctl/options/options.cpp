@@ -210,7 +210,7 @@ void set_kubernetes_options(std::string_view command, Options& options) {
     // `restart demo-1` must not restart all members of its cluster.
     options.scope_may_be_pod = !is("restart,reinit,reload,flush,remove,drain,silence,serve,follow");
     options.uses_kubectl = !is("serve,follow,check fleet") && !options.all;
-    options.accepts_published = is("status,wait,doctor,postmortem");
+    options.accepts_published = is("status,explain,wait,doctor,postmortem");
 }
 
 }  // namespace

@@ -44,7 +44,7 @@ private:
 
 /// Facts are shared, so a change needs a copy.
 ObjectFacts& own_facts(Entry& entry) {
-    const auto copy = std::make_shared<ObjectFacts>(*entry.object);
+    const auto copy = std::make_shared<ObjectFacts>(entry.object ? *entry.object : ObjectFacts());
     entry.object = copy;
     return *copy;
 }
@@ -199,8 +199,13 @@ JoinedRead::Next JoinedRead::after_listing() {
 
 void JoinedRead::join() {
     for (const std::string& path : objects_.paths()) {
-        std::ranges::move(objects_.keys_of(path), std::back_inserter(snapshot_.entries));
         const Part* state = objects_.state_of(path);
+        for (Entry& key : objects_.keys_of(path)) {
+            if (key.key == path + "leader" && state->entries.at(key.key).object) {
+                own_facts(key).lock_renewed_at = state->entries.at(key.key).object->lock_renewed_at;
+            }
+            snapshot_.entries.push_back(std::move(key));
+        }
         snapshot_.objects[path] =
             state != nullptr ? heads_[state].objects[path] : std::vector<std::string>();
     }

@@ -54,6 +54,7 @@ void JoinedWatch::open(ListedObjects::Part& part) {
             self->on_stream_event(*stream, std::move(event));
         });
     stream->runner = runner;
+    runner->share_retries();
     runner->start();
 }
 

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "codec/pod_text.hpp"
 #include "codec/seeds_url.hpp"
 #include "dcs/kubernetes/object_table.hpp"
 #include "dcs/kubernetes/pod_route.hpp"
@@ -138,7 +139,8 @@ std::chrono::seconds ttl_in(const Value& annotations) {
 std::shared_ptr<const ObjectFacts> lock_facts(const Value& annotations) {
     const auto renewed = codec::timestamp_field(annotations, "renewTime");
     return renewed && renewed->time ? std::make_shared<const ObjectFacts>(ObjectFacts{
-                                          .lock_expires_at = *renewed->time + ttl_in(annotations)})
+                                          .lock_expires_at = *renewed->time + ttl_in(annotations),
+                                          .lock_renewed_at = renewed->time})
                                     : nullptr;
 }
 
@@ -254,7 +256,8 @@ ObjectKeys keys_of(const Value& object, Kind kind, const Access& access) {
                               .labels = labels_in(metadata),
                               .uid = codec::text_field(metadata, "uid")};
             const std::string name_space = codec::text_field(metadata, "namespace");
-            facts.proxy = make_pod_route(access.routes(), {name_space, name, facts.pod->container});
+            facts.proxy = make_pod_route(access.routes(), {name_space, name, facts.pod->container,
+                                                           codec::is_down(facts.pod)});
             keys.entries.front().object = std::make_shared<const ObjectFacts>(std::move(facts));
         }
         return keys;

@@ -60,17 +60,17 @@ std::string verb_of(const std::string& method) {
 Error proxy_error(const ApiServer& server, const std::string& method,
                   const protocol::Response& response) {
     Error error = server.explain(response, verb_of(method) + " pods/proxy").error;
+    const bool is_refused = contains(error.server_text.raw(), "connection refused");
     if (response.status == 404) {
         error.kind = ErrorKind::not_found;
         error.message = "its pod no longer exists";
     } else if (response.status >= 500) {
         error.kind = ErrorKind::unreachable;
-        error.message = contains(error.server_text.raw(), "connection refused")
-                            ? "its pod refuses the connection"
-                            : "the API server cannot reach the pod";
+        error.message =
+            is_refused ? "its pod refuses the connection" : "the API server cannot reach the pod";
     }
     // Only a status of 500 or more can mean that the request has reached the pod.
-    if (response.status < 500) {
+    if (response.status < 500 || (is_refused && method != "GET")) {
         error.delivery = Delivery::not_sent;
     }
     return error;

@@ -13,6 +13,7 @@ struct PodName {
     std::string name_space;
     std::string name;
     std::string container = {};
+    bool is_down = false;  ///< kubectl exec would fail, or wait for a lost node.
 };
 
 /// Turns a call to the pod into one to `pods/proxy`. `path` is that of the API on the server.

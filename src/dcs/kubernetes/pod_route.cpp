@@ -133,6 +133,11 @@ private:
     }
 
     void use_exec() {
+        if (pod_.is_down) {
+            return finish(Error{.kind = ErrorKind::unreachable,
+                                .message = "its container is not running, or its node is not ready",
+                                .endpoint = call_.origin.text()});
+        }
         const auto end =
             std::min(call_.deadlines.total, started_at_ + std::chrono::minutes(1)) + k_kubectl_time;
         if (is_cancelled_ || steady_clock::now() >= end) {

@@ -1,6 +1,7 @@
 #include "topology/analysis/promotion_rules.hpp"
 
 #include "base/byte_size.hpp"
+#include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "codec/setting_value.hpp"
 
@@ -19,6 +20,9 @@ std::uint64_t position_of(const MemberHealth& member) {
 std::string own_obstacle(const MemberHealth& member) {
     if (member.role == Role::gone) {
         return "has no member key";
+    }
+    if (member.error && is_out_of_reach(*member.error)) {
+        return "was not queried, because this Kubernetes user lacks pods/proxy and pods/exec";
     }
     if (member.role_source != FactSource::live) {
         return member.error && member.error->delivery == Delivery::answered

@@ -82,6 +82,13 @@ Verdict without_response(ClusterStatus& cluster) {
              "no member reported its state: " + cluster.members.front().error->message});
         return Verdict::unknown;
     }
+    if (!cluster.members.empty() && std::ranges::all_of(cluster.members, [](const auto& member) {
+            return member.pod && member.pod->is_running == false;
+        })) {
+        cluster.problems.push_back(
+            {problem_kind::no_leader, "", "no pod of this cluster is running"});
+        return Verdict::no_leader;
+    }
     const std::string last = last_leader(cluster);
     const bool have_running_pods = std::ranges::all_of(
         cluster.members,

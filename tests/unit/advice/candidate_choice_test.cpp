@@ -26,6 +26,15 @@ TEST(ChooseCandidate, PrefersAMemberThatStopsNoStandby) {
     EXPECT_EQ(advice::standby_with_lower_limits(cluster, cluster.members[0]), "pg2");
 }
 
+TEST(ChooseCandidate, NeverTakesAPodThatIsBeingDeleted) {
+    ClusterStatus cluster;
+    cluster.members = {successor("pg1", false), successor("pg2", false)};
+    cluster.members[0].pod.emplace().state = "Terminating";
+    EXPECT_EQ(advice::choose_candidate(cluster).value().name, "pg2");
+    cluster.members.pop_back();
+    EXPECT_FALSE(advice::choose_candidate(cluster));
+}
+
 TEST(ChooseCandidate, NeedsAStreamingMember) {
     ClusterStatus cluster;
     cluster.members = {successor("pg1", false), successor("pg2", true)};

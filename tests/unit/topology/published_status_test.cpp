@@ -52,9 +52,32 @@ protected:
     Cluster stored;
 };
 
+TEST_F(PodsOutOfReach, ALeaderThatMissesItsRenewalsIsNotOk) {
+    stored.lock_renewed_at = now - std::chrono::seconds(20);
+    EXPECT_EQ(status().verdict, Verdict::ok);
+    stored.lock_renewed_at = now - std::chrono::seconds(21);
+    EXPECT_EQ(status().verdict, Verdict::unknown);
+    EXPECT_THAT(status().problems.front().message, HasSubstr("has not renewed the leader lock"));
+}
+
+TEST_F(PodsOutOfReach, ASecondPublishedPrimaryIsNamed) {
+    stored.members.back().role = Role::primary;
+    stored.members.back().role_reported = "primary";
+    EXPECT_TRUE(status().has_problem(problem_kind::former_leader_unseen));
+}
+
+TEST_F(PodsOutOfReach, StoppedContainersHaveNoLeader) {
+    for (PublishedMember& member : stored.members) {
+        member.pod->fault = "CrashLoopBackOff";
+        member.pod->is_running = false;
+    }
+    EXPECT_EQ(status().verdict, Verdict::no_leader);
+    EXPECT_EQ(report(0).clusters.at(0).verdict, Verdict::no_leader) << "also if they were queried";
+}
+
 TEST_F(PodsOutOfReach, AHealthyClusterIsOkWithoutAClaimAboutWrites) {
     EXPECT_EQ(to_line(status()),
-              "OK  demo  primary demo-0 renews its lock (not queried); 1 of 1 replica healthy");
+              "OK  demo  primary demo-0 holds its lock (not queried); 1 of 1 replica healthy");
     EXPECT_THAT(report().problems, ElementsAre(Field(&Problem::message, HasSubstr("Not checked"))));
 }
 
