@@ -122,7 +122,8 @@ void ClientSession::enqueue_login() {
     phase_ = Phase::waiting;
     start_wait_timer();
     if (!port_.logins().enqueue(shared_from_this())) {
-        refuse("too_many_waiting", "too many clients are waiting for a server");
+        refuse("too_many_waiting",
+               "there is no server, and max_waiting clients are waiting for one");
     }
 }
 

@@ -5,10 +5,13 @@
 namespace patroni::route {
 
 bool LoginQueue::enqueue(const std::shared_ptr<ClientSession>& session) {
-    if (queue_.size() >= setup_.limits.waiting) {
+    // While there is a server, the queue moves, and the limit of sessions bounds it.
+    const bool is_open = route_.state().kind == PortState::Kind::open;
+    const std::size_t limit = is_open ? setup_.limits.sessions : setup_.limits.waiting;
+    if (queue_.size() >= limit) {
         std::erase_if(queue_, [](const auto& waiting) { return waiting.expired(); });
     }
-    if (queue_.size() >= setup_.limits.waiting) {
+    if (queue_.size() >= limit) {
         return false;
     }
     queue_.push_back(session);

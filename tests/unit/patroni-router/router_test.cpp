@@ -15,6 +15,7 @@
 #include <atomic>
 #include <chrono>
 #include <csignal>
+#include <deque>
 #include <future>
 #include <mutex>
 #include <netinet/in.h>
@@ -80,6 +81,7 @@ protected:
     RouterSettings settings() {
         RouterSettings settings;
         settings.limits.sessions = max_sessions_;
+        settings.limits.waiting = settings.limits.connects = max_logins_;
         settings.status = std::nullopt;
         settings.control = ::testing::TempDir() + "router-" + std::to_string(port_) + "/control";
         auto ports = route::default_ports("batman");
@@ -111,6 +113,7 @@ protected:
     }
 
     std::atomic<std::size_t> max_sessions_ = 100;
+    std::atomic<std::size_t> max_logins_ = 100;
     std::mutex log_mutex_;
     std::vector<std::string> log_;
     Simulator sim_;
@@ -423,6 +426,19 @@ TEST_F(RouterWithPostgres, RefusesClientsWithAReason) {
     EXPECT_EQ(client.receive(1), "N");
     client.send(k_startup_message);
     EXPECT_THAT(client.receive(9999), AllOf(HasSubstr("C57P03"), HasSubstr("batman")));
+}
+
+TEST_F(RouterWithPostgres, LetsAllClientsWaitWhileThereIsAServer) {
+    max_logins_ = 1;
+    reload();
+    postgres_.set_scripts({accept_login, accept_login, accept_login, accept_login});
+    std::deque<BlockingSocket> clients;
+    for (int i = 0; i < 4; ++i) {
+        clients.emplace_back(port_).send(k_startup_message);
+    }
+    for (; !clients.empty(); clients.pop_front()) {
+        EXPECT_EQ(clients.front().receive(k_authentication_ok.size()), k_authentication_ok);
+    }
 }
 
 TEST_F(RouterWithPostgres, RefusesClientsBeyondTheLimit) {
