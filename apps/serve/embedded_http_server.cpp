@@ -23,6 +23,7 @@ constexpr std::uint64_t k_max_body_bytes = 64 * 1024;
 constexpr std::chrono::seconds k_first_timeout{5};
 /// For the next request: Prometheus keeps its connection, and scrapes once a minute at least.
 constexpr std::chrono::seconds k_idle_timeout{90};
+constexpr std::chrono::seconds k_discard_timeout{1};
 /// Buffered for a slow subscriber.
 constexpr std::size_t k_max_unsent_bytes = 1024 * 1024;
 constexpr std::string_view k_stream_type = "text/event-stream";
@@ -96,15 +97,36 @@ public:
         parser_->header_limit(k_max_head_bytes);
         parser_->body_limit(k_max_body_bytes);
         socket().expires_after(limit);
-        http::async_read(stream_, buffer_, *parser_,
-                         [self = this->shared_from_this()](const auto& error, std::size_t) {
-                             if (!error && self->service_->handler) {
-                                 self->on_request(self->parser_->release());
-                             }
-                         });
+        http::async_read(
+            stream_, buffer_, *parser_,
+            [self = this->shared_from_this()](const auto& error, std::size_t) {
+                if (error == http::error::header_limit || error == http::error::body_limit) {
+                    self->refuse_size(error == http::error::header_limit);
+                } else if (!error && self->service_->handler) {
+                    self->on_request(self->parser_->release());
+                }
+            });
     }
 
 private:
+    void refuse_size(bool is_head) {
+        is_input_unread_ = true;
+        reply(is_head ? respond(431, "the address and the headers exceed 16 KiB\n")
+                      : respond(413, "the body exceeds 64 KiB\n"),
+              http::verb::get, 11, false);
+    }
+
+    /// Closing with unread input would reset the connection, and the client would lose the reply.
+    void discard_input() {
+        buffer_.clear();
+        stream_.async_read_some(buffer_.prepare(k_max_head_bytes),
+                                [self = this->shared_from_this()](const auto& error, std::size_t) {
+                                    if (!error) {
+                                        self->discard_input();
+                                    }
+                                });
+    }
+
     /// Without a length: the response ends with the connection.
     void begin_stream(const protocol::Response& response) {
         std::string head = "HTTP/1.1 200 OK\r\nConnection: close\r\n";
@@ -194,6 +216,9 @@ private:
                           [self = this->shared_from_this()](const auto& error, std::size_t) {
                               if (!error && self->response_.keep_alive()) {
                                   self->read(k_idle_timeout);
+                              } else if (!error && self->is_input_unread_) {
+                                  self->socket().expires_after(k_discard_timeout);
+                                  self->discard_input();
                               }
                           });
     }
@@ -205,6 +230,7 @@ private:
     boost::beast::flat_buffer buffer_{k_max_head_bytes + k_max_body_bytes};
     std::optional<http::request_parser<http::string_body>> parser_;
     http::response<http::string_body> response_;
+    bool is_input_unread_ = false;
     std::string sending_;
     std::string unsent_;
 };
