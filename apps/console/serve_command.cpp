@@ -290,7 +290,7 @@ void serve(const Options& options, Terminal& terminal) {
                   api_login_options(options));
     }
     if (const auto file = history_file(options, terminal)) {
-        fleet.events().set_history(EventHistory::open(*file, log).value());
+        fleet.set_history(EventHistory::open(*file, log).value());
     }
     Site site(runtime, fleet, std::move(access), std::move(changes), std::move(peers));
     pages = &site;

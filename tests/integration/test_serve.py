@@ -85,7 +85,8 @@ class Serve(LabTestCase):
         self.assertEqual(sorted(targets[0]["targets"]), sorted(f"127.0.0.1:{member.rest_port}" for member in self.cluster.members))
 
     def test_1_documents_match_their_schemas(self):
-        for path, schema in (("/api/v1/fleet", "fleet-2"), ("/api/v1/clusters/etcd3/demo", "cluster-1"), ("/api/v1/events", "events-1")):
+        for path, schema in (("/api/v1/fleet", "fleet-2"), ("/api/v1/clusters/etcd3/demo", "cluster-1"), ("/api/v1/events", "events-1"),
+                             ("/api/v1/clusters/etcd3/demo/outages", "outages-1"), ("/api/v1/silences", "silences-1")):
             document = json.loads(self.get(path)[1])
             self.assertEqual(errors(document, json.loads((SCHEMAS / f"{schema}.json").read_text())), [], path)
 
@@ -291,7 +292,7 @@ class Serve(LabTestCase):
         result = self.patctl("silence", "demo", "10min", *server)
         self.assert_exit(result, 0)
         self.assertIn("alerts are suppressed until", result.out)
-        self.assertIn("works on demo until", self.events()[0]["detail"])
+        self.assertIn("silences demo until", self.events()[0]["detail"])
         self.assert_exit(self.patctl("silence", "demo", "1s", *server), 0)
         self.assertIn("there is no cluster", self.patctl("silence", "nosuch", "1min", *server).err)
 

@@ -102,10 +102,13 @@ Report judge(const Value& fleet, const patctl::Options& options) {
                 text_field(problem, "severity") == "critical" ? critical_kind : warning_kind;
             first = first.empty() ? kind : first;
         }
+        const std::string name =
+            (list_in(fleet, "stores").size() > 1 ? name_in(cluster, "store") + "/" : "") +
+            name_in(cluster, "scope");
         if (!critical_kind.empty()) {
-            urgent.push_back(name_in(cluster, "scope") + " " + critical_kind);
+            urgent.push_back(name + " " + critical_kind);
         } else if (!warning_kind.empty()) {
-            warned.push_back(name_in(cluster, "scope") + " " + warning_kind);
+            warned.push_back(name + " " + warning_kind);
         }
     }
     critical.value = static_cast<double>(urgent.size());

@@ -1,5 +1,6 @@
 #include "console/api/api_documents.hpp"
 
+#include "base/wall_now.hpp"
 #include "codec/document_values.hpp"
 #include "codec/documents.hpp"
 #include "codec/fields.hpp"
@@ -27,7 +28,49 @@ Value cluster_document(const Row& row) {
     return document;
 }
 
-Value events_document(const std::vector<Event>& events) {
+Value outages_document(const Row& row, std::span<const Event> outages, bool is_operator) {
+    Value list = Value::array();
+    for (auto event = outages.rbegin(); event != outages.rend(); ++event) {
+        const Outage& outage = *event->facts.outage;
+        list.push_back(
+            Value::object({{"began", to_iso(outage.began)},
+                           {"seconds", outage.length ? Value(seconds_of(*outage.length)) : Value()},
+                           {"old_leader", or_null(outage.old_leader)},
+                           {"new_leader", event->member},
+                           {"planned", or_null(outage.is_planned)},
+                           {"cause", or_null(event->facts.cause)},
+                           {"explanation", is_operator ? or_null(event->facts.reason) : Value()}}));
+    }
+    const auto month_row = [](const MonthTotal& total) {
+        return Value::object({{"month", total.month},
+                              {"outages", std::uint64_t{total.count}},
+                              {"unmeasured", std::uint64_t{total.unmeasured}},
+                              {"seconds", seconds_of(total.length)},
+                              {"planned_seconds", seconds_of(total.planned_length)}});
+    };
+    return Value::object({{"format", "patroni.outages/1"},
+                          {"store", row.store->name()},
+                          {"scope", row.cluster->name()},
+                          {"outages", std::move(list)},
+                          {"months", patroni::codec::array_of(month_totals(outages), month_row)}});
+}
+
+Value silences_document(const FleetMonitor& fleet) {
+    Value list = Value::array();
+    for (const Row& row : fleet.rows()) {
+        for (const PlannedWork& work : row.cluster->planned_work(patroni::wall_now())) {
+            list.push_back(Value::object({{"store", row.store->name()},
+                                          {"scope", row.cluster->name()},
+                                          {"member", or_null(work.member)},
+                                          {"until", to_iso(work.until)},
+                                          {"who", work.user},
+                                          {"reason", or_null(work.reason)}}));
+        }
+    }
+    return Value::object({{"format", "patroni.silences/1"}, {"silences", std::move(list)}});
+}
+
+Value events_document(const std::vector<Event>& events, const std::string& next) {
     Value list = Value::array();
     for (const Event& event : events) {
         list.push_back(Value::object({{"id", event.id},
@@ -40,7 +83,8 @@ Value events_document(const std::vector<Event>& events) {
                                       {"severity", event.is_critical ? "critical" : "warning"},
                                       {"detail", event.text}}));
     }
-    return Value::object({{"format", "patroni.events/1"}, {"events", std::move(list)}});
+    return Value::object(
+        {{"format", "patroni.events/1"}, {"events", std::move(list)}, {"next", or_null(next)}});
 }
 
 std::vector<Event> read_events_document(const Value& document) {

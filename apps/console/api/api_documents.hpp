@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,8 +37,13 @@ std::optional<FleetView> read_fleet_document(const patroni::Value& document);
 patroni::Value line_document(const ClusterLine& line);
 /// `GET /api/v1/clusters/STORE/SCOPE`.
 patroni::Value cluster_document(const Row& row);
-/// `GET /api/v1/events`.
-patroni::Value events_document(const std::vector<Event>& events);
+/// `GET /api/v1/clusters/STORE/SCOPE/outages`. Explanations come from logs, so only operators get
+/// them.
+patroni::Value outages_document(const Row& row, std::span<const Event> outages, bool is_operator);
+/// `GET /api/v1/silences`.
+patroni::Value silences_document(const FleetMonitor& fleet);
+/// `GET /api/v1/events`. `next`: the value of `before` for the next page; empty: there is none.
+patroni::Value events_document(const std::vector<Event>& events, const std::string& next = {});
 std::vector<Event> read_events_document(const patroni::Value& document);
 std::optional<patroni::WallTime> read_time(const patroni::Value& document, std::string_view field);
 /// `POST /api/v1/plans`, `GET /api/v1/operations/ID`.

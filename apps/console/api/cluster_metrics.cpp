@@ -73,7 +73,8 @@ std::string lowest_postgres(const ClusterStatus& status) {
 
 class ClusterMetrics {
 public:
-    ClusterMetrics(const FleetMonitor& fleet, MetricsPage& page) : page_(page) {
+    ClusterMetrics(const FleetMonitor& fleet, MetricsPage& page)
+        : outages_(fleet.events().outages()), page_(page) {
         for (const auto& store : fleet.stores()) {
             for (const auto& [name, cluster] : store->clusters()) {
                 if (cluster->checked_at()) {
@@ -120,11 +121,20 @@ public:
         page_.begin("patroni_cluster_last_outage_seconds", "gauge",
                     "How long the cluster accepted no writes at the last leader change, at most.");
         for (const auto& [labels, cluster, store] : clusters_) {
-            const auto& changes = cluster->leadership().changes();
-            if (!changes.empty() && changes.back().outage) {
-                page_.add(labels, std::chrono::duration<double>(*changes.back().outage).count());
+            const auto all = outages_.of(store->name(), cluster->name());
+            const auto last = std::find_if(all.rbegin(), all.rend(), [](const Event& event) {
+                return event.facts.outage->old_leader != event.member;
+            });
+            if (last != all.rend() && last->facts.outage->length) {
+                page_.add(labels, seconds_of(*last->facts.outage->length));
             }
         }
+        add_month("outages", "Outages that began in this month (UTC) and have ended.",
+                  [](const MonthTotal& total) { return std::uint64_t{total.count}; });
+        add_month("outage_seconds", "How long they have lasted, at most.",
+                  [](const MonthTotal& total) { return seconds_of(total.length); });
+        add_month("planned_outage_seconds", "How long the planned ones have lasted, at most.",
+                  [](const MonthTotal& total) { return seconds_of(total.planned_length); });
     }
 
     /// For alerts. A label that changes while the problem lasts would create a new series.
@@ -152,12 +162,22 @@ public:
     }
 
 private:
+    template <class Pick>
+    void add_month(const std::string& name, std::string_view help, Pick pick) {
+        page_.begin("patroni_cluster_month_" + name, "gauge", help);
+        const auto now = patroni::wall_now();
+        for (const auto& [labels, cluster, store] : clusters_) {
+            const auto totals = month_totals(outages_.of(store->name(), cluster->name()), now);
+            page_.add(labels, pick(totals.empty() ? MonthTotal() : totals.back()));
+        }
+    }
+
     template <class Work>
     void for_each_problem(Work work) {
         for (const auto& [labels, cluster, store] : clusters_) {
             std::set<std::pair<std::string, std::string>> added;  // No duplicate series.
             for (const TimedProblem& problem : cluster->problems()) {
-                if (problem.is_open() &&
+                if (problem.is_open() && !problem.is_silenced() &&
                     added.emplace(problem.what.kind, problem.what.member).second) {
                     Labels all = labels;
                     all["problem"] = problem.what.kind;
@@ -168,6 +188,7 @@ private:
         }
     }
 
+    const OutageLog& outages_;
     MetricsPage& page_;
     struct LabeledCluster {
         Labels labels;
@@ -298,9 +319,8 @@ void add_alerts(const FleetMonitor& fleet, const std::string& url, MetricsPage& 
             alerts.emplace_back(store, alert);
         }
     }
-    if (std::string warning = fleet.certificate_warning(); !warning.empty()) {
-        alerts.emplace_back("", Alert{.problem = {patroni::problem_kind::certificate_expires,
-                                                  "console", std::move(warning)}});
+    for (auto& warning : fleet.warnings()) {
+        alerts.emplace_back("", Alert{.problem = std::move(warning)});
     }
     const auto labels_of = [](const std::string& store, const Alert& alert) {
         return Labels{{"store", store},

@@ -249,9 +249,6 @@ std::string advice(const Row& row) {
     if (problem != nullptr && row.cluster->is_resolved(*problem)) {
         return "The problem seems to be over.";
     }
-    if (problem != nullptr && !problem->work.empty()) {
-        return "This is part of the planned work by " + problem->work + ".";
-    }
     if (problem != nullptr && problem->what.severity == patroni::Severity::critical) {
         const auto left = problem->what.hold - (problem->seen - problem->since);
         const bool is_manual = status.paused == true || row.store->is_down() ||

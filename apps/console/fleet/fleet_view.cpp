@@ -76,7 +76,13 @@ ClusterLine line_of(const Row& row) {
     line.group = cluster.group();
     line.url = "/c/" + row.path();
     line.urgency = row.urgency;
+    line.alert_urgency = urgency_of(cluster, Silenced::left_out);
     line.leader = cluster.published().leader;
+    if (row.store->is_down() || cluster.has_lost_keys() || cluster.is_remembered()) {
+        const patroni::MemberHealth* leader = status.leader();
+        line.leader =
+            leader != nullptr && leader->observed_at ? std::optional(leader->name) : std::nullopt;
+    }
     line.member_count =
         cluster.checked_at() ? status.members.size() : cluster.published().members.size();
     line.lag = worst_lag(status);
@@ -98,8 +104,8 @@ ClusterLine line_of(const Row& row) {
                              [](const auto& one) { return one.second != Sign::leader; });
     for (const TimedProblem& problem : cluster.problems()) {
         line.problems.push_back({problem.what.kind, problem.what.member, sentence(problem),
-                                 problem.what.severity, problem.is_open(), problem.since,
-                                 summary(status, problem)});
+                                 problem.what.severity, problem.is_open() && !problem.is_silenced(),
+                                 problem.since, summary(status, problem)});
     }
     if (row.urgency == Urgency::critical) {
         line.advice = advice(row);
@@ -121,10 +127,13 @@ FleetView::FleetView(const FleetMonitor& fleet, const std::string& query, std::s
     }
     for (const auto& store : fleet.stores()) {
         add(*store, fleet.events());
-        warnings.insert(store->certificate_warning());
+        for (const TimedProblem& warning : store->warnings()) {
+            warnings.insert(warning.what.message);
+        }
     }
-    warnings.insert(fleet.certificate_warning());
-    warnings.erase("");
+    for (const patroni::ClusterProblem& warning : fleet.warnings()) {
+        warnings.insert(warning.message);
+    }
 }
 
 void FleetView::add(const Row& row) {
@@ -141,7 +150,6 @@ void FleetView::add(const Row& row) {
             critical.insert(problem.what.kind);
         }
     }
-    const auto is_unplanned = [](const TimedProblem& problem) { return problem.work.empty(); };
     const auto needs_restart = [](const auto& member) {
         return member.pending_restart.value_or(false);
     };
@@ -149,8 +157,7 @@ void FleetView::add(const Row& row) {
     count_if(without_writes, accepts_no_writes(*row.cluster));
     count_if(pending_critical,
              row.cluster->has_pending_critical() && row.urgency != Urgency::critical);
-    count_if(in_planned_work,
-             row.urgency == Urgency::recovering && std::ranges::none_of(all, is_unplanned));
+    count_if(in_planned_work, !all.empty() && std::ranges::all_of(all, &TimedProblem::is_silenced));
     count_if(paused, status.paused == true);
     count_if(restarts, std::ranges::any_of(status.members, needs_restart));
     count_if(changed, has_changed_lately(*row.cluster));
@@ -213,6 +220,12 @@ std::size_t FleetView::size() const {
 std::size_t FleetView::unreachable_stores() const {
     return static_cast<std::size_t>(
         std::ranges::count_if(stores, [](const auto& store) { return !store.outage.empty(); }));
+}
+
+bool FleetView::knows_all_clusters() const {
+    return count(Urgency::unchecked) == 0 && std::ranges::none_of(stores, [](const auto& store) {
+               return !store.is_current && store.clusters.empty();
+           });
 }
 
 std::string FleetView::writes_headline() const {
@@ -278,7 +291,7 @@ std::string FleetView::headline() const {
     }
     return size() == 0        ? "No cluster found"
            : warnings.empty() ? "No action needed"
-                              : "A certificate must be renewed";
+                              : "A warning needs attention today";
 }
 
 std::string FleetView::details() const {
@@ -308,8 +321,7 @@ std::string FleetView::details() const {
     };
     add(count(Urgency::degraded), "degraded");
     add(count(Urgency::unknown), "in an unknown state");
-    add(count(Urgency::recovering) - in_planned_work, "with a problem that may resolve on its own");
-    add(in_planned_work, "in planned work");
+    add(count(Urgency::recovering), "with a problem that may resolve on its own");
     add(count(Urgency::unchecked), "not checked yet");
     add(count(Urgency::healthy), "healthy");
     if (size() == 0) {
@@ -318,6 +330,10 @@ std::string FleetView::details() const {
                                : "The clusters have not been read yet.");
     }
     text += rest + (rest.empty() ? "" : ". ") +
+            (in_planned_work == 0
+                 ? ""
+                 : "The alerts of " + count_text(in_planned_work) +
+                       (in_planned_work == 1 ? " cluster" : " clusters") + " are silenced. ") +
             (unreachable_stores() > 0 ? "Some of this may be out of date." : "");
     return std::string(patroni::trim(text));
 }

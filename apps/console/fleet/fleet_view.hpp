@@ -24,7 +24,7 @@ struct ProblemLine {
     std::string member;
     std::string text;
     patroni::Severity severity = patroni::Severity::warning;
-    bool is_open = false;
+    bool is_open = false;  ///< False while it is silenced, so that `check fleet` is quiet.
     patroni::WallTime since{};
     std::string summary = {};  ///< Consoles of earlier releases send none.
 };
@@ -35,7 +35,8 @@ struct ClusterLine {
     std::optional<int> group;
     std::string url;
     Urgency urgency = Urgency::unchecked;
-    std::optional<patroni::Verdict> verdict;  ///< nullopt: its members were not polled yet.
+    Urgency alert_urgency = Urgency::unchecked;  ///< Without silenced problems.
+    std::optional<patroni::Verdict> verdict;     ///< nullopt: its members were not polled yet.
     std::optional<std::string> leader;
     std::size_t member_count = 0;  ///< Also members whose keys expired lately.
     std::size_t healthy = 0;
@@ -81,6 +82,8 @@ struct FleetView {
     std::size_t size() const;
     std::size_t urgent_count() const { return count(Urgency::critical) + unreachable_stores(); }
     std::size_t unreachable_stores() const;
+    /// False while clusters have not been read or checked.
+    bool knows_all_clusters() const;
     /// "Writes are down in two clusters". Clusters come before an unreachable DCS.
     std::string headline() const;
     /// "One has two primaries, two have no leader. 42 degraded, 4,966 healthy."
@@ -94,11 +97,11 @@ struct FleetView {
     Counts first_problems;  ///< The worst problem of each critical cluster.
     Counts problems;
     std::set<std::string> critical;
-    std::set<std::string> warnings;  ///< About the certificates of DCSs and consoles.
+    std::set<std::string> warnings;  ///< About DCSs and consoles.
 
     std::size_t without_writes = 0;
     std::size_t pending_critical = 0;
-    std::size_t in_planned_work = 0;  ///< All problems belong to planned work.
+    std::size_t in_planned_work = 0;  ///< It has problems, and all are silenced.
     std::size_t paused = 0;
     std::size_t restarts = 0;
     std::size_t changed = 0;

@@ -4,7 +4,6 @@
 #include "base/wall_now.hpp"
 #include "codec/json.hpp"
 #include "console/api/api_documents.hpp"
-#include "console/history/event_search.hpp"
 
 #include <algorithm>
 
@@ -95,13 +94,16 @@ void Peers::add_clusters(FleetView own, const std::string& query, std::size_t ma
         [all, done = std::move(done)] { done(std::move(*all)); });
 }
 
-void Peers::add_events(std::vector<Event> own, std::size_t max, const std::string& query,
+void Peers::add_events(std::vector<Event> own, const EventQuery& query,
                        std::function<void(std::vector<Event>)> done) {
     const auto all = std::make_shared<std::vector<Event>>(std::move(own));
+    // Earlier releases know only `kind`, which `audit` replaces.
     request(
-        "/api/v1/events?own=1&limit=" + std::to_string(max) +
-            "&q=" + patroni::percent_encode_query(query),
-        [all, search = EventSearch(query)](const Origin& console, const Result<Value>& response) {
+        "/api/v1/events?own=1&limit=" + std::to_string(query.max) +
+            "&before=" + to_string(query.before) + (query.is_audit ? "&audit=1&kind=change" : "") +
+            "&q=" + patroni::percent_encode_query(query.words),
+        [all, search = EventSearch(query.words, query.is_audit), before = query.before](
+            const Origin& console, const Result<Value>& response) {
             if (!response) {  // Without this event, the list would look complete.
                 Event event;
                 event.at = patroni::wall_now();
@@ -111,11 +113,13 @@ void Peers::add_events(std::vector<Event> own, std::size_t max, const std::strin
                 all->push_back(std::move(event));
             } else {  // Older versions ignore the query.
                 std::ranges::copy_if(read_events_document(*response), std::back_inserter(*all),
-                                     [&](const Event& event) { return search.matches(event); });
+                                     [&](const Event& event) {
+                                         return event.position() < before && search.matches(event);
+                                     });
             }
         },
-        [all, max, done = std::move(done)] {
-            std::ranges::stable_sort(*all, std::greater(), &Event::at);
+        [all, max = query.max, done = std::move(done)] {
+            std::ranges::sort(*all, std::greater(), &Event::position);
             all->resize(std::min(all->size(), max));
             done(std::move(*all));
         });

@@ -2,6 +2,7 @@
 
 #include "client/call_loop.hpp"
 #include "console/fleet/fleet_view.hpp"
+#include "console/history/event_search.hpp"
 #include "console/history/events.hpp"
 
 #include <patroni/result.hpp>
@@ -37,7 +38,7 @@ public:
     void add_clusters(FleetView own, const std::string& query, std::size_t max,
                       std::function<void(FleetView)> done);
     /// Adds their latest events that match the query to `own`, the newest first.
-    void add_events(std::vector<Event> own, std::size_t max, const std::string& query,
+    void add_events(std::vector<Event> own, const EventQuery& query,
                     std::function<void(std::vector<Event>)> done);
 
 private:

@@ -1,8 +1,9 @@
 #include "console/history/event_history.hpp"
 
+#include "console/history/event_rows.hpp"
 #include "console/history/history_file.hpp"
-#include "console/history/released_events.hpp"
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
@@ -18,6 +19,7 @@ namespace {
 using patroni::WallTime;
 
 constexpr std::size_t k_max_waiting = 10'000;
+constexpr std::size_t k_max_searches = 8;
 constexpr std::chrono::seconds k_commit_interval{1};
 /// After a failure, such as a full disk.
 constexpr std::chrono::seconds k_retry{60};
@@ -26,54 +28,33 @@ constexpr const char* k_cleanup = R"(
     DELETE FROM event
     WHERE kind NOT IN ('leader', 'change') AND at < (unixepoch() - 90 * 86400) * 1000000;
     DELETE FROM event_facts
+    WHERE id NOT IN (SELECT id FROM event);
+    DELETE FROM event_details
     WHERE id NOT IN (SELECT id FROM event))";
-constexpr const char* k_read = R"(
-    SELECT id, at, ended, store, cluster, kind, member, critical, text,
-           is_switchover, is_failover, writes_down_ms, user
-    FROM event LEFT JOIN event_facts USING (id)
-    WHERE id IN (SELECT id FROM event ORDER BY kind = 'change' DESC, id DESC LIMIT ?)
-       OR id = (SELECT max(id) FROM event)
-       OR (ended IS NULL AND kind <> 'leader')
-    ORDER BY id)";
+constexpr const char* k_is_restored = R"((
+    id IN (SELECT id FROM event ORDER BY kind = 'change' DESC, id DESC LIMIT ?)
+    OR id = (SELECT max(id) FROM event)
+    OR (ended IS NULL AND kind <> 'leader')
+    OR (kind = 'work' AND at > (unixepoch() - 86400) * 1000000)))";
 
-std::int64_t number_of(WallTime time) {
-    return time.time_since_epoch().count();
-}
-
-void bind_text(sqlite3_stmt* statement, int column, const std::string& text) {
-    sqlite3_bind_text(statement, column, text.data(), static_cast<int>(text.size()), SQLITE_STATIC);
-}
-
-/// `row` is one of `k_read`.
-EventFacts read_facts(sqlite3_stmt* row, const Event& event) {
-    if (sqlite3_column_type(row, 9) == SQLITE_NULL) {
-        return facts_of_released(event);
+std::vector<Event> all_events(const Statement& rows) {
+    std::vector<Event> events;
+    while (sqlite3_step(rows.get()) == SQLITE_ROW) {
+        events.push_back(event_at(rows.get()));
     }
-    EventFacts facts{.is_switchover = sqlite3_column_int(row, 9) != 0,
-                     .is_failover = sqlite3_column_int(row, 10) != 0,
-                     .user = text_at(row, 12)};
-    if (sqlite3_column_type(row, 11) != SQLITE_NULL) {
-        facts.writes_down = std::chrono::milliseconds(sqlite3_column_int64(row, 11));
-    }
-    return facts;
-}
-
-void bind_facts(sqlite3_stmt* put, std::int64_t id, const EventFacts& facts) {
-    sqlite3_bind_int64(put, 1, id);
-    sqlite3_bind_int(put, 2, facts.is_switchover ? 1 : 0);
-    sqlite3_bind_int(put, 3, facts.is_failover ? 1 : 0);
-    if (facts.writes_down) {
-        sqlite3_bind_int64(put, 4, facts.writes_down->count());
-    } else {
-        sqlite3_bind_null(put, 4);
-    }
-    bind_text(put, 5, facts.user);
+    return events;
 }
 
 class SqliteHistory final : public EventHistory {
 public:
-    SqliteHistory(std::string name, std::optional<HistoryFile> file, Log log)
-        : name_(std::move(name)), file_(std::move(file)), log_(std::move(log)) {}
+    SqliteHistory(std::string name, patroni::Result<HistoryFile> file, Log log)
+        : name_(std::move(name)), log_(std::move(log)) {
+        if (file) {
+            file_ = *std::move(file);
+        } else {
+            set_failure(file.error().code.message());
+        }
+    }
 
     ~SqliteHistory() override {
         {
@@ -90,34 +71,48 @@ public:
         if (!file_) {
             return {};
         }
-        const Statement rows = prepare(file_->database.get(), k_read);
-        sqlite3_bind_int64(rows.get(), 1, static_cast<std::int64_t>(max));
-        std::vector<Event> events;
-        while (sqlite3_step(rows.get()) == SQLITE_ROW) {
-            Event event;
-            event.id = static_cast<std::uint64_t>(sqlite3_column_int64(rows.get(), 0));
-            event.at = WallTime(std::chrono::microseconds(sqlite3_column_int64(rows.get(), 1)));
-            if (sqlite3_column_type(rows.get(), 2) != SQLITE_NULL) {
-                event.ended =
-                    WallTime(std::chrono::microseconds(sqlite3_column_int64(rows.get(), 2)));
-            }
-            event.store = text_at(rows.get(), 3);
-            event.cluster = text_at(rows.get(), 4);
-            event.kind = text_at(rows.get(), 5);
-            event.member = text_at(rows.get(), 6);
-            event.is_critical = sqlite3_column_int(rows.get(), 7) != 0;
-            event.text = text_at(rows.get(), 8);
-            event.facts = read_facts(rows.get(), event);
-            events.push_back(std::move(event));
+        const Statement rows =
+            select_events(database(), std::string("WHERE ") + k_is_restored + " ORDER BY id");
+        bind_all(rows, static_cast<std::int64_t>(max));
+        return all_events(rows);
+    }
+
+    std::optional<WallTime> left_out_until(std::size_t max) const override {
+        if (!file_) {
+            return std::nullopt;
         }
+        const Statement rows = select_events(
+            database(), std::string("WHERE NOT ") + k_is_restored + " ORDER BY at DESC LIMIT 1");
+        bind_all(rows, static_cast<std::int64_t>(max));
+        const auto events = all_events(rows);
+        return events.empty() ? std::nullopt : std::optional(events.front().at);
+    }
+
+    std::vector<Event> read_outages(WallTime since, std::size_t max) const override {
+        if (!file_) {
+            return {};
+        }
+        const Statement rows =
+            select_events(database(), "WHERE kind = 'leader' AND at >= ? ORDER BY id DESC LIMIT ?");
+        bind_all(rows, since, static_cast<std::int64_t>(max));
+        auto events = all_events(rows);
+        std::erase_if(events, [](const Event& event) { return !event.facts.outage; });
+        std::ranges::reverse(events);
         return events;
     }
 
-    void write(const Event& event) override {
-        const std::lock_guard lock(mutex_);
-        if (!writer_.joinable()) {
-            writer_ = std::thread([this] { run(); });
+    States read_states() const override {
+        States states;
+        const Statement rows =
+            file_ ? prepare(database(), "SELECT store, cluster, json FROM state") : nullptr;
+        while (rows && sqlite3_step(rows.get()) == SQLITE_ROW) {
+            states[{text_at(rows.get(), 0), text_at(rows.get(), 1)}] = text_at(rows.get(), 2);
         }
+        return states;
+    }
+
+    void write(const Event& event) override {
+        const auto lock = lock_for_writer();
         if (waiting_.size() < k_max_waiting) {
             waiting_.push_back(event);
         } else {
@@ -125,10 +120,30 @@ public:
         }
     }
 
+    void write_state(StateKey key, std::string json) override {
+        const auto lock = lock_for_writer();
+        waiting_states_[std::move(key)] = std::move(json);
+    }
+
     void flush(std::function<void()> written) override {
-        const std::lock_guard lock(mutex_);
+        const auto lock = lock_for_writer();
         flushed_.push_back(std::move(written));
         wake_.notify_one();
+    }
+
+    void search(Search search) override {
+        auto lock = lock_for_writer();
+        if (searches_.size() >= k_max_searches || !failure_.empty()) {
+            lock.unlock();
+            return search.done(std::nullopt);
+        }
+        searches_.push_back(std::move(search));
+        wake_.notify_one();
+    }
+
+    std::string failure() const override {
+        const std::lock_guard lock(mutex_);
+        return failure_;
     }
 
     std::uint64_t size_bytes() const override {
@@ -139,26 +154,73 @@ public:
     std::uint64_t lost_events() const override { return lost_; }
 
 private:
+    sqlite3* database() const { return file_->database.get(); }
+
+    std::unique_lock<std::mutex> lock_for_writer() {
+        std::unique_lock lock(mutex_);
+        if (!writer_.joinable()) {
+            writer_ = std::thread([this] { run(); });
+        }
+        return lock;
+    }
+
+    void set_failure(std::string reason) {
+        std::unique_lock lock(mutex_);
+        const bool is_new = std::exchange(failure_, reason).empty() && !reason.empty();
+        lock.unlock();
+        if (is_new) {
+            log_(name_ + ": " + reason + "; events stay in memory");
+        }
+    }
+
     void run() {
         std::unique_lock lock(mutex_);
         for (bool is_last = false; !is_last;) {
-            wake_.wait_for(lock, has_failed_ ? k_retry : k_commit_interval,
-                           [this] { return is_ending_ || !flushed_.empty(); });
+            wake_.wait_for(lock, failure_.empty() ? k_commit_interval : k_retry, [this] {
+                return is_ending_ || !flushed_.empty() || !searches_.empty();
+            });
             is_last = is_ending_;
             std::vector<Event> events = std::exchange(waiting_, {});
+            States states = std::exchange(waiting_states_, {});
             const auto flushed = std::exchange(flushed_, {});
+            const auto searches = std::exchange(searches_, {});
             lock.unlock();
-            const bool is_written = events.empty() || commit(events);
+            const bool is_written = (events.empty() && states.empty()) || commit(events, states);
             for (const auto& written : flushed) {
                 written();
+            }
+            for (const Search& search : searches) {
+                search.done(is_written && file_ ? std::optional(find(search)) : std::nullopt);
             }
             lock.lock();
             if (!is_written) {
                 events.insert(events.end(), waiting_.begin(), waiting_.end());
                 waiting_ = std::move(events);
+                waiting_states_.merge(states);
             }
-            has_failed_ = !is_written;
         }
+    }
+
+    std::vector<Event> find(const Search& search) const {
+        const Statement rows =
+            select_events(database(), "WHERE at <= ? * 1000 + 999 ORDER BY at DESC");
+        bind_all(rows, search.before.milliseconds);
+        std::vector<Event> found;
+        while (sqlite3_step(rows.get()) == SQLITE_ROW) {
+            Event event = event_at(rows.get());
+            // Events of the same millisecond are ordered by their ids.
+            if (found.size() >= search.max &&
+                (found.empty() ||
+                 event.position().milliseconds < found.back().position().milliseconds)) {
+                break;
+            }
+            if (event.position() < search.before && search.matches(event)) {
+                found.push_back(std::move(event));
+            }
+        }
+        std::ranges::sort(found, std::greater<>(), &Event::position);
+        found.resize(std::min(found.size(), search.max));
+        return found;
     }
 
     /// Called if the disk was full or read-only when the program started. New events get ids after
@@ -169,69 +231,55 @@ private:
             return false;
         }
         file_ = *std::move(opened);
-        const Statement last = prepare(file_->database.get(), "SELECT max(id) FROM event");
+        const Statement last = prepare(database(), "SELECT max(id) FROM event");
         if (sqlite3_step(last.get()) == SQLITE_ROW) {
             earlier_ids_ = sqlite3_column_int64(last.get(), 0);
         }
         return true;
     }
 
-    std::int64_t stored_id(const Event& event) const {
-        return earlier_ids_ + static_cast<std::int64_t>(event.id);
+    /// Returns the error; empty: there is none.
+    std::string write_all(const std::vector<Event>& events, const States& states) const {
+        EventWriter writer(database());
+        const Statement put = prepare(database(), "INSERT OR REPLACE INTO state VALUES (?, ?, ?)");
+        const Statement erase =
+            prepare(database(), "DELETE FROM state WHERE store = ? AND cluster = ? AND ? = ''");
+        const bool is_written =
+            std::ranges::all_of(events,
+                                [&](const Event& event) {
+                                    const auto id = static_cast<std::int64_t>(event.id);
+                                    return writer.write(earlier_ids_ + id, event);
+                                }) &&
+            std::ranges::all_of(states, [&](const auto& state) {
+                const auto& [key, json] = state;
+                const Statement& statement = json.empty() ? erase : put;
+                bind_all(statement, key.first, key.second, json);
+                return run_once(statement);
+            });
+        return is_written ? "" : sqlite3_errmsg(database());
     }
 
-    void bind(sqlite3_stmt* put, const Event& event) const {
-        sqlite3_bind_int64(put, 1, stored_id(event));
-        sqlite3_bind_int64(put, 2, number_of(event.at));
-        event.ended ? sqlite3_bind_int64(put, 3, number_of(*event.ended))
-                    : sqlite3_bind_null(put, 3);
-        bind_text(put, 4, event.store);
-        bind_text(put, 5, event.cluster);
-        bind_text(put, 6, event.kind);
-        bind_text(put, 7, event.member);
-        sqlite3_bind_int(put, 8, event.is_critical ? 1 : 0);
-        bind_text(put, 9, event.text);
-    }
-
-    bool commit(const std::vector<Event>& events) {
+    bool commit(const std::vector<Event>& events, const States& states) {
         if (!file_ && !open_late()) {
             return false;
         }
-        sqlite3* database = file_->database.get();
+        const auto execute = [this](const char* sql) {
+            return sqlite3_exec(database(), sql, nullptr, nullptr, nullptr) == SQLITE_OK;
+        };
         if (const auto now = std::chrono::steady_clock::now(); now >= cleanup_at_) {
             cleanup_at_ = now + k_cleanup_interval;
-            sqlite3_exec(database, k_cleanup, nullptr, nullptr, nullptr);
+            execute(k_cleanup);
         }
-        int code = sqlite3_exec(database, "BEGIN", nullptr, nullptr, nullptr);
-        const Statement put =
-            prepare(database, "INSERT OR REPLACE INTO event VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)");
-        const Statement put_facts =
-            prepare(database, "INSERT OR REPLACE INTO event_facts VALUES (?, ?, ?, ?, ?)");
-        const auto run = [&](const Statement& statement) {
-            if (code == SQLITE_OK && sqlite3_step(statement.get()) != SQLITE_DONE) {
-                code = sqlite3_errcode(database);
-            }
-            sqlite3_reset(statement.get());
-        };
-        for (const Event& event : events) {
-            bind(put.get(), event);
-            run(put);
-            if (event.facts != EventFacts()) {
-                bind_facts(put_facts.get(), stored_id(event), event.facts);
-                run(put_facts);
-            }
+        std::string reason =
+            execute("BEGIN") ? write_all(events, states) : sqlite3_errmsg(database());
+        if (reason.empty() && !execute("COMMIT")) {
+            reason = sqlite3_errmsg(database());
         }
-        if (code == SQLITE_OK) {
-            code = sqlite3_exec(database, "COMMIT", nullptr, nullptr, nullptr);
+        if (!reason.empty()) {
+            execute("ROLLBACK");
         }
-        if (code != SQLITE_OK) {
-            const std::string reason = sqlite3_errmsg(database);
-            sqlite3_exec(database, "ROLLBACK", nullptr, nullptr, nullptr);
-            if (!has_failed_) {
-                log_(name_ + ": " + reason + "; events stay in memory");
-            }
-        }
-        return code == SQLITE_OK;
+        set_failure(reason);
+        return reason.empty();
     }
 
     std::string name_;
@@ -239,12 +287,14 @@ private:
     std::optional<HistoryFile> file_;
     std::int64_t earlier_ids_ = 0;
     Log log_;
-    std::mutex mutex_;  ///< For `waiting_`, `flushed_` and `is_ending_`.
     std::condition_variable wake_;
+    mutable std::mutex mutex_;  ///< For the members up to `failure_`.
+    States waiting_states_;
+    std::vector<Search> searches_;
     std::vector<Event> waiting_;
     std::vector<std::function<void()>> flushed_;
     bool is_ending_ = false;
-    bool has_failed_ = !file_;
+    std::string failure_;
     std::chrono::steady_clock::time_point cleanup_at_{};
     std::atomic<std::uint64_t> lost_ = 0;
     std::thread writer_;
@@ -258,11 +308,8 @@ patroni::Result<std::unique_ptr<EventHistory>> EventHistory::open(const std::str
     if (!opened && !lacks_disk_space(opened.error())) {
         return std::move(opened).error();
     }
-    if (!opened) {
-        log(file + ": " + opened.error().code.message() + "; events stay in memory");
-    }
-    return std::unique_ptr<EventHistory>(std::make_unique<SqliteHistory>(
-        file, opened ? std::optional(*std::move(opened)) : std::nullopt, std::move(log)));
+    return std::unique_ptr<EventHistory>(
+        std::make_unique<SqliteHistory>(file, std::move(opened), std::move(log)));
 }
 
 }  // namespace console

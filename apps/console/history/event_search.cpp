@@ -24,7 +24,7 @@ bool is_time(std::string text) {
 
 }  // namespace
 
-EventSearch::EventSearch(std::string_view text) {
+EventSearch::EventSearch(std::string_view text, bool is_audit) : is_audit_(is_audit) {
     for (const std::string_view word : patroni::split(text, ' ')) {
         if (word.empty() || terms_.size() + unknown_words_.size() >= k_max_search_words) {
             continue;
@@ -42,8 +42,10 @@ EventSearch::EventSearch(std::string_view text) {
 }
 
 bool EventSearch::matches(const Event& event) const {
-    return std::ranges::all_of(
-        terms_, [&](const SearchTerm& term) { return matches(term, event) != term.is_excluded; });
+    return (!is_audit_ || is_audited(event)) &&
+           std::ranges::all_of(terms_, [&](const SearchTerm& term) {
+               return matches(term, event) != term.is_excluded;
+           });
 }
 
 bool EventSearch::matches(const SearchTerm& term, const Event& event) {
@@ -65,6 +67,19 @@ bool EventSearch::matches(const SearchTerm& term, const Event& event) {
     // Compared as text: "2030-01-31" is before all times of that day.
     const std::string at = patroni::to_lower(patroni::to_iso(event.at));
     return term.key == "from" ? at >= term.value : at.substr(0, term.value.size()) <= term.value;
+}
+
+std::string to_string(EventPosition position) {
+    return std::to_string(position.milliseconds) + "-" + std::to_string(position.id);
+}
+
+std::optional<EventPosition> parse_position(std::string_view text) {
+    const auto parts = patroni::split(text, '-');
+    const auto time = patroni::parse_integer<std::int64_t>(parts.front());
+    const auto id = patroni::parse_integer<std::uint64_t>(parts.back());
+    return parts.size() == 2 && time && id && *time <= EventQuery::k_newest.milliseconds
+               ? std::optional(EventPosition{*time, *id})
+               : std::nullopt;
 }
 
 }  // namespace console

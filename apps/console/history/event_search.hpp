@@ -3,6 +3,7 @@
 #include "console/fleet/search_term.hpp"
 #include "console/history/events.hpp"
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,7 +16,8 @@ public:
     static constexpr std::string_view k_syntax =
         "kind: store: cluster: from:2030-01-31 to:2030-01-31T14";
 
-    explicit EventSearch(std::string_view text);
+    /// `is_audit`: only what `is_audited` matches.
+    explicit EventSearch(std::string_view text, bool is_audit = false);
 
     bool matches(const Event& event) const;
     /// "from:yesterday", "kind:nonsense".
@@ -24,8 +26,23 @@ public:
 private:
     static bool matches(const SearchTerm& term, const Event& event);
 
+    bool is_audit_;
     std::vector<SearchTerm> terms_;
     std::vector<std::string> unknown_words_;
 };
+
+/// One page of a list of events.
+struct EventQuery {
+    static constexpr EventPosition k_newest{253'402'300'800'000, 0};  ///< The year 10000.
+
+    std::string words = {};
+    bool is_audit = false;
+    EventPosition before = k_newest;
+    std::size_t max = 0;
+};
+
+/// The value of the parameter `before`: "1893456000000-17".
+std::string to_string(EventPosition position);
+std::optional<EventPosition> parse_position(std::string_view text);
 
 }  // namespace console

@@ -16,26 +16,32 @@ namespace console {
 namespace {
 
 constexpr std::size_t k_max_events = 10'000;
+constexpr std::size_t k_max_outages = 200'000;
 constexpr std::string_view k_vanished = "vanished";
 
 std::string leader_text(const LeaderChange& change) {
-    std::string text = change.to + " is leader again";
+    std::string text = change.to + " accepts writes again";
     if (change.from != change.to) {
-        text = (change.is_planned ? "Switchover from " : "Failover from ") +
+        text = (!change.is_planned   ? "Leader change from "
+                : *change.is_planned ? "Switchover from "
+                                     : "Failover from ") +
                change.from.value_or("?") + " to " + change.to;
     }
-    const auto time = change.outage.value_or(change.gap).count();
-    return text + (change.outage ? "; no writes for up to " : "; the leader lock was free for ") +
-           std::to_string(time / 1000) + "." + std::to_string(time % 1000 / 100) + " s";
+    if (change.outage && change.outage->length) {
+        return text + "; no writes for up to " + seconds_text(*change.outage->length);
+    }
+    return text + (change.outage || !change.is_planned
+                       ? "; patctl serve was not running"
+                       : "; the leader lock was free for " + seconds_text(change.gap));
 }
 
 std::string work_note(const TimedProblem& problem) {
-    return problem.work.empty() ? "" : " (planned work by " + problem.work + ")";
+    return problem.work.empty() ? "" : " (silenced by " + problem.work + ")";
 }
 
 /// Events are logged in the order in which they become known.
 void sort_newest_first(std::vector<Event>& events) {
-    std::ranges::stable_sort(events, std::greater<>(), &Event::at);
+    std::ranges::sort(events, std::greater<>(), &Event::position);
 }
 
 }  // namespace
@@ -51,10 +57,20 @@ std::vector<std::string_view> problem_kinds() {
 }
 
 std::vector<std::string_view> event_kinds() {
-    std::vector<std::string_view> kinds{"leader", k_change, k_work, k_host_lost, k_console_unseen};
+    std::vector<std::string_view> kinds{"leader",       k_change,    k_work,
+                                        k_login_failed, k_host_lost, k_console_unseen};
     const auto problems = problem_kinds();
     kinds.insert(kinds.end(), problems.begin(), problems.end());
     return kinds;
+}
+
+bool is_audited(const Event& event) {
+    return event.kind == k_change || event.kind == k_work || event.kind == k_login_failed;
+}
+
+std::string seconds_text(std::chrono::milliseconds time) {
+    const auto tenths = (time.count() + 99) / 100;
+    return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " s";
 }
 
 std::string lost_host_text(const std::string& host) {
@@ -95,6 +111,11 @@ EventLog::Key EventLog::key_of(const Event& event) {
 
 void EventLog::set_history(std::unique_ptr<EventHistory> history) {
     history_ = std::move(history);
+    left_out_until_ = history_->left_out_until(k_max_events);
+    const auto now = patroni::wall_now();
+    for (Event& event : history_->read_outages(OutageLog::kept_since(now), k_max_outages)) {
+        outages_.add(std::move(event), now);
+    }
     for (Event& event : history_->read(k_max_events)) {
         last_id_ = event.id;
         if (event.kind == k_vanished) {
@@ -130,17 +151,36 @@ void EventLog::on_leader_change(const std::string& store, const std::string& clu
     event.member = change.to;
     event.text = leader_text(change);
     const bool has_moved = change.from != change.to;
-    event.facts = {.is_switchover = has_moved && change.is_planned,
-                   .is_failover = has_moved && !change.is_planned,
-                   .writes_down = change.outage};
+    event.facts = {.is_switchover = has_moved && change.is_planned == true,
+                   .is_failover = has_moved && change.is_planned == false,
+                   .outage = change.outage};
     add(std::move(event));
+    if (change.outage) {
+        outages_.add(events_.back(), patroni::wall_now());
+    }
+}
+
+void EventLog::note(Event event) {
+    event.ended = event.at;
+    add(std::move(event));
+}
+
+void EventLog::set_cause(Event outage, std::string cause, std::string explanation) {
+    outage.text += "; cause: " + cause;
+    outage.facts.cause = std::move(cause);
+    outage.facts.reason = std::move(explanation);
+    if (Event* known = find(outage.id)) {
+        *known = outage;
+    }
+    outages_.update(outage);
+    save(outage);
 }
 
 void EventLog::on_problems(const std::string& store, const WatchedCluster& cluster) {
     const std::string name = cluster.name();
     std::set<Key> now;
     for (const TimedProblem& problem : cluster.problems()) {
-        if (problem.has_outlasted_delay() && !cluster.is_resolved(problem)) {
+        if (problem.is_open() && !cluster.is_resolved(problem)) {
             Event event{.at = problem.since,
                         .store = store,
                         .cluster = name,
@@ -149,10 +189,7 @@ void EventLog::on_problems(const std::string& store, const WatchedCluster& clust
                         .is_critical = problem.is_critical(),
                         .text = sentence(problem.what)};
             now.insert(key_of(event));
-            // Planned work causes no new events, and does not end those from before.
-            if (problem.is_open()) {
-                open(std::move(event));
-            }
+            open(std::move(event));
         }
     }
     close_missing(store, *cluster.checked_at(),
@@ -226,9 +263,13 @@ void EventLog::on_planned_work(const std::string& store, const std::string& clus
                 .cluster = cluster,
                 .kind = std::string(k_work),
                 .member = work.member};
-    event.text = work.user + ": works on " + (work.member.empty() ? cluster : work.member) +
-                 " until " + patroni::to_iso(work.until).substr(11, 5) + " UTC";
-    event.facts.user = work.user;
+    const std::string& target = work.member.empty() ? cluster : work.member;
+    event.text = work.user +
+                 (work.until - now <= std::chrono::seconds(1)
+                      ? ": ends the silence of " + target
+                      : ": silences " + target + " until " + time_text(work.until) + " UTC") +
+                 (work.reason.empty() ? "" : ": " + work.reason);
+    event.facts = {.user = work.user, .reason = work.reason};
     add(std::move(event));
 }
 
@@ -238,7 +279,7 @@ std::vector<PlannedWork> EventLog::planned_work(const std::string& store,
     for (const Event& event : events_) {
         if (event.kind == k_work && event.store == store && event.cluster == cluster &&
             event.ended) {
-            works.push_back({event.facts.user, event.member, *event.ended});
+            works.push_back({event.facts.user, event.member, *event.ended, event.facts.reason});
         }
     }
     return works;
@@ -281,20 +322,21 @@ std::vector<double> EventLog::switchover_seconds(const std::string& store,
                                                  const std::string& cluster,
                                                  std::size_t max) const {
     std::vector<double> times;
-    for (const Event& event : latest(max, [&](const Event& one) {
-             return one.store == store && one.cluster == cluster && one.facts.is_switchover &&
-                    one.facts.writes_down;
-         })) {
-        times.push_back(std::chrono::duration<double>(*event.facts.writes_down).count());
+    const auto all = outages_.of(store, cluster);
+    for (auto event = all.rbegin(); event != all.rend() && times.size() < max; ++event) {
+        if (const auto length = event->facts.outage->length; length && event->facts.is_switchover) {
+            times.push_back(seconds_of(*length));
+        }
     }
     return times;
 }
 
-std::vector<patroni::WallTime> EventLog::failovers(const std::string& store,
-                                                   const std::string& cluster) const {
+std::vector<patroni::WallTime> EventLog::failures(const std::string& store,
+                                                  const std::string& cluster) const {
     std::vector<patroni::WallTime> times;
     for (const Event& event : events_) {
-        if (event.store == store && event.cluster == cluster && event.facts.is_failover) {
+        if (event.store == store && event.cluster == cluster &&
+            (event.facts.is_failover || (event.facts.outage && event.facts.outage->is_crash))) {
             times.push_back(event.at);
         }
     }
@@ -332,16 +374,38 @@ std::vector<Event> EventLog::of_cluster(const std::string& store, const std::str
     return found;
 }
 
-std::vector<Event> EventLog::latest(std::size_t max,
-                                    const std::function<bool(const Event&)>& matches) const {
-    std::vector<Event> latest;
-    for (auto event = events_.rbegin(); event != events_.rend() && latest.size() < max; ++event) {
-        if (!matches || matches(*event)) {
-            latest.push_back(*event);
+void EventLog::search(EventHistory::Search search) const {
+    std::vector<const Event*> matching;
+    for (const Event& event : events_) {
+        if (event.position() < search.before && search.matches(event)) {
+            matching.push_back(&event);
         }
     }
-    sort_newest_first(latest);
-    return latest;
+    std::ranges::sort(matching, std::greater<>(), &Event::position);
+    std::vector<Event> found;
+    for (const Event* event : std::span(matching).first(std::min(matching.size(), search.max))) {
+        found.push_back(*event);
+    }
+    const bool is_full = !found.empty() && found.size() == search.max;
+    if (!history_ || !left_out_until_ || (is_full && found.back().at > *left_out_until_)) {
+        return search.done(std::move(found));
+    }
+    search.matches = [matches = std::move(search.matches)](const Event& event) {
+        return event.kind != k_vanished && matches(event);
+    };
+    search.done = [done = std::move(search.done), found = std::move(found),
+                   until = *left_out_until_](std::optional<std::vector<Event>> stored) mutable {
+        if (!stored) {  // Without this event, the list would look complete.
+            found.insert(found.begin(),
+                         {.at = patroni::wall_now(),
+                          .store = {},
+                          .kind = std::string(k_console_unseen),
+                          .text = "Events before " + patroni::to_iso(until) +
+                                  " are missing: the history is busy or unwritable"});
+        }
+        done(stored ? *std::move(stored) : std::move(found));
+    };
+    history_->search(std::move(search));
 }
 
 void EventLog::open(Event event) {
@@ -405,7 +469,9 @@ void EventLog::add(Event event) {
         const auto other = std::ranges::find_if(events_, [this](const Event& one) {
             return one.kind != k_change && (one.ended || !open_.contains(key_of(one)));
         });
-        events_.erase(other == events_.end() ? events_.begin() : other);
+        const auto dropped = other == events_.end() ? events_.begin() : other;
+        left_out_until_ = std::max(left_out_until_, std::optional(dropped->at));
+        events_.erase(dropped);
     }
     events_.push_back(std::move(event));
 }

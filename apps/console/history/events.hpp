@@ -1,6 +1,7 @@
 #pragma once
 
 #include "console/history/event_history.hpp"
+#include "console/history/outage_log.hpp"
 #include "console/watch/lost_hosts.hpp"
 #include "console/watch/watched_cluster.hpp"
 
@@ -20,12 +21,16 @@ namespace console {
 // Kinds of events, besides "leader" and the kinds of problems.
 inline constexpr std::string_view k_change = "change";
 inline constexpr std::string_view k_work = "work";
+inline constexpr std::string_view k_login_failed = "login_failed";
 inline constexpr std::string_view k_store_lost = "store_lost";
+inline constexpr std::string_view k_store_fragile = "store_fragile";
 inline constexpr std::string_view k_host_lost = "host_lost";  ///< `member` is the host.
 inline constexpr std::string_view k_console_unseen = "console_unseen";
 
 std::vector<std::string_view> problem_kinds();
 std::vector<std::string_view> event_kinds();
+/// True for what users have done or tried in the console.
+bool is_audited(const Event& event);
 
 /// Changes, leader changes and open problems. Keeps ten thousand events in memory.
 class EventLog {
@@ -43,6 +48,13 @@ public:
     /// The DCS can be read and has these clusters. Ends the problems of all others.
     void on_store_read(const std::string& store, const std::set<std::string>& names,
                        patroni::WallTime now);
+
+    /// Adds an event that has no duration.
+    void note(Event event);
+    /// `outage`: an event of `outages`.
+    void set_cause(Event outage, std::string cause, std::string explanation);
+    OutageLog& outages() noexcept { return outages_; }
+    const OutageLog& outages() const noexcept { return outages_; }
 
     /// `written` is called on any thread, even if the event could not be written. Returns its id.
     std::uint64_t begin_change(Event event, std::function<void()> written);
@@ -63,19 +75,20 @@ public:
     /// How long the last `max` switchovers have interrupted writes, the newest first.
     std::vector<double> switchover_seconds(const std::string& store, const std::string& cluster,
                                            std::size_t max) const;
-    std::vector<patroni::WallTime> failovers(const std::string& store,
-                                             const std::string& cluster) const;
+    /// The times of failovers and crashes.
+    std::vector<patroni::WallTime> failures(const std::string& store,
+                                            const std::string& cluster) const;
     std::vector<TimedProblem> open_problems(const std::string& store,
                                             const std::string& cluster) const;
 
-    /// The newest first.
-    std::vector<Event> latest(std::size_t max,
-                              const std::function<bool(const Event&)>& matches = nullptr) const;
-    /// The same for one cluster, from the id `first` on.
+    /// Searches the file too, if the events in memory are not enough. `search.done` always gets
+    /// events, and is called on any thread.
+    void search(EventHistory::Search search) const;
+    /// The last events of one cluster in memory, from the id `first` on. The newest first.
     std::vector<Event> of_cluster(const std::string& store, const std::string& cluster,
                                   std::size_t max, std::uint64_t first = 0) const;
     const std::deque<Event>& all() const noexcept { return events_; }
-    const EventHistory* history() const noexcept { return history_.get(); }
+    EventHistory* history() const noexcept { return history_.get(); }
 
 private:
     using Key = std::array<std::string, 4>;
@@ -92,6 +105,8 @@ private:
     Event* find(std::uint64_t id);
 
     std::deque<Event> events_;
+    std::optional<patroni::WallTime> left_out_until_;  ///< Later events are all in memory.
+    OutageLog outages_;
     std::uint64_t last_id_ = 0;
     std::map<Key, std::uint64_t> open_;
     /// Rows of the history that are no events: their text is JSON.
@@ -99,6 +114,11 @@ private:
     std::unique_ptr<EventHistory> history_;
 };
 
+inline double seconds_of(std::chrono::milliseconds time) {
+    return std::chrono::duration<double>(time).count();
+}
+/// "2.5 s" or "283.0 s", rounded up, because outages are upper limits.
+std::string seconds_text(std::chrono::milliseconds time);
 std::string lost_host_text(const std::string& host);
 /// "pg2: 2.4 GB behind".
 std::string sentence(const patroni::ClusterProblem& problem);

@@ -33,14 +33,28 @@ constexpr std::string_view k_table =
     "CREATE TABLE event (id INTEGER PRIMARY KEY, at INTEGER NOT NULL, ended INTEGER,"
     " store TEXT NOT NULL, cluster TEXT NOT NULL, kind TEXT NOT NULL, member TEXT NOT NULL,"
     " critical INTEGER NOT NULL, text TEXT NOT NULL)";
-/// Earlier releases ignore this table, so the version stays, and they can still use the file.
-constexpr const char* k_facts_table = R"(
+/// Earlier releases ignore these tables, so the version stays, and they can still use the file.
+constexpr const char* k_later_tables = R"(
     CREATE TABLE IF NOT EXISTS event_facts (
         id INTEGER PRIMARY KEY,
         is_switchover INTEGER NOT NULL,
         is_failover INTEGER NOT NULL,
         writes_down_ms INTEGER,
-        user TEXT NOT NULL))";
+        user TEXT NOT NULL);
+    CREATE TABLE IF NOT EXISTS event_details (
+        id INTEGER PRIMARY KEY,
+        outage_began INTEGER,
+        old_leader TEXT NOT NULL,
+        is_planned INTEGER,
+        is_crash INTEGER NOT NULL,
+        cause TEXT NOT NULL,
+        reason TEXT NOT NULL);
+    CREATE TABLE IF NOT EXISTS state (
+        store TEXT NOT NULL,
+        cluster TEXT NOT NULL,
+        json TEXT NOT NULL,
+        PRIMARY KEY (store, cluster));
+    CREATE INDEX IF NOT EXISTS event_by_time ON event (at))";
 /// SQLite moves the WAL into the database after 4 MB, so ours are smaller.
 constexpr std::uintmax_t k_max_copied_bytes = 64 * 1024 * 1024;
 
@@ -177,7 +191,7 @@ int open_database(const std::string& file, Database& database, Content& content)
         run("PRAGMA application_id=" + std::to_string(k_application_id) +
             "; PRAGMA user_version=" + std::to_string(k_version));
     }
-    run(k_facts_table);
+    run(k_later_tables);
     run("COMMIT; PRAGMA journal_mode=WAL");
     return code;
 }

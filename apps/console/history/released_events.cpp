@@ -31,9 +31,19 @@ EventFacts facts_of_released(const Event& event) {
         return {.user = event.text.substr(0, event.text.find(": works on "))};
     }
     if (event.kind == "leader") {
-        return {.is_switchover = event.text.starts_with("Switchover from "),
-                .is_failover = event.text.starts_with("Failover from "),
-                .writes_down = writes_down_in(event.text)};
+        EventFacts facts{.is_switchover = event.text.starts_with("Switchover from "),
+                         .is_failover = event.text.starts_with("Failover from ")};
+        const bool has_moved = facts.is_switchover || facts.is_failover;
+        const std::size_t from = event.text.find(" from ") + std::string_view(" from ").size();
+        const std::size_t to = event.text.rfind(" to " + event.member + ";");
+        if (const auto length = writes_down_in(event.text)) {
+            facts.outage = {
+                .began = event.at - *length,
+                .length = length,
+                .old_leader = has_moved ? event.text.substr(from, to - from) : event.member,
+                .is_planned = has_moved ? std::optional(facts.is_switchover) : std::nullopt};
+        }
+        return facts;
     }
     return {};
 }

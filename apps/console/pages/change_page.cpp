@@ -146,8 +146,9 @@ Html execute_form(const Row& row, const Change& change) {
             << shortened(row.cluster->name(), 16) << " to continue\">"_html;
     }
     html
-        << "<button class=\"btn main\">"_html << button_text(change)
-        << "</button><a class=btn href=\"/c/"_html << row.path()
+        << (change.kind->can_lose_data ? "<button class=\"btn danger\">"_html
+                                       : "<button class=\"btn main\">"_html)
+        << button_text(change) << "</button><a class=btn href=\"/c/"_html << row.path()
         << "\">Cancel</a><span class=dim>Valid until "_html << time_text(change.valid_until())
         << " UTC, while the cluster matches the plan</span><output class=warn></output></form>"_html;
     return html;

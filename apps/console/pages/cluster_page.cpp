@@ -69,7 +69,7 @@ bool may_recover(const ClusterStatus& status, const TimedProblem& problem) {
     if (member != nullptr && patroni::topology::has_tls_error(*member)) {
         return false;
     }
-    return !problem.is_open() && problem.work.empty() && status.paused != true &&
+    return !problem.is_open() && status.paused != true &&
            problem.what.kind != patroni::problem_kind::unfenced_leader &&
            status.verdict != patroni::Verdict::split;
 }
@@ -142,9 +142,9 @@ Html events_card(const FleetMonitor& fleet, const Row& row) {
     Html html;
     const auto events = fleet.events().of_cluster(row.store->name(), row.cluster->name(), k_events);
     if (!events.empty()) {
-        html << "<section class=card><h2>Events <a href=\"/events?q=cluster:"_html
-             << patroni::percent_encode_query(row.cluster->name()) << "\">all</a></h2>"_html
-             << event_rows(events, false) << "</section>"_html;
+        html << "<section class=card><h2>Events <a href=\"/events?q="_html
+             << patroni::percent_encode_query(cluster_query(row.store->name(), row.cluster->name()))
+             << "\">all</a></h2>"_html << event_rows(events, false) << "</section>"_html;
     }
     return html;
 }
@@ -177,7 +177,10 @@ Page cluster_page(const FleetMonitor& fleet, const Row& row, bool is_operator,
         html << "</section>"_html;
     }
     html << "</div>"_html << steps_card(row, is_operator) << "</div><section class=card>"_html
-         << member_table(row, is_operator) << "</section>"_html << role_drawing(cluster)
+         << member_table(row, is_operator) << "</section>"_html << silences_card(row, is_operator)
+         << role_drawing(cluster)
+         << outages_card(row, fleet.events().outages().of(row.store->name(), cluster.name()),
+                         is_operator)
          << events_card(fleet, row) << "</main>"_html;
     return page;
 }

@@ -1,7 +1,6 @@
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
-#include "console/history/event_search.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
@@ -25,12 +24,12 @@ std::string day_text(const std::string& date) {
 std::string kind_name(const std::string& kind) {
     return kind == "leader"   ? "Leader changes"
            : kind == k_change ? "Changes"
-           : kind == k_work   ? "Planned work"
+           : kind == k_work   ? "Silences"
                               : problem_name(kind);
 }
 
 std::string end_text(const Event& event) {
-    if (event.kind == "leader" || event.kind == k_work) {
+    if (event.kind == "leader" || event.kind == k_work || event.kind == k_login_failed) {
         return "";
     }
     if (event.kind == k_change) {
@@ -69,6 +68,10 @@ Html kind_filters(const std::vector<Event>& events, const std::string& query) {
 
 }  // namespace
 
+std::string cluster_query(const std::string& store, const std::string& cluster) {
+    return "store:" + store + " cluster:" + cluster;
+}
+
 Html event_rows(const std::vector<Event>& events, bool with_cluster) {
     Html html;
     html << "<table class=log><tbody>"_html;
@@ -84,7 +87,10 @@ Html event_rows(const std::vector<Event>& events, bool with_cluster) {
             html << "<td class=name>"_html
                  << (event.cluster.empty()
                          ? filter_link("store:" + event.store, short_name(event.store))
-                         : filter_link("cluster:" + event.cluster, short_name(event.cluster)));
+                         : filter_link(cluster_query(event.store, event.cluster),
+                                       Html() << short_name(event.cluster)
+                                              << " <span class=store>"_html
+                                              << short_name(event.store) << "</span>"_html));
         }
         html << "<td class=text>"_html << event.text << "<td>"_html << end_text(event);
     }
@@ -92,12 +98,15 @@ Html event_rows(const std::vector<Event>& events, bool with_cluster) {
     return html;
 }
 
-Page events_page(const std::vector<Event>& events, const std::string& query, bool is_audit) {
-    const std::string title = is_audit ? "Audit" : "Events";
+Page events_page(const std::vector<Event>& events, const EventQuery& wanted,
+                 const std::string& next) {
+    const std::string& query = wanted.words;
+    const std::string title = wanted.is_audit ? "Audit" : "Events";
     Page page{title, title, query, {}};
     page.content << "<main class=wide><h1>"_html << title << "</h1><p class=lead>"_html
-                 << (is_audit ? "Changes made in the console, newest first. Times are in UTC."
-                              : "Newest first. Times are in UTC.")
+                 << (wanted.is_audit
+                         ? "Changes, silences and failed logins, newest first. Times are in UTC."
+                         : "Newest first. Times are in UTC.")
                  << "</p>"_html;
     const EventSearch search(query);
     for (const std::string& word : search.unknown_words()) {
@@ -107,7 +116,12 @@ Page events_page(const std::vector<Event>& events, const std::string& query, boo
     page.content << kind_filters(events, query) << "<section class=card>"_html
                  << event_rows(events, true)
                  << (events.empty() ? "<p class=more>No matching events.</p>"_html : ""_html)
-                 << "</section></main>"_html;
+                 << "</section>"_html;
+    if (!next.empty()) {
+        page.content << "<p class=more><a href=\"?q="_html << patroni::percent_encode_query(query)
+                     << "&amp;before="_html << next << "\">Older events</a></p>"_html;
+    }
+    page.content << "</main>"_html;
     return page;
 }
 

@@ -14,14 +14,15 @@ namespace {
 
 using patctl::render::size_text;
 
-constexpr std::size_t k_min_mapped = 10;
-
 void add_filter(Html& html, std::string_view name, const std::string& query, std::size_t count,
-                std::string_view tone, const std::string& current) {
+                std::string_view tone, const std::string& current, bool is_exact = true) {
     html << "<a href=\"/"_html
          << (query.empty() ? "" : "?q=" + patroni::percent_encode_query(query))
          << "\" class=\""_html << (query == current ? "on" : "") << "\"><span>"_html << name
-         << "</span><b class=\""_html << (count > 0 ? tone : "") << "\">"_html << count_text(count)
+         << "</span><b class=\""_html << (count > 0 ? tone : "") << "\">"_html
+         << (is_exact     ? count_text(count)
+             : count == 0 ? "?"
+                          : count_text(count) + "+")
          << "</b></a>"_html;
 }
 
@@ -29,8 +30,10 @@ Html filters(const FleetView& fleet, const std::string& query) {
     Html html;
     html << "<aside><h2>Clusters</h2>"_html;
     add_filter(html, "All clusters", "", fleet.size(), "", query);
-    add_filter(html, "Needs attention now", "now", fleet.count(Urgency::critical), "crit", query);
-    add_filter(html, "Writes are down", "nowrites", fleet.without_writes, "crit", query);
+    add_filter(html, "Needs attention now", "now", fleet.count(Urgency::critical), "crit", query,
+               fleet.knows_all_clusters());
+    add_filter(html, "Writes are down", "nowrites", fleet.without_writes, "crit", query,
+               fleet.knows_all_clusters());
     html << (fleet.problems.empty() ? ""_html : "<h2>Problems</h2>"_html);
     for (const auto& [kind, count] : fleet.problems) {
         add_filter(html, problem_name(kind), "problem:" + kind, count,
@@ -46,63 +49,6 @@ Html filters(const FleetView& fleet, const std::string& query) {
         add_filter(html, store.name, "store:" + store.name, store.clusters.size(), "", query);
     }
     html << "</aside>"_html;
-    return html;
-}
-
-/// Critical cells are larger by `growth` on each side, to be visible among thousands.
-void add_cell(Html& healthy, Html& others, Urgency urgency, int x, int y, double growth) {
-    switch (urgency) {
-        case Urgency::critical:
-            others << "<rect class=f-crit x="_html << x - growth << " y="_html << y - growth
-                   << " width="_html << 3.4 + 2 * growth << " height="_html << 3.4 + 2 * growth
-                   << " rx=1 />"_html;
-            break;
-        case Urgency::degraded:
-            others << "<rect class=f-warn x="_html << x - 0.5 << " y="_html << y - 0.5
-                   << " width=4.4 height=4.4 rx=.8 />"_html;
-            break;
-        case Urgency::unknown:
-            others << "<circle class=s-unk cx="_html << x + 1.7 << " cy="_html << y + 1.7
-                   << " r=1.5 />"_html;
-            break;
-        case Urgency::recovering:
-            others << "<rect class=s-warn x="_html << x + 0.2 << " y="_html << y + 0.2
-                   << " width=3 height=3 rx=.5 />"_html;
-            break;
-        case Urgency::healthy:
-        case Urgency::unchecked:
-            healthy << "M"_html << x << " "_html << y << "h3.4v3.4h-3.4z"_html;
-            break;
-    }
-}
-
-/// One cell per cluster, by name: a problem of many clusters is visible as a pattern.
-Html cluster_map(const StoreLine& store) {
-    constexpr int k_pitch = 5;
-    constexpr std::size_t k_many = 300;
-    const bool is_small = store.clusters.size() < k_many;
-    const int rows = is_small ? 3 : 15;
-    const int scale = is_small ? 3 : 1;
-    Html healthy;
-    Html others;
-    int i = 0;
-    for (const Urgency urgency : store.clusters) {
-        add_cell(healthy, others, urgency, i / rows * k_pitch, i % rows * k_pitch,
-                 is_small ? 0.4 : 1.6);
-        ++i;
-    }
-    const int width = std::max((i + rows - 1) / rows, 1) * k_pitch + 3;
-    Html html;
-    html << "<figure><figcaption><span><b>"_html << store.name << "</b> "_html
-         << count_text(store.clusters.size()) << "</span><span>"_html
-         << (store.outage.empty()
-                 ? "live"
-                 : "unreachable for " +
-                       patroni::duration_text(patroni::wall_now() - store.outage_since))
-         << "</span></figcaption><svg viewBox=\"-2 -2 "_html << width << " "_html
-         << std::min(i, rows) * k_pitch + 3 << "\" width="_html << width * scale
-         << " aria-hidden=true><path class=f-cell d=\""_html << healthy << "\"/>"_html << others
-         << "</svg></figure>"_html;
     return html;
 }
 
@@ -190,13 +136,6 @@ Page fleet_page(const FleetView& fleet, const std::string& query, std::size_t be
     for (const std::string& word : search.unknown_words()) {
         html << "<p class=warn>Unknown filter “"_html << word << "”. Use: "_html << Search::k_syntax
              << "</p>"_html;
-    }
-    if (fleet.size() >= k_min_mapped) {
-        html << "<div class=map>"_html;
-        for (const StoreLine& store : fleet.stores) {
-            html << cluster_map(store);
-        }
-        html << "</div>"_html;
     }
     const std::size_t end = std::min(begin + k_page, fleet.clusters.size());
     html << cluster_list(fleet, std::min(begin, end), end);

@@ -1,4 +1,5 @@
 #include "console/pages/html_pages.hpp"
+#include "console/pages/shapes.hpp"
 
 #include <algorithm>
 #include <array>
@@ -9,11 +10,12 @@ namespace {
 struct Place {
     std::string_view name;
     std::string_view path;
-    std::string_view hint;  ///< In the search field.
+    std::string_view hint;  ///< In the search field; empty: it searches the clusters.
 };
 constexpr std::array k_places{
     Place{"Clusters", "/", "Cluster, member, address or tag"},
     Place{"Events", "/events", "Words, kind:leader, cluster:NAME, from:2030-01-31"},
+    Place{"Silences", "/silences", ""},
     Place{"Audit", "/audit", "Words, cluster:NAME, from:2030-01-31"}};
 
 }  // namespace
@@ -35,7 +37,7 @@ std::string document(const Page& page) {
 <noscript><meta http-equiv=refresh content=10></noscript></head><body>
 <header class=top><a class=brand href="/"><svg width=17 height=17 viewBox="0 0 17 17"><rect class=f-node x=1 y=5.5 width=6 height=6 rx=1.6 /><circle class=s-node cx=13.4 cy=3.6 r=2.5 /><circle class=s-node cx=13.4 cy=13.4 r=2.5 /><path class=s-node d="M7 8.5 11 4.7M7 8.5l4 3.8"/></svg>patctl</a><nav>)"_html;
     const Place* here = std::ranges::find(k_places, page.current, &Place::name);
-    here = here == k_places.end() ? k_places.begin() : here;
+    here = here == k_places.end() || here->hint.empty() ? k_places.begin() : here;
     for (const Place& place : k_places) {
         html << "<a href=\""_html << place.path << "\" class=\""_html
              << (place.name == page.current ? "on" : "") << "\">"_html << place.name << "</a>"_html;
@@ -44,7 +46,7 @@ std::string document(const Page& page) {
         << R"(</nav><form class=search action=")"_html << here->path
         << R"("><input name=q type=search placeholder=")"_html << here->hint
         << R"(" aria-label=Search autocomplete=off value=")"_html << page.query
-        << R"("><kbd>/</kbd></form><span class=live id=live><i class=pulse></i><span>live</span></span>
+        << R"("><kbd>/</kbd></form><span class=live id=live><i class=pulse></i><span>live</span></span><span class=user></span>
 <button class=icon id=theme title="Light or dark" aria-label="Light or dark"><svg width=15 height=15 viewBox="0 0 15 15"><circle class=s-dim cx=7.5 cy=7.5 r=5.6 /><path class=f-dim d="M7.5 1.9a5.6 5.6 0 0 1 0 11.2z"/></svg></button></header>
 <p id=away role=alert hidden></p>
 <dialog id=keys aria-label=Keys><form method=dialog><h2>Keys</h2><dl>
@@ -54,6 +56,16 @@ std::string document(const Page& page) {
 </dl><button class=btn>Close</button></form></dialog>
 )"_html;
     return html.take() + part(page) + "\n</body></html>\n";
+}
+
+void add_user(std::string& document, const std::string& name, bool is_operator) {
+    constexpr std::string_view k_place = "<span class=user>";
+    if (const auto at = document.find(k_place); at != std::string::npos) {
+        Html html;
+        html << short_name(name, 20) << " <span class=chip>"_html
+             << (is_operator ? "operator" : "viewer") << "</span>"_html;
+        document.insert(at + k_place.size(), html.text());
+    }
 }
 
 Page missing_page(const FleetMonitor& fleet) {

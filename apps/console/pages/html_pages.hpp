@@ -1,12 +1,15 @@
 #pragma once
 
 #include "console/fleet/fleet_view.hpp"
+#include "console/history/event_search.hpp"
 #include "console/pages/html.hpp"
 #include "console/site/changes.hpp"
 
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
 
 namespace console {
 
@@ -33,10 +36,17 @@ Page change_page(const EventLog& events, const Row& row, const ChangeKind& kind,
 /// `document`: see `diagnosis_document`.
 Page diagnosis_page(const Row& row, const patroni::Value& document);
 Page progress_page(const FleetMonitor& fleet, const Change& change);
-Page events_page(const std::vector<Event>& events, const std::string& query, bool is_audit = false);
+/// `next`: the position of the next page; empty: there is none.
+Page events_page(const std::vector<Event>& events, const EventQuery& query,
+                 const std::string& next = {});
+/// `outages`: see `OutageLog::of`.
+Page outages_page(const Row& row, std::span<const Event> outages, bool is_operator);
+Page silences_page(const FleetMonitor& fleet, bool is_operator);
 Page missing_page(const FleetMonitor& fleet);
 
 std::string document(const Page& page);
+/// Adds the name and the role of the visitor to a `document`.
+void add_user(std::string& document, const std::string& name, bool is_operator);
 /// Only the content, which the script of an open page requests.
 std::string part(const Page& page);
 
@@ -50,6 +60,12 @@ Html role_drawing(const WatchedCluster& cluster);
 Html member_table(const Row& row, bool is_operator);
 /// "leader", "sync standby", "old primary".
 std::string role_label(const patroni::ClusterStatus& status, const patroni::MemberHealth& member);
+/// The total of this month and the last outages; empty if there are none.
+Html outages_card(const Row& row, std::span<const Event> outages, bool is_operator);
+/// Empty if the cluster has no silence.
+Html silences_card(const Row& row, bool is_operator);
+/// The search for the events of one cluster.
+std::string cluster_query(const std::string& store, const std::string& cluster);
 Html event_rows(const std::vector<Event>& events, bool with_cluster);
 
 }  // namespace console

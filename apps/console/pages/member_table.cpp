@@ -69,8 +69,9 @@ void add_member(Html& html, const Row& row, const MemberHealth& one, bool is_ope
     add_chips(html, one);
     html << "<td class=r>"_html;
     if (is_operator && !is_primary && one.observed_at && status.leader() != nullptr) {
-        html << "<a class=link href=\"/c/"_html << row.path() << "/reinit?member="_html
-             << patroni::percent_encode_query(one.name) << "\">Reinitialize…</a>"_html;
+        html << "<a class=\"link danger\" title=\"Deletes the data of this member\" href=\"/c/"_html
+             << row.path() << "/reinit?member="_html << patroni::percent_encode_query(one.name)
+             << "\">Reinitialize…</a>"_html;
     }
 }
 

@@ -50,7 +50,9 @@ public:
             html << "<text class=\"change"_html << (is_right ? " last" : "") << "\" x="_html << x
                  << "% y=13>"_html << (is_right ? "" : "↑ ")
                  << patroni::to_iso(changes.back().at).substr(11, 5)
-                 << (changes.back().is_planned ? " switchover" : " failover")
+                 << (!changes.back().is_planned   ? " leader change"
+                     : *changes.back().is_planned ? " switchover"
+                                                  : " failover")
                  << (is_right ? " ↑" : "") << "</text>"_html;
         }
         if (x < 90) {

@@ -54,7 +54,9 @@ struct ProblemName {
 constexpr std::array k_names{
     ProblemName{k_store_lost, "DCS unreachable"},
     ProblemName{k_keys_lost, "DCS keys lost"},
-    ProblemName{k_restless, "Repeated failovers"},
+    ProblemName{k_restless, "Repeated failures"},
+    ProblemName{k_store_fragile, "DCS quorum at risk"},
+    ProblemName{k_login_failed, "Failed logins"},
     ProblemName{k_paused_long, "Paused for a day"},
 };
 

@@ -161,6 +161,12 @@ std::vector<std::string> Changes::Settings::command(std::string_view name,
     if (const auto source = sources.find(store); source != sources.end()) {
         words.insert(words.end(), source->second.begin(), source->second.end());
     }
+    // Only changes have a login for the REST API, and no visitor can start ssh.
+    const bool is_change = find_change_kind(name) != nullptr;
+    std::erase_if(words, [&](const std::string& word) {
+        return (!is_change && word.starts_with("--api-")) ||
+               (name != "postmortem" && word == "--ssh");
+    });
     return words;
 }
 

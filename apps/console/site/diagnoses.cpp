@@ -85,8 +85,6 @@ const Diagnosis* Diagnoses::find(const Row& row) const {
 /// Each of its four steps can take the timeout.
 std::vector<std::string> Diagnoses::arguments_for(const Row& row) const {
     std::vector<std::string> arguments = settings_.command("doctor", row.store->name());
-    // `doctor` has no options for changes.
-    std::erase_if(arguments, [](const std::string& word) { return word.starts_with("--api-"); });
     const std::string cluster = row.cluster->name();
     arguments.insert(arguments.end(),
                      {"--timeout=2", "--format=json", "--", cluster.substr(0, cluster.find('/'))});

@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
+#include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
 #include "codec/json.hpp"
 #include "console/assets.hpp"
@@ -42,6 +43,7 @@ constexpr std::string_view k_operation_page = "/operations/";
 constexpr std::string_view k_operation = "/api/v1/operations/";
 constexpr std::string_view k_clusters = "/api/v1/clusters/";
 constexpr std::string_view k_doctor = "/doctor";
+constexpr std::string_view k_outages = "/outages";
 constexpr std::string_view k_prometheus = "text/plain; version=0.0.4; charset=utf-8";
 
 /// Prefixes the links of a page. Quotation marks are escaped in all other text, so it cannot match.
@@ -139,8 +141,11 @@ Response access_refusal(int status) {
 
 Site::Site(patroni::Runtime& runtime, FleetMonitor& fleet, Access access, Changes::Settings changes,
            Peers::Settings peers)
-    : fleet_(fleet),
+    : runtime_(runtime),
+      fleet_(fleet),
       access_(std::move(access)),
+      audit_(fleet.events(), changes.audit),
+      causes_(runtime, fleet.events(), changes),
       diagnoses_(runtime, changes, [this](const std::string& path) { publish_change(path); }),
       changes_(runtime, fleet, std::move(changes),
                [this](const Change& change) { publish_change(change.path); }),
@@ -164,17 +169,23 @@ void Site::on_request(const patroni::serve::HttpExchange& exchange) {
         request.target.erase(0, path_.size());
     }
     const std::string path = request.target.substr(0, request.target.find('?'));
-    const Reply reply = [this, request, send = exchange.reply](Response response) {
-        finish(request, std::move(response), send);
+    reload_tokens();
+    const Visitor visitor = access_.visitor(request, exchange.client_address);
+    const Reply reply = [this, request, visitor, send = exchange.reply](Response response) {
+        finish(request, visitor, std::move(response), send);
     };
     if (path == "/healthz") {
         Response response = respond(200, "ok\n");
         response.headers.emplace_back("Connection", "close");
         return reply(std::move(response));
     }
-    reload_tokens();
-    const Visitor visitor = access_.visitor(request, exchange.client_address);
     if (visitor.refusal != 0) {
+        // A browser first asks without a token.
+        if (visitor.refusal == 403 ||
+            (visitor.refusal == 401 &&
+             patroni::protocol::find_header(request.headers, "Authorization"))) {
+            audit_.on_failed_login(visitor.address, patroni::wall_now());
+        }
         return reply(access_refusal(visitor.refusal));
     }
     if (is_foreign_request(request)) {
@@ -209,8 +220,8 @@ void Site::on_post(const Request& request, const std::string& path, const Visito
         return reply(
             json(diagnosis_document(*row, diagnoses_.find(*row), visitor.may_change), 202));
     }
-    if (path == "/api/v1/silences") {
-        return reply(silence(request, visitor));
+    if (path == "/api/v1/silences" || path == "/api/v1/silences/end") {
+        return reply(silence(request, visitor, path.ends_with("/end")));
     }
     if (path.starts_with(k_operation) && path.ends_with(k_stop)) {
         const auto begin = k_operation.size();
@@ -226,20 +237,23 @@ void Site::on_post(const Request& request, const std::string& path, const Visito
 
 void Site::reply_from_cache(const Request& request, std::string_view path, const Visitor& visitor,
                             const Reply& send) {
-    const std::string key = (visitor.may_change ? "operator " : "") + cache_.key_of(request);
+    // Only whole pages have the name of the user.
+    const std::string key = (visitor.may_change ? "operator " : "") + cache_.key_of(request) +
+                            (wants_part(request) ? "" : " " + visitor.name);
     if (auto cached = cache_.find(key)) {
         ++counts_.requests[{route_name(path), cached->status}];
         return send(*std::move(cached));
     }
-    route(request, path, visitor, [this, request, key, send](Response response) {
-        finish(request, std::move(response), [this, key, send](Response finished) {
+    route(request, path, visitor, [this, request, visitor, key, send](Response response) {
+        finish(request, visitor, std::move(response), [this, key, send](Response finished) {
             cache_.store(key, finished);
             send(std::move(finished));
         });
     });
 }
 
-void Site::finish(const Request& request, Response response, const Reply& send) {
+void Site::finish(const Request& request, const Visitor& visitor, Response response,
+                  const Reply& send) {
     const std::string_view path =
         std::string_view(request.target).substr(0, request.target.find('?'));
     ++counts_.requests[{response.status >= 400 ? "none" : route_name(path), response.status}];
@@ -253,8 +267,11 @@ void Site::finish(const Request& request, Response response, const Reply& send) 
           std::pair("Referrer-Policy", "no-referrer")}) {
         response.headers.emplace_back(name, value);
     }
-    if (!path_.empty() && response.header("Content-Type") == k_html) {
-        response.body = with_base_path(path_, response.body);
+    if (response.header("Content-Type") == k_html) {
+        add_user(response.body, visitor.name, visitor.may_change);
+        if (!path_.empty()) {
+            response.body = with_base_path(path_, response.body);
+        }
     }
     if (response.body.size() > k_min_gzip_bytes && accepts_gzip(request)) {
         response.body = gzip(response.body);
@@ -276,15 +293,27 @@ void Site::with_clusters(const Request& request, std::size_t max,
     peers_.add_clusters(std::move(own), words, max, std::move(then));
 }
 
-void Site::with_events(const Request& request, std::size_t max, const std::string& query,
+void Site::with_events(const EventQuery& query, bool asks_peers,
                        std::function<void(const std::vector<Event>&)> then) {
-    const EventSearch search(query);
-    auto own =
-        fleet_.events().latest(max, [&](const Event& event) { return search.matches(event); });
-    if (peers_.empty() || patroni::find_parameter(patroni::parse_query(request.target), "own")) {
-        return then(own);
-    }
-    peers_.add_events(std::move(own), max, query, std::move(then));
+    const auto on_found = [this, alive = std::weak_ptr(alive_), query, asks_peers,
+                           then = std::move(then)](std::vector<Event> own) {
+        if (!alive.expired()) {
+            asks_peers ? peers_.add_events(std::move(own), query, then) : then(own);
+        }
+    };
+    // The reply owns the connection, so it must move to the loop, and must not be copied.
+    const auto shared = std::make_shared<std::function<void(std::vector<Event>)>>(on_found);
+    fleet_.events().search(
+        {.matches = [search = EventSearch(query.words, query.is_audit)](
+                        const Event& event) { return search.matches(event); },
+         .before = query.before,
+         .max = query.max,
+         .done =
+             [&runtime = runtime_, shared](std::optional<std::vector<Event>> found) {
+                 runtime.post([then = std::exchange(*shared, nullptr), events = *std::move(found)] {
+                     then(events);
+                 });
+             }});
 }
 
 void Site::route(const Request& request, std::string_view path, const Visitor& visitor,
@@ -307,6 +336,9 @@ void Site::route(const Request& request, std::string_view path, const Visitor& v
         }
     }
     if (auto response = diagnosis_response(request, path, visitor)) {
+        return reply(*std::move(response));
+    }
+    if (auto response = records_response(request, path, visitor)) {
         return reply(*std::move(response));
     }
     if (auto response = monitoring_response(path)) {
@@ -338,23 +370,55 @@ void Site::list_clusters(const Request& request, std::string_view path, const Re
 }
 
 void Site::list_events(const Request& request, std::string_view path, const Reply& reply) {
-    const patroni::Query query = patroni::parse_query(request.target);
-    const std::string words = patroni::find_parameter(query, "q").value_or("");
-    if (path != "/api/v1/events") {
-        const bool is_audit = path == "/audit";
-        return with_events(request, k_shown_events,
-                           words + (is_audit ? " kind:" + std::string(k_change) : ""),
-                           [=, is_part = wants_part(request)](const std::vector<Event>& events) {
-                               reply(html(events_page(events, words, is_audit), is_part));
-                           });
+    const patroni::Query parameters = patroni::parse_query(request.target);
+    const auto parameter = [&](std::string_view name) {
+        return patroni::find_parameter(parameters, name).value_or("");
+    };
+    const bool is_page = path != "/api/v1/events";
+    EventQuery query{
+        .words = parameter("q"),
+        .is_audit = path == "/audit" || parameter("audit") == "1",
+        .max = is_page ? k_shown_events
+                       : std::min(number_in(parameters, "limit", k_page), k_max_listed_events)};
+    if (!parameter("before").empty()) {
+        const auto before = parse_position(parameter("before"));
+        if (!before) {
+            return reply(respond(400, "before: expected the value of `next` in the last page\n"));
+        }
+        query.before = *before;
     }
-    const std::string kind = patroni::find_parameter(query, "kind").value_or("");
-    const std::string wanted = words + (kind.empty() ? "" : " kind:" + kind);
-    if (auto refused = search_refusal(EventSearch(wanted), query)) {
+    if (!is_page && !query.is_audit && !parameter("kind").empty()) {
+        query.words += " kind:" + parameter("kind");
+    }
+    if (auto refused = search_refusal(EventSearch(query.words), parameters); refused && !is_page) {
         return reply(*std::move(refused));
     }
-    with_events(request, std::min(number_in(query, "limit", k_page), k_max_listed_events), wanted,
-                [=](const std::vector<Event>& events) { reply(json(events_document(events))); });
+    with_events(query, !peers_.empty() && !patroni::find_parameter(parameters, "own"),
+                [=, is_part = wants_part(request)](const std::vector<Event>& events) {
+                    const bool is_full = !events.empty() && events.size() >= query.max;
+                    const std::string next = is_full ? to_string(events.back().position()) : "";
+                    reply(is_page ? html(events_page(events, query, next), is_part)
+                                  : json(events_document(events, next)));
+                });
+}
+
+/// Outages and silences.
+std::optional<Response> Site::records_response(const Request& request, std::string_view path,
+                                               const Visitor& visitor) {
+    if (path == "/silences") {
+        return html(silences_page(fleet_, visitor.may_change), wants_part(request));
+    }
+    if (path == "/api/v1/silences") {
+        return json(silences_document(fleet_));
+    }
+    const auto row = find_row_of(k_outages, fleet_, path);
+    if (!row) {
+        return std::nullopt;
+    }
+    const auto outages = fleet_.events().outages().of(row->store->name(), row->cluster->name());
+    return path.starts_with(k_clusters)
+               ? json(outages_document(*row, outages, visitor.may_change))
+               : html(outages_page(*row, outages, visitor.may_change), wants_part(request));
 }
 
 std::optional<Response> Site::monitoring_response(std::string_view path) {

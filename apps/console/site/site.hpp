@@ -3,8 +3,10 @@
 #include "console/api/api_documents.hpp"
 #include "console/fleet/peers.hpp"
 #include "console/site/access.hpp"
+#include "console/site/audit.hpp"
 #include "console/site/changes.hpp"
 #include "console/site/diagnoses.hpp"
+#include "console/site/outage_causes.hpp"
 #include "console/site/response_cache.hpp"
 #include "console/watch/fleet_monitor.hpp"
 #include "serve/embedded_http_server.hpp"
@@ -13,6 +15,7 @@
 #include <patroni/runtime.hpp>
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -51,7 +54,8 @@ private:
                  const Reply& reply);
     void reply_from_cache(const Request& request, std::string_view path, const Visitor& visitor,
                           const Reply& send);
-    void finish(const Request& request, Response response, const Reply& send);
+    void finish(const Request& request, const Visitor& visitor, Response response,
+                const Reply& send);
     void route(const Request& request, std::string_view path, const Visitor& visitor,
                const Reply& reply);
     void list_clusters(const Request& request, std::string_view path, const Reply& reply);
@@ -63,23 +67,28 @@ private:
                                                const Visitor& visitor);
     void with_clusters(const Request& request, std::size_t max,
                        std::function<void(const FleetView&)> then);
-    void with_events(const Request& request, std::size_t max, const std::string& query,
+    void with_events(const EventQuery& query, bool asks_peers,
                      std::function<void(const std::vector<Event>&)> then);
+    std::optional<Response> records_response(const Request& request, std::string_view path,
+                                             const Visitor& visitor);
     void show_change(const Request& request, const Row& row, const ChangeKind& kind,
                      const Visitor& visitor, const Reply& reply);
     void create_plan(const Request& request, const Visitor& visitor, const Reply& reply);
     Response execute(const Request& request, const std::string& id, const Visitor& visitor);
     std::optional<Change> active_change(const Row& row, bool is_operator) const;
     Response forget(const Request& request, const Row& row, const Visitor& visitor);
-    Response silence(const Request& request, const Visitor& visitor);
+    Response silence(const Request& request, const Visitor& visitor, bool ends);
     Response stop(const std::string& id, const Visitor& visitor);
     void publish_change(const std::string& path);
     void publish();
     void send_heartbeat();
     void reload_tokens();
 
+    patroni::Runtime& runtime_;
     FleetMonitor& fleet_;
     Access access_;
+    Audit audit_;
+    OutageCauses causes_;
     Diagnoses diagnoses_;
     Changes changes_;
     Peers peers_;
@@ -93,6 +102,7 @@ private:
     patroni::transport::LoopTimer heartbeat_timer_;
     std::set<std::string> changed_;  ///< Paths since the last event of the stream.
     bool is_pausing_ = false;        ///< An event was sent within the last second.
+    std::shared_ptr<const bool> alive_ = std::make_shared<bool>(true);
 };
 
 }  // namespace console

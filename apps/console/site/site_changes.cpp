@@ -50,6 +50,24 @@ std::string plan_error(const Value& body) {
                : "";
 }
 
+/// The clusters of that name, in all stores if `store` is empty.
+std::vector<Row> find_rows(const FleetMonitor& fleet, const std::string& store,
+                           const std::string& cluster) {
+    std::vector<Row> rows;
+    for (const auto& one : fleet.stores()) {
+        const auto row = fleet.find(one->name(), cluster);
+        if (row && (store.empty() || store == one->name())) {
+            rows.push_back(*row);
+        }
+    }
+    return rows;
+}
+
+bool has_member(const WatchedCluster& cluster, const std::string& name) {
+    return name.empty() || cluster.published().find(name) != nullptr ||
+           cluster.status().find(name) != nullptr;
+}
+
 }  // namespace
 
 void Site::show_change(const Request& request, const Row& row, const ChangeKind& kind,
@@ -126,34 +144,58 @@ Response Site::forget(const Request& request, const Row& row, const Visitor& vis
     if (member.empty()) {
         return respond(400, "member: expected a name\n");
     }
-    return fleet_.forget(row, member, visitor.text())
-               ? json(Value::object({{"forgotten", member}}))
-               : respond(409, "cannot forget " + patroni::in_quotes(member) +
-                                  ": it is not a missing member, or it may still be running. "
-                                  "Stop it, and wait until its member key expires\n");
+    if (!fleet_.forget(row, member)) {
+        return respond(409, "cannot forget " + patroni::in_quotes(member) +
+                                ": it is not a missing member, or it may still be running. "
+                                "Stop it, and wait until its member key expires\n");
+    }
+    audit_.on_action("forget", visitor,
+                     {.store = row.store->name(),
+                      .cluster = row.cluster->name(),
+                      .kind = std::string(k_change),
+                      .member = member,
+                      .text = "forget the member " + member});
+    return json(Value::object({{"forgotten", member}}));
 }
 
-Response Site::silence(const Request& request, const Visitor& visitor) {
-    constexpr std::uint64_t k_max = 24 * 3600;
-    const auto body = patroni::codec::parse_json(request.body);
-    const auto seconds =
-        body ? patroni::codec::natural_field(*body, "seconds") : std::optional<std::uint64_t>();
+Response Site::silence(const Request& request, const Visitor& visitor, bool ends) {
+    constexpr std::uint64_t k_max_seconds = 24 * 3600;
+    constexpr std::size_t k_max_reason = 500;
     if (!visitor.may_change) {
         return respond(403, "you are not an operator\n");
     }
-    if (!seconds || *seconds > k_max || text_field(*body, "scope").empty()) {
-        return respond(400, "expected scope, seconds (at most one day) and optionally member\n");
+    auto parsed = patroni::codec::parse_json(request.body);
+    const Value body = parsed ? *std::move(parsed) : Value();
+    const auto seconds = ends ? 0 : patroni::codec::natural_field(body, "seconds");
+    const std::string cluster = text_field(body, "scope");
+    if (!seconds || *seconds > k_max_seconds || cluster.empty() ||
+        text_field(body, "reason").size() > k_max_reason) {
+        return respond(400,
+                       "expected scope and seconds (at most one day), and optionally store, member "
+                       "and reason (at most 500 bytes)\n");
     }
-    const std::string cluster = text_field(*body, "scope");
-    const patroni::WallTime until =
-        patroni::wall_now() + std::chrono::seconds(static_cast<std::int64_t>(*seconds));
-    const PlannedWork work{visitor.text(), text_field(*body, "member"), until};
-    const std::size_t count = fleet_.add_planned_work(cluster, work);
-    return count == 0 ? respond(400, "there is no cluster " + patroni::in_quotes(cluster) +
-                                         (work.member.empty() ? "" : " with this member") + "\n")
-                      : json(Value::object({{"until", patroni::to_iso(until)},
-                                            {"clusters", std::uint64_t{count}}}),
-                             201);
+    const PlannedWork work{
+        visitor.text(), text_field(body, "member"),
+        patroni::wall_now() + std::chrono::seconds(static_cast<std::int64_t>(*seconds)),
+        text_field(body, "reason")};
+    const std::string store = text_field(body, "store");
+    const auto rows = find_rows(fleet_, store, cluster);
+    if (rows.size() > 1) {
+        const auto store_of = [](const Row& row) { return row.store->name(); };
+        return respond(409, "several DCSs have a cluster " + patroni::in_quotes(cluster) + ": " +
+                                patroni::joined(rows, ", ", store_of) +
+                                ". Name one with --store, or in the field store\n");
+    }
+    if (rows.empty() || !(ends || has_member(*rows.front().cluster, work.member))) {
+        return respond(400, "there is no cluster " + patroni::in_quotes(cluster) +
+                                (store.empty() ? "" : " in " + patroni::in_quotes(store)) +
+                                (work.member.empty() ? "" : " with this member") + "\n");
+    }
+    audit_.on_silence(rows.front(), work);
+    fleet_.add_planned_work(rows.front(), work);
+    return json(
+        Value::object({{"until", patroni::to_iso(work.until)}, {"clusters", std::uint64_t{1}}}),
+        201);
 }
 
 Response Site::stop(const std::string& id, const Visitor& visitor) {
@@ -162,6 +204,15 @@ Response Site::stop(const std::string& id, const Visitor& visitor) {
         return respond(change == nullptr ? 404 : 403, change == nullptr
                                                           ? "there is no such operation\n"
                                                           : "you are not an operator\n");
+    }
+    if (change->began && !change->ended) {
+        audit_.on_action(
+            "stop", visitor,
+            {.store = change->store,
+             .cluster = change->cluster,
+             .kind = std::string(k_change),
+             .member = change->member,
+             .text = "stop the " + std::string(change->kind->command) + " of " + change->user});
     }
     changes_.stop(id);
     return json(change_document(*change), 202);

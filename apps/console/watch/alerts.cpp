@@ -40,7 +40,7 @@ constexpr const char* k_certificate = "certificate";
 /// The first critical problem of the cluster that other clusters can share, open or not.
 const TimedProblem* find_failure(const WatchedCluster& cluster) {
     const auto found = std::ranges::find_if(cluster.problems(), [](const TimedProblem& problem) {
-        return problem.what.severity == Severity::critical && problem.work.empty() &&
+        return problem.what.severity == Severity::critical && !problem.is_silenced() &&
                !is_split_brain(problem.what);
     });
     return found == cluster.problems().end() ? nullptr : &*found;
@@ -121,8 +121,8 @@ void Alerts::update(const StoreState& store, WallTime now) {
     std::erase_if(no_warning_until_, [now](const auto& delay) { return delay.second <= now; });
     add_outage(store, now);
     const bool are_many_failing = add_many_clusters(store, now);
-    if (store.certificate) {
-        add({"", "certificate of the DCS"}, {.problem = *store.certificate}, true);
+    for (const TimedProblem& warning : store.warnings) {
+        add({"", warning.what.kind + " of the DCS"}, {.problem = warning.what}, warning.is_open());
     }
     const bool shares_certificate =
         before_.contains({"", k_certificate}) ||
@@ -155,7 +155,7 @@ void Alerts::add_outage(const StoreState& store, WallTime now) {
         }
         if (has_open_failure(cluster)) {
             hidden.try_emplace(cover->second.cause, cluster);
-        } else if (cluster->has_pending_critical()) {
+        } else if (cluster->has_pending_critical(Silenced::left_out)) {
             keep({"", cover->second.cause});
         }
     }
@@ -214,7 +214,7 @@ void Alerts::add_critical(const WatchedCluster& cluster, bool may_be_shared, Wal
         return problem.is_critical() && is_split_brain(problem.what);
     });
     for (const TimedProblem& problem : cluster.problems()) {
-        if (!problem.is_critical()) {
+        if (!problem.is_critical() || problem.is_silenced()) {
             continue;
         }
         no_warning_until_[name] = now + k_recovery_time;
@@ -229,7 +229,8 @@ void Alerts::add_critical(const WatchedCluster& cluster, bool may_be_shared, Wal
             : add({name, k_writes}, alert, !covers_.contains(name) && !has_split && !waits);
     }
     // The next problem of the same incident has a delay of its own, which must not leave a gap.
-    if (!cluster.has_critical() && cluster.has_pending_critical()) {
+    if (!cluster.has_critical(Silenced::left_out) &&
+        cluster.has_pending_critical(Silenced::left_out)) {
         keep({name, k_split_brain});
         keep({name, k_writes});
     }
@@ -240,7 +241,7 @@ void Alerts::add_warnings(const StoreState& store, const WatchedCluster& cluster
     const bool is_recovering =
         covers_.contains(cluster.name()) || no_warning_until_.contains(cluster.name());
     for (const TimedProblem& problem : cluster.problems()) {
-        if (problem.is_open() && !problem.is_critical() &&
+        if (problem.is_open() && !problem.is_critical() && !problem.is_silenced() &&
             !follows_from_member(cluster, problem.what)) {
             const auto [cause, alert] = warning_of(store, cluster, problem, shares_certificate);
             const bool is_early =

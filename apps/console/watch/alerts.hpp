@@ -10,6 +10,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace console {
@@ -29,7 +30,7 @@ struct StoreState {
     std::optional<TimedProblem> outage = {};
     std::set<const WatchedCluster*> unreachable = {};
     std::set<std::string> lost_hosts = {};
-    std::optional<patroni::ClusterProblem> certificate = {};  ///< That of the DCS expires.
+    std::vector<TimedProblem> warnings = {};  ///< About the DCS itself.
 };
 
 /// Makes one alert for each cause from the open problems of one DCS. It has no I/O and no clock.
@@ -42,6 +43,9 @@ public:
 
         friend auto operator<=>(const Cause&, const Cause&) = default;
     };
+
+    /// `firing`: the alerts of an earlier run, which continue if their causes do.
+    explicit Alerts(std::map<Cause, Alert> firing = {}) : firing_(std::move(firing)) {}
 
     /// Call it about once a second.
     void update(const StoreState& store, patroni::WallTime now);

@@ -28,15 +28,15 @@ Urgency urgency_from(std::string_view word) noexcept {
                                       : static_cast<Urgency>(found - k_urgencies.begin());
 }
 
-Urgency urgency_of(const WatchedCluster& cluster) {
+Urgency urgency_of(const WatchedCluster& cluster, Silenced silenced) {
     if (!cluster.checked_at()) {
         return Urgency::unchecked;
     }
-    if (cluster.has_critical()) {
+    if (cluster.has_critical(silenced)) {
         return Urgency::critical;
     }
     // A new critical problem matters more than an open warning.
-    if (!cluster.has_open() || cluster.has_pending_critical()) {
+    if (!cluster.has_open(silenced) || cluster.has_pending_critical(silenced)) {
         return cluster.problems().empty() ? Urgency::healthy : Urgency::recovering;
     }
     return cluster.status().verdict == Verdict::unknown ? Urgency::unknown : Urgency::degraded;
@@ -75,16 +75,27 @@ void FleetMonitor::add(std::string name, patroni::Seeds seeds,
         runtime_, std::move(name), std::move(seeds), std::move(client_options),
         [this](const WatchedStore& store, const WatchedCluster* cluster,
                const LeaderChange* change) { on_change(store, cluster, change); },
-        [this](const WatchedStore& store, WatchedCluster& cluster) {
-            cluster.restore(events_.open_problems(store.name(), cluster.name()),
-                            events_.failovers(store.name(), cluster.name()));
-            for (auto& work : events_.planned_work(store.name(), cluster.name())) {
-                cluster.add_planned_work(std::move(work));
-            }
-            cluster.restore_vanished(events_.vanished(store.name(), cluster.name()));
-        }));
+        [this](const WatchedStore& store, WatchedCluster& cluster) { restore(store, cluster); }));
     stores_.back()->options = std::move(options);
     stores_.back()->login_options = std::move(login_options);
+}
+
+void FleetMonitor::set_history(std::unique_ptr<EventHistory> history) {
+    memory_.use(*history);
+    events_.set_history(std::move(history));
+}
+
+void FleetMonitor::restore(const WatchedStore& store, WatchedCluster& cluster) {
+    const std::string name = cluster.name();
+    cluster.restore(events_.open_problems(store.name(), name),
+                    events_.failures(store.name(), name));
+    for (auto& work : events_.planned_work(store.name(), name)) {
+        cluster.add_planned_work(std::move(work));
+    }
+    cluster.restore_vanished(events_.vanished(store.name(), name));
+    if (auto memory = memory_.take(store.name(), name)) {
+        cluster.restore(*std::move(memory));
+    }
 }
 
 void FleetMonitor::start() {
@@ -93,6 +104,7 @@ void FleetMonitor::start() {
         names.insert(store->name());
     }
     events_.close_other_stores(names, patroni::wall_now());
+    memory_.keep_only(names);
     for (const auto& store : stores_) {
         store->start();
     }
@@ -106,6 +118,9 @@ void FleetMonitor::stop() {
     host_timer_.stop();
     for (const auto& store : stores_) {
         store->stop();
+        for (const auto& [name, cluster] : store->clusters()) {
+            memory_.save(store->name(), *cluster, patroni::wall_now());
+        }
     }
 }
 
@@ -145,49 +160,39 @@ void FleetMonitor::poll_soon(const Row& row) {
     }
 }
 
-std::size_t FleetMonitor::add_planned_work(std::string_view cluster, const PlannedWork& work) {
-    std::size_t count = 0;
-    for (const auto& store : stores_) {
-        for (const auto& [name, one] : store->clusters()) {
-            const bool has_member = work.member.empty() ||
-                                    one->published().find(work.member) != nullptr ||
-                                    one->status().find(work.member) != nullptr;
-            if (one->name() == cluster && has_member) {
-                one->add_planned_work(work);
-                events_.on_planned_work(store->name(), one->name(), work, patroni::wall_now());
-                store->poll_soon(*one);
-                ++count;
-            }
-        }
-    }
-    return count;
+void FleetMonitor::add_planned_work(const Row& row, const PlannedWork& work) {
+    const WatchedCluster& cluster = *row.cluster;
+    row.store->clusters().at({cluster.scope(), cluster.group()})->add_planned_work(work);
+    events_.on_planned_work(row.store->name(), cluster.name(), work, patroni::wall_now());
+    poll_soon(row);
+    changed_(*row.store, &cluster);
 }
 
-bool FleetMonitor::forget(const Row& row, const std::string& member, const std::string& user) {
+bool FleetMonitor::forget(const Row& row, const std::string& member) {
     if (!row.cluster->can_forget(member)) {
         return false;
     }
     const auto store = std::ranges::find(stores_, row.store, &std::shared_ptr<WatchedStore>::get);
-    const auto now = patroni::wall_now();
-    events_.begin_change({.at = now,
-                          .ended = now,
-                          .store = row.store->name(),
-                          .cluster = row.cluster->name(),
-                          .kind = std::string(k_change),
-                          .member = member,
-                          .text = user + ": forget the member " + member},
-                         [] {});
     (*store)->forget(*row.cluster, member);
     return true;
 }
 
-/// It has no remaining time, which would change a label of the metrics.
-std::string FleetMonitor::certificate_warning() const {
+/// They have no remaining time, which would change a label of the metrics.
+std::vector<patroni::ClusterProblem> FleetMonitor::warnings() const {
+    std::vector<patroni::ClusterProblem> all;
     const auto validity = own_certificate_ ? own_certificate_() : std::nullopt;
-    return validity && !expiry_warning(*validity, patroni::wall_now()).empty()
-               ? "The certificate of patctl serve is valid until " +
-                     patroni::to_iso(validity->ends) + ". Renew the file of --tls-cert"
-               : "";
+    if (validity && !expiry_warning(*validity, patroni::wall_now()).empty()) {
+        all.push_back({patroni::problem_kind::certificate_expires, "console",
+                       "The certificate of patctl serve is valid until " +
+                           patroni::to_iso(validity->ends) + ". Renew the file of --tls-cert"});
+    }
+    const std::string failure = events_.history() != nullptr ? events_.history()->failure() : "";
+    if (!failure.empty()) {
+        all.push_back({"history_unwritable", "console",
+                       "patctl serve cannot write its history: " + failure +
+                           ". A restart would lose events and outages. Check its disk"});
+    }
+    return all;
 }
 
 StoreState FleetMonitor::state_of(const WatchedStore& store) const {
@@ -215,10 +220,7 @@ StoreState FleetMonitor::state_of(const WatchedStore& store) const {
                 problem.since};
         }
     }
-    if (!store.certificate_warning().empty()) {
-        state.certificate = {patroni::problem_kind::certificate_expires, "DCS",
-                             store.certificate_warning()};
-    }
+    state.warnings = store.warnings();
     return state;
 }
 
@@ -227,10 +229,22 @@ void FleetMonitor::update_alerts() {
     constexpr std::chrono::seconds k_max_first_poll{30};
     const auto now = patroni::wall_now();
     for (const auto& store : stores_) {
+        const std::string& name = store->name();
+        store->check_quorum(now);
+        if (store->is_unread()) {
+            for (const auto& cluster : memory_.clusters(name)) {
+                store->add_remembered({cluster->scope, cluster->group});
+            }
+        }
         const StoreState state = state_of(*store);
-        if (alerts_.contains(state.name) || state.outage || store->is_complete() ||
-            now - started_at_ > k_max_first_poll) {
-            alerts_[state.name].update(state, now);
+        // The outage of an unread DCS is reported after some seconds.
+        const bool is_ready = store->is_checked() && (store->is_current() || state.outage);
+        if (!alerts_.contains(name) && (is_ready || now - started_at_ > k_max_first_poll)) {
+            alerts_.emplace(name, memory_.alerts(name, now));
+        }
+        if (const auto alerts = alerts_.find(name); alerts != alerts_.end()) {
+            alerts->second.update(state, now);
+            memory_.save(name, alerts->second, now);
         }
     }
     alert_timer_.start(std::chrono::seconds(1), [this] { update_alerts(); });
@@ -263,6 +277,10 @@ void FleetMonitor::on_change(const WatchedStore& store, const WatchedCluster* cl
             names.insert(one->name());
         }
         events_.on_store_read(store.name(), names, patroni::wall_now());
+        memory_.keep_only(store.name(), names);
+    }
+    if (cluster != nullptr) {
+        memory_.save(store.name(), *cluster, patroni::wall_now());
     }
     changed_(store, cluster);
 }

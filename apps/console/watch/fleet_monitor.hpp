@@ -2,6 +2,7 @@
 
 #include "client/runtime_impl.hpp"
 #include "console/history/events.hpp"
+#include "console/history/memory.hpp"
 #include "console/watch/alerts.hpp"
 #include "console/watch/watched_store.hpp"
 #include "transport/loop_timer.hpp"
@@ -31,7 +32,7 @@ enum class Urgency {
 std::string_view to_string(Urgency urgency) noexcept;
 /// Unknown words are `unknown`.
 Urgency urgency_from(std::string_view word) noexcept;
-Urgency urgency_of(const WatchedCluster& cluster);
+Urgency urgency_of(const WatchedCluster& cluster, Silenced silenced = Silenced::included);
 /// The order of lists. A split brain comes first, because data is lost.
 std::pair<Urgency, int> urgency_rank(Urgency urgency, std::optional<patroni::Verdict> verdict);
 
@@ -62,6 +63,8 @@ public:
     /// `options`: those of patctl for the same store. Throws Failure (config unsupported).
     void add(std::string name, patroni::Seeds seeds, patroni::ClientOptions client_options,
              std::string options, std::string login_options = {});
+    /// Call it before `start`.
+    void set_history(std::unique_ptr<EventHistory> history);
     void start();
     void stop();
 
@@ -71,10 +74,9 @@ public:
     /// `name` has the Citus group: "demo", "demo/0".
     std::optional<Row> find(std::string_view store, std::string_view name) const;
     void poll_soon(const Row& row);
-    /// For the clusters of that name in all stores. Returns their number.
-    std::size_t add_planned_work(std::string_view cluster, const PlannedWork& work);
+    void add_planned_work(const Row& row, const PlannedWork& work);
     /// Returns false unless `WatchedCluster::can_forget`.
-    bool forget(const Row& row, const std::string& member, const std::string& user);
+    bool forget(const Row& row, const std::string& member);
 
     /// By the name of the DCS.
     const std::map<std::string, Alerts>& alerts() const noexcept { return alerts_; }
@@ -82,8 +84,8 @@ public:
     void watch_certificate(std::function<std::optional<patroni::ValidityPeriod>()> validity) {
         own_certificate_ = std::move(validity);
     }
-    /// Empty unless the certificate of the console must be renewed.
-    std::string certificate_warning() const;
+    /// About the certificate and the history file of the console.
+    std::vector<patroni::ClusterProblem> warnings() const;
 
     EventLog& events() noexcept { return events_; }
     const EventLog& events() const noexcept { return events_; }
@@ -91,6 +93,7 @@ public:
 private:
     void on_change(const WatchedStore& store, const WatchedCluster* cluster,
                    const LeaderChange* change);
+    void restore(const WatchedStore& store, WatchedCluster& cluster);
     void update_lost_hosts();
     void update_alerts();
     StoreState state_of(const WatchedStore& store) const;
@@ -99,6 +102,7 @@ private:
     Changed changed_;
     std::vector<std::shared_ptr<WatchedStore>> stores_;
     EventLog events_;
+    Memory memory_;
     patroni::transport::LoopTimer host_timer_;
     std::map<std::string, Alerts> alerts_;
     patroni::transport::LoopTimer alert_timer_;

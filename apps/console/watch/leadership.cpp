@@ -33,15 +33,27 @@ bool is_switchover_requested(const Cluster& cluster, WallTime now) {
 
 }  // namespace
 
-void Leadership::on_published(const Cluster* before, const Cluster& now, WallTime at) {
-    on_leader(before, now, at);
-    on_history(before, now);
-    // A new position proves that the leader accepted writes after the previous one. The last
-    // position is published when PostgreSQL has stopped.
-    if (!is_changing_ && before != nullptr && now.leader && before->leader == now.leader &&
-        before->leader_lsn != now.leader_lsn) {
-        last_write_at_ = std::max(last_write_at_, std::exchange(published_position_at_, at));
+void Leadership::restore(Memory memory, WallTime watched_until) {
+    last_leader_ = std::move(memory.leader);
+    leaderless_since_ = memory.leaderless_since;
+    is_switchover_ = memory.is_switchover;
+    writes_.restore(std::move(memory.writes), watched_until);
+    unseen_since_ = watched_until;
+}
+
+/// An unfinished change has no event yet, so the next run must find it again.
+Leadership::Memory Leadership::memory() const {
+    if (!is_changing_) {
+        return {last_leader_, leaderless_since_, is_switchover_, writes_.memory()};
     }
+    const LeaderChange& change = changes_.back();
+    return {change.from, change.at - change.gap, change.is_planned == true, writes_.memory()};
+}
+
+void Leadership::on_published(const Cluster* before, const Cluster& now, WallTime at) {
+    on_history(before, now);
+    on_leader(before, now, at);
+    unseen_since_.reset();
     requested_at_ =
         now.waiting_switchover ? std::optional(requested_at_.value_or(at)) : std::nullopt;
 }
@@ -52,6 +64,7 @@ void Leadership::on_leader(const Cluster* before, const Cluster& now, WallTime a
             leaderless_since_ = at;
             is_switchover_ = (before != nullptr && is_switchover_requested(*before, at)) ||
                              is_switchover_requested(now, at);
+            writes_.on_lock_lost(is_switchover_);
         }
         return;
     }
@@ -60,14 +73,21 @@ void Leadership::on_leader(const Cluster* before, const Cluster& now, WallTime a
         is_switchover_ =
             is_switchover_ || (before != nullptr && is_switchover_requested(*before, at));
         const auto gap = at - leaderless_since_.value_or(at);
+        const bool was_seen = !unseen_since_ || leaderless_since_;
+        const auto is_planned = was_seen ? std::optional(is_switchover_) : std::nullopt;
         finish_change(std::nullopt);
-        changes_.push_back({at, last_leader_, *now.leader,
+        writes_.on_lock_lost(is_planned);
+        const bool has_time = !was_seen && leader_since_ > unseen_since_;
+        changes_.push_back({has_time ? std::min(*leader_since_, at) : at, last_leader_, *now.leader,
                             std::chrono::duration_cast<std::chrono::milliseconds>(gap),
-                            is_switchover_});
+                            is_planned});
+        changed_at_ = at;
         is_changing_ = true;
         if (changes_.size() > k_max_leader_changes) {
             changes_.erase(changes_.begin());
         }
+    } else if (leaderless_since_) {
+        changed_at_ = at;
     }
     last_leader_ = now.leader;
     leaderless_since_.reset();
@@ -87,6 +107,7 @@ void Leadership::on_history(const Cluster* before, const Cluster& now) {
         }
     }
     leader_since_.reset();
+    std::vector<LeaderChange> unseen;
     std::optional<std::string> leader;  // Patroni records it since 2.1.1.
     for (auto& promotion : patroni::codec::read_history(key->second.value).value.entries) {
         const auto at =
@@ -94,81 +115,77 @@ void Leadership::on_history(const Cluster* before, const Cluster& now) {
         if (at && at->time && (!leader || leader != promotion.new_leader)) {
             leader_since_ = at->time;
             leader = std::move(promotion.new_leader);
+            if (leader && unseen_since_ && *at->time > *unseen_since_) {
+                unseen.push_back({.at = *at->time, .from = {}, .to = *leader, .is_planned = {}});
+            }
+        }
+    }
+    if (!unseen.empty() && unseen.back().to == now.leader) {
+        unseen.pop_back();  // `on_leader` finds it.
+    }
+    add_missed_changes(unseen);
+}
+
+/// The leaders that came and went while the console was not running.
+void Leadership::add_missed_changes(const std::vector<LeaderChange>& promotions) {
+    for (LeaderChange change : promotions) {
+        if (last_leader_ && *last_leader_ != change.to) {
+            change.from = std::exchange(last_leader_, change.to);
+            change.outage = {.began = change.at, .old_leader = *change.from};
+            finished_changes_.push_back(std::move(change));
+            leaderless_since_.reset();
+            is_switchover_ = false;
+            writes_.skip_to(*last_leader_, finished_changes_.back().at);
         }
     }
 }
 
 /// Called when the new leader accepts writes, because the outage is known then.
-void Leadership::finish_change(std::optional<WallTime> first_write_at) {
+void Leadership::finish_change(std::optional<Outage> outage) {
     if (!std::exchange(is_changing_, false)) {
         return;
     }
-    is_interrupted_ = false;
     LeaderChange& change = changes_.back();
     ++change_count_;
-    if (!change.is_planned) {
-        failovers_.push_back(change.at);
+    if (change.is_planned == false) {
+        failures_.push_back(change.at);
     }
-    if (first_write_at && last_write_at_) {
-        change.outage = std::chrono::duration_cast<std::chrono::milliseconds>(
-            std::max(*first_write_at - *last_write_at_, WallTime::duration(0)));
-    }
+    change.outage = std::move(outage);
     finished_changes_.push_back(change);
 }
 
-/// If Patroni on the primary is hung, standbys that receive WAL are the evidence of writes.
-void Leadership::on_poll(const ClusterStatus& before, const ClusterStatus& now) {
-    if (is_changing_) {
-        const std::string& next = changes_.back().to;
-        if (now.is_led_by(next) || std::ranges::count(now.primaries_seen, next) > 0) {
-            // A standby leader never accepts writes.
-            finish_change(now.standby_leader ? std::nullopt : now.find(next)->observed_at);
-        }
-    }
-    if (is_changing_) {
+void Leadership::on_poll(const ClusterStatus& status, bool is_down, WallTime now) {
+    writes_.on_poll(status, is_down, is_changing_ ? changes_.back().at : now);
+    const auto* leader = is_changing_ ? status.find(changes_.back().to) : status.leader();
+    if (leader == nullptr || !leader->observed_at || leader->state != "running") {
         return;
     }
-    update_interruption(now);
-    const auto* leader = now.leader();
-    if (leader != nullptr && leader->observed_at && leader->state == "running") {
-        // The state may be as old as the request.
-        last_write_at_ =
-            std::max(last_write_at_,
-                     std::optional(*leader->observed_at -
-                                   leader->round_trip.value_or(std::chrono::microseconds(0))));
-        last_primary_ = leader->name;
+    if (status.standby_leader == leader->name) {  // It never accepts writes.
+        writes_ = {};
+        return finish_change(std::nullopt);
     }
-    for (const auto& member : now.members) {
-        const auto* earlier = before.find(member.name);
-        if (earlier != nullptr && earlier->received_lsn &&
-            member.received_lsn > earlier->received_lsn) {
-            last_write_at_ = std::max(last_write_at_, earlier->observed_at);
-        }
-    }
-}
-
-/// PostgreSQL was restarted or the DCS was unreachable, without a leader change.
-void Leadership::update_interruption(const ClusterStatus& now) {
-    const auto* primary = now.find(last_primary_);
-    if (primary == nullptr || !primary->observed_at || now.standby_leader) {
+    if (is_down || std::ranges::count(status.primaries_seen, leader->name) == 0) {
         return;
     }
-    const bool is_writing = primary->state == "running" && now.primary == last_primary_;
-    if (is_writing && std::exchange(is_interrupted_, false) && last_write_at_) {
-        finished_changes_.push_back(
-            {.at = *primary->observed_at,
-             .from = last_primary_,
-             .to = last_primary_,
-             .outage = std::chrono::duration_cast<std::chrono::milliseconds>(*primary->observed_at -
-                                                                             *last_write_at_)});
+    auto outage = writes_.on_writer(*leader);
+    if (is_changing_) {
+        return finish_change(std::move(outage));
     }
-    is_interrupted_ = is_interrupted_ || (!is_writing && now.primaries_seen.empty());
+    if (outage && outage->is_crash) {
+        failures_.push_back(now);
+    }
+    if (outage) {
+        finished_changes_.push_back({.at = *leader->observed_at,
+                                     .from = leader->name,
+                                     .to = leader->name,
+                                     .outage = std::move(outage)});
+    }
 }
 
 std::optional<WallTime> Leadership::next_leader_change(const Cluster& published,
                                                        WallTime now) const {
     const std::optional<WallTime> changed_at =
-        is_changing_ ? std::optional(changes_.back().at) : std::nullopt;
+        is_changing_ || changed_at_ > down_since().value_or(now) ? changed_at_ : std::nullopt;
     if (const auto began = std::max({leaderless_since_, requested_at_, changed_at})) {
         if (now - *began >= k_max_promotion_time) {
             return std::nullopt;
@@ -183,7 +200,7 @@ std::optional<WallTime> Leadership::next_leader_change(const Cluster& published,
 }
 
 void Leadership::expire_change(const ClusterStatus& status, WallTime now) {
-    if (!is_changing_ || now - changes_.back().at <= k_max_promotion_time) {
+    if (!is_changing_ || now - *changed_at_ <= k_max_promotion_time) {
         return;
     }
     if (changes_.back().from && status.is_led_by(*changes_.back().from)) {
@@ -194,9 +211,9 @@ void Leadership::expire_change(const ClusterStatus& status, WallTime now) {
     finish_change(std::nullopt);
 }
 
-std::size_t Leadership::recent_failovers(WallTime now) {
-    std::erase_if(failovers_, [&](WallTime at) { return now - at >= std::chrono::hours(1); });
-    return failovers_.size();
+std::size_t Leadership::recent_failures(WallTime now) {
+    std::erase_if(failures_, [&](WallTime at) { return now - at >= std::chrono::hours(1); });
+    return failures_.size();
 }
 
 }  // namespace console

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "console/watch/write_meter.hpp"
+
 #include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
 #include <patroni/timestamp.hpp>
@@ -19,19 +21,31 @@ struct LeaderChange {
     std::optional<std::string> from;
     std::string to;
     std::chrono::milliseconds gap{0};  ///< How long the leader lock was free.
-    bool is_planned = false;           ///< A switchover, not a failover.
-    /// The longest possible time without a primary.
-    std::optional<std::chrono::milliseconds> outage = {};
+    /// True for a switchover, false for a failover; nullopt: the console was not running.
+    std::optional<bool> is_planned = false;
+    std::optional<Outage> outage = {};  ///< The one that has ended with this change.
 };
 
+/// Follows the leader lock of a cluster, and measures its outages.
 class Leadership {
 public:
-    /// `failovers`: from before a restart of this program.
-    void restore(std::vector<patroni::WallTime> failovers) { failovers_ = std::move(failovers); }
+    struct Memory {
+        std::optional<std::string> leader;
+        std::optional<patroni::WallTime> leaderless_since;
+        bool is_switchover = false;
+        WriteMeter::Memory writes;
+    };
+
+    /// From before a restart of this program. `failures`: see `recent_failures`.
+    void restore(std::vector<patroni::WallTime> failures) { failures_ = std::move(failures); }
+    void restore(Memory memory, patroni::WallTime watched_until);
+    Memory memory() const;
+
     /// `before`: the previous state in the DCS, or nullptr.
     void on_published(const patroni::Cluster* before, const patroni::Cluster& now,
                       patroni::WallTime at);
-    void on_poll(const patroni::ClusterStatus& before, const patroni::ClusterStatus& now);
+    /// `is_down`: the status proves that the cluster accepts no writes.
+    void on_poll(const patroni::ClusterStatus& status, bool is_down, patroni::WallTime now);
     /// Finishes a change without a known outage if no new primary was seen within a minute.
     void expire_change(const patroni::ClusterStatus& status, patroni::WallTime now);
 
@@ -40,7 +54,10 @@ public:
     std::vector<LeaderChange> pop_finished_changes() {
         return std::exchange(finished_changes_, {});
     }
-    std::size_t recent_failovers(patroni::WallTime now);
+    /// Failovers and crashes of the primary in the last hour.
+    std::size_t recent_failures(patroni::WallTime now);
+    /// When the current outage was first seen.
+    std::optional<patroni::WallTime> down_since() const { return writes_.memory().down_since; }
     /// From Patroni's history.
     std::optional<patroni::WallTime> leader_since() const noexcept { return leader_since_; }
     /// Now, soon, or at a scheduled time. Frequent polls then measure the outage.
@@ -51,19 +68,19 @@ private:
     void on_leader(const patroni::Cluster* before, const patroni::Cluster& now,
                    patroni::WallTime at);
     void on_history(const patroni::Cluster* before, const patroni::Cluster& now);
-    void finish_change(std::optional<patroni::WallTime> first_write_at);
-    void update_interruption(const patroni::ClusterStatus& now);
+    void add_missed_changes(const std::vector<LeaderChange>& promotions);
+    void finish_change(std::optional<Outage> outage);
 
     std::optional<patroni::WallTime> leader_since_;
     std::vector<LeaderChange> changes_;
     std::vector<LeaderChange> finished_changes_;
-    std::vector<patroni::WallTime> failovers_;  ///< Of the last hour.
+    std::vector<patroni::WallTime> failures_;
     std::uint64_t change_count_ = 0;
     bool is_changing_ = false;
-    std::optional<patroni::WallTime> last_write_at_;  ///< The last evidence of a primary.
-    std::string last_primary_;
-    bool is_interrupted_ = false;  ///< `last_primary_` has reported that it accepts no writes.
-    std::optional<patroni::WallTime> published_position_at_;
+    WriteMeter writes_;
+    /// The end of the previous run, until the DCS has been read.
+    std::optional<patroni::WallTime> unseen_since_;
+    std::optional<patroni::WallTime> changed_at_;  ///< When the lock was last taken.
     std::optional<std::string> last_leader_;
     std::optional<patroni::WallTime> leaderless_since_;
     bool is_switchover_ = false;

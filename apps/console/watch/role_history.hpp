@@ -6,6 +6,7 @@
 #include <patroni/timestamp.hpp>
 
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace console {
@@ -20,6 +21,8 @@ struct RoleSpan {
 /// The roles that this console has observed in the last day. A time without polls has no span.
 class RoleHistory {
 public:
+    explicit RoleHistory(std::vector<RoleSpan> earlier = {}) : spans_(std::move(earlier)) {}
+
     void add(const patroni::ClusterStatus& status, patroni::WallTime now);
     /// Sorted by their begin.
     const std::vector<RoleSpan>& spans() const noexcept { return spans_; }

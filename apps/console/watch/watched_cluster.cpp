@@ -9,6 +9,7 @@
 #include "topology/status_report.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <tuple>
 
 namespace console {
@@ -31,7 +32,7 @@ constexpr std::chrono::seconds k_stopped_after{10};
 constexpr std::chrono::seconds k_keys_return{30};
 constexpr std::chrono::minutes k_sample{1};
 constexpr std::chrono::hours k_long_pause{24};
-constexpr std::size_t k_many_failovers = 3;
+constexpr std::size_t k_many_failures = 3;
 constexpr std::size_t k_max_samples = 60;
 
 /// Everything but the WAL position.
@@ -53,8 +54,8 @@ bool has_same_state(const Cluster& before, const Cluster& now) {
 }
 
 /// The problem that proves that the cluster accepts no writes.
-bool stops_writes(const ClusterStatus& status, const TimedProblem& problem) {
-    const std::string& kind = problem.what.kind;
+bool stops_writes(const ClusterStatus& status, const patroni::ClusterProblem& problem) {
+    const std::string& kind = problem.kind;
     if (kind == problem_kind::nobody_answered) {
         return std::ranges::all_of(status.members, [](const patroni::MemberHealth& member) {
             return member.postgres_listens == false;
@@ -62,7 +63,7 @@ bool stops_writes(const ClusterStatus& status, const TimedProblem& problem) {
     }
     return kind == problem_kind::writes_wait ||
            (status.verdict == patroni::Verdict::no_leader &&
-            ProblemAges::identity(problem.what).first == problem_kind::no_leader);
+            ProblemAges::identity(problem).first == problem_kind::no_leader);
 }
 
 }  // namespace
@@ -84,9 +85,9 @@ std::optional<std::uint64_t> worst_lag(const ClusterStatus& status) {
     return worst;
 }
 
-void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<WallTime> failovers) {
+void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<WallTime> failures) {
     problems_ = std::move(problems);
-    leadership_.restore(std::move(failovers));
+    leadership_.restore(std::move(failures));
     for (TimedProblem& problem : problems_) {
         problem.opening_message = problem.what.message;
         problem.first = {problem.what.kind, problem.what.member};
@@ -113,14 +114,35 @@ void WatchedCluster::restore_vanished(const std::vector<patroni::DiscoveredMembe
     }
 }
 
+void WatchedCluster::restore(ClusterMemory memory) {
+    published_ = std::move(memory.published);
+    is_remembered_ = true;
+    leadership_.restore(std::move(memory.leadership), memory.watched_until);
+    roles_ = RoleHistory(std::move(memory.roles));
+}
+
+ClusterMemory WatchedCluster::memory(WallTime now) const {
+    return {published_, leadership_.memory(), roles_.spans(), now};
+}
+
 bool PlannedWork::explains(const patroni::ClusterProblem& problem) const {
-    return !is_split_brain(problem) && (member.empty() || member == problem.member ||
-                                        problem.kind == problem_kind::no_candidate);
+    const bool is_of_member =
+        problem.severity != patroni::Severity::critical &&
+        (member == problem.member || problem.kind == problem_kind::no_candidate);
+    return !is_split_brain(problem) && (member.empty() || is_of_member);
+}
+
+std::vector<PlannedWork> WatchedCluster::planned_work(WallTime now) const {
+    std::vector<PlannedWork> works = planned_work_;
+    std::erase_if(works, [now](const PlannedWork& work) { return work.until <= now; });
+    return works;
 }
 
 void WatchedCluster::add_planned_work(PlannedWork work) {
     std::erase_if(planned_work_, [&](const PlannedWork& one) { return one.member == work.member; });
-    planned_work_.push_back(std::move(work));
+    if (!checked_at_ || work.until > *checked_at_) {
+        planned_work_.push_back(std::move(work));
+    }
     for (TimedProblem& problem : problems_) {
         problem.work = planned_work_for(problem.what);
     }
@@ -149,11 +171,13 @@ std::string WatchedCluster::planned_work_for(const patroni::ClusterProblem& prob
 }
 
 bool WatchedCluster::on_published(std::shared_ptr<const Cluster> now, WallTime at) {
-    leadership_.on_published(published_.get(), *now, at);
+    const bool was_remembered = std::exchange(is_remembered_, false);
+    leadership_.on_published(was_remembered ? nullptr : published_.get(), *now, at);
     update_vanished(*now, at);
     const auto before = std::exchange(published_, std::move(now));
     const bool had_keys = !std::exchange(keys_lost_at_, std::nullopt);
-    return before == nullptr || !had_keys || !has_same_state(*before, *published_);
+    return before == nullptr || was_remembered || !had_keys ||
+           !has_same_state(*before, *published_);
 }
 
 void WatchedCluster::on_keys_lost(WallTime at, bool is_store_reset) {
@@ -230,9 +254,9 @@ std::vector<patroni::DiscoveredMember> WatchedCluster::members() const {
     return members;
 }
 
-ClusterStatus WatchedCluster::update_status(
-    patroni::Discovery polled, const std::vector<patroni::topology::Observation>& responses,
-    bool has_keys) {
+void WatchedCluster::update_status(patroni::Discovery polled,
+                                   const std::vector<patroni::topology::Observation>& responses,
+                                   bool has_keys) {
     polled.is_remembered = !has_keys;
     if (has_keys) {
         Cluster cluster = *published_;
@@ -250,7 +274,9 @@ ClusterStatus WatchedCluster::update_status(
                (!published_->initialize || status.system_identifier == published_->initialize);
     });
     own = own == clusters.end() ? clusters.begin() : own;
-    return own == clusters.end() ? ClusterStatus() : std::exchange(status_, std::move(*own));
+    if (own != clusters.end()) {
+        status_ = std::move(*own);
+    }
 }
 
 /// They are reported once per store. Without keys the limits of `lagging` are unknown.
@@ -267,8 +293,9 @@ void WatchedCluster::remove_store_problems(bool has_keys) {
 void WatchedCluster::on_poll(patroni::Discovery polled,
                              const std::vector<patroni::topology::Observation>& responses,
                              WallTime now, bool is_store_down) {
+    is_store_down = is_store_down || is_remembered_;
     const bool has_keys = !is_store_down && !has_lost_keys();
-    const ClusterStatus before = update_status(std::move(polled), responses, has_keys);
+    update_status(std::move(polled), responses, has_keys);
     remove_store_problems(has_keys);
     if (has_lost_keys() || (is_store_down && status_.leader() == nullptr)) {
         clear_candidates();
@@ -276,7 +303,9 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     if (has_lost_keys() && !is_store_down) {
         add_lost_keys();
     }
-    leadership_.on_poll(before, status_);
+    const bool is_standby = patroni::codec::is_standby_cluster(published_->config);
+    const auto stops = [&](const auto& problem) { return stops_writes(status_, problem); };
+    leadership_.on_poll(status_, !is_standby && std::ranges::any_of(status_.problems, stops), now);
     roles_.add(status_, now);
     add_lasting_problems(now);
     update_lost_members(now);
@@ -324,9 +353,10 @@ void WatchedCluster::add_lasting_problems(WallTime now) {
         status_.problems.push_back({std::string(k_paused_long), "",
                                     "paused for more than a day: there is no automatic failover"});
     }
-    if (const auto count = leadership_.recent_failovers(now); count >= k_many_failovers) {
+    if (const auto count = leadership_.recent_failures(now); count >= k_many_failures) {
         status_.problems.push_back(
-            {std::string(k_restless), "", std::to_string(count) + " failovers in the last hour"});
+            {std::string(k_restless), "",
+             "the primary has failed " + std::to_string(count) + " times in the last hour"});
     }
 }
 
@@ -363,7 +393,7 @@ void WatchedCluster::update_problems(WallTime now) {
 
 void WatchedCluster::update_write_outage(WallTime now) {
     const auto problem = std::ranges::find_if(
-        problems_, [&](const TimedProblem& one) { return stops_writes(status_, one); });
+        problems_, [&](const TimedProblem& one) { return stops_writes(status_, one.what); });
     if (problem == problems_.end() || patroni::codec::is_standby_cluster(published_->config)) {
         writes_down_since_.reset();
     } else if (!writes_down_since_) {
@@ -376,7 +406,7 @@ void WatchedCluster::update_write_outage(WallTime now) {
 
 void WatchedCluster::keep_opening(TimedProblem& problem) const {
     for (const TimedProblem& open : problems_) {
-        if (open.has_outlasted_delay() &&
+        if (open.is_open() &&
             ProblemAges::identity(open.what) == ProblemAges::identity(problem.what)) {
             problem.first = open.first;
             if (open.what.kind == problem.what.kind && open.what.member == problem.what.member) {
@@ -423,19 +453,26 @@ const LagHistory* WatchedCluster::lag_history(const std::string& member) const {
     return found == lag_histories_.end() ? nullptr : &found->second;
 }
 
-bool WatchedCluster::has_critical() const {
-    return std::ranges::any_of(problems_, &TimedProblem::is_critical);
-}
-
-bool WatchedCluster::has_pending_critical() const {
-    return std::ranges::any_of(problems_, [](const TimedProblem& problem) {
-        return problem.what.severity == patroni::Severity::critical && problem.work.empty() &&
-               !problem.is_open();
+template <class Matches>
+bool WatchedCluster::has_problem(Silenced silenced, Matches matches) const {
+    return std::ranges::any_of(problems_, [&](const TimedProblem& problem) {
+        return (silenced == Silenced::included || !problem.is_silenced()) &&
+               std::invoke(matches, problem);
     });
 }
 
-bool WatchedCluster::has_open() const {
-    return std::ranges::any_of(problems_, &TimedProblem::is_open);
+bool WatchedCluster::has_critical(Silenced silenced) const {
+    return has_problem(silenced, &TimedProblem::is_critical);
+}
+
+bool WatchedCluster::has_pending_critical(Silenced silenced) const {
+    return has_problem(silenced, [](const TimedProblem& problem) {
+        return problem.what.severity == patroni::Severity::critical && !problem.is_open();
+    });
+}
+
+bool WatchedCluster::has_open(Silenced silenced) const {
+    return has_problem(silenced, &TimedProblem::is_open);
 }
 
 }  // namespace console

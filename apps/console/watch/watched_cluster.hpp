@@ -29,7 +29,7 @@ struct TimedProblem {
     patroni::WallTime since{};
     patroni::WallTime seen{};
     std::string forecast = {};  ///< "caught up in 11 min".
-    std::string work = {};      ///< The planned work that causes it: "anna, until 14:30 UTC".
+    std::string work = {};      ///< The planned work that silences it: "anna, until 14:30 UTC".
     /// The message when the problem opened. Times and sizes in `what.message` change.
     std::string opening_message = {};
     /// As it first opened. The same trouble can change its kind later.
@@ -38,18 +38,33 @@ struct TimedProblem {
         std::string member = {};
     } first = {};
 
-    bool is_open() const { return work.empty() && has_outlasted_delay(); }
-    bool has_outlasted_delay() const { return seen - since >= what.hold; }
+    bool is_open() const { return seen - since >= what.hold; }
     bool is_critical() const { return is_open() && what.severity == patroni::Severity::critical; }
+    /// Only alerts depend on it. Pages and events report silenced problems too.
+    bool is_silenced() const { return !work.empty(); }
 };
 
+/// A silence.
 struct PlannedWork {
     std::string user;
     std::string member;  ///< Empty: the whole cluster.
     patroni::WallTime until{};
+    std::string reason = {};
 
-    /// False for problems that work does not cause, such as a split brain.
+    /// False for a split brain. The silence of a member covers no critical problem.
     bool explains(const patroni::ClusterProblem& problem) const;
+};
+
+/// Whether silenced problems count.
+enum class Silenced { included, left_out };
+
+/// What a later run of the console needs to know about a cluster.
+struct ClusterMemory {
+    /// Only the addresses of the members, and the timing. It is used if the DCS is down.
+    std::shared_ptr<const patroni::Cluster> published;
+    Leadership::Memory leadership;
+    std::vector<RoleSpan> roles;
+    patroni::WallTime watched_until{};
 };
 
 /// The state of one cluster, derived from its keys in the DCS and from polls of its members. It has
@@ -64,9 +79,17 @@ public:
     std::string name() const { return group_ ? scope_ + "/" + std::to_string(*group_) : scope_; }
 
     /// From before a restart of this program.
-    void restore(std::vector<TimedProblem> problems, std::vector<patroni::WallTime> failovers);
+    void restore(std::vector<TimedProblem> problems, std::vector<patroni::WallTime> failures);
     void restore_vanished(const std::vector<patroni::DiscoveredMember>& members);
+    /// The cluster is treated as one of a DCS that is down, until `on_published`.
+    void restore(ClusterMemory memory);
+    ClusterMemory memory(patroni::WallTime now) const;
+    bool is_remembered() const noexcept { return is_remembered_; }
+
+    /// Replaces earlier work on the same member.
     void add_planned_work(PlannedWork work);
+    /// The silences that have not ended.
+    std::vector<PlannedWork> planned_work(patroni::WallTime now) const;
     /// True for a member that has no member key and does not respond.
     bool can_forget(const std::string& member) const;
     /// The member is no longer expected, until it has a member key again.
@@ -98,9 +121,9 @@ public:
     /// jump.
     const std::vector<TimedProblem>& problems() const noexcept { return problems_; }
     bool is_resolved(const TimedProblem& problem) const { return problem.seen < checked_at_; }
-    bool has_critical() const;
-    bool has_open() const;
-    bool has_pending_critical() const;
+    bool has_critical(Silenced silenced = Silenced::included) const;
+    bool has_open(Silenced silenced = Silenced::included) const;
+    bool has_pending_critical(Silenced silenced = Silenced::included) const;
     /// nullopt if the cluster accepts writes, if that is unknown, and for a standby cluster.
     std::optional<patroni::WallTime> writes_down_since() const { return writes_down_since_; }
 
@@ -117,9 +140,8 @@ public:
 private:
     void update_vanished(const patroni::Cluster& now, patroni::WallTime at);
     patroni::DiscoveredMember discovered(const patroni::PublishedMember& published) const;
-    patroni::ClusterStatus update_status(
-        patroni::Discovery polled, const std::vector<patroni::topology::Observation>& responses,
-        bool has_keys);
+    void update_status(patroni::Discovery polled,
+                       const std::vector<patroni::topology::Observation>& responses, bool has_keys);
     void remove_store_problems(bool has_keys);
     void clear_candidates();
     void add_lost_keys();
@@ -129,11 +151,14 @@ private:
     void update_problems(patroni::WallTime now);
     void update_write_outage(patroni::WallTime now);
     std::string planned_work_for(const patroni::ClusterProblem& problem) const;
+    template <class Matches>
+    bool has_problem(Silenced silenced, Matches matches) const;
     void keep_opening(TimedProblem& problem) const;
 
     std::string scope_;
     std::optional<int> group_;
     std::shared_ptr<const patroni::Cluster> published_;
+    bool is_remembered_ = false;  ///< `published_` is from an earlier run.
     std::optional<patroni::WallTime> keys_lost_at_;
     patroni::WallTime running_until_{};
     /// Members whose keys have expired. PostgreSQL may still run there if Patroni is hung.

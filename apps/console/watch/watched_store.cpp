@@ -29,9 +29,15 @@ constexpr milliseconds k_outage_poll_interval{2100};
 constexpr milliseconds k_leader_change_poll_interval{200};
 /// A user who opens a page gets data that is hardly older.
 constexpr std::chrono::seconds k_min_poll_age{2};
-constexpr milliseconds k_response_timeout{1000};
+/// For each member, while writes are down: the budget of a client that waits for a primary.
+constexpr milliseconds k_down_poll_interval{520};
+constexpr std::chrono::minutes k_max_measured_outage{10};
+/// While PostgreSQL is starting, Patroni repeats its query after a pause of up to two seconds.
+constexpr milliseconds k_response_timeout{3000};
+/// For a member that was silent before. It must not delay the polls of a leader change.
+constexpr milliseconds k_silent_timeout{1000};
 /// Clusters that are polled at the same time. Members usually respond within milliseconds.
-constexpr std::size_t k_max_polls = 50;
+constexpr std::size_t k_max_polls = 150;
 constexpr milliseconds k_spread{2};
 constexpr std::chrono::seconds k_watch_retry{10};
 /// Shorter outages of a DCS are not reported.
@@ -46,6 +52,7 @@ constexpr std::chrono::seconds k_certificate_timeout{10};
 /// Differs if the pages look different, except for positions and times.
 auto visible_state(const WatchedCluster& cluster) {
     std::string text(to_string(cluster.status().verdict));
+    text += cluster.leadership().down_since() ? " down" : "";
     for (const TimedProblem& problem : cluster.problems()) {
         text +=
             " " + problem.what.kind + "/" + problem.what.member + (problem.is_open() ? "!" : "");
@@ -56,6 +63,8 @@ auto visible_state(const WatchedCluster& cluster) {
     return text;
 }
 
+constexpr auto is_polled = [](const auto& entry) { return entry.second->checked_at().has_value(); };
+
 }  // namespace
 
 struct WatchedStore::Poll {
@@ -63,6 +72,7 @@ struct WatchedStore::Poll {
     patroni::Discovery targets;
     std::vector<Observation> responses;
     std::size_t waiting = 0;
+    steady_clock::time_point began = steady_clock::now();
 };
 
 WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni::Seeds seeds,
@@ -100,6 +110,14 @@ void WatchedStore::poll_soon(const WatchedCluster& cluster) {
     if (next != next_polls_.end() && cluster.checked_at() &&
         patroni::wall_now() - *cluster.checked_at() > k_min_poll_age) {
         next->second = std::min(next->second, steady_clock::now());
+    }
+}
+
+void WatchedStore::add_remembered(const Name& name) {
+    auto cluster = std::make_unique<WatchedCluster>(name.first, name.second);
+    restore_(*this, *cluster);
+    if (cluster->is_remembered() && clusters_.try_emplace(name, std::move(cluster)).second) {
+        next_polls_[name] = steady_clock::now() + k_spread * clusters_.size();
     }
 }
 
@@ -168,11 +186,16 @@ void WatchedStore::on_current() {
     if (!is_current_ && std::ranges::any_of(seeds_.endpoints, &patroni::Origin::tls)) {
         check_certificate();
     }
-    is_current_ = is_listed_ = true;
+    is_current_ = is_listed_ = was_read_ = true;
+    std::vector<Name> unlisted;
     for (const auto& [name, cluster] : clusters_) {
         if (!listed_.contains(name)) {
-            on_keys_lost(name);
+            unlisted.push_back(name);
         }
+    }
+    for (const Name& name : unlisted) {
+        // The options of this run may select other clusters.
+        clusters_.at(name)->is_remembered() ? remove_cluster(name) : on_keys_lost(name);
     }
     is_store_reset_ = false;
     set_error(std::nullopt);
@@ -214,6 +237,7 @@ void WatchedStore::on_keys_lost(const Name& name) {
 
 void WatchedStore::remove_cluster(const Name& name) {
     next_polls_.erase(name);
+    last_polls_.erase(name);
     unresponsive_.erase(name);
     clusters_.erase(name);
     changed_(*this, nullptr, nullptr);
@@ -295,9 +319,23 @@ bool WatchedStore::detect_isolation(const Poll& poll) {
 }
 
 bool WatchedStore::is_complete() const {
-    return is_current_ && std::ranges::all_of(clusters_, [](const auto& cluster) {
-               return cluster.second->checked_at().has_value();
-           });
+    return is_current_ && std::ranges::all_of(clusters_, is_polled);
+}
+
+bool WatchedStore::is_checked() const {
+    return (is_current_ || is_unread()) && !quorum_.is_starting() &&
+           std::ranges::all_of(clusters_, is_polled);
+}
+
+std::vector<TimedProblem> WatchedStore::warnings() const {
+    std::vector<TimedProblem> all;
+    if (!certificate_warning_.empty()) {
+        all.push_back({{patroni::problem_kind::certificate_expires, "DCS", certificate_warning_}});
+    }
+    if (quorum_.warning()) {
+        all.push_back(*quorum_.warning());
+    }
+    return all;
 }
 
 /// A watch can keep its connection for months, so a small read gets the current certificate.
@@ -351,10 +389,14 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
     poll->responses.assign(members.size(), {Error{}, {}, {}});
     poll->waiting = members.size();
     ++active_polls_;
+    const auto now = patroni::wall_now();
+    const bool is_urgent = cluster.leadership().next_leader_change(cluster.published(), now) == now;
     for (std::size_t i = 0; i < members.size(); ++i) {
+        const auto timeout =
+            is_urgent && members[i].silent_since ? k_silent_timeout : k_response_timeout;
         patroni::observe_member(
             loop_.http(), members[i].api, members[i].postgres,
-            {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + k_response_timeout}},
+            {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + timeout}},
             {.for_hang = !unchecked_.contains(members[i].api)},
             [weak = weak_from_this(), poll, i](Observation response) {
                 if (const auto self = weak.lock()) {
@@ -394,7 +436,7 @@ void WatchedStore::check_stalls(const std::shared_ptr<Poll>& poll) {
     }
     patroni::check_for_stalls(
         loop_.http(),
-        {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + 3 * k_response_timeout}},
+        {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + k_response_timeout}},
         poll->targets.members, poll->responses, behind,
         [weak = weak_from_this(), poll](std::size_t /*requests*/) {
             if (const auto self = weak.lock()) {
@@ -406,9 +448,10 @@ void WatchedStore::check_stalls(const std::shared_ptr<Poll>& poll) {
 void WatchedStore::finish_poll(Poll& poll) {
     --active_polls_;
     const auto found = clusters_.find(poll.name);
-    if (found == clusters_.end()) {
+    if (found == clusters_.end() || poll.began < last_polls_[poll.name]) {
         return;
     }
+    last_polls_[poll.name] = poll.began;
     WatchedCluster& cluster = *found->second;
     const auto now = patroni::wall_now();
     cluster.leadership().expire_change(cluster.status(), now);
@@ -426,18 +469,23 @@ void WatchedStore::finish_poll(Poll& poll) {
     }
     report_leader_changes(cluster);
     // An event of the DCS may have set an earlier time.
-    next_polls_.try_emplace(poll.name, steady_clock::now() + next_interval(cluster, is_running));
+    // While writes are down, a member that does not respond must not reduce the precision.
+    const auto from = cluster.leadership().down_since() ? poll.began : steady_clock::now();
+    next_polls_.try_emplace(poll.name, from + next_interval(cluster, is_running));
 }
 
 milliseconds WatchedStore::next_interval(const WatchedCluster& cluster, bool is_running) const {
     const bool is_calm = cluster.problems().empty() && is_running && !error_;
     milliseconds interval =
         patroni::with_jitter(is_calm ? k_poll_interval : k_problem_poll_interval);
-    if (error_) {
-        const auto members = static_cast<int>(cluster.published().members.size());
-        interval = std::max(interval, patroni::with_jitter(k_outage_poll_interval * members));
-    }
+    const auto members = std::max(static_cast<int>(cluster.members().size()), 1);
     const auto now = patroni::wall_now();
+    const auto down_since = cluster.leadership().down_since();
+    if (error_) {
+        interval = std::max(interval, patroni::with_jitter(k_outage_poll_interval * members));
+    } else if (down_since && now - *down_since < k_max_measured_outage) {
+        interval = std::min(interval, k_down_poll_interval * members);
+    }
     const auto change = cluster.leadership().next_leader_change(cluster.published(), now);
     return change ? std::clamp(std::chrono::duration_cast<milliseconds>(*change - now),
                                k_leader_change_poll_interval, interval)

@@ -3,6 +3,7 @@
 #include "client/call_loop.hpp"
 #include "client/observe_member.hpp"
 #include "client/store_watcher.hpp"
+#include "console/watch/quorum_watch.hpp"
 #include "console/watch/watched_cluster.hpp"
 #include "dcs/backend.hpp"
 #include "serve/metrics_page.hpp"
@@ -19,6 +20,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace console {
 
@@ -45,6 +47,10 @@ public:
     void stop();
     /// Unless the cluster was polled within the last two seconds.
     void poll_soon(const WatchedCluster& cluster);
+    /// Polls a cluster of an earlier run until the DCS can be read. `Restore` must restore it.
+    void add_remembered(const Name& name);
+    /// Call it about once a second.
+    void check_quorum(patroni::WallTime now) { quorum_.update(name_, seeds_, now); }
     void forget(const WatchedCluster& cluster, const std::string& member);
 
     const std::string& name() const noexcept { return name_; }
@@ -55,6 +61,10 @@ public:
     /// Connected, and read completely.
     bool is_current() const noexcept { return is_current_ && !error_; }
     bool is_complete() const;
+    /// True if the DCS could not be read since the start.
+    bool is_unread() const noexcept { return !was_read_ && error_; }
+    /// The same as `is_complete`, but also for the remembered clusters of an unread DCS.
+    bool is_checked() const;
     /// Why the clusters cannot be checked. Set after ten seconds, because a watch moves to another
     /// server on its own.
     const std::optional<std::string>& outage() const noexcept { return outage_; }
@@ -63,8 +73,8 @@ public:
     patroni::WallTime outage_since() const noexcept { return outage_since_; }
     /// The clusters in which no member responds.
     const std::set<Name>& unresponsive() const noexcept { return unresponsive_; }
-    /// Empty unless the certificate of the DCS must be renewed.
-    const std::string& certificate_warning() const noexcept { return certificate_warning_; }
+    /// About the certificate and the quorum of the DCS.
+    std::vector<TimedProblem> warnings() const;
 
     struct Counts {
         std::uint64_t changes = 0;
@@ -113,15 +123,19 @@ private:
     patroni::transport::LoopTimer outage_timer_;
     patroni::transport::LoopTimer certificate_timer_;
     std::string certificate_warning_;
+    QuorumWatch quorum_;
     std::map<Name, std::unique_ptr<WatchedCluster>> clusters_;
     /// Without the clusters that are being polled.
     std::map<Name, std::chrono::steady_clock::time_point> next_polls_;
+    /// The begin of the latest poll that has ended. Polls of a cluster can overlap.
+    std::map<Name, std::chrono::steady_clock::time_point> last_polls_;
     std::size_t active_polls_ = 0;
     patroni::UncheckedMembers unchecked_;
     std::set<Name> listed_;
     bool is_listed_ = false;       ///< The current watch has listed all clusters.
     bool is_store_reset_ = false;  ///< The DCS is being read after it has lost its data.
     bool is_current_ = false;
+    bool was_read_ = false;
     std::optional<patroni::Error> error_;
     std::optional<std::string> outage_;
     std::set<Name> unresponsive_;

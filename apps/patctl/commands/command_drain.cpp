@@ -51,6 +51,9 @@ public:
         const DrainReport& report = drainer.report();
         const int code = print_plan(report);
         if (!drainer.has_work()) {
+            if (code == exit_done && !options_.dry_run) {
+                suppress_alerts(report);
+            }
             return code;
         }
         if (!options_.dry_run) {
@@ -105,9 +108,15 @@ private:
         if (!options_.server) {
             return;
         }
+        Options options = options_;
+        options.reason = "drain " + host_;
+        // Consul's token must not be sent to the console.
+        const bool has_consul_token = is_consul(access_.source().seeds);
+        const std::string token_file = options.peer_token_file.value_or(
+            has_consul_token ? "" : options.token_file.value_or(""));
         for (const DrainedMember& member : report.members) {
-            const auto until = silence(options_, terminal_, options_.peer_token_file.value_or(""),
-                                       member.cluster, member.member, k_maintenance);
+            const auto until = silence(options, terminal_, token_file, member.cluster,
+                                       member.member, k_maintenance);
             if (!until) {
                 reporter_.warn(member.cluster, "alerts were not suppressed in the console: " +
                                                    to_line(until.error()));

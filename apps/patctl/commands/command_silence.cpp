@@ -19,9 +19,10 @@ int run_silence(const Options& options, Terminal& terminal) {
         if (!until) {
             return report_failure(until.error(), terminal);
         }
-        terminal.out(render::safe(*options.scope) + (member.empty() ? "" : " ") +
-                     render::safe(member) + ": alerts are suppressed until " +
-                     render::safe(*until) + ", except for split brain\n");
+        terminal.out(
+            render::safe(*options.scope) + (member.empty() ? "" : " ") + render::safe(member) +
+            ": alerts are suppressed until " + render::safe(*until) +
+            (member.empty() ? ", except for split brain\n" : ", except for critical ones\n"));
     }
     return exit_done;
 }

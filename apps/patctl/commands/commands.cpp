@@ -169,14 +169,16 @@ constexpr std::array k_commands = {
                "patctl flush batman switchover\n"
                "patctl flush batman pg2 restart",
                run_flush},
-    CommandRow{"silence", "SCOPE TIME [MEMBER...] [--server URL]",
-               "suppress alerts during planned work on a cluster",
-               "Suppresses alerts of patctl serve that are caused by planned work on this\n"
-               "cluster, or on the named members, for the given time. Split brain still alerts.\n"
-               "A time of 1s ends the silence.",
-               "patctl silence batman 30min\n"
-               "patctl silence batman 2h pg3 --server https://console.example",
-               run_silence},
+    CommandRow{
+        "silence", "SCOPE TIME [MEMBER...] [--server URL]",
+        "suppress alerts during planned work on a cluster",
+        "Suppresses alerts of patctl serve that are caused by planned work on this\n"
+        "cluster, or on the named members, for the given time. Split brain still alerts, and\n"
+        "so does a cluster without writes if only members are named. A time of 1s ends\n"
+        "the silence. If several DCSs have this cluster, name one with --store.",
+        "patctl silence batman 30min --reason 'kernel update'\n"
+        "patctl silence batman 2h pg3 --server https://console.example",
+        run_silence},
     CommandRow{"remove", "[SOURCE] SCOPE", "delete a cluster's keys from the DCS",
                "Deletes the keys of a cluster that no longer exists, including its\n"
                "configuration. Refuses a running cluster: stop its members first. PostgreSQL\n"

@@ -115,7 +115,8 @@ struct ChangeOptions {
 /// Options of `patctl serve`, and of the commands that send requests to it.
 struct ServeOptions {
     std::optional<std::string> listen;
-    std::vector<std::string> stores;  ///< NAME=URL of each DCS.
+    std::vector<std::string> stores;  ///< NAME=URL of each DCS, or the NAME for a silence.
+    std::optional<std::string> reason;
     std::vector<std::string> host_names;
     std::string tls_certificate;
     std::string tls_key;

@@ -34,7 +34,8 @@ patroni::Result<patroni::Value> query_console(const Options& options, Terminal& 
         const auto reply = server.call(std::move(request), {.timeout = options.timeout});
         if (reply.status == 401) {
             return misuse(
-                "patctl serve requires a token: use --token-file FILE (drain: --peer-token-file)");
+                "patctl serve requires a token: use --token-file FILE (drain with Consul: "
+                "--peer-token-file)");
         }
         if (reply.status == 400 || reply.status == 403 || reply.status == 409) {
             return misuse(patroni::escape_untrusted(patroni::trim(reply.body), 200));
@@ -54,8 +55,12 @@ patroni::Result<std::string> silence(const Options& options, Terminal& terminal,
                                      const std::string& token_file, const std::string& cluster,
                                      const std::string& member, std::chrono::milliseconds length) {
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(length).count();
-    const patroni::Value work = patroni::Value::object(
-        {{"scope", cluster}, {"member", member}, {"seconds", std::int64_t{seconds}}});
+    const patroni::Value work =
+        patroni::Value::object({{"scope", cluster},
+                                {"member", member},
+                                {"seconds", std::int64_t{seconds}},
+                                {"store", options.stores.empty() ? "" : options.stores.back()},
+                                {"reason", options.reason.value_or("")}});
     const auto answer =
         query_console(options, terminal, token_file,
                       {.method = "POST",

@@ -191,14 +191,14 @@ std::string option_conflict(const Options& options, const ResolvedSource& source
         {options.through_api_server && options.api_user,
          "--api-user does not work with --through-api-server: the Kubernetes API server removes "
          "passwords. Run the change inside the Kubernetes cluster if members require one"},
-        {is_kubernetes && (has_credentials || options.token_file),
+        {is_kubernetes && (has_credentials || (options.token_file && !options.server)),
          "credentials for Kubernetes come from the kubeconfig; choose other ones with --context"},
         {has_credentials && (seeds.kind == Seeds::Kind::api || seeds.kind == Seeds::Kind::members),
          "--user and --password-file are for the DCS; reading from Patroni's REST API needs no "
          "credentials"},
         {has_credentials && is_consul(seeds),
          "Consul has no users: use --token-file for its ACL token"},
-        {options.token_file && !is_consul(seeds),
+        {options.token_file && !is_consul(seeds) && !options.server,
          "--token-file is for Consul (--consul, or -c FILE with a consul section)"},
         {options.password_file && !options.user && seeds.user.empty(),
          "--password-file needs --user"},
@@ -291,7 +291,7 @@ void add_own_member(ResolvedSource& source) {
 
 /// Returns the connection options for the command lines in hints. Standard input cannot be read
 /// again.
-std::string connection_words(const ConnectionOptions& options) {
+std::string connection_words(const ConnectionOptions& options, bool has_token) {
     std::string words;
     const auto add = [&](const char* option, const std::string& value) {
         if (!value.empty() && value != "-") {
@@ -300,7 +300,7 @@ std::string connection_words(const ConnectionOptions& options) {
     };
     add("--user", options.user.value_or(""));
     add("--password-file", options.password_file.value_or(""));
-    add("--token-file", options.token_file.value_or(""));
+    add("--token-file", has_token ? options.token_file.value_or("") : "");
     add("--cacert", options.ca_file);
     add("--cert", options.certificate_file);
     add("--key", options.key_file);
@@ -317,7 +317,7 @@ Result<void> read_credentials(const Options& options, Terminal& terminal, Seeds&
         }
         seeds.password = *std::move(password);
     }
-    if (options.token_file) {
+    if (options.token_file && is_consul(seeds)) {
         auto token = read_password({"", "--token-file", "", options.token_file}, terminal);
         if (!token) {
             return std::move(token).error();
@@ -363,7 +363,7 @@ Result<void> apply_options(const Options& options, Terminal& terminal, ResolvedS
         return read;
     }
     apply_tls(options, source.client.member_tls);
-    source.described += connection_words(options);
+    source.described += connection_words(options, is_consul(seeds));
     if (seeds.kind == Seeds::Kind::kubernetes) {
         return apply_tls_to_api_server(options, seeds);
     }

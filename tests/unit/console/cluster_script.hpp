@@ -34,6 +34,14 @@ public:
     void set_scope(const std::string& scope) { scope_ = scope; }
 
     void set_lag(const std::string& name, std::uint64_t bytes) { lags_[name] = bytes; }
+    /// The standbys report this time of their last commit.
+    void commit(patroni::WallTime at) {
+        commit_ = R"(,"replayed_timestamp":")" + patroni::to_iso(at) + '"';
+    }
+    /// The PostgreSQL of the primary has started now.
+    void start_primary() {
+        started_ = R"(,"postmaster_start_time":")" + patroni::to_iso(now_) + '"';
+    }
     void write(std::uint64_t bytes) { written_ += bytes; }
 
     bool advance(std::chrono::seconds later = std::chrono::seconds(5)) {
@@ -96,9 +104,9 @@ private:
         }
         const std::string end = std::to_string(written_);
         const std::string xlog =
-            role == "primary" ? R"({"location":)" + end + "}"
+            role == "primary" ? R"({"location":)" + end + "}" + started_
                               : R"({"received_location":)" + end + R"(,"replayed_location":)" +
-                                    std::to_string(written_ - lags_[name]) + "}";
+                                    std::to_string(written_ - lags_[name]) + commit_ + "}";
         return patroni::codec::decode_member_status(
             R"({"state":"running","role":")" + role + R"(","timeline":1,"xlog":)" + xlog +
             R"(,"replication_state":"streaming","database_system_identifier":"7",)" +
@@ -109,6 +117,8 @@ private:
     std::map<std::string, std::string> keys_{{"initialize", "7"}, {"config", R"({"ttl":30})"}};
     std::map<std::string, std::string> roles_;
     std::string scope_;
+    std::string commit_;
+    std::string started_;
     std::map<std::string, std::uint64_t> lags_;
     std::uint64_t revision_ = 0;
     std::uint64_t written_ = 1'000'000'000;

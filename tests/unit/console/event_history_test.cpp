@@ -53,7 +53,9 @@ private:
 
 TEST_F(HistoryFile, KeepsFactsWhateverTheTextIs) {
     Event change = event(1, "leader");
-    change.facts = {.is_switchover = true, .writes_down = std::chrono::milliseconds(2450)};
+    change.facts = {.is_switchover = true,
+                    .outage = Outage{change.at, std::chrono::milliseconds(2450), "pg1", true},
+                    .cause = "switchover"};
     Event work = event(2, "work");
     work.facts.user = "anna";
     {
@@ -128,6 +130,7 @@ TEST_F(HistoryFile, WaitsWhileTheDiskIsFull) {
     std::signal(SIGXFSZ, on_full);
     ASSERT_TRUE(history);
     EXPECT_THAT(logged_, HasSubstr(file_ + ": File too large; events stay in memory"));
+    EXPECT_EQ(history->failure(), "File too large");
     Event late = event(1);
     late.text = "written late";
     history->write(late);

@@ -185,7 +185,7 @@ TEST_F(GivenHistory, OfAnEarlierReleaseHasTheFactsOfItsSentences) {
     EXPECT_TRUE(found[3].facts == EventFacts{.is_failover = true});
     EXPECT_EQ(found[4].facts.user, "anna");
     EXPECT_TRUE(found[5].facts.is_switchover);
-    EXPECT_EQ(found[5].facts.writes_down, std::chrono::milliseconds(12'400));
+    EXPECT_EQ(found[5].facts.outage.value().length, std::chrono::milliseconds(12'400));
 }
 
 TEST_F(GivenHistory, OfALaterReleaseIsRefused) {

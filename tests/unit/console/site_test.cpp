@@ -2,6 +2,7 @@
 
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
+#include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "codec/metrics_decoder.hpp"
 #include "console/fleet/search.hpp"
@@ -135,8 +136,12 @@ TEST_F(ConsoleFleet, ReportsALeaderChange) {
     }));
     EXPECT_EQ(fleet_.events().all().front().kind, "leader");
     EXPECT_THAT(fleet_.events().all().front().text, HasSubstr("from a1 to a2"));
-    EXPECT_THAT(document(events_page(fleet_.events().latest(10), "")), HasSubstr("from a1 to a2"));
+    EXPECT_THAT(get("/events"), HasSubstr("from a1 to a2"));
     EXPECT_THAT(changed_, testing::Contains("one"));
+    EXPECT_THAT(get("/c/eu1/one"), HasSubstr("this month: 1 outage, up to "));
+    EXPECT_THAT(get("/api/v1/clusters/eu1/one/outages"),
+                HasSubstr(R"("old_leader":"a1","new_leader":"a2","planned":false)"));
+    EXPECT_THAT(get("/metrics"), HasSubstr("month_outages{scope=\"one\",store=\"eu1\"} 1\n"));
 }
 
 TEST_F(ConsoleFleet, ReportsAStoreOutageAsOneProblem) {
@@ -338,12 +343,13 @@ TEST_F(ConsoleFleet, PredictsASwitchoverOnlyFromSwitchovers) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2", "a3"}});
     watch();
     const auto log = [&](bool is_planned, int milliseconds) {
-        fleet_.events().on_leader_change("eu1", "one",
-                                         {.at = patroni::wall_now(),
-                                          .from = "a2",
-                                          .to = "a1",
-                                          .is_planned = is_planned,
-                                          .outage = std::chrono::milliseconds(milliseconds)});
+        fleet_.events().on_leader_change(
+            "eu1", "one",
+            {.at = patroni::wall_now(),
+             .from = "a2",
+             .to = "a1",
+             .is_planned = is_planned,
+             .outage = Outage{.length = std::chrono::milliseconds(milliseconds)}});
     };
     const auto plan = [&] {
         Change change;
@@ -419,7 +425,7 @@ TEST_F(ConsoleFleet, KeepsTheAddressesOfAGoneMemberDuringARestart) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}, .automatic_failover = true});
     const std::string file = patroni::testing::own_file("history.db");
     const auto start = [&](FleetMonitor& fleet) {
-        fleet.events().set_history(EventHistory::open(file, [](const auto&) {}).value());
+        fleet.set_history(EventHistory::open(file, [](const auto&) {}).value());
         fleet.add("eu1", patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, "");
         fleet.start();
         return run_until([&] { return fleet.stores().front()->is_complete(); });
@@ -437,6 +443,93 @@ TEST_F(ConsoleFleet, KeepsTheAddressesOfAGoneMemberDuringARestart) {
     ASSERT_TRUE(start(fleet_));
     EXPECT_EQ(fleet_.find("eu1", "one")->cluster->status().verdict, patroni::Verdict::split);
     EXPECT_THAT(get("/events"), Not(HasSubstr("api_url"))) << "it is no event";
+}
+
+TEST_F(ConsoleFleet, KnowsItsClustersAfterARestartWithoutTheDcs) {
+    sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
+    const std::string file = patroni::testing::own_file("restarted.db");
+    const auto start = [&](FleetMonitor& fleet) {
+        fleet.set_history(EventHistory::open(file, [](const auto&) {}).value());
+        fleet.add("eu1", patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, "");
+        fleet.start();
+    };
+    {
+        FleetMonitor before(runtime_, [](const auto&, const auto*) {});
+        start(before);
+        ASSERT_TRUE(run_until([&] { return before.stores().front()->is_complete(); }));
+        before.stop();
+    }
+    sim_.fault_etcd(patroni::Fault::refuse());
+    sim_.kill("a1");
+    start(fleet_);
+    EXPECT_THAT(page(), HasSubstr("Writes are down</span><b class=\"\">?<"));
+    ASSERT_TRUE(run_until(
+        [&] { return fleet_.find("eu1", "one") && fleet_.stores().front()->is_checked(); }));
+    EXPECT_EQ(line_of(*fleet_.find("eu1", "one")).leader, std::nullopt);
+    EXPECT_TRUE(fleet_.find("eu1", "one")->cluster->status().find("a2")->observed_at);
+}
+
+TEST_F(ConsoleFleet, SilencesTheClusterOfOneDcs) {
+    sim_.add_cluster({.scope = "one", .members = {"a1"}});
+    fleet_.add("staging", patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, "");
+    watch();
+    ASSERT_TRUE(run_until([&] { return fleet_.find("eu1", "one").has_value(); }));
+    std::string log;
+    Site site(runtime_, fleet_, with_operator_anna(),
+              {.audit = [&](const std::string& line) { log += line; }});
+    const auto silence = [&](const std::string& path, const std::string& fields) {
+        return post(site, "/api/v1/" + path, "anna", R"({"scope":"one")" + fields + "}");
+    };
+    const auto page_of = [&](const std::string& path) { return get(site, path, "User: anna\r\n"); };
+    EXPECT_THAT(silence("silences", R"(,"seconds":60)"), HasSubstr(" 409 "));
+    EXPECT_THAT(silence("silences", R"(,"seconds":60,"store":"staging","reason":"<new disk>")"),
+                HasSubstr(" 201 "));
+    EXPECT_THAT(page_of("/api/v1/silences"), AllOf(HasSubstr("staging"), Not(HasSubstr("eu1"))));
+    EXPECT_THAT(page_of("/silences"),
+                AllOf(HasSubstr("&lt;new disk&gt;"), HasSubstr("End the silence"),
+                      HasSubstr("<span class=user>anna")));
+    EXPECT_THAT(log, HasSubstr("<new disk>"));
+    EXPECT_THAT(silence("silences/end", R"(,"store":"staging")"), HasSubstr(" 201 "));
+    EXPECT_THAT(page_of("/silences"), Not(HasSubstr("End the silence")));
+    EXPECT_THAT(get(site, "/"), HasSubstr(" 403 "));
+    EXPECT_THAT(page_of("/audit"),
+                AllOf(HasSubstr("new disk"), HasSubstr("ends the silence of one"),
+                      HasSubstr("failed login")));
+}
+
+TEST_F(ConsoleFleet, PagesThroughAllStoredEvents) {
+    const std::string file = patroni::testing::own_file("many.db");
+    const auto now = patroni::wall_now();
+    for (const std::uint64_t first : {1U, 6001U}) {
+        const auto history = EventHistory::open(file, [](const auto&) {}).value();
+        for (std::uint64_t id = first; id < first + 6000; ++id) {  // All in the same millisecond.
+            history->write({.id = id,
+                            .at = now,
+                            .ended = now,
+                            .store = "eu1",
+                            .cluster = id % 1000 == 0 ? "rare" : "other",
+                            .kind = "lagging"});
+        }
+    }
+    fleet_.set_history(EventHistory::open(file, [](const auto&) {}).value());
+    Site site(runtime_, fleet_, Access());
+    std::vector<std::uint64_t> ids;
+    for (std::string next; ids.empty() || !next.empty();) {
+        const std::string text = get(site, "/api/v1/events?q=cluster:rare&limit=5&before=" + next);
+        const auto document = patroni::codec::parse_json(text.substr(text.find('{'))).value();
+        std::ranges::transform(read_events_document(document), std::back_inserter(ids), &Event::id);
+        ASSERT_FALSE(ids.empty());
+        next = patroni::codec::text_field(document, "next");
+    }
+    EXPECT_EQ(ids.size(), 12U);
+    EXPECT_EQ(ids.back(), 1000U);
+    EXPECT_THAT(get(site, "/events?before=x"), HasSubstr(" 400 "));
+}
+
+TEST_F(ConsoleFleet, RefusesOversizedRequests) {
+    Site site(runtime_, fleet_, Access());
+    EXPECT_THAT(get(site, "/?q=" + std::string(20'000, 'x')), HasSubstr(" 431 "));
+    EXPECT_THAT(post(site, "/api/v1/plans", "", std::string(70'000, 'x')), HasSubstr(" 413 "));
 }
 
 TEST_F(ConsoleFleet, ReportsSinceWhenWritesAreDown) {
@@ -481,7 +574,7 @@ TEST(EventsPage, GroupsByDayAndCutsLongNames) {
         {{.at = now, .store = "eu1", .cluster = name, .kind = "leader"},
          {.at = now - std::chrono::days(1), .store = "eu1", .cluster = "b", .kind = "lagging"},
          {.at = now - std::chrono::days(1), .store = "eu1", .cluster = "b", .kind = "lagging"}},
-        "store:eu1"));
+        {.words = "store:eu1"}));
     EXPECT_LT(text.find(">Today<"), text.find(">Yesterday<"));
     EXPECT_EQ(text.find(">Yesterday<"), text.rfind(">Yesterday<"));
     EXPECT_THAT(text, HasSubstr(">päyments-xxxxx…xxxxxxxx-eu-7<"));

@@ -171,7 +171,7 @@ TEST(WatchedCluster, ReportsAnInterruptionWithoutALeaderChange) {
     const auto finished = script.cluster.leadership().pop_finished_changes();
     ASSERT_EQ(finished.size(), 1U);
     EXPECT_EQ(finished.front().to, "pg1");
-    EXPECT_EQ(finished.front().outage, seconds(10));
+    EXPECT_EQ(finished.front().outage->length, seconds(10));
     EXPECT_EQ(script.cluster.leadership().change_count(), 0U);
     script.respond("pg1", "replica");
     script.advance();
@@ -227,7 +227,7 @@ TEST(WatchedCluster, RestoresFailovers) {
         events.on_leader_change("eu1", "demo",
                                 {.at = now, .from = "pg1", .to = "pg2", .is_planned = polled});
     }
-    script.cluster.restore({}, events.failovers("eu1", "demo"));
+    script.cluster.restore({}, events.failures("eu1", "demo"));
     script.advance();
     EXPECT_THAT(script.open(), ElementsAre("restless"));
 }
@@ -243,7 +243,7 @@ TEST(EventLog, ClosesProblemsOfOtherStores) {
     EXPECT_FALSE(events.all().back().ended);
 }
 
-TEST(WatchedCluster, DoesNotOpenProblemsOfPlannedWork) {
+TEST(WatchedCluster, SilencesOnlyTheProblemsOfPlannedWork) {
     ClusterScript script = healthy_cluster();
     const patroni::WallTime until = *script.cluster.checked_at() + std::chrono::minutes(30);
     script.cluster.add_planned_work({"anna", "pg3", until});
@@ -256,11 +256,23 @@ TEST(WatchedCluster, DoesNotOpenProblemsOfPlannedWork) {
         return *std::ranges::find(script.cluster.problems(), member,
                                   [](const TimedProblem& one) { return one.what.member; });
     };
-    EXPECT_TRUE(about("pg2").is_open()) << "no work is planned there";
-    EXPECT_FALSE(about("pg3").is_open());
+    EXPECT_FALSE(about("pg2").is_silenced()) << "no work is planned there";
+    EXPECT_TRUE(about("pg3").is_open()) << "a silence changes no fact";
     EXPECT_THAT(about("pg3").work, testing::StartsWith("anna, until "));
     script.advance(std::chrono::minutes(21));
-    EXPECT_TRUE(about("pg3").is_open()) << "the work should have ended";
+    EXPECT_FALSE(about("pg3").is_silenced()) << "the work should have ended";
+}
+
+TEST(WatchedCluster, TheSilenceOfAMemberDoesNotCoverWrites) {
+    for (const std::string member : {"pg1", ""}) {
+        ClusterScript script = healthy_cluster();
+        script.cluster.add_planned_work({"anna", member, script.now() + std::chrono::hours(1)});
+        script.respond("pg1", "replica");
+        script.advance();
+        script.advance(seconds(60));
+        EXPECT_TRUE(script.cluster.has_critical());
+        EXPECT_EQ(script.cluster.has_critical(Silenced::left_out), !member.empty());
+    }
 }
 
 TEST(WatchedCluster, DoesNotAlertForAFailover) {
@@ -278,7 +290,7 @@ TEST(WatchedCluster, DoesNotAlertForAFailover) {
     EXPECT_EQ(change.from, "pg1");
     EXPECT_EQ(change.to, "pg2");
     EXPECT_EQ(change.gap, seconds(1));
-    EXPECT_FALSE(change.is_planned);
+    EXPECT_EQ(change.is_planned, false);
 }
 
 TEST(WatchedCluster, RecognizesASwitchover) {
@@ -291,7 +303,7 @@ TEST(WatchedCluster, RecognizesASwitchover) {
     script.key("leader", "pg2");
     script.advance(seconds(1));
     ASSERT_EQ(script.cluster.leadership().changes().size(), 1U);
-    EXPECT_TRUE(script.cluster.leadership().changes().front().is_planned);
+    EXPECT_EQ(script.cluster.leadership().changes().front().is_planned, true);
 }
 
 TEST(WatchedCluster, RecognizesAScheduledSwitchoverAtItsTime) {
@@ -337,7 +349,7 @@ TEST(WatchedCluster, IsPolledOftenDuringALeaderChange) {
     script.member("pg2", "primary");
     script.advance(seconds(1));
     EXPECT_EQ(next(script), std::nullopt);
-    EXPECT_EQ(script.cluster.leadership().changes().back().outage, seconds(2))
+    EXPECT_EQ(script.cluster.leadership().changes().back().outage->length, seconds(2))
         << "pg1 still accepted writes when its lock was free";
     script.remove("leader");
     script.advance(seconds(1));
@@ -353,21 +365,6 @@ TEST(WatchedCluster, ReportsANewLeaderBesideAHungOne) {
     script.respond("pg2", "primary");
     script.advance(seconds(1));
     EXPECT_EQ(script.cluster.leadership().pop_finished_changes().size(), 1U);
-}
-
-TEST(WatchedCluster, MeasuresAnOutageAfterPatroniWasHung) {
-    ClusterScript script = healthy_cluster();
-    script.respond("pg1", "");
-    for (int round = 0; round < 4; ++round) {
-        script.write(100);
-        script.advance();
-    }
-    script.key("leader", "pg2");
-    script.respond("pg2", "primary");
-    script.advance(seconds(1));
-    ASSERT_EQ(script.cluster.leadership().changes().size(), 1U);
-    EXPECT_EQ(script.cluster.leadership().changes().back().outage, seconds(6))
-        << "the standbys received something after the last round but one";
 }
 
 TEST(WatchedCluster, TrustsALeaderThatRenewsItsLock) {

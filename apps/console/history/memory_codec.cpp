@@ -1,0 +1,163 @@
+#include "console/history/memory_codec.hpp"
+
+#include "codec/document_values.hpp"
+#include "codec/fields.hpp"
+#include "codec/json.hpp"
+#include "config/known_members.hpp"
+#include "console/api/api_documents.hpp"
+
+#include <memory>
+#include <utility>
+
+namespace console {
+namespace {
+
+using patroni::Cluster;
+using patroni::to_iso;
+using patroni::Value;
+using patroni::WallTime;
+using patroni::codec::array_of;
+using patroni::codec::list_field;
+using patroni::codec::object_field;
+using patroni::codec::or_null;
+using patroni::codec::string_field;
+using patroni::codec::text_field;
+
+WallTime time_in(const Value& object, std::string_view field) {
+    return read_time(object, field).value_or(WallTime());
+}
+
+std::optional<int> group_in(const Value& object) {
+    const auto group = patroni::codec::natural_field(object, "group");
+    return group ? std::optional(static_cast<int>(*group)) : std::nullopt;
+}
+
+Value published_row(const Cluster& cluster) {
+    Value config = Value::object();
+    for (const char* name : {"ttl", "loop_wait", "retry_timeout", "pause", "failsafe_mode",
+                             "synchronous_mode", "synchronous_mode_strict"}) {
+        if (const Value* value = cluster.config.find(name)) {
+            config.set(name, *value);
+        }
+    }
+    if (cluster.standby_cluster) {
+        config.set("standby_cluster", Value::object({{"host", "its source"}}));
+    }
+    const auto member_row = [](const patroni::PublishedMember& published) {
+        patroni::DiscoveredMember member;
+        member.name = published.name;
+        member.api = published.api;
+        member.postgres = published.postgres;
+        return patroni::config::row_of(member);
+    };
+    return Value::object({{"scope", cluster.scope},
+                          {"group", or_null(cluster.group)},
+                          {"initialize", or_null(cluster.initialize)},
+                          {"config", std::move(config)},
+                          {"members", array_of(cluster.members, member_row)}});
+}
+
+Cluster published_of(const Value& row) {
+    Cluster cluster;
+    cluster.scope = text_field(row, "scope");
+    cluster.group = group_in(row);
+    cluster.initialize = string_field(row, "initialize");
+    cluster.config = object_field(row, "config");
+    cluster.standby_cluster = cluster.config.find("standby_cluster") != nullptr;
+    for (const Value& one : list_field(row, "members")) {
+        const patroni::DiscoveredMember member = patroni::config::member_of(one);
+        patroni::PublishedMember& published = cluster.members.emplace_back();
+        published.name = member.display_name();
+        published.api = member.api;
+        published.postgres = member.postgres;
+    }
+    return cluster;
+}
+
+Value leadership_row(const Leadership::Memory& memory) {
+    return Value::object({{"leader", or_null(memory.leader)},
+                          {"leaderless_since", or_null(memory.leaderless_since)},
+                          {"switchover", memory.is_switchover},
+                          {"primary", memory.writes.primary},
+                          {"primary_started_at", or_null(memory.writes.primary_started_at)},
+                          {"last_write_at", or_null(memory.writes.last_write_at)},
+                          {"down_since", or_null(memory.writes.down_since)},
+                          {"planned", or_null(memory.writes.is_planned)}});
+}
+
+Leadership::Memory leadership_of(const Value& row) {
+    return {.leader = string_field(row, "leader"),
+            .leaderless_since = read_time(row, "leaderless_since"),
+            .is_switchover = patroni::codec::flag_field(row, "switchover"),
+            .writes = {.primary = text_field(row, "primary"),
+                       .primary_started_at = read_time(row, "primary_started_at"),
+                       .last_write_at = read_time(row, "last_write_at"),
+                       .down_since = read_time(row, "down_since"),
+                       .is_planned = patroni::codec::bool_field(row, "planned")}};
+}
+
+Value parsed(std::string_view json) {
+    auto document = patroni::codec::parse_json(json);
+    return document ? *std::move(document) : Value();
+}
+
+}  // namespace
+
+std::string encode(const ClusterMemory& memory) {
+    const auto span_row = [](const RoleSpan& span) {
+        return Value::object({{"member", span.member},
+                              {"sign", to_string(span.sign)},
+                              {"begin", to_iso(span.begin)},
+                              {"end", to_iso(span.end)}});
+    };
+    return patroni::codec::to_json(Value::object({{"until", to_iso(memory.watched_until)},
+                                                  {"published", published_row(*memory.published)},
+                                                  {"leadership", leadership_row(memory.leadership)},
+                                                  {"roles", array_of(memory.roles, span_row)}}));
+}
+
+ClusterMemory decode_cluster_memory(std::string_view json) {
+    const Value row = parsed(json);
+    ClusterMemory memory{
+        .published = std::make_shared<const Cluster>(published_of(object_field(row, "published"))),
+        .leadership = leadership_of(object_field(row, "leadership")),
+        .roles = {},
+        .watched_until = time_in(row, "until")};
+    for (const Value& span : list_field(row, "roles")) {
+        memory.roles.push_back({text_field(span, "member"), sign_from(text_field(span, "sign")),
+                                time_in(span, "begin"), time_in(span, "end")});
+    }
+    return memory;
+}
+
+std::string encode(const StoreMemory& memory) {
+    const auto alert_row = [](const auto& firing) {
+        const auto& [cause, alert] = firing;
+        return Value::object({{"cluster", cause.cluster},
+                              {"cause", cause.name},
+                              {"scope", alert.scope},
+                              {"group", or_null(alert.group)},
+                              {"kind", alert.problem.kind},
+                              {"member", alert.problem.member},
+                              {"message", alert.problem.message},
+                              {"critical", alert.problem.severity == patroni::Severity::critical}});
+    };
+    return patroni::codec::to_json(Value::object(
+        {{"until", to_iso(memory.watched_until)}, {"alerts", array_of(memory.alerts, alert_row)}}));
+}
+
+StoreMemory decode_store_memory(std::string_view json) {
+    const Value row = parsed(json);
+    StoreMemory memory{.watched_until = time_in(row, "until")};
+    for (const Value& alert : list_field(row, "alerts")) {
+        memory.alerts[{text_field(alert, "cluster"), text_field(alert, "cause")}] = {
+            text_field(alert, "scope"),
+            group_in(alert),
+            {text_field(alert, "kind"), text_field(alert, "member"), text_field(alert, "message"),
+             patroni::codec::flag_field(alert, "critical") ? patroni::Severity::critical
+                                                           : patroni::Severity::warning}};
+    }
+    return memory;
+}
+
+}  // namespace console

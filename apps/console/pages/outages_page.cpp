@@ -1,0 +1,101 @@
+#include "base/text.hpp"
+#include "base/wall_now.hpp"
+#include "console/pages/html_pages.hpp"
+#include "console/pages/shapes.hpp"
+
+#include <algorithm>
+
+namespace console {
+namespace {
+
+constexpr std::size_t k_on_card = 5;
+constexpr std::size_t k_on_page = 1000;
+
+std::string total_text(const MonthTotal& total) {
+    return count_text(total.count) + (total.count == 1 ? " outage" : " outages") + ", up to " +
+           seconds_text(total.length) +
+           (total.unmeasured > 0 ? " without " + count_text(total.unmeasured) + " unmeasured" : "");
+}
+
+void add_outage(Html& html, const Event& event, bool is_operator) {
+    const Outage& outage = *event.facts.outage;
+    html << "<tr><td class=num>"_html << time_text(outage.began) << "<td class=r>"_html
+         << (outage.length ? "up to " + seconds_text(*outage.length) : "not measured")
+         << "<td>"_html << short_name(outage.old_leader);
+    if (outage.old_leader != event.member) {
+        html << " → "_html << short_name(event.member);
+    }
+    html << "<td>"_html
+         << (!outage.is_planned   ? ""
+             : *outage.is_planned ? "planned"
+                                  : "unplanned")
+         << "<td class=cause>"_html;
+    if (event.facts.cause.empty()) {
+        html << "<span class=dim>cause unknown</span>"_html;
+    } else {
+        html << "<code>"_html << event.facts.cause << "</code> "_html
+             << (is_operator ? event.facts.reason : "");
+    }
+}
+
+Html outage_table(std::span<const Event> outages, std::size_t max, bool is_operator) {
+    Html html;
+    html << "<table class=members><thead><tr><th>Began (UTC)<th class=r>Without writes<th>Leader"
+            "<th>Planned<th>Cause</thead><tbody>"_html;
+    const auto shown = outages.last(std::min(outages.size(), max));
+    std::for_each(shown.rbegin(), shown.rend(),
+                  [&](const Event& event) { add_outage(html, event, is_operator); });
+    html << "</tbody></table>"_html;
+    return html;
+}
+
+Html month_table(std::span<const Event> outages) {
+    Html html;
+    html
+        << "<table class=members><thead><tr><th>Month (UTC)<th>Total<th>Planned</thead><tbody>"_html;
+    for (const MonthTotal& total : month_totals(outages)) {
+        html << "<tr><td class=num>"_html << total.month << "<td>"_html << total_text(total)
+             << "<td data-label=planned>"_html << seconds_text(total.planned_length);
+    }
+    html << "</tbody></table>"_html;
+    return html;
+}
+
+}  // namespace
+
+Html outages_card(const Row& row, std::span<const Event> outages, bool is_operator) {
+    Html html;
+    if (!outages.empty()) {
+        const auto months = month_totals(outages, patroni::wall_now());
+        html << "<section class=card><h2>Outages <a href=\"/c/"_html << row.path()
+             << "/outages\">this month: "_html
+             << (months.empty() ? "none" : total_text(months.back())) << " · all</a></h2>"_html
+             << outage_table(outages, k_on_card, is_operator) << "</section>"_html;
+    }
+    return html;
+}
+
+Page outages_page(const Row& row, std::span<const Event> outages, bool is_operator) {
+    const std::string name = row.cluster->name();
+    Page page{"Outages of " + name, "", "", {}};
+    Html& html = page.content;
+    html << "<main class=wide data-cluster=\""_html << row.path() << "\">"_html
+         << crumb(row.path(), row.store->name(), name) << "<h1>Outages of "_html
+         << short_name(name, 60) << "</h1><p class=lead>"_html
+         << (outages.empty() ? "No outage was recorded in the last twelve months."
+                             : "An outage is listed when writes have resumed. Its time is an upper "
+                               "limit.")
+         << "</p>"_html;
+    if (!outages.empty()) {
+        html << "<section class=card>"_html << month_table(outages)
+             << "</section><section class=card>"_html
+             << outage_table(outages, k_on_page, is_operator) << "</section>"_html;
+    }
+    if (outages.size() > k_on_page) {
+        html << "<p class=more>Older ones are in the API, and on Events.</p>"_html;
+    }
+    html << "</main>"_html;
+    return page;
+}
+
+}  // namespace console

@@ -1,0 +1,36 @@
+#pragma once
+
+#include "console/history/events.hpp"
+#include "console/site/access.hpp"
+#include "console/watch/fleet_monitor.hpp"
+
+#include <functional>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace console {
+
+/// Records what users do besides changes of clusters: as events, and as lines of JSON.
+class Audit {
+public:
+    Audit(EventLog& events, std::function<void(const std::string&)> log)
+        : events_(events), log_(std::move(log)) {}
+
+    /// `action`: "forget". The text of the event gets the name of the user in front.
+    void on_action(std::string_view action, const Visitor& visitor, Event event);
+    /// Writes only the line, because the silence itself is the event.
+    void on_silence(const Row& row, const PlannedWork& work) const;
+    /// Records each address once a minute, and at most twenty.
+    void on_failed_login(const std::string& address, patroni::WallTime now);
+
+private:
+    void write(std::string_view action, const std::string& user, const Event& event) const;
+
+    EventLog& events_;
+    std::function<void(const std::string&)> log_;  ///< May be empty.
+    patroni::WallTime minute_{};
+    std::set<std::string> failed_addresses_;  ///< Since `minute_`.
+};
+
+}  // namespace console

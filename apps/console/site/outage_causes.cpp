@@ -1,0 +1,82 @@
+#include "console/site/outage_causes.hpp"
+
+#include "base/wall_now.hpp"
+#include "client/runtime_impl.hpp"
+#include "codec/fields.hpp"
+#include "console/api/api_documents.hpp"
+#include "console/site/hidden_paths.hpp"
+
+#include <utility>
+
+namespace console {
+namespace {
+
+using patroni::Value;
+using patroni::codec::text_field;
+
+/// Until then the old leader has usually logged why it stopped.
+constexpr std::chrono::seconds k_delay{20};
+constexpr std::chrono::seconds k_queue_interval{2};
+constexpr std::chrono::seconds k_limit{60};
+/// For the clocks of other hosts.
+constexpr std::chrono::seconds k_margin{5};
+
+}  // namespace
+
+const Value* find_incident(const Value& postmortem, const Event& outage) {
+    const Outage& measured = *outage.facts.outage;
+    for (const Value& incident : patroni::codec::list_field(postmortem, "incidents")) {
+        const auto began = read_time(incident, "began");
+        const auto old_leader = patroni::codec::string_field(incident, "old_leader");
+        if (began >= measured.began - k_margin && began <= outage.at + k_margin &&
+            old_leader.value_or(measured.old_leader) == measured.old_leader &&
+            text_field(incident, "cause") != "unknown") {
+            return &incident;
+        }
+    }
+    return nullptr;
+}
+
+OutageCauses::OutageCauses(patroni::Runtime& runtime, EventLog& events, Changes::Settings settings)
+    : runtime_(runtime),
+      events_(events),
+      settings_(std::move(settings)),
+      timer_(runtime.impl().context) {
+    wait();
+}
+
+void OutageCauses::wait() {
+    timer_.start(k_queue_interval, [this] { start_next(); });
+}
+
+void OutageCauses::start_next() {
+    auto outage = events_.outages().pop_unexplained(patroni::wall_now() - k_delay);
+    if (!outage || !settings_.sources.contains(outage->store)) {
+        return wait();
+    }
+    std::vector<std::string> arguments = settings_.command("postmortem", outage->store);
+    arguments.insert(
+        arguments.end(),
+        {"--since=" + patroni::to_iso(outage->facts.outage->began - k_limit), "--timeout=30",
+         "--format=json", "--", outage->cluster.substr(0, outage->cluster.find('/'))});
+    const auto run = patroni::serve::run_patctl(
+        runtime_.impl().context, std::move(arguments), nullptr,
+        [this, alive = std::weak_ptr(alive_), outage = *std::move(outage)](const auto& ended) {
+            if (alive.expired()) {
+                return;
+            }
+            for (const Value& document : ended.documents()) {
+                if (const Value* incident = find_incident(document, outage)) {
+                    events_.set_cause(outage, text_field(*incident, "cause"),
+                                      without_paths(text_field(*incident, "explanation")));
+                }
+            }
+            start_next();
+        },
+        k_limit);
+    if (!run) {
+        wait();
+    }
+}
+
+}  // namespace console

@@ -1,0 +1,63 @@
+#pragma once
+
+#include <patroni/status.hpp>
+#include <patroni/timestamp.hpp>
+
+#include <chrono>
+#include <optional>
+#include <string>
+
+namespace console {
+
+/// A time without writes.
+struct Outage {
+    patroni::WallTime began{};  ///< The last evidence of a write.
+    /// An upper limit; nullopt: the console was not running.
+    std::optional<std::chrono::milliseconds> length = {};
+    std::string old_leader = {};
+    std::optional<bool> is_planned = {};
+    bool is_crash = false;  ///< PostgreSQL has stopped, and its member has kept the leader lock.
+
+    friend bool operator==(const Outage&, const Outage&) = default;
+};
+
+/// Measures the outages of one cluster. Evidence of writes is a primary that responds and whose
+/// commits are not blocked, or a commit that the standbys have replayed. A new WAL position is
+/// none: a primary also writes WAL while it shuts down, and while its commits wait.
+class WriteMeter {
+public:
+    struct Memory {
+        std::string primary;  ///< The last one that accepted writes.
+        std::optional<patroni::WallTime> primary_started_at;
+        std::optional<patroni::WallTime> last_write_at;
+        std::optional<patroni::WallTime> down_since;
+        std::optional<bool> is_planned;  ///< Of the current outage.
+    };
+
+    void restore(Memory memory, patroni::WallTime watched_until);
+    const Memory& memory() const noexcept { return state_; }
+
+    /// The history shows that this member was promoted at that time.
+    void skip_to(const std::string& primary, patroni::WallTime at);
+    /// Notes the evidence of a poll. `is_down`: it proves that the cluster accepts no writes.
+    /// Commits after `until` are those of another primary.
+    void on_poll(const patroni::ClusterStatus& status, bool is_down, patroni::WallTime until);
+    /// The lock was released or has moved. The first call of an outage decides if it is planned.
+    void on_lock_lost(std::optional<bool> is_planned);
+    /// Returns the outage that has ended, if there was one.
+    std::optional<Outage> on_writer(const patroni::MemberHealth& primary);
+
+private:
+    std::optional<patroni::WallTime> last_commit(const patroni::ClusterStatus& status) const;
+    bool has_restarted(const patroni::MemberHealth& primary) const;
+
+    Memory state_;
+    std::chrono::seconds clock_lag_{0};  ///< Of the primary.
+    bool needed_restart_ = false;
+    bool has_lost_lock_ = false;
+    bool has_stopped_ = false;
+    /// The end of the previous run, until the first evidence of this one.
+    std::optional<patroni::WallTime> unseen_since_;
+};
+
+}  // namespace console

@@ -1,0 +1,173 @@
+#include "cluster_script.hpp"
+#include "console/history/memory_codec.hpp"
+#include "console/history/outage_log.hpp"
+#include "console/site/outage_causes.hpp"
+#include "console/watch/quorum_watch.hpp"
+
+#include <gmock/gmock.h>
+
+namespace console {
+namespace {
+
+using std::chrono::seconds;
+
+class Outages : public testing::Test {
+protected:
+    void fail_over(const std::string& from, const std::string& to) {
+        script.member(from, "replica");
+        script.member(to, "primary");
+        script.key("leader", to);
+    }
+    /// The new run knows only what was stored.
+    void restart_console() {
+        const std::string stored = encode(script.cluster.memory(script.now()));
+        script.cluster = WatchedCluster("demo", std::nullopt);
+        script.cluster.restore(decode_cluster_memory(stored));
+    }
+    std::vector<LeaderChange> changes() {
+        return script.cluster.leadership().pop_finished_changes();
+    }
+    Outage only_outage() {
+        const auto all = changes();
+        EXPECT_EQ(all.size(), 1U);
+        return all.at(0).outage.value();
+    }
+
+    ClusterScript script = healthy_cluster();
+};
+
+TEST_F(Outages, BeginWithTheLastCommit) {
+    script.commit(script.now() + seconds(12));
+    script.respond("pg1", "");
+    script.advance(seconds(30));
+    script.remove("leader");
+    script.advance(seconds(10));
+    script.commit(script.now() + seconds(1));  // Of the new primary.
+    fail_over("pg1", "pg2");
+    script.advance(seconds(1));
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, seconds(29));
+    EXPECT_EQ(outage.old_leader, "pg1");
+    EXPECT_EQ(outage.is_planned, false);
+}
+
+TEST_F(Outages, AreNotShortenedByWalWithoutCommits) {
+    script.respond("pg1", "");
+    for (int round = 0; round < 3; ++round) {
+        script.write(100);
+        script.advance();
+    }
+    fail_over("pg1", "pg2");
+    script.advance(seconds(1));
+    EXPECT_EQ(only_outage().length, seconds(16));
+}
+
+TEST_F(Outages, IncludeTheTimeInWhichTheNewPrimaryCannotCommit) {
+    script.key("config", R"({"synchronous_mode":true,"synchronous_mode_strict":true})");
+    fail_over("pg1", "pg2");
+    script.advance();
+    ASSERT_TRUE(script.cluster.status().has_problem("writes_wait"));
+    script.key("config", "{}");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(10));
+}
+
+TEST_F(Outages, ThreeCrashesBetweenPollsAreAProblem) {
+    script.start_primary();
+    script.advance();
+    for (int crash = 0; crash < 3; ++crash) {
+        EXPECT_THAT(script.open(), testing::IsEmpty());
+        script.start_primary();
+        script.advance(seconds(30));
+        EXPECT_TRUE(only_outage().is_crash);
+    }
+    EXPECT_THAT(script.open(), testing::ElementsAre("restless"));
+}
+
+TEST_F(Outages, LastThroughARestartOfTheConsole) {
+    script.respond("pg1", "replica");
+    script.remove("leader");
+    script.advance();
+    restart_console();
+    fail_over("pg1", "pg2");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(10));
+    EXPECT_LT(script.cluster.roles().spans().front().begin, script.now() - seconds(9));
+}
+
+TEST_F(Outages, OfAStoppedConsoleComeFromTheHistoryWithoutATime) {
+    const auto promotion = [&](int minutes, const char* leader) {
+        return R"([1,1,"x",")" + patroni::to_iso(script.now() + std::chrono::minutes(minutes)) +
+               R"(",")" + leader + R"("])";
+    };
+    script.key("history", "[" + promotion(-5, "pg1") + "," + promotion(10, "pg2") + "," +
+                              promotion(20, "pg1") + "]");
+    restart_console();
+    script.advance(std::chrono::hours(1));
+    const auto all = changes();
+    ASSERT_EQ(all.size(), 2U);
+    EXPECT_EQ(all[0].to + all[1].to, "pg2pg1");
+    EXPECT_EQ(all[1].at, script.now() - std::chrono::minutes(40));
+    EXPECT_EQ(all[1].is_planned, std::nullopt);
+    EXPECT_EQ(all[1].outage.value().length, std::nullopt);
+}
+
+TEST_F(Outages, TheMemoryHasNoPassword) {
+    script.key("config", R"({"ttl":20,"postgresql":{"pgpass":"secret"}})");
+    script.advance();
+    EXPECT_THAT(encode(script.cluster.memory(script.now())),
+                testing::Not(testing::HasSubstr("secret")));
+}
+
+Event outage_at(const char* time, std::optional<std::chrono::milliseconds> length,
+                bool is_planned) {
+    const patroni::WallTime at = *patroni::Timestamp::parse(time)->time;
+    return {.at = at + seconds(10),
+            .store = "eu1",
+            .kind = "leader",
+            .facts = {.outage = Outage{at, length, "pg1", is_planned}}};
+}
+
+TEST(MonthTotals, CountAnOutageWhereItBegan) {
+    const std::vector all{outage_at("2030-01-31T23:59:59Z", seconds(10), false),
+                          outage_at("2030-02-01T01:00:00Z", seconds(3), true),
+                          outage_at("2030-02-02T01:00:00Z", seconds(30), false),
+                          outage_at("2030-02-03T01:00:00Z", std::nullopt, false)};
+    const auto totals = month_totals(all);
+    ASSERT_EQ(totals.size(), 2U);
+    EXPECT_EQ(totals[0].month, "2030-02");
+    EXPECT_EQ(totals[0].count, 3U);
+    EXPECT_EQ(totals[0].unmeasured, 1U);
+    EXPECT_EQ(totals[0].length, seconds(33));
+    EXPECT_EQ(totals[0].planned_length, seconds(3));
+    EXPECT_EQ(month_totals(all, all.back().at).size(), 1U);
+}
+
+TEST(OutageCauses, TakesOnlyTheIncidentOfThisOutage) {
+    using patroni::Value;
+    const Event outage = outage_at("2030-02-01T01:00:00Z", seconds(10), false);
+    const auto matches = [&](const char* began, const char* leader, const char* cause) {
+        const Value incident =
+            Value::object({{"began", began}, {"old_leader", leader}, {"cause", cause}});
+        const Value document = Value::object({{"incidents", std::vector{incident}}});
+        return find_incident(document, outage) != nullptr;
+    };
+    EXPECT_TRUE(matches("2030-02-01T01:00:01Z", "pg1", "host_lost"));
+    EXPECT_FALSE(matches("2030-02-01T00:59:00Z", "pg1", "host_lost"));
+    EXPECT_FALSE(matches("2030-02-01T01:00:01Z", "pg2", "host_lost"));
+    EXPECT_FALSE(matches("2030-02-01T01:00:01Z", "pg1", "unknown"));
+}
+
+TEST(QuorumWarning, NeedsALostNodeAndNoSpareOne) {
+    const auto warning = [](std::size_t count, std::size_t down) {
+        std::vector<patroni::EtcdNode> nodes(count, {.name = "e", .is_healthy = true});
+        std::fill_n(nodes.begin(), down, patroni::EtcdNode{.name = "lost", .is_healthy = false});
+        return quorum_warning("eu1", nodes);
+    };
+    EXPECT_EQ(warning(1, 0) + warning(3, 0) + warning(5, 1), "");
+    EXPECT_THAT(warning(3, 1), testing::HasSubstr("lost is unhealthy"));
+    EXPECT_NE(warning(5, 2), "");
+}
+
+}  // namespace
+}  // namespace console
