@@ -110,12 +110,12 @@ class Client:
             return []
         return [own, *(own.with_name(pid) for children in own.glob("task/*/children") for pid in children.read_text().split())]
 
-    def kill_monitor(self):
+    def kill_monitor(self, signal="KILL"):
         """Kills the process with the Monitor. In Python and Go, that is a child."""
         if processes := self._processes():
             self._is_killed = len(processes) == 1
             self.starts.add(True)
-            self.lab.run("admin", f"kill -KILL {processes[-1].name}")
+            self.lab.run("admin", f"kill -{signal} {processes[-1].name}")
 
     def usage(self):
         processes = self._processes()
@@ -192,6 +192,11 @@ class Console(Client):
     def __init__(self, clients):
         super().__init__(clients, "console", f"STATE_DIRECTORY=/var/lib/postgresql patctl serve --listen 127.0.0.1:{CONSOLE_PORT}")
         self.alerts = History()  # a list of (severity, problem)
+        self.silences = History()  # of the whole cluster: its end. A silence replaces the previous one
+
+    def get(self, path):
+        """Returns a document of the API."""
+        return json.loads(self.lab.must("admin", f"curl -sSf -m 10 http://127.0.0.1:{CONSOLE_PORT}/api/v1/{path}"))
 
     def scrape(self):
         ended = self.lab.run("admin", f"curl -sf -m 10 http://127.0.0.1:{CONSOLE_PORT}/metrics")

@@ -52,6 +52,10 @@ class Cut(NamedTuple):
         return self.what in ("one direction", "both directions") or (self.source, self.what) == ("admin", "DCS")
 
     @property
+    def affects_admin(self):
+        return self.source == "admin" or (self.target == "all hosts" and self.what in ("one direction", "both directions"))
+
+    @property
     def can_lose_confirmations(self):
         """Whether a standby can still receive WAL, although the primary receives nothing from it."""
         return self.what in ("one direction", "PostgreSQL") and "replica" in self.source

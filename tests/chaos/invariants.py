@@ -15,6 +15,8 @@ DETECTION = LOOP_WAIT + 1  # seconds for which a statement may be outdated
 RECOVERY = 10  # seconds until every client must work again
 QUIET = 15  # seconds until every alarm must have ended
 ALERT = 52  # docs/operations/load.md and status.md: 30 s until the next poll, an alert delay of 15 s, and two polls that confirm it
+CONFIRMATION = 7  # the two polls in ALERT
+FRAGILE = 120  # seconds without a DCS node until the warning store_fragile
 WINDOW = 20  # docs/operations/load.md: the budget is checked in each span of WINDOW seconds
 LOCK_GRACE = 2  # docs/library/topology.md: one second, and the delay of the observers
 UNNOTICED_DCS_NODE = 15  # docs/library/topology.md: so long a client can watch a node that has failed
@@ -198,6 +200,26 @@ def leader_changes(world, begin, end):
     return len(list(itertools.groupby(holder for _, holder in world.dcs.reads(begin, end) if holder != NOBODY))) - 1
 
 
+def primaries(world, at):
+    return [host for host in DB_HOSTS if world.postgres.state(host, at) in (WRITABLE, BLOCKED)]
+
+
+def primary_changes(world, begin, end):
+    """Counts the promotions, and the restarts of a primary."""
+    return sum(bool(hosts) for hosts, _ in itertools.groupby(primaries(world, at) for at in moments(begin, end))) - 1
+
+
+def is_true_after_recovery(world, alert, at):
+    """Two warnings outlast their cause."""
+    begin = whole_run(world)[0]
+    if alert == ("warning", "restless"):
+        return max(leader_changes(world, begin, at), primary_changes(world, begin, at)) >= 3
+    if alert == ("warning", "store_fragile"):
+        without_node = spans(begin, at, lambda moment: len(world.dcs.serving(moment)) < len(DB_HOSTS))
+        return any(until - since > FRAGILE - DETECTION and at - until < QUIET + DETECTION for since, until in without_node)
+    return False
+
+
 @invariant("true status")
 def no_alarm_while_all_is_well(world):
     found = []
@@ -206,11 +228,17 @@ def no_alarm_while_all_is_well(world):
             if status.begin > played.healed + QUIET and not status.headline.startswith("OK") and world.was_healthy(played.healed, end):
                 found.append((end, f"all is well, but status printed: {status.text}"))
         for at, alerts in world.clients.console.alerts.between(played.healed + QUIET, played.end):
-            if leader_changes(world, whole_run(world)[0], at) >= 3:  # Then a warning about frequent failovers is true.
-                alerts = [alert for alert in alerts if alert != ("warning", "restless")]
+            alerts = [alert for alert in alerts if not is_true_after_recovery(world, alert, at)]
             if alerts and world.was_healthy(played.healed, at):
                 found.append((at, f"all is well, but the console has the alerts {alerts}"))
     return first_of_each_round(world, found)
+
+
+def is_silenced(world, begin, end):
+    """Whether a silence can have suppressed a critical alert in this time. That of a member cannot, and none suppresses split brain."""
+    silences = world.clients.console.silences
+    is_active = any(at < (silences.last(at)[1] or 0) for at in moments(begin - CONFIRMATION, end + 1))
+    return is_active and len(world.postgres.writable(end)) < 2
 
 
 @invariant("true status")
@@ -219,7 +247,7 @@ def outages_cause_alerts(world):
     for begin, end in spans(*whole_run(world), lambda at: len(world.postgres.writable(at)) != 1):
         begin = max(begin, console.starts.last(end)[0])
         for at, alerts in console.alerts.between(begin + ALERT, end - 1):  # The alert ends with the promotion, before the first commit.
-            if not any(severity == "critical" for severity, _ in alerts):
+            if not any(severity == "critical" for severity, _ in alerts) and not is_silenced(world, at, at):
                 yield at, f"{len(world.postgres.writable(at))} servers have accepted writes for {at - begin:.0f} s, but the console has no critical alert"
                 break
 

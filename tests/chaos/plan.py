@@ -1,6 +1,7 @@
 """What a seed chooses: the set-up, the clients, and an endless list of rounds."""
 
 import random
+import time
 from typing import NamedTuple
 
 import faults
@@ -20,17 +21,44 @@ class Task(NamedTuple):
     role: str
 
 
+class Silence(NamedTuple):
+    seconds: int
+    role: str | None  # None for the whole cluster
+
+    def __str__(self):
+        return f"silence of {self.role or 'the cluster'} for {self.seconds} s"
+
+    def do(self, world, roles):
+        member = roles[self.role] if self.role else ""
+        ended = world.clients.patctl(f"silence {world.lab.setup.scope} {self.seconds}s {member}")
+        world.timeline.add(f"{self}: exit code {ended.returncode}", ended.stdout)
+        if ended.returncode == 0 and not member:
+            world.clients.console.silences.add(time.time() + self.seconds)
+
+
+class ConsoleRestart(NamedTuple):
+    signal: str
+
+    def __str__(self):
+        return f"restart of the console (SIG{self.signal})"
+
+    def do(self, world, _roles):
+        world.timeline.add(str(self))
+        world.clients.console.kill_monitor(self.signal)
+
+
 class Round(NamedTuple):
     seconds: int  # until all faults end
     faults: list  # (second, fault)
     task: tuple | None  # (second, Task)
+    console_actions: list  # (second, Silence or ConsoleRestart), in order
 
     def __str__(self):
-        steps = [(second, str(fault)) for second, fault in self.faults]
+        steps = [(second, str(step)) for second, step in self.faults + self.console_actions]
         if self.task:
             second, task = self.task
             steps.append((second, "patctl " + task.words.format(host=f"<{task.role}>", number="N")))
-        return "; ".join(f"{second} s: {text}" for second, text in [*sorted(steps), (self.seconds, "repair")])
+        return "; ".join(f"{second} s: {text}" for second, text in sorted([*steps, (self.seconds, "repair")]))
 
 
 class Plan:
@@ -62,4 +90,15 @@ class Plan:
         task = None
         if chance.random() < 0.7:
             task = chance.randrange(1, seconds // 2), Task(chance.choice(TASKS), chance.choice(faults.MEMBERS))
-        return Round(seconds, chosen, task)
+        return Round(seconds, chosen, task, self._console_actions(number, seconds))
+
+    def _console_actions(self, number, seconds):
+        """They have their own random numbers, and so do not change the faults of a seed."""
+        chance, actions = random.Random(f"console in round {number} of {self.seed}"), []
+        if chance.random() < 0.5:
+            actions.append((chance.randrange(seconds // 2), Silence(chance.choice([30, 60, 120]), chance.choice(faults.ONE_MEMBER))))
+        if chance.random() < 0.2:
+            actions.append((chance.randrange(seconds), Silence(chance.choice([10, 20, 40]), None)))
+        if chance.random() < 0.5:
+            actions.append((chance.randrange(seconds + 10), ConsoleRestart(chance.choice(["TERM", "KILL"]))))
+        return sorted(actions, key=lambda action: action[0])

@@ -12,6 +12,7 @@ from hosts.machines import DB_HOSTS
 from hosts.observer import STREAMING, History, PostgresObserver, Threads, moments
 from lab.waiting import TimedOut, wait_until
 from on_duty import Operator
+from pager import Pager
 from witnesses import DcsObserver, LivenessObserver
 
 CALM = 20  # seconds without faults after the servers have recovered
@@ -36,7 +37,9 @@ class World(Threads):
         self.postgres, self.dcs, self.liveness = PostgresObserver(lab), DcsObserver(lab), LivenessObserver(lab)
         self.clients = Clients(lab, plan, timeline)
         self.operator = Operator(self)
+        self.pager = Pager(lab, timeline)
         self.rounds = []
+        self.results = []  # what the invariants add to the line of a seed that passes
         self.is_healthy = History()
         self._has_faults = False
         self._restarting = set()  # (host, service)
@@ -44,7 +47,7 @@ class World(Threads):
 
     def end(self):
         with self._hosts_lock:
-            for threads in (super(), self.postgres, self.dcs, self.liveness, self.clients):
+            for threads in (super(), self.postgres, self.dcs, self.liveness, self.clients, self.pager):
                 threads.end()
 
     def start(self):
@@ -54,8 +57,10 @@ class World(Threads):
         begin = time.time()
         self.timeline.add("the clients start")
         self.clients.start()
+        self.pager.start()
         with contextlib.suppress(TimedOut):  # The invariants name the client.
             wait_until("all clients are ready", self._are_clients_ready, 60, 0.5)
+        self.pager.wait_ready()
         self._rest(begin, [], begin)
 
     def _are_clients_ready(self):
@@ -113,6 +118,8 @@ class World(Threads):
         self._has_faults = True
         operator = threading.Thread(target=self._operate, args=(planned.task, roles, begin, has_healed), daemon=True)
         operator.start()
+        console = threading.Thread(target=self._act_on_console, args=(planned.console_actions, roles, begin), daemon=True)
+        console.start()
         for second, fault in planned.faults:
             time.sleep(max(0, begin + second - time.time()))
             with self._hosts_lock:
@@ -129,6 +136,7 @@ class World(Threads):
         self._recover()
         has_healed.set()
         operator.join()
+        console.join()
         self._recover()
         self._rest(begin, begun, repaired)
 
@@ -139,6 +147,11 @@ class World(Threads):
                 task = None
             elif not task:
                 self.operator.follow_advice()
+
+    def _act_on_console(self, actions, roles, begin):
+        for second, action in actions:
+            if not self.has_ended.wait(begin + second - time.time()):
+                action.do(self, roles)
 
     def _recover(self):
         """A replica can need a reboot: PostgreSQL hangs if a fast shutdown meets its restart after a crash."""

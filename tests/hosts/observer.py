@@ -119,6 +119,10 @@ class PostgresObserver(Threads):
         """Returns the name or address from which a replica is streaming, or None."""
         return self._states[host].last(at)[1][1] if self.state(host, at) == STREAMING else None
 
+    def commits(self, begin, end):
+        """Returns (time, host) of each row that this observer has committed."""
+        return sorted((at, host) for host in DB_HOSTS for at, has_committed in self._commits[host].between(begin, end) if has_committed)
+
     def writable(self, at):
         return [host for host in DB_HOSTS if self.state(host, at) == WRITABLE]
 
