@@ -16,7 +16,8 @@ using patroni::codec::text_field;
 
 Value cluster_document(const Row& row) {
     Value document = Value::object({{"format", "patroni.cluster/1"}});
-    const Value summary = line_document(line_of(row));
+    const Value summary = line_document(
+        line_of({row.store, row.cluster, urgency_of(*row.cluster, Silenced::left_out)}));
     for (const auto& [name, value] : *summary.if_object()) {
         document.set(name, value);
     }

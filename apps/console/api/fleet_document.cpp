@@ -100,9 +100,7 @@ ClusterLine read_line(const Value& document) {
         line.group = static_cast<int>(*group);
     }
     line.url = text_field(document, "url");
-    const std::string urgency = text_field(document, "urgency");
-    line.alert_urgency = urgency_from(urgency);
-    line.urgency = urgency_from(string_field(document, "shown_urgency").value_or(urgency));
+    line.urgency = urgency_from(text_field(document, "urgency"));
     line.verdict = read_verdict(string_field(document, "verdict"));
     line.leader = string_field(document, "leader");
     line.member_count = natural_field(document, "members").value_or(0);
@@ -145,9 +143,8 @@ Value line_document(const ClusterLine& line) {
          {"group", or_null(line.group)},
          {"url", line.url},
          {"verdict", line.verdict ? Value(to_string(*line.verdict)) : Value()},
-         {"urgency", to_string(line.alert_urgency)},
-         {"shown_urgency", to_string(line.urgency)},
-         {"needs_somebody", line.alert_urgency == Urgency::critical},
+         {"urgency", to_string(line.urgency)},
+         {"needs_somebody", line.urgency == Urgency::critical},
          {"leader", or_null(line.leader)},
          {"members", std::uint64_t{line.member_count}},
          {"healthy", std::uint64_t{line.healthy}},

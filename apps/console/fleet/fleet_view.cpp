@@ -76,7 +76,6 @@ ClusterLine line_of(const Row& row) {
     line.group = cluster.group();
     line.url = "/c/" + row.path();
     line.urgency = row.urgency;
-    line.alert_urgency = urgency_of(cluster, Silenced::left_out);
     line.leader = cluster.published().leader;
     if (row.store->is_down() || cluster.has_lost_keys() || cluster.is_remembered()) {
         const patroni::MemberHealth* leader = status.leader();
@@ -113,9 +112,10 @@ ClusterLine line_of(const Row& row) {
     return line;
 }
 
-FleetView::FleetView(const FleetMonitor& fleet, const std::string& query, std::size_t max) {
+FleetView::FleetView(const FleetMonitor& fleet, const std::string& query, std::size_t max,
+                     Silenced silenced) {
     const Search search(query);
-    for (const Row& row : fleet.rows()) {
+    for (const Row& row : fleet.rows(silenced)) {
         if (search.matches(row)) {
             ++total;
             ++verdicts[std::string(to_string(row.cluster->status().verdict))];
@@ -123,10 +123,10 @@ FleetView::FleetView(const FleetMonitor& fleet, const std::string& query, std::s
                 clusters.push_back(line_of(row));
             }
         }
-        add(row);
+        add(row, silenced);
     }
     for (const auto& store : fleet.stores()) {
-        add(*store, fleet.events());
+        add(*store, fleet.events(), silenced);
         for (const TimedProblem& warning : store->warnings()) {
             warnings.insert(warning.what.message);
         }
@@ -136,13 +136,16 @@ FleetView::FleetView(const FleetMonitor& fleet, const std::string& query, std::s
     }
 }
 
-void FleetView::add(const Row& row) {
+void FleetView::add(const Row& row, Silenced silenced) {
     const auto& status = row.cluster->status();
     const auto& all = row.cluster->problems();
     if (row.urgency == Urgency::critical) {
         ++first_problems[row.problem()->what.kind];
     }
     for (const TimedProblem& problem : all) {
+        if (silenced == Silenced::left_out && problem.is_silenced()) {
+            continue;
+        }
         if (problem.is_open()) {
             ++problems[problem.what.kind];
         }
@@ -156,7 +159,7 @@ void FleetView::add(const Row& row) {
     const auto count_if = [](std::size_t& count, bool condition) { count += condition ? 1 : 0; };
     count_if(without_writes, accepts_no_writes(*row.cluster));
     count_if(pending_critical,
-             row.cluster->has_pending_critical() && row.urgency != Urgency::critical);
+             row.cluster->has_pending_critical(silenced) && row.urgency != Urgency::critical);
     count_if(in_planned_work, !all.empty() && std::ranges::all_of(all, &TimedProblem::is_silenced));
     count_if(paused, status.paused == true);
     count_if(restarts, std::ranges::any_of(status.members, needs_restart));
@@ -164,7 +167,7 @@ void FleetView::add(const Row& row) {
     count_if(mixed, has_mixed_versions(status));
 }
 
-void FleetView::add(const WatchedStore& store, const EventLog& events) {
+void FleetView::add(const WatchedStore& store, const EventLog& events, Silenced silenced) {
     StoreLine line{.name = store.name(),
                    .source = store.source(),
                    .revision = store.counts().revision,
@@ -177,7 +180,7 @@ void FleetView::add(const WatchedStore& store, const EventLog& events) {
         }
     }
     for (const auto& [name, cluster] : store.clusters()) {
-        line.clusters.push_back(urgency_of(*cluster));
+        line.clusters.push_back(urgency_of(*cluster, silenced));
         line.without_writes += accepts_no_writes(*cluster) ? 1 : 0;
     }
     stores.push_back(std::move(line));

@@ -35,8 +35,7 @@ struct ClusterLine {
     std::optional<int> group;
     std::string url;
     Urgency urgency = Urgency::unchecked;
-    Urgency alert_urgency = Urgency::unchecked;  ///< Without silenced problems.
-    std::optional<patroni::Verdict> verdict;     ///< nullopt: its members were not polled yet.
+    std::optional<patroni::Verdict> verdict;  ///< nullopt: its members were not polled yet.
     std::optional<std::string> leader;
     std::size_t member_count = 0;  ///< Also members whose keys expired lately.
     std::size_t healthy = 0;
@@ -75,7 +74,10 @@ struct StoreLine {
 /// The list of clusters of this console and of others: a summary, and the most urgent clusters.
 struct FleetView {
     FleetView() = default;
-    FleetView(const FleetMonitor& fleet, const std::string& query, std::size_t max);
+    /// Pages include silenced problems, and the API leaves them out. `without_writes` always
+    /// includes them.
+    FleetView(const FleetMonitor& fleet, const std::string& query, std::size_t max,
+              Silenced silenced = Silenced::included);
     void add(FleetView other, std::size_t max);
 
     std::size_t count(Urgency urgency) const;
@@ -109,8 +111,8 @@ struct FleetView {
 
 private:
     std::string writes_headline() const;
-    void add(const Row& row);
-    void add(const WatchedStore& store, const EventLog& events);
+    void add(const Row& row, Silenced silenced);
+    void add(const WatchedStore& store, const EventLog& events, Silenced silenced);
 };
 
 /// The numbers of clusters, with their fields in `GET /api/v1/fleet`.

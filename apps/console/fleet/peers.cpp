@@ -72,10 +72,11 @@ void Peers::request(const std::string& target, const OnResponse& on_response,
 }
 
 void Peers::add_clusters(FleetView own, const std::string& query, std::size_t max,
-                         std::function<void(FleetView)> done) {
+                         Silenced silenced, std::function<void(FleetView)> done) {
     const auto all = std::make_shared<FleetView>(std::move(own));
     request(
         "/api/v1/fleet?own=1&limit=" + std::to_string(max) +
+            (silenced == Silenced::included ? "&silenced=1" : "") +
             "&q=" + patroni::percent_encode_query(query),
         [all, max](const Origin& console, const Result<Value>& response) {
             auto view = response ? read_fleet_document(*response) : std::nullopt;

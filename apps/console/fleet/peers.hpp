@@ -35,7 +35,7 @@ public:
     bool empty() const noexcept { return consoles_.empty(); }
     /// Adds their clusters to `own`, as FleetView::add does. A console that does not respond within
     /// a second is added as an unreachable store.
-    void add_clusters(FleetView own, const std::string& query, std::size_t max,
+    void add_clusters(FleetView own, const std::string& query, std::size_t max, Silenced silenced,
                       std::function<void(FleetView)> done);
     /// Adds their latest events that match the query to `own`, the newest first.
     void add_events(std::vector<Event> own, const EventQuery& query,

@@ -26,7 +26,7 @@ constexpr std::chrono::seconds k_retry{60};
 constexpr std::chrono::hours k_cleanup_interval{24};
 constexpr const char* k_cleanup = R"(
     DELETE FROM event
-    WHERE kind NOT IN ('leader', 'change') AND at < (unixepoch() - 90 * 86400) * 1000000;
+    WHERE kind NOT IN ('leader', 'change', 'work') AND at < (unixepoch() - 90 * 86400) * 1000000;
     DELETE FROM event_facts
     WHERE id NOT IN (SELECT id FROM event);
     DELETE FROM event_details
@@ -183,14 +183,18 @@ private:
             std::vector<Event> events = std::exchange(waiting_, {});
             States states = std::exchange(waiting_states_, {});
             const auto flushed = std::exchange(flushed_, {});
-            const auto searches = std::exchange(searches_, {});
+            std::optional<Search> search;  // Only one, because a change may be waiting.
+            if (!searches_.empty()) {
+                search = std::move(searches_.front());
+                searches_.erase(searches_.begin());
+            }
             lock.unlock();
             const bool is_written = (events.empty() && states.empty()) || commit(events, states);
             for (const auto& written : flushed) {
                 written();
             }
-            for (const Search& search : searches) {
-                search.done(is_written && file_ ? std::optional(find(search)) : std::nullopt);
+            if (search) {
+                search->done(is_written && file_ ? std::optional(find(*search)) : std::nullopt);
             }
             lock.lock();
             if (!is_written) {

@@ -27,19 +27,20 @@ void Memory::use(EventHistory& history) {
 }
 
 void Memory::save(const std::string& store, const WatchedCluster& cluster, patroni::WallTime now) {
-    if (history_ != nullptr && cluster.checked_at()) {
+    if (history_ != nullptr && (cluster.checked_at() || !cluster.is_remembered())) {
         stores_[store].saved_clusters.insert(cluster.name());
         history_->write_state({store, cluster.name()}, encode(cluster.memory(now)));
     }
 }
 
-void Memory::save(const std::string& store, const Alerts& alerts, patroni::WallTime now) {
+void Memory::save(const std::string& store, StoreMemory memory) {
     StoreMemory& saved = stores_[store].saved;
     const bool is_same =
-        std::ranges::equal(saved.alerts, alerts.firing(),
+        std::ranges::equal(saved.alerts, memory.alerts,
                            [](const auto& a, const auto& b) { return a.first == b.first; });
-    if (history_ != nullptr && (!is_same || now - saved.watched_until >= k_heartbeat)) {
-        saved = {now, alerts.firing()};
+    if (history_ != nullptr &&
+        (!is_same || memory.watched_until - saved.watched_until >= k_heartbeat)) {
+        saved = std::move(memory);
         history_->write_state({store, ""}, encode(saved));
     }
 }
@@ -61,9 +62,11 @@ std::optional<ClusterMemory> Memory::take(const std::string& store, const std::s
 }
 
 std::vector<std::shared_ptr<const patroni::Cluster>> Memory::clusters(
-    const std::string& store) const {
+    const std::string& store, const std::string& selection) const {
     std::vector<std::shared_ptr<const patroni::Cluster>> all;
-    if (const auto found = stores_.find(store); found != stores_.end()) {
+    const auto found = stores_.find(store);
+    if (found != stores_.end() &&
+        (found->second.earlier.selection.empty() || found->second.earlier.selection == selection)) {
         for (const auto& [name, memory] : found->second.earlier_clusters) {
             all.push_back(memory.published);
         }

@@ -21,12 +21,13 @@ public:
     /// Call it for each visible change. A cluster is unchanged until the last `save` of its store.
     void save(const std::string& store, const WatchedCluster& cluster, patroni::WallTime now);
     /// Call it about once a second. It writes only changed alerts, and twice a minute.
-    void save(const std::string& store, const Alerts& alerts, patroni::WallTime now);
+    void save(const std::string& store, StoreMemory memory);
 
     /// Returns it only once.
     std::optional<ClusterMemory> take(const std::string& store, const std::string& cluster);
-    /// The clusters of the previous run that were not taken yet.
-    std::vector<std::shared_ptr<const patroni::Cluster>> clusters(const std::string& store) const;
+    /// The clusters of the previous run, unless it had another `selection`.
+    std::vector<std::shared_ptr<const patroni::Cluster>> clusters(
+        const std::string& store, const std::string& selection) const;
     /// Those of the previous run, unless Prometheus has resolved them meanwhile.
     Alerts alerts(const std::string& store, patroni::WallTime now) const;
 

@@ -3,6 +3,7 @@
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "codec/setting_value.hpp"
 #include "config/known_members.hpp"
 #include "console/api/api_documents.hpp"
 
@@ -82,10 +83,17 @@ Value leadership_row(const Leadership::Memory& memory) {
                           {"primary_started_at", or_null(memory.writes.primary_started_at)},
                           {"last_write_at", or_null(memory.writes.last_write_at)},
                           {"down_since", or_null(memory.writes.down_since)},
-                          {"planned", or_null(memory.writes.is_planned)}});
+                          {"planned", or_null(memory.writes.is_planned)},
+                          {"writing", memory.writes.is_writing},
+                          {"standbys", array_of(memory.writes.standbys)},
+                          {"clock_lag", std::int64_t{memory.writes.clock_lag.count()}}});
 }
 
 Leadership::Memory leadership_of(const Value& row) {
+    std::vector<std::string> standbys;
+    for (const Value& name : list_field(row, "standbys")) {
+        standbys.push_back(patroni::codec::scalar_text(name));
+    }
     return {.leader = string_field(row, "leader"),
             .leaderless_since = read_time(row, "leaderless_since"),
             .is_switchover = patroni::codec::flag_field(row, "switchover"),
@@ -93,7 +101,11 @@ Leadership::Memory leadership_of(const Value& row) {
                        .primary_started_at = read_time(row, "primary_started_at"),
                        .last_write_at = read_time(row, "last_write_at"),
                        .down_since = read_time(row, "down_since"),
-                       .is_planned = patroni::codec::bool_field(row, "planned")}};
+                       .is_planned = patroni::codec::bool_field(row, "planned"),
+                       .is_writing = patroni::codec::flag_field(row, "writing"),
+                       .clock_lag = std::chrono::seconds(
+                           patroni::codec::int_field(row, "clock_lag").value_or(0)),
+                       .standbys = std::move(standbys)}};
 }
 
 Value parsed(std::string_view json) {
@@ -142,13 +154,14 @@ std::string encode(const StoreMemory& memory) {
                               {"message", alert.problem.message},
                               {"critical", alert.problem.severity == patroni::Severity::critical}});
     };
-    return patroni::codec::to_json(Value::object(
-        {{"until", to_iso(memory.watched_until)}, {"alerts", array_of(memory.alerts, alert_row)}}));
+    return patroni::codec::to_json(Value::object({{"until", to_iso(memory.watched_until)},
+                                                  {"selection", memory.selection},
+                                                  {"alerts", array_of(memory.alerts, alert_row)}}));
 }
 
 StoreMemory decode_store_memory(std::string_view json) {
     const Value row = parsed(json);
-    StoreMemory memory{.watched_until = time_in(row, "until")};
+    StoreMemory memory{time_in(row, "until"), text_field(row, "selection")};
     for (const Value& alert : list_field(row, "alerts")) {
         memory.alerts[{text_field(alert, "cluster"), text_field(alert, "cause")}] = {
             text_field(alert, "scope"),

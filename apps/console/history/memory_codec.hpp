@@ -14,6 +14,7 @@ namespace console {
 
 struct StoreMemory {
     patroni::WallTime watched_until{};
+    std::string selection = {};  ///< See `WatchedStore::selection`; empty: unknown.
     std::map<Alerts::Cause, Alert> alerts = {};
 };
 

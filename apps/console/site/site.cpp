@@ -286,11 +286,15 @@ void Site::with_clusters(const Request& request, std::size_t max,
                          std::function<void(const FleetView&)> then) {
     const patroni::Query query = patroni::parse_query(request.target);
     const std::string words = patroni::find_parameter(query, "q").value_or("");
-    FleetView own(fleet_, words, max);
+    const Silenced silenced =
+        request.target.starts_with("/api/") && !patroni::find_parameter(query, "silenced")
+            ? Silenced::left_out
+            : Silenced::included;
+    FleetView own(fleet_, words, max, silenced);
     if (peers_.empty() || patroni::find_parameter(query, "own")) {
         return then(own);
     }
-    peers_.add_clusters(std::move(own), words, max, std::move(then));
+    peers_.add_clusters(std::move(own), words, max, silenced, std::move(then));
 }
 
 void Site::with_events(const EventQuery& query, bool asks_peers,

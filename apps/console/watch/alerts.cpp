@@ -137,7 +137,9 @@ void Alerts::update(const StoreState& store, WallTime now) {
 }
 
 void Alerts::add_outage(const StoreState& store, WallTime now) {
-    if (store.outage && store.outage->what.kind == k_store_lost) {
+    const bool is_restored =
+        store_lost_at_ == WallTime() && before_.contains({"", std::string(k_store_lost)});
+    if (is_restored || (store.outage && store.outage->what.kind == k_store_lost)) {
         store_lost_at_ = now;
     }
     std::map<std::string, const WatchedCluster*> hidden;  // By cause: one with an open failure.
@@ -179,7 +181,8 @@ void Alerts::add_outage(const StoreState& store, WallTime now) {
 bool Alerts::add_many_clusters(const StoreState& store, WallTime now) {
     const Cause cause{"", std::string(k_many_clusters)};
     const bool was_firing = before_.contains(cause);
-    many_failed_at_ = was_firing ? many_failed_at_ : now;
+    // The alert can be one of an earlier run.
+    many_failed_at_ = was_firing && many_failed_at_ != WallTime() ? many_failed_at_ : now;
     std::vector<const WatchedCluster*> failing;
     std::ranges::copy_if(store.clusters, std::back_inserter(failing), [&](const auto* cluster) {
         const TimedProblem* failure = find_failure(*cluster);

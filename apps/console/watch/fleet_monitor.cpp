@@ -90,7 +90,7 @@ void FleetMonitor::restore(const WatchedStore& store, WatchedCluster& cluster) {
     cluster.restore(events_.open_problems(store.name(), name),
                     events_.failures(store.name(), name));
     for (auto& work : events_.planned_work(store.name(), name)) {
-        cluster.add_planned_work(std::move(work));
+        cluster.add_planned_work(std::move(work), patroni::wall_now());
     }
     cluster.restore_vanished(events_.vanished(store.name(), name));
     if (auto memory = memory_.take(store.name(), name)) {
@@ -106,6 +106,9 @@ void FleetMonitor::start() {
     events_.close_other_stores(names, patroni::wall_now());
     memory_.keep_only(names);
     for (const auto& store : stores_) {
+        for (const auto& cluster : memory_.clusters(store->name(), store->selection())) {
+            store->add_remembered({cluster->scope, cluster->group});
+        }
         store->start();
     }
     started_at_ = patroni::wall_now();
@@ -124,11 +127,11 @@ void FleetMonitor::stop() {
     }
 }
 
-std::vector<Row> FleetMonitor::rows() const {
+std::vector<Row> FleetMonitor::rows(Silenced silenced) const {
     std::vector<Row> rows;
     for (const auto& store : stores_) {
         for (const auto& [name, cluster] : store->clusters()) {
-            rows.push_back({store.get(), cluster.get(), urgency_of(*cluster)});
+            rows.push_back({store.get(), cluster.get(), urgency_of(*cluster, silenced)});
         }
     }
     // Stores and clusters are sorted by name already.
@@ -162,7 +165,9 @@ void FleetMonitor::poll_soon(const Row& row) {
 
 void FleetMonitor::add_planned_work(const Row& row, const PlannedWork& work) {
     const WatchedCluster& cluster = *row.cluster;
-    row.store->clusters().at({cluster.scope(), cluster.group()})->add_planned_work(work);
+    row.store->clusters()
+        .at({cluster.scope(), cluster.group()})
+        ->add_planned_work(work, patroni::wall_now());
     events_.on_planned_work(row.store->name(), cluster.name(), work, patroni::wall_now());
     poll_soon(row);
     changed_(*row.store, &cluster);
@@ -231,11 +236,6 @@ void FleetMonitor::update_alerts() {
     for (const auto& store : stores_) {
         const std::string& name = store->name();
         store->check_quorum(now);
-        if (store->is_unread()) {
-            for (const auto& cluster : memory_.clusters(name)) {
-                store->add_remembered({cluster->scope, cluster->group});
-            }
-        }
         const StoreState state = state_of(*store);
         // The outage of an unread DCS is reported after some seconds.
         const bool is_ready = store->is_checked() && (store->is_current() || state.outage);
@@ -244,7 +244,7 @@ void FleetMonitor::update_alerts() {
         }
         if (const auto alerts = alerts_.find(name); alerts != alerts_.end()) {
             alerts->second.update(state, now);
-            memory_.save(name, alerts->second, now);
+            memory_.save(name, {now, store->selection(), alerts->second.firing()});
         }
     }
     alert_timer_.start(std::chrono::seconds(1), [this] { update_alerts(); });

@@ -70,7 +70,7 @@ public:
 
     const std::vector<std::shared_ptr<WatchedStore>>& stores() const { return stores_; }
     /// The most urgent first, then by name.
-    std::vector<Row> rows() const;
+    std::vector<Row> rows(Silenced silenced = Silenced::included) const;
     /// `name` has the Citus group: "demo", "demo/0".
     std::optional<Row> find(std::string_view store, std::string_view name) const;
     void poll_soon(const Row& row);

@@ -54,6 +54,10 @@ void Leadership::on_published(const Cluster* before, const Cluster& now, WallTim
     on_history(before, now);
     on_leader(before, now, at);
     unseen_since_.reset();
+    if (const auto* leader = now.find(now.leader.value_or(""));
+        leader != nullptr && leader->state == "restarting") {
+        writes_.on_restart_request();
+    }
     requested_at_ =
         now.waiting_switchover ? std::optional(requested_at_.value_or(at)) : std::nullopt;
 }
@@ -155,7 +159,8 @@ void Leadership::finish_change(std::optional<Outage> outage) {
 }
 
 void Leadership::on_poll(const ClusterStatus& status, bool is_down, WallTime now) {
-    writes_.on_poll(status, is_down, is_changing_ ? changes_.back().at : now);
+    writes_.on_poll(status, is_down, now,
+                    is_changing_ ? std::optional(changes_.back().at) : std::nullopt);
     const auto* leader = is_changing_ ? status.find(changes_.back().to) : status.leader();
     if (leader == nullptr || !leader->observed_at || leader->state != "running") {
         return;
@@ -167,7 +172,7 @@ void Leadership::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     if (is_down || std::ranges::count(status.primaries_seen, leader->name) == 0) {
         return;
     }
-    auto outage = writes_.on_writer(*leader);
+    auto outage = writes_.on_writer(status, *leader);
     if (is_changing_) {
         return finish_change(std::move(outage));
     }

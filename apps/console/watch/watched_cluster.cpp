@@ -138,9 +138,9 @@ std::vector<PlannedWork> WatchedCluster::planned_work(WallTime now) const {
     return works;
 }
 
-void WatchedCluster::add_planned_work(PlannedWork work) {
+void WatchedCluster::add_planned_work(PlannedWork work, WallTime now) {
     std::erase_if(planned_work_, [&](const PlannedWork& one) { return one.member == work.member; });
-    if (!checked_at_ || work.until > *checked_at_) {
+    if (work.until > now) {
         planned_work_.push_back(std::move(work));
     }
     for (TimedProblem& problem : problems_) {
@@ -181,6 +181,7 @@ bool WatchedCluster::on_published(std::shared_ptr<const Cluster> now, WallTime a
 }
 
 void WatchedCluster::on_keys_lost(WallTime at, bool is_store_reset) {
+    is_remembered_ = false;
     if (!keys_lost_at_) {
         keys_lost_at_ = at;
         running_until_ = is_store_reset ? at + k_expected : at;
@@ -356,7 +357,7 @@ void WatchedCluster::add_lasting_problems(WallTime now) {
     if (const auto count = leadership_.recent_failures(now); count >= k_many_failures) {
         status_.problems.push_back(
             {std::string(k_restless), "",
-             "the primary has failed " + std::to_string(count) + " times in the last hour"});
+             std::to_string(count) + " failovers or restarts of the primary in the last hour"});
     }
 }
 

@@ -87,7 +87,7 @@ public:
     bool is_remembered() const noexcept { return is_remembered_; }
 
     /// Replaces earlier work on the same member.
-    void add_planned_work(PlannedWork work);
+    void add_planned_work(PlannedWork work, patroni::WallTime now);
     /// The silences that have not ended.
     std::vector<PlannedWork> planned_work(patroni::WallTime now) const;
     /// True for a member that has no member key and does not respond.

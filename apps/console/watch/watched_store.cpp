@@ -117,7 +117,7 @@ void WatchedStore::add_remembered(const Name& name) {
     auto cluster = std::make_unique<WatchedCluster>(name.first, name.second);
     restore_(*this, *cluster);
     if (cluster->is_remembered() && clusters_.try_emplace(name, std::move(cluster)).second) {
-        next_polls_[name] = steady_clock::now() + k_spread * clusters_.size();
+        next_polls_[name] = steady_clock::time_point::max();
     }
 }
 
@@ -186,16 +186,11 @@ void WatchedStore::on_current() {
     if (!is_current_ && std::ranges::any_of(seeds_.endpoints, &patroni::Origin::tls)) {
         check_certificate();
     }
-    is_current_ = is_listed_ = was_read_ = true;
-    std::vector<Name> unlisted;
+    is_current_ = is_listed_ = true;
     for (const auto& [name, cluster] : clusters_) {
         if (!listed_.contains(name)) {
-            unlisted.push_back(name);
+            on_keys_lost(name);
         }
-    }
-    for (const Name& name : unlisted) {
-        // The options of this run may select other clusters.
-        clusters_.at(name)->is_remembered() ? remove_cluster(name) : on_keys_lost(name);
     }
     is_store_reset_ = false;
     set_error(std::nullopt);
@@ -209,15 +204,15 @@ void WatchedStore::on_cluster(const StoreEvent& event) {
     }
     listed_.insert(name);
     auto& cluster = clusters_[name];
-    const bool is_new = cluster == nullptr;
-    if (is_new) {
+    const bool is_new = cluster == nullptr || cluster->is_remembered();
+    if (cluster == nullptr) {
         cluster = std::make_unique<WatchedCluster>(event.scope, event.group);
         restore_(*this, *cluster);
     }
     const bool is_relevant = cluster->on_published(event.cluster, patroni::wall_now());
     const auto now = steady_clock::now();
     if (is_new && !is_current_) {
-        next_polls_[name] = now + k_spread * clusters_.size();
+        next_polls_[name] = now + k_spread * listed_.size();
     } else if (is_relevant) {
         next_polls_[name] = now;  // Also during a poll, which may have been too early.
     }
@@ -323,7 +318,7 @@ bool WatchedStore::is_complete() const {
 }
 
 bool WatchedStore::is_checked() const {
-    return (is_current_ || is_unread()) && !quorum_.is_starting() &&
+    return (is_current_ || error_) && !quorum_.is_starting() &&
            std::ranges::all_of(clusters_, is_polled);
 }
 

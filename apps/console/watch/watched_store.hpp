@@ -47,7 +47,8 @@ public:
     void stop();
     /// Unless the cluster was polled within the last two seconds.
     void poll_soon(const WatchedCluster& cluster);
-    /// Polls a cluster of an earlier run until the DCS can be read. `Restore` must restore it.
+    /// Adds a cluster of an earlier run, which `Restore` must restore. It is polled by its former
+    /// addresses if the DCS is down or no longer has it.
     void add_remembered(const Name& name);
     /// Call it about once a second.
     void check_quorum(patroni::WallTime now) { quorum_.update(name_, seeds_, now); }
@@ -56,13 +57,13 @@ public:
     const std::string& name() const noexcept { return name_; }
     std::string options;        ///< Of patctl for this DCS.
     std::string login_options;  ///< For the commands that change a cluster.
+    /// Differs if another run watches other clusters under the same name.
+    std::string selection() const { return options + " " + seeds_.name_space + " " + seeds_.scope; }
     std::string source() const { return std::string(to_string(seeds_.kind)); }
     const std::map<Name, std::unique_ptr<WatchedCluster>>& clusters() const { return clusters_; }
     /// Connected, and read completely.
     bool is_current() const noexcept { return is_current_ && !error_; }
     bool is_complete() const;
-    /// True if the DCS could not be read since the start.
-    bool is_unread() const noexcept { return !was_read_ && error_; }
     /// The same as `is_complete`, but also for the remembered clusters of an unread DCS.
     bool is_checked() const;
     /// Why the clusters cannot be checked. Set after ten seconds, because a watch moves to another
@@ -135,7 +136,6 @@ private:
     bool is_listed_ = false;       ///< The current watch has listed all clusters.
     bool is_store_reset_ = false;  ///< The DCS is being read after it has lost its data.
     bool is_current_ = false;
-    bool was_read_ = false;
     std::optional<patroni::Error> error_;
     std::optional<std::string> outage_;
     std::set<Name> unresponsive_;

@@ -1,6 +1,9 @@
 #include "console/watch/write_meter.hpp"
 
+#include "codec/setting_value.hpp"
+
 #include <algorithm>
+#include <iterator>
 #include <utility>
 #include <vector>
 
@@ -21,11 +24,33 @@ std::optional<WallTime> time_of(const std::optional<patroni::Timestamp>& timesta
     return timestamp ? timestamp->time : std::nullopt;
 }
 
+bool receives_wal(const MemberHealth* member) {
+    return member != nullptr && member->observed_at && member->state == "running" &&
+           !member->has_reason(patroni::problem_kind::not_streaming) && member->is_stalled != true;
+}
+
+/// A standby that Patroni stops gets the nosync tag first, and is replaced without an outage.
+std::vector<std::string> needed_standbys(const ClusterStatus& status) {
+    std::vector<std::string> names;
+    if (status.sync && status.sync->commits_wait == true) {
+        std::ranges::copy_if(status.sync->standbys, std::back_inserter(names),
+                             [&](const auto& name) {
+                                 const MemberHealth* member = status.find(name);
+                                 return receives_wal(member) &&
+                                        !patroni::codec::is_truthy(member->tags.find("nosync"));
+                             });
+    }
+    return names;
+}
+
 }  // namespace
 
 void WriteMeter::restore(Memory memory, WallTime watched_until) {
     state_ = std::move(memory);
     unseen_since_ = watched_until;
+    if (state_.is_writing) {  // It is stored only when it changes.
+        state_.last_write_at = std::max(state_.last_write_at, {watched_until - k_max_unnoticed});
+    }
     has_lost_lock_ = state_.down_since.has_value();  // It is unknown, so no crash is counted.
 }
 
@@ -43,7 +68,7 @@ std::optional<WallTime> WriteMeter::last_commit(const ClusterStatus& status) con
         const auto time = time_of(member.replayed_at);
         if (time && member.observed_at &&
             (!is_synchronous || std::ranges::count(status.sync->standbys, member.name) > 0)) {
-            times.push_back(*time + clock_lag_);
+            times.push_back(*time + state_.clock_lag);
         }
     }
     if (times.empty()) {
@@ -59,32 +84,51 @@ bool WriteMeter::has_restarted(const MemberHealth& primary) const {
            *started - *state_.primary_started_at > std::chrono::milliseconds(1);
 }
 
-void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime until) {
+/// Then commits have waited from its failure until Patroni has replaced it.
+bool WriteMeter::has_lost_standby(const ClusterStatus& status) const {
+    const auto is_lost = [&](const std::string& name) { return !receives_wal(status.find(name)); };
+    return status.sync && status.sync->quorum_mode
+               ? !state_.standbys.empty() && std::ranges::all_of(state_.standbys, is_lost)
+               : std::ranges::any_of(state_.standbys, is_lost);
+}
+
+/// Returns the time of the last commit if it is evidence of the last primary.
+std::optional<WallTime> WriteMeter::note_commit(const ClusterStatus& status, WallTime until) {
     const MemberHealth* primary = status.find(state_.primary);
-    const bool is_seen = primary != nullptr && primary->observed_at;
-    if (is_seen && has_restarted(*primary)) {
-        until = std::min(until, *time_of(primary->postmaster_start_time) + clock_lag_);
+    if (primary != nullptr && primary->observed_at && has_restarted(*primary)) {
+        until = std::min(until, *time_of(primary->postmaster_start_time) + state_.clock_lag);
     }
     const auto commit = last_commit(status);
-    if (commit && *commit <= std::min(until, state_.down_since.value_or(until))) {
-        state_.last_write_at = std::max(state_.last_write_at, commit);
+    if (!commit || *commit > std::min(until, state_.down_since.value_or(until))) {
+        return std::nullopt;
     }
+    state_.last_write_at = std::max(state_.last_write_at, commit);
+    return commit;
+}
+
+void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now,
+                         std::optional<WallTime> changed_at) {
+    state_.is_writing = false;
+    // It is unknown since when another primary has committed, unless the lock was seen to move.
+    const bool has_other = std::ranges::any_of(
+        status.primaries_seen, [&](const std::string& name) { return name != state_.primary; });
+    const auto commit =
+        has_other && !changed_at ? std::nullopt : note_commit(status, changed_at.value_or(now));
+    if (const auto unseen = std::exchange(unseen_since_, std::nullopt)) {
+        is_unmeasured_ = now - *unseen > k_max_absence && !(is_down && commit > unseen);
+    }
+    const MemberHealth* primary = status.find(state_.primary);
+    const bool is_seen = primary != nullptr && primary->observed_at;
     // PostgreSQL goes on without a lock while its Patroni is hung.
-    const bool commits = !is_seen && commit && *commit > until - k_fresh_commit &&
+    const bool commits = !is_seen && commit > now - k_fresh_commit &&
                          !status.has_problem(patroni::problem_kind::writes_wait);
-    const bool has_stopped = is_seen && primary->state != "running";
     const bool is_demoted = is_seen && status.primaries_seen.empty() && !status.standby_leader;
     if (state_.primary.empty() || !((is_down && !commits) || is_demoted)) {
         return;
     }
-    const bool is_new = !state_.down_since;
-    state_.down_since = state_.down_since.value_or(until);
-    has_stopped_ = has_stopped_ || has_stopped;
+    state_.down_since = state_.down_since.value_or(now);
+    has_stopped_ = has_stopped_ || (is_seen && primary->state != "running");
     has_lost_lock_ = has_lost_lock_ || status.lock_holder != state_.primary;
-    if (const auto unseen = std::exchange(unseen_since_, std::nullopt); unseen && is_new) {
-        state_.last_write_at =
-            std::max(state_.last_write_at, std::optional(*unseen - k_max_unnoticed));
-    }
     if (!state_.is_planned) {
         state_.is_planned = is_seen && primary->state == "restarting";
     }
@@ -97,22 +141,28 @@ void WriteMeter::on_lock_lost(std::optional<bool> is_planned) {
     }
 }
 
-std::optional<Outage> WriteMeter::on_writer(const MemberHealth& primary) {
+std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
+                                            const MemberHealth& primary) {
     const WallTime now = *primary.observed_at;
     const bool is_same = primary.name == state_.primary;
     const bool has_stopped = has_stopped_ || (is_same && has_restarted(primary));
+    const bool was_blocked = is_same && has_lost_standby(status);
+    if (was_blocked && !has_stopped && status.sync && status.sync->may_block_commits) {
+        return std::nullopt;  // The standby has failed, or only this host cannot reach it.
+    }
+    const auto is_replaced = [&](const std::string& name) {
+        return !status.sync || std::ranges::count(status.sync->standbys, name) == 0;
+    };
+    const bool was_down = state_.down_since || has_stopped || !is_same ||
+                          (was_blocked && std::ranges::any_of(state_.standbys, is_replaced));
     std::optional<Outage> outage;
-    if (state_.last_write_at && (state_.down_since || has_stopped || !is_same)) {
-        WallTime began = *state_.last_write_at;
-        if (unseen_since_ && !state_.down_since) {
-            began = std::max(began, *unseen_since_ - k_max_unnoticed);
-        }
-        outage = {.began = std::min(began, now),
+    if (!state_.primary.empty() && state_.last_write_at && was_down) {
+        outage = {.began = std::min(*state_.last_write_at, now),
                   .old_leader = state_.primary,
                   .is_planned = state_.is_planned,
                   .is_crash = is_same && has_stopped && !has_lost_lock_ && !needed_restart_ &&
                               state_.is_planned != true};
-        if (!unseen_since_ || now - *unseen_since_ <= k_max_absence) {
+        if (!is_unmeasured_) {
             outage->length = std::chrono::ceil<std::chrono::milliseconds>(now - outage->began);
         }
     }
@@ -122,11 +172,12 @@ std::optional<Outage> WriteMeter::on_writer(const MemberHealth& primary) {
               .primary_started_at = time_of(primary.postmaster_start_time),
               .last_write_at = asked_at,
               .down_since = {},
-              .is_planned = {}};
-    clock_lag_ = primary.clock_lag.value_or(std::chrono::seconds(0));
+              .is_planned = {},
+              .is_writing = true,
+              .clock_lag = primary.clock_lag.value_or(std::chrono::seconds(0)),
+              .standbys = needed_standbys(status)};
     needed_restart_ = primary.pending_restart == true;
-    has_lost_lock_ = has_stopped_ = false;
-    unseen_since_.reset();
+    has_lost_lock_ = has_stopped_ = is_unmeasured_ = false;
     return outage;
 }
 

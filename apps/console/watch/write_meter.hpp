@@ -6,6 +6,7 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace console {
 
@@ -31,7 +32,10 @@ public:
         std::optional<patroni::WallTime> primary_started_at;
         std::optional<patroni::WallTime> last_write_at;
         std::optional<patroni::WallTime> down_since;
-        std::optional<bool> is_planned;  ///< Of the current outage.
+        std::optional<bool> is_planned;          ///< Of the current outage.
+        bool is_writing = false;                 ///< The last poll has seen it accept writes.
+        std::chrono::seconds clock_lag{0};       ///< Of the primary.
+        std::vector<std::string> standbys = {};  ///< Its synchronous ones, unless they are leaving.
     };
 
     void restore(Memory memory, patroni::WallTime watched_until);
@@ -40,23 +44,30 @@ public:
     /// The history shows that this member was promoted at that time.
     void skip_to(const std::string& primary, patroni::WallTime at);
     /// Notes the evidence of a poll. `is_down`: it proves that the cluster accepts no writes.
-    /// Commits after `until` are those of another primary.
-    void on_poll(const patroni::ClusterStatus& status, bool is_down, patroni::WallTime until);
+    /// `changed_at`: when another member has taken the lock.
+    void on_poll(const patroni::ClusterStatus& status, bool is_down, patroni::WallTime now,
+                 std::optional<patroni::WallTime> changed_at);
+    void on_restart_request() { state_.is_planned = true; }
     /// The lock was released or has moved. The first call of an outage decides if it is planned.
     void on_lock_lost(std::optional<bool> is_planned);
-    /// Returns the outage that has ended, if there was one.
-    std::optional<Outage> on_writer(const patroni::MemberHealth& primary);
+    /// `primary` runs, and its commits are not known to be blocked. Returns the outage that has
+    /// ended, if there was one.
+    std::optional<Outage> on_writer(const patroni::ClusterStatus& status,
+                                    const patroni::MemberHealth& primary);
 
 private:
     std::optional<patroni::WallTime> last_commit(const patroni::ClusterStatus& status) const;
+    std::optional<patroni::WallTime> note_commit(const patroni::ClusterStatus& status,
+                                                 patroni::WallTime until);
+    bool has_lost_standby(const patroni::ClusterStatus& status) const;
     bool has_restarted(const patroni::MemberHealth& primary) const;
 
     Memory state_;
-    std::chrono::seconds clock_lag_{0};  ///< Of the primary.
     bool needed_restart_ = false;
     bool has_lost_lock_ = false;
     bool has_stopped_ = false;
-    /// The end of the previous run, until the first evidence of this one.
+    bool is_unmeasured_ = false;  ///< The last evidence is from before a long absence.
+    /// The end of the previous run, until the first poll of this one.
     std::optional<patroni::WallTime> unseen_since_;
 };
 

@@ -274,6 +274,15 @@ TEST_F(AlertRules, ClustersThatFailTogetherAreOneAlertThatHidesNoLaterFailure) {
     EXPECT_THAT(firing_, ElementsAre("critical / many_clusters", "critical c5/ no_leader"));
 }
 
+TEST_F(AlertRules, ASharedAlertStaysOneAfterARestart) {
+    add_clusters(4);
+    std::ranges::for_each(scripts_, demote);
+    pass(200);
+    alerts_ = Alerts(alerts_.firing());
+    pass(200);
+    EXPECT_THAT(sent_, ElementsAre("critical / many_clusters"));
+}
+
 TEST_F(AlertRules, ALostHostIsOneWarning) {
     add_clusters(3);
     for (ClusterScript& script : scripts_) {

@@ -36,6 +36,13 @@ protected:
     ClusterScript script = healthy_cluster();
 };
 
+TEST_F(Outages, TheFirstPollIsNone) {
+    script.cluster = WatchedCluster("demo", std::nullopt);
+    script.commit(script.now());
+    script.advance();
+    EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
 TEST_F(Outages, BeginWithTheLastCommit) {
     script.commit(script.now() + seconds(12));
     script.respond("pg1", "");
@@ -70,6 +77,19 @@ TEST_F(Outages, IncludeTheTimeInWhichTheNewPrimaryCannotCommit) {
     script.key("config", "{}");
     script.advance();
     EXPECT_EQ(only_outage().length, seconds(10));
+}
+
+TEST_F(Outages, IncludeTheWaitForALostSynchronousStandby) {
+    script.key("config", R"({"synchronous_mode":true})");
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg2"})");
+    script.advance();
+    script.respond("pg2", "");
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+    script.advance(seconds(25));
+    EXPECT_EQ(only_outage().length, seconds(25));
+    script.key("sync", R"({"leader":"pg1"})");
+    script.advance();
+    EXPECT_THAT(changes(), testing::IsEmpty()) << "pg3 was running when it was replaced";
 }
 
 TEST_F(Outages, ThreeCrashesBetweenPollsAreAProblem) {
@@ -110,6 +130,24 @@ TEST_F(Outages, OfAStoppedConsoleComeFromTheHistoryWithoutATime) {
     EXPECT_EQ(all[1].at, script.now() - std::chrono::minutes(40));
     EXPECT_EQ(all[1].is_planned, std::nullopt);
     EXPECT_EQ(all[1].outage.value().length, std::nullopt);
+}
+
+TEST_F(Outages, DoNotIncludeTheAbsenceOfTheConsole) {
+    restart_console();
+    script.respond("pg1", "replica");
+    script.advance(std::chrono::hours(72));
+    script.respond("pg1", "primary");
+    script.advance();
+    EXPECT_EQ(only_outage().length, std::nullopt);
+}
+
+TEST_F(Outages, AreNotShortenedByCommitsOfAnUnannouncedPrimary) {
+    script.is_store_down = true;
+    script.commit(script.now() + seconds(29));
+    script.respond("pg1", "replica");
+    script.respond("pg2", "primary");
+    script.advance(seconds(30));
+    EXPECT_EQ(only_outage().length, seconds(30));
 }
 
 TEST_F(Outages, TheMemoryHasNoPassword) {

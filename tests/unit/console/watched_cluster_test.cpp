@@ -125,7 +125,7 @@ TEST(WatchedCluster, ContinuesAnEventWhenWorkIsPlanned) {
     pass();
     ASSERT_EQ(events.all().size(), 1U);
     script.cluster.add_planned_work(
-        {"anna", "pg3", *script.cluster.checked_at() + std::chrono::minutes(5)});
+        {"anna", "pg3", *script.cluster.checked_at() + std::chrono::minutes(5)}, script.now());
     pass();
     EXPECT_FALSE(events.all().front().ended) << "it still exists";
     EXPECT_EQ(events.all().size(), 1U);
@@ -246,7 +246,7 @@ TEST(EventLog, ClosesProblemsOfOtherStores) {
 TEST(WatchedCluster, SilencesOnlyTheProblemsOfPlannedWork) {
     ClusterScript script = healthy_cluster();
     const patroni::WallTime until = *script.cluster.checked_at() + std::chrono::minutes(30);
-    script.cluster.add_planned_work({"anna", "pg3", until});
+    script.cluster.add_planned_work({"anna", "pg3", until}, script.now());
     script.respond("pg2", "");
     script.respond("pg3", "");
     for (int i = 0; i < 20; ++i) {
@@ -266,7 +266,8 @@ TEST(WatchedCluster, SilencesOnlyTheProblemsOfPlannedWork) {
 TEST(WatchedCluster, TheSilenceOfAMemberDoesNotCoverWrites) {
     for (const std::string member : {"pg1", ""}) {
         ClusterScript script = healthy_cluster();
-        script.cluster.add_planned_work({"anna", member, script.now() + std::chrono::hours(1)});
+        script.cluster.add_planned_work({"anna", member, script.now() + std::chrono::hours(1)},
+                                        script.now());
         script.respond("pg1", "replica");
         script.advance();
         script.advance(seconds(60));

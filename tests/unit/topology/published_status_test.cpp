@@ -90,7 +90,7 @@ TEST_F(PodsOutOfReach, ThePodOverridesWhatItsMemberHasPublished) {
     for (const std::size_t index : {1U, 0U}) {
         stored.members[index].pod->fault = "CrashLoopBackOff";
         stored.members[index].pod->is_running = false;
-        const Verdict expected = index == 0 ? Verdict::unknown : Verdict::degraded;
+        const Verdict expected = index == 0 ? Verdict::no_leader : Verdict::degraded;
         EXPECT_EQ(status().verdict, expected);
         EXPECT_THAT(status().members[index].reasons,
                     ::testing::Contains(problem_kind::not_running));
