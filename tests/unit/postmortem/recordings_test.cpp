@@ -190,6 +190,21 @@ Event at(int second, Kind kind, const char* member, const char* subject = "") {
     return {kind, WallTime(1ms + std::chrono::seconds(second)), true, member, subject};
 }
 
+TEST(Incidents, ACrashSoonAfterTheStartOfPatroniIsNoLostHost) {
+    Events events;
+    for (const auto& [second, kind] : {std::pair(0, Kind::patroni_start),
+                                       {10, Kind::leads},
+                                       {50, Kind::leads},
+                                       {53, Kind::postgres_down},
+                                       {54, Kind::interrupted},
+                                       {55, Kind::ready},
+                                       {56, Kind::leads}}) {
+        events.push_back(
+            {.kind = kind, .time = WallTime(std::chrono::seconds(second)), .member = "db1"});
+    }
+    EXPECT_EQ(find_incidents(events).incidents.at(0).cause, "postgres_crashed");
+}
+
 TEST(Incidents, AReplicaThatIsPromotedByHandIsNoFailover) {
     const auto incidents =
         find_incidents({at(0, Kind::leads, "db1"), at(50, Kind::promoting, "db3"),
