@@ -36,6 +36,8 @@ def true_causes(world, played):
         causes |= OF_COMMAND.get(change.words.split()[0], set())
     if len(played.faults) > 1 or world.operator.reboots.between(played.begin, played.end):
         causes |= {"dcs_down"}  # Two nodes of the DCS can be gone.
+    if any(not world.dcs.serving(at) for at in moments(played.begin, played.healed)):
+        causes |= {"dcs_down"}  # An election after the loss of one node can take longer than retry_timeout.
     return causes | {"no_failover_lag"} if causes else causes
 
 

@@ -6,7 +6,7 @@ import urllib.parse
 from typing import NamedTuple
 
 from hosts.observer import BLOCKED, INTERVAL, moments
-from invariants import invariant, leader_changes, primaries, whole_run
+from invariants import faults_at, invariant, leader_changes, primaries, whole_run
 from paging import is_console_cut_off
 
 TOLERANCE = 2  # seconds by which the record may differ
@@ -97,8 +97,8 @@ def error_of(world, gap, entries):
     if len(entries) > 1:
         return "an outage has several entries"
     [entry] = entries
-    if not gap and leader_changes(world, entry.begin - SEARCH, entry.end + SEARCH) < 1:
-        return "an entry has no outage and no leader change"
+    if not gap and leader_changes(world, entry.begin - SEARCH, entry.end + SEARCH) < 1 and not faults_at(world, entry.end):
+        return "an entry has no outage, no leader change and no fault"  # A fault can cause a gap that is too short to be seen.
     if entry.seconds is None:
         return "an entry has no length, although the console was running" if gap and not was_console_restarted(world, gap) else None
     difference = entry.seconds - (gap.seconds if gap else 0)

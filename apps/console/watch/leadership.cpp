@@ -161,6 +161,7 @@ void Leadership::finish_change(std::optional<Outage> outage) {
 void Leadership::on_poll(const ClusterStatus& status, bool is_down, WallTime now) {
     writes_.on_poll(status, is_down, now,
                     is_changing_ ? std::optional(changes_.back().at) : std::nullopt);
+    const bool may_be_blocked = writes_.may_be_blocked(status, now);
     const auto* leader = is_changing_ ? status.find(changes_.back().to) : status.leader();
     if (leader == nullptr || !leader->observed_at || leader->state != "running") {
         return;
@@ -169,7 +170,7 @@ void Leadership::on_poll(const ClusterStatus& status, bool is_down, WallTime now
         writes_ = {};
         return finish_change(std::nullopt);
     }
-    if (is_down || std::ranges::count(status.primaries_seen, leader->name) == 0) {
+    if (is_down || may_be_blocked || std::ranges::count(status.primaries_seen, leader->name) == 0) {
         return;
     }
     auto outage = writes_.on_writer(status, *leader);

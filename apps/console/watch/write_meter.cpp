@@ -134,6 +134,15 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     }
 }
 
+/// The default of wal_sender_timeout has then closed the connection of a lost standby. So this
+/// one only cannot be reached from here.
+bool WriteMeter::may_be_blocked(const ClusterStatus& status, WallTime now) {
+    constexpr std::chrono::seconds k_max_doubt{70};
+    const bool is_in_doubt = status.sync && status.sync->may_block_commits;
+    in_doubt_since_ = is_in_doubt ? std::optional(in_doubt_since_.value_or(now)) : std::nullopt;
+    return in_doubt_since_ && now - *in_doubt_since_ < k_max_doubt;
+}
+
 void WriteMeter::on_lock_lost(std::optional<bool> is_planned) {
     // The primary of a switchover stops before it releases the lock.
     if (!std::exchange(has_lost_lock_, true) || is_planned == true) {
@@ -147,9 +156,6 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
     const bool is_same = primary.name == state_.primary;
     const bool has_stopped = has_stopped_ || (is_same && has_restarted(primary));
     const bool was_blocked = is_same && has_lost_standby(status);
-    if (was_blocked && !has_stopped && status.sync && status.sync->may_block_commits) {
-        return std::nullopt;  // The standby has failed, or only this host cannot reach it.
-    }
     const auto is_replaced = [&](const std::string& name) {
         return !status.sync || std::ranges::count(status.sync->standbys, name) == 0;
     };

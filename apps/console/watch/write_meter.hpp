@@ -50,6 +50,8 @@ public:
     void on_restart_request() { state_.is_planned = true; }
     /// The lock was released or has moved. The first call of an outage decides if it is planned.
     void on_lock_lost(std::optional<bool> is_planned);
+    /// True if commits wait for a standby that is not known to work. Call it for each poll.
+    bool may_be_blocked(const patroni::ClusterStatus& status, patroni::WallTime now);
     /// `primary` runs, and its commits are not known to be blocked. Returns the outage that has
     /// ended, if there was one.
     std::optional<Outage> on_writer(const patroni::ClusterStatus& status,
@@ -63,6 +65,7 @@ private:
     bool has_restarted(const patroni::MemberHealth& primary) const;
 
     Memory state_;
+    std::optional<patroni::WallTime> in_doubt_since_;
     bool needed_restart_ = false;
     bool has_lost_lock_ = false;
     bool has_stopped_ = false;

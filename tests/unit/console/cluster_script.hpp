@@ -94,6 +94,20 @@ public:
     bool is_removed = false;
 
 private:
+    /// The connections of the running members that the key `sync` names.
+    std::string synchronous_standbys() const {
+        const auto sync = keys_.find("sync");
+        std::string list;
+        for (const auto& [name, role] : roles_) {
+            if (role == "replica" && sync != keys_.end() &&
+                sync->second.find(name) != std::string::npos) {
+                list += std::string(list.empty() ? "" : ",") + R"({"application_name":")" + name +
+                        R"(","state":"streaming","sync_state":"sync"})";
+            }
+        }
+        return list.empty() ? "" : R"(,"replication":[)" + list + "]";
+    }
+
     patroni::Result<patroni::MemberStatus> answer(const std::string& name) {
         const std::string& role = roles_[name];
         if (role.empty()) {
@@ -104,7 +118,7 @@ private:
         }
         const std::string end = std::to_string(written_);
         const std::string xlog =
-            role == "primary" ? R"({"location":)" + end + "}" + started_
+            role == "primary" ? R"({"location":)" + end + "}" + started_ + synchronous_standbys()
                               : R"({"received_location":)" + end + R"(,"replayed_location":)" +
                                     std::to_string(written_ - lags_[name]) + commit_ + "}";
         return patroni::codec::decode_member_status(

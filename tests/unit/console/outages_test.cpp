@@ -92,6 +92,17 @@ TEST_F(Outages, IncludeTheWaitForALostSynchronousStandby) {
     EXPECT_THAT(changes(), testing::IsEmpty()) << "pg3 was running when it was replaced";
 }
 
+TEST_F(Outages, LastUntilTheStandbyOfTheNewPrimaryIsConnected) {
+    script.key("config", R"({"synchronous_mode":true})");
+    script.key("sync", R"({"leader":"pg2","sync_standby":"pg3"})");
+    fail_over("pg1", "pg2");
+    script.respond("pg3", "");
+    script.advance();
+    script.respond("pg3", "replica");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(10));
+}
+
 TEST_F(Outages, ThreeCrashesBetweenPollsAreAProblem) {
     script.start_primary();
     script.advance();
