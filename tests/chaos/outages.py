@@ -30,9 +30,11 @@ class Entry(NamedTuple):
     end = property(lambda self: self.begin + (self.seconds or 0))
 
 
-def is_excepted(_world, _gap, _entry):
+def is_excepted(world, gap, entry):
     """Whether a known limit of the console excuses this pair. The gap or the entry can be None. Give the reason for each case."""
-    return False
+    # Without the primary's responses, the console has only an upper limit (docs/operations/console.md).
+    is_too_long = bool(gap and entry and entry.seconds) and entry.seconds > gap.seconds
+    return is_too_long and any(is_console_cut_off(world, at) for at in moments(gap.begin, gap.end))
 
 
 def true_gaps(world):

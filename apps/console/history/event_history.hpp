@@ -22,7 +22,7 @@ namespace console {
 class EventHistory {
 public:
     using Log = std::function<void(const std::string&)>;
-    using StateKey = std::pair<std::string, std::string>;  ///< The store and the cluster.
+    using StateKey = std::pair<std::string, std::string>;  ///< The DCS and the cluster.
     using States = std::map<StateKey, std::string>;
 
     struct Search {

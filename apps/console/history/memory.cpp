@@ -45,7 +45,8 @@ void Memory::save(const std::string& store, StoreMemory memory) {
     }
 }
 
-std::optional<ClusterMemory> Memory::take(const std::string& store, const std::string& cluster) {
+std::optional<ClusterMemory> Memory::take(const std::string& store, const std::string& cluster,
+                                          patroni::WallTime now) {
     Store& stored = stores_[store];
     auto node = stored.earlier_clusters.extract(cluster);
     if (!node) {
@@ -55,6 +56,9 @@ std::optional<ClusterMemory> Memory::take(const std::string& store, const std::s
     const auto last = std::ranges::max_element(memory.roles, {}, &RoleSpan::end);
     const auto saved_at = last != memory.roles.end() ? last->end : patroni::WallTime();
     memory.watched_until = std::max(memory.watched_until, stored.earlier.watched_until);
+    if (now - memory.watched_until >= k_alert_lifetime) {
+        memory.problems.clear();  // An equal problem may be a new one.
+    }
     for (RoleSpan& span : memory.roles) {
         span.end = span.end == saved_at ? memory.watched_until : span.end;
     }

@@ -18,13 +18,14 @@ public:
     /// `history` must outlive this object.
     void use(EventHistory& history);
 
-    /// Call it for each visible change. A cluster is unchanged until the last `save` of its store.
+    /// Call it for each visible change. A cluster is unchanged until the last `save` of its DCS.
     void save(const std::string& store, const WatchedCluster& cluster, patroni::WallTime now);
     /// Call it about once a second. It writes only changed alerts, and twice a minute.
     void save(const std::string& store, StoreMemory memory);
 
     /// Returns it only once.
-    std::optional<ClusterMemory> take(const std::string& store, const std::string& cluster);
+    std::optional<ClusterMemory> take(const std::string& store, const std::string& cluster,
+                                      patroni::WallTime now);
     /// The clusters of the previous run, unless it had another `selection`.
     std::vector<std::shared_ptr<const patroni::Cluster>> clusters(
         const std::string& store, const std::string& selection) const;

@@ -122,10 +122,17 @@ std::string encode(const ClusterMemory& memory) {
                               {"begin", to_iso(span.begin)},
                               {"end", to_iso(span.end)}});
     };
-    return patroni::codec::to_json(Value::object({{"until", to_iso(memory.watched_until)},
-                                                  {"published", published_row(*memory.published)},
-                                                  {"leadership", leadership_row(memory.leadership)},
-                                                  {"roles", array_of(memory.roles, span_row)}}));
+    const auto problem_row = [](const TimedProblem& problem) {
+        return Value::object({{"kind", problem.what.kind},
+                              {"member", problem.what.member},
+                              {"since", to_iso(problem.since)}});
+    };
+    return patroni::codec::to_json(
+        Value::object({{"until", to_iso(memory.watched_until)},
+                       {"problems", array_of(memory.problems, problem_row)},
+                       {"published", published_row(*memory.published)},
+                       {"leadership", leadership_row(memory.leadership)},
+                       {"roles", array_of(memory.roles, span_row)}}));
 }
 
 ClusterMemory decode_cluster_memory(std::string_view json) {
@@ -135,6 +142,10 @@ ClusterMemory decode_cluster_memory(std::string_view json) {
         .leadership = leadership_of(object_field(row, "leadership")),
         .roles = {},
         .watched_until = time_in(row, "until")};
+    for (const Value& problem : list_field(row, "problems")) {
+        memory.problems.push_back({{text_field(problem, "kind"), text_field(problem, "member"), ""},
+                                   time_in(problem, "since")});
+    }
     for (const Value& span : list_field(row, "roles")) {
         memory.roles.push_back({text_field(span, "member"), sign_from(text_field(span, "sign")),
                                 time_in(span, "begin"), time_in(span, "end")});

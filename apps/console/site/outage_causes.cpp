@@ -3,6 +3,7 @@
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
 #include "codec/fields.hpp"
+#include "codec/setting_value.hpp"
 #include "console/api/api_documents.hpp"
 #include "console/site/hidden_paths.hpp"
 
@@ -20,6 +21,16 @@ constexpr std::chrono::seconds k_queue_interval{2};
 constexpr std::chrono::seconds k_limit{60};
 /// For the clocks of other hosts.
 constexpr std::chrono::seconds k_margin{5};
+
+/// With an obstacle to the failover, `other_causes` is the failure itself, not an alternative.
+std::string causes_of(const Value& incident) {
+    std::string text = text_field(incident, "cause");
+    const char* separator = text.starts_with("no_failover") ? " after " : " or ";
+    for (const Value& other : patroni::codec::list_field(incident, "other_causes")) {
+        text += std::exchange(separator, " or ") + patroni::codec::scalar_text(other);
+    }
+    return text;
+}
 
 }  // namespace
 
@@ -67,7 +78,7 @@ void OutageCauses::start_next() {
             }
             for (const Value& document : ended.documents()) {
                 if (const Value* incident = find_incident(document, outage)) {
-                    events_.set_cause(outage, text_field(*incident, "cause"),
+                    events_.set_cause(outage, causes_of(*incident),
                                       without_paths(text_field(*incident, "explanation")));
                 }
             }

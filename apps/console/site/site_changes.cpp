@@ -186,10 +186,13 @@ Response Site::silence(const Request& request, const Visitor& visitor, bool ends
                                 patroni::joined(rows, ", ", store_of) +
                                 ". Name one with --store, or in the field store\n");
     }
-    if (rows.empty() || !(ends || has_member(*rows.front().cluster, work.member))) {
+    if (rows.empty()) {
         return respond(400, "there is no cluster " + patroni::in_quotes(cluster) +
-                                (store.empty() ? "" : " in " + patroni::in_quotes(store)) +
-                                (work.member.empty() ? "" : " with this member") + "\n");
+                                (store.empty() ? "" : " in " + patroni::in_quotes(store)) + "\n");
+    }
+    if (!ends && !has_member(*rows.front().cluster, work.member)) {
+        return respond(400, patroni::in_quotes(cluster) + " has no member " +
+                                patroni::in_quotes(work.member) + "\n");
     }
     audit_.on_silence(rows.front(), work);
     fleet_.add_planned_work(rows.front(), work);

@@ -93,7 +93,7 @@ void FleetMonitor::restore(const WatchedStore& store, WatchedCluster& cluster) {
         cluster.add_planned_work(std::move(work), patroni::wall_now());
     }
     cluster.restore_vanished(events_.vanished(store.name(), name));
-    if (auto memory = memory_.take(store.name(), name)) {
+    if (auto memory = memory_.take(store.name(), name, patroni::wall_now())) {
         cluster.restore(*std::move(memory));
     }
 }

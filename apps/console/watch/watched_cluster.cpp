@@ -119,10 +119,13 @@ void WatchedCluster::restore(ClusterMemory memory) {
     is_remembered_ = true;
     leadership_.restore(std::move(memory.leadership), memory.watched_until);
     roles_ = RoleHistory(std::move(memory.roles));
+    for (const TimedProblem& problem : memory.problems) {
+        ages_.remember(problem.what, problem.since, problem.since);
+    }
 }
 
 ClusterMemory WatchedCluster::memory(WallTime now) const {
-    return {published_, leadership_.memory(), roles_.spans(), now};
+    return {published_, leadership_.memory(), roles_.spans(), now, problems_};
 }
 
 bool PlannedWork::explains(const patroni::ClusterProblem& problem) const {

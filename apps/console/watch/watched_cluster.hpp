@@ -65,6 +65,8 @@ struct ClusterMemory {
     Leadership::Memory leadership;
     std::vector<RoleSpan> roles;
     patroni::WallTime watched_until{};
+    /// Only their kinds, members and begins. Those within their delays have no event yet.
+    std::vector<TimedProblem> problems = {};
 };
 
 /// The state of one cluster, derived from its keys in the DCS and from polls of its members. It has

@@ -163,7 +163,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
                           (was_blocked && std::ranges::any_of(state_.standbys, is_replaced));
     std::optional<Outage> outage;
     if (!state_.primary.empty() && state_.last_write_at && was_down) {
-        outage = {.began = std::min(*state_.last_write_at, now),
+        outage = {.began = std::min(*state_.last_write_at, now) - k_margin,
                   .old_leader = state_.primary,
                   .is_planned = state_.is_planned,
                   .is_crash = is_same && has_stopped && !has_lost_lock_ && !needed_restart_ &&

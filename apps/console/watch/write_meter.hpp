@@ -12,7 +12,7 @@ namespace console {
 
 /// A time without writes.
 struct Outage {
-    patroni::WallTime began{};  ///< The last evidence of a write.
+    patroni::WallTime began{};  ///< Just before the last evidence of a write.
     /// An upper limit; nullopt: the console was not running.
     std::optional<std::chrono::milliseconds> length = {};
     std::string old_leader = {};
@@ -27,6 +27,9 @@ struct Outage {
 /// none: a primary also writes WAL while it shuts down, and while its commits wait.
 class WriteMeter {
 public:
+    /// Added to each outage, because a response does not show a failure of the last moment.
+    static constexpr std::chrono::milliseconds k_margin{500};
+
     struct Memory {
         std::string primary;  ///< The last one that accepted writes.
         std::optional<patroni::WallTime> primary_started_at;

@@ -120,6 +120,9 @@ private:
             if (!until) {
                 reporter_.warn(member.cluster, "alerts were not suppressed in the console: " +
                                                    to_line(until.error()));
+            } else {
+                print_advice(terminal_, render::safe(member.cluster + ": " + member.member +
+                                                     " is silenced until " + *until));
             }
         }
     }

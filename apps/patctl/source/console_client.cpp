@@ -34,8 +34,10 @@ patroni::Result<patroni::Value> query_console(const Options& options, Terminal& 
         const auto reply = server.call(std::move(request), {.timeout = options.timeout});
         if (reply.status == 401) {
             return misuse(
-                "patctl serve requires a token: use --token-file FILE (drain with Consul: "
-                "--peer-token-file)");
+                !token_file.empty()
+                    ? "patctl serve has rejected the token in " + token_file
+                    : "patctl serve requires a token: use --token-file FILE (drain with Consul: "
+                      "--peer-token-file)");
         }
         if (reply.status == 400 || reply.status == 403 || reply.status == 409) {
             return misuse(patroni::escape_untrusted(patroni::trim(reply.body), 200));

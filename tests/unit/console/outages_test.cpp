@@ -53,7 +53,7 @@ TEST_F(Outages, BeginWithTheLastCommit) {
     fail_over("pg1", "pg2");
     script.advance(seconds(1));
     const Outage outage = only_outage();
-    EXPECT_EQ(outage.length, seconds(29));
+    EXPECT_EQ(outage.length, seconds(29) + WriteMeter::k_margin);
     EXPECT_EQ(outage.old_leader, "pg1");
     EXPECT_EQ(outage.is_planned, false);
 }
@@ -66,7 +66,7 @@ TEST_F(Outages, AreNotShortenedByWalWithoutCommits) {
     }
     fail_over("pg1", "pg2");
     script.advance(seconds(1));
-    EXPECT_EQ(only_outage().length, seconds(16));
+    EXPECT_EQ(only_outage().length, seconds(16) + WriteMeter::k_margin);
 }
 
 TEST_F(Outages, IncludeTheTimeInWhichTheNewPrimaryCannotCommit) {
@@ -76,7 +76,7 @@ TEST_F(Outages, IncludeTheTimeInWhichTheNewPrimaryCannotCommit) {
     ASSERT_TRUE(script.cluster.status().has_problem("writes_wait"));
     script.key("config", "{}");
     script.advance();
-    EXPECT_EQ(only_outage().length, seconds(10));
+    EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
 }
 
 TEST_F(Outages, IncludeTheWaitForALostSynchronousStandby) {
@@ -86,7 +86,7 @@ TEST_F(Outages, IncludeTheWaitForALostSynchronousStandby) {
     script.respond("pg2", "");
     script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
     script.advance(seconds(25));
-    EXPECT_EQ(only_outage().length, seconds(25));
+    EXPECT_EQ(only_outage().length, seconds(25) + WriteMeter::k_margin);
     script.key("sync", R"({"leader":"pg1"})");
     script.advance();
     EXPECT_THAT(changes(), testing::IsEmpty()) << "pg3 was running when it was replaced";
@@ -100,7 +100,7 @@ TEST_F(Outages, LastUntilTheStandbyOfTheNewPrimaryIsConnected) {
     script.advance();
     script.respond("pg3", "replica");
     script.advance();
-    EXPECT_EQ(only_outage().length, seconds(10));
+    EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
 }
 
 TEST_F(Outages, ThreeCrashesBetweenPollsAreAProblem) {
@@ -122,7 +122,7 @@ TEST_F(Outages, LastThroughARestartOfTheConsole) {
     restart_console();
     fail_over("pg1", "pg2");
     script.advance();
-    EXPECT_EQ(only_outage().length, seconds(10));
+    EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
     EXPECT_LT(script.cluster.roles().spans().front().begin, script.now() - seconds(9));
 }
 
@@ -158,7 +158,16 @@ TEST_F(Outages, AreNotShortenedByCommitsOfAnUnannouncedPrimary) {
     script.respond("pg1", "replica");
     script.respond("pg2", "primary");
     script.advance(seconds(30));
-    EXPECT_EQ(only_outage().length, seconds(30));
+    EXPECT_EQ(only_outage().length, seconds(30) + WriteMeter::k_margin);
+}
+
+TEST_F(Outages, ARestartOfTheConsoleDoesNotRestartAnAlertDelay) {
+    script.respond("pg3", "");
+    script.advance();
+    script.advance(seconds(50));
+    restart_console();
+    script.advance(seconds(11));
+    EXPECT_THAT(script.open(), testing::ElementsAre("no_answer"));
 }
 
 TEST_F(Outages, TheMemoryHasNoPassword) {
