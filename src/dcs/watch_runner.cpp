@@ -397,16 +397,15 @@ void WatchRunner::notify_lost(const Error& error) {
     }
 }
 
-/// The first round through all endpoints has nearly no delay. Further rounds wait up to two
-/// seconds; the random part spreads the reconnects of many clients.
+/// The first round through all endpoints has nearly no delay. Further rounds wait up to
+/// `max_retry_`; the random part spreads the reconnects of many clients.
 milliseconds WatchRunner::retry_delay() {
-    constexpr milliseconds k_max{2000};
     const std::size_t round = std::max<std::size_t>(access_.endpoints.size(), 1);
     const std::size_t rounds = failures_++ / round;
     if (rounds == 0) {
         return milliseconds(failures_ == 1 ? 0 : 5);
     }
-    const auto limit = std::min(k_max, first_retry_ * (1 << std::min<std::size_t>(rounds, 6)));
+    const auto limit = std::min(max_retry_, first_retry_ * (1 << std::min<std::size_t>(rounds, 6)));
     std::uniform_int_distribution<milliseconds::rep> some(limit.count() / 2, limit.count());
     return milliseconds(some(random_engine()));
 }

@@ -25,7 +25,10 @@ public:
                 Callback<void(WatchEvent)> on_event);
 
     /// For one of several streams of a watch, which together must not reconnect more often.
-    void share_retries() { first_retry_ *= 4; }
+    void share_retries() {
+        first_retry_ = std::chrono::milliseconds(200);
+        max_retry_ = std::chrono::seconds(3);
+    }
     void start();
     /// The last event, WatchEnded with `cancelled`, comes from the loop.
     void cancel();
@@ -84,6 +87,7 @@ private:
     bool has_snapshot_ = false;
     std::size_t failures_ = 0;  ///< Endpoints in a row that reported nothing.
     std::chrono::milliseconds first_retry_{50};
+    std::chrono::milliseconds max_retry_{2000};
     std::size_t other_services_ = 0;  ///< Configured endpoints in a row that are another service.
     std::chrono::steady_clock::time_point last_data_at_{};
     std::chrono::steady_clock::time_point next_read_{};  ///< The earliest time.
