@@ -16,8 +16,8 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/integration"))
-from lab import operators, parts, workspace
-from lab.listening import Listening
+from lab import operators, parts, workspace  # type: ignore[import-not-found]
+from lab.listening import Listening  # type: ignore[import-not-found]
 
 
 class LongLine(Listening):  # type: ignore[misc]

@@ -146,7 +146,7 @@ TEST(ConsoleDay, AlertsForTheRightProblems) {
         const seconds begins{number};
         plan.emplace(begins, [&, scope] {
             if (trouble.name == k_planned) {
-                fleet.add_planned_work(scope,
+                fleet.add_planned_work(fleet.find(fleet.stores().front()->name(), scope).value(),
                                        {.user = "anna",
                                         .member = "",
                                         .until = patroni::wall_now() + std::chrono::minutes(10)});

@@ -164,7 +164,7 @@ private:
         return lock;
     }
 
-    void set_failure(std::string reason) {
+    void set_failure(const std::string& reason) {
         std::unique_lock lock(mutex_);
         const bool is_new = std::exchange(failure_, reason).empty() && !reason.empty();
         lock.unlock();

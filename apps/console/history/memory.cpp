@@ -6,7 +6,7 @@
 namespace console {
 namespace {
 
-constexpr std::chrono::seconds k_heartbeat{30};
+constexpr std::chrono::seconds k_save_interval{30};
 /// `keep_firing_for` in alerts.yml.
 constexpr std::chrono::minutes k_alert_lifetime{5};
 
@@ -39,7 +39,7 @@ void Memory::save(const std::string& store, StoreMemory memory) {
         std::ranges::equal(saved.alerts, memory.alerts,
                            [](const auto& a, const auto& b) { return a.first == b.first; });
     if (history_ != nullptr &&
-        (!is_same || memory.watched_until - saved.watched_until >= k_heartbeat)) {
+        (!is_same || memory.watched_until - saved.watched_until >= k_save_interval)) {
         saved = std::move(memory);
         history_->write_state({store, ""}, encode(saved));
     }

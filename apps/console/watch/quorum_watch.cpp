@@ -12,7 +12,7 @@ using std::chrono::steady_clock;
 
 constexpr seconds k_interval{30};
 constexpr seconds k_problem_interval{10};
-constexpr seconds k_timeout{3};
+constexpr seconds k_check_timeout{3};
 /// Most hosts reboot within this time.
 constexpr seconds k_alert_delay{120};
 
@@ -56,7 +56,7 @@ void QuorumWatch::update(const std::string& store, const patroni::Seeds& seeds,
     if ((seeds.kind == Kind::etcd2 || seeds.kind == Kind::etcd3) && !nodes_.valid() &&
         steady_clock::now() >= next_check_) {
         nodes_ = std::async(std::launch::async, [seeds] {
-            return patroni::read_etcd_nodes(seeds, {.timeout = k_timeout});
+            return patroni::read_etcd_nodes(seeds, {.timeout = k_check_timeout});
         });
     }
 }

@@ -155,8 +155,8 @@ JoinedRead::Next JoinedRead::resume(std::vector<Result<Snapshot>> results) {
             return std::move(result).error();
         }
         Part& part = *parts[index];
-        Snapshot& head = heads_[&part] = result ? *std::move(result) : Snapshot();
         part.forbidden = result ? std::nullopt : std::optional(result.error());
+        Snapshot& head = heads_[&part] = result ? *std::move(result) : Snapshot();
         part.entries.clear();
         for (Entry& entry : std::exchange(head.entries, {})) {
             std::string key = entry.key;

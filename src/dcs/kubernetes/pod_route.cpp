@@ -57,7 +57,7 @@ private:
     Callback<void(Arguments...)> bound(void (RoutedCall::*next)(Arguments...)) {
         return [self = shared_from_this(), next](Arguments... arguments) {
             if (self->done_) {
-                (*self.*next)(std::move(arguments)...);
+                (*self.*next)(std::forward<Arguments>(arguments)...);
             }
         };
     }
@@ -124,7 +124,7 @@ private:
         }
     }
 
-    void on_review(Answer review) {
+    void on_review(const Answer& review) {
         if (is_cancelled_) {
             return finish(Error{.kind = ErrorKind::cancelled, .message = "cancelled"});
         }

@@ -82,7 +82,8 @@ Verdict without_response(ClusterStatus& cluster) {
              "no member reported its state: " + cluster.members.front().error->message});
         return Verdict::unknown;
     }
-    if (!cluster.members.empty() && std::ranges::all_of(cluster.members, [](const auto& member) {
+    if (!cluster.members.empty() &&
+        std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
             return member.pod && member.pod->is_running == false;
         })) {
         cluster.problems.push_back(

@@ -24,7 +24,7 @@ USERS = ("edit", "view", "exec")  # The roles of Kubernetes, and `view` with pod
 
 
 def now():
-    return datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+    return datetime.datetime.now(datetime.UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
 
 
 class Site:
