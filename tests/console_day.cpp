@@ -100,8 +100,8 @@ std::vector<Trouble> troubles() {
          "writes_wait",
          Value::object({{"nosync", true}})},
         {"lock_is_deleted", free_lock},
-        // The old primary responds again after the leader change.
-        {"patroni_hangs", hang_leader, silence(".1", false), "two_primaries"},
+        // Its open port shows the split brain first, and the alert keeps that kind.
+        {"patroni_hangs", hang_leader, silence(".1", false), "unfenced_leader"},
     };
 }
 
