@@ -34,8 +34,11 @@ void KeptStreams::put(const Call& call, std::unique_ptr<Stream> stream) {
         stream->send_close_notify();
         return;
     }
-    entries_.push_back({call.origin, call.tls, std::move(stream), Clock::now() + limit_});
-    by_address_.emplace(call.origin.address, std::prev(entries_.end()));
+    // If an allocation fails, both containers must stay as they are.
+    Entries added;
+    added.push_back({call.origin, call.tls, std::move(stream), Clock::now() + limit_});
+    by_address_.emplace(call.origin.address, added.begin());
+    entries_.splice(entries_.end(), added);
     start_timer();
 }
 
