@@ -21,7 +21,7 @@ LINES = {"watch": ["at", "event", "scope", "revision", "what"], "dcs dump": ["ke
 for command in commands:
     if command != "switchover" and "--dry-run" in patctl(command, "-h").stdout:
         continue  # the columns of all changes are the same
-    if command in ("api", "dsn", "wait", "serve", "follow", "silence", "check", "check fleet"):
+    if command in ("api", "dsn", "wait", "serve", "follow", "silence", "psql", "logs", "check", "check fleet"):
         continue  # they print no table
     if command == "health":  # needs a member
         continue
