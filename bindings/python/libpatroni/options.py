@@ -62,4 +62,5 @@ class ChangeOptions(TypedDict, total=False):
     scheduled: str | None
     server: str | None
     set: str | list[str] | tuple[str, ...] | None
+    store: str | None
     timeout: float | str | None
