@@ -7,9 +7,9 @@
 #include "codec/json.hpp"
 #include "console/assets.hpp"
 #include "console/fleet/search.hpp"
-#include "console/history/event_search.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/site/hidden_paths.hpp"
+#include "console/site/requests.hpp"
 #include "console/site/responses.hpp"
 #include "serve/process.hpp"
 
@@ -36,14 +36,9 @@ constexpr std::size_t k_min_gzip_bytes = 2000;
 
 /// Per response.
 constexpr std::size_t k_max_lines = 100'000;
-constexpr std::size_t k_max_listed_events = 1000;
-/// Per page.
-constexpr std::size_t k_shown_events = 200;
 constexpr std::string_view k_operation_page = "/operations/";
 constexpr std::string_view k_operation = "/api/v1/operations/";
-constexpr std::string_view k_clusters = "/api/v1/clusters/";
 constexpr std::string_view k_doctor = "/doctor";
-constexpr std::string_view k_outages = "/outages";
 constexpr std::string_view k_prometheus = "text/plain; version=0.0.4; charset=utf-8";
 
 /// Prefixes the links of a page. Quotation marks are escaped in all other text, so it cannot match.
@@ -63,43 +58,6 @@ std::string with_base_path(const std::string& path, std::string_view page) {
     return text.append(page.substr(done));
 }
 
-/// STORE/SCOPE or STORE/SCOPE/GROUP, each percent-encoded.
-std::optional<Row> find_row(const FleetMonitor& fleet, std::string_view path) {
-    const auto slash = path.find('/');
-    return slash == std::string_view::npos
-               ? std::nullopt
-               : fleet.find(patroni::percent_decode(path.substr(0, slash), false),
-                            patroni::percent_decode(path.substr(slash + 1), false));
-}
-
-/// The cluster of /c/STORE/SCOPE/ACTION or /api/v1/clusters/STORE/SCOPE/ACTION.
-std::optional<Row> find_row_of(std::string_view action, const FleetMonitor& fleet,
-                               std::string_view path) {
-    for (const std::string_view begin : {std::string_view("/c/"), k_clusters}) {
-        if (path.starts_with(begin) && path.substr(begin.size()).ends_with(action)) {
-            path.remove_prefix(begin.size());
-            return find_row(fleet, path.substr(0, path.size() - action.size()));
-        }
-    }
-    return std::nullopt;
-}
-
-/// A misspelt filter must not match everything. Other consoles pass on filters of their version.
-template <class AnySearch>
-std::optional<Response> search_refusal(const AnySearch& search, const patroni::Query& query) {
-    if (search.unknown_words().empty() || patroni::find_parameter(query, "own")) {
-        return std::nullopt;
-    }
-    const std::string& word = search.unknown_words().front();
-    return respond(400, "unknown filter " + patroni::in_quotes(word) + "; use " +
-                            valid_words(word, AnySearch::k_syntax) + "\n");
-}
-
-std::size_t number_in(const patroni::Query& query, std::string_view key, std::size_t fallback) {
-    const auto text = patroni::find_parameter(query, key);
-    return text ? patroni::parse_integer<std::size_t>(*text).value_or(fallback) : fallback;
-}
-
 /// Only pages that are the same for all operators, and for all viewers.
 bool is_cacheable(std::string_view path) {
     return path == "/" || (path.starts_with("/c/") && !path.ends_with(k_doctor) &&
@@ -112,17 +70,6 @@ std::string route_name(std::string_view path) {
     return path == "/"                    ? "fleet"
            : path.starts_with("/api/v1/") ? std::string(path.substr(8, path.find('/', 8) - 8))
                                           : std::string(second.substr(1));
-}
-
-std::optional<Response> number_refusal(const patroni::Query& query, std::string_view path) {
-    for (const std::string key : {path == "/" ? "from" : "limit", "offset"}) {
-        const auto text = patroni::find_parameter(query, key);
-        if (text && !patroni::parse_integer<std::size_t>(*text)) {
-            return respond(
-                400, key + ": expected a whole number; got " + patroni::in_quotes(*text) + "\n");
-        }
-    }
-    return std::nullopt;
 }
 
 Response access_refusal(int status) {
@@ -297,29 +244,6 @@ void Site::with_clusters(const Request& request, std::size_t max,
     peers_.add_clusters(std::move(own), words, max, silenced, std::move(then));
 }
 
-void Site::with_events(const EventQuery& query, bool asks_peers,
-                       std::function<void(const std::vector<Event>&)> then) {
-    const auto on_found = [this, alive = std::weak_ptr(alive_), query, asks_peers,
-                           then = std::move(then)](std::vector<Event> own) {
-        if (!alive.expired()) {
-            asks_peers ? peers_.add_events(std::move(own), query, then) : then(own);
-        }
-    };
-    // The reply owns the connection, so it must move to the loop, and must not be copied.
-    const auto shared = std::make_shared<std::function<void(std::vector<Event>)>>(on_found);
-    fleet_.events().search(
-        {.matches = [search = EventSearch(query.words, query.is_audit)](
-                        const Event& event) { return search.matches(event); },
-         .before = query.before,
-         .max = query.max,
-         .done =
-             [&runtime = runtime_, shared](std::optional<std::vector<Event>> found) {
-                 runtime.post([then = std::exchange(*shared, nullptr), events = *std::move(found)] {
-                     then(events);
-                 });
-             }});
-}
-
 void Site::route(const Request& request, std::string_view path, const Visitor& visitor,
                  const Reply& reply) {
     if (auto refused = number_refusal(patroni::parse_query(request.target), path)) {
@@ -371,58 +295,6 @@ void Site::list_clusters(const Request& request, std::string_view path, const Re
     const auto limit = std::min(number_in(query, "limit", k_page), k_max_lines);
     with_clusters(request, offset + limit,
                   [=](const FleetView& fleet) { reply(json(fleet_document(fleet, offset))); });
-}
-
-void Site::list_events(const Request& request, std::string_view path, const Reply& reply) {
-    const patroni::Query parameters = patroni::parse_query(request.target);
-    const auto parameter = [&](std::string_view name) {
-        return patroni::find_parameter(parameters, name).value_or("");
-    };
-    const bool is_page = path != "/api/v1/events";
-    EventQuery query{
-        .words = parameter("q"),
-        .is_audit = path == "/audit" || parameter("audit") == "1",
-        .max = is_page ? k_shown_events
-                       : std::min(number_in(parameters, "limit", k_page), k_max_listed_events)};
-    if (!parameter("before").empty()) {
-        const auto before = parse_position(parameter("before"));
-        if (!before) {
-            return reply(respond(400, "before: expected the value of `next` in the last page\n"));
-        }
-        query.before = *before;
-    }
-    if (!is_page && !query.is_audit && !parameter("kind").empty()) {
-        query.words += " kind:" + parameter("kind");
-    }
-    if (auto refused = search_refusal(EventSearch(query.words), parameters); refused && !is_page) {
-        return reply(*std::move(refused));
-    }
-    with_events(query, !peers_.empty() && !patroni::find_parameter(parameters, "own"),
-                [=, is_part = wants_part(request)](const std::vector<Event>& events) {
-                    const bool is_full = !events.empty() && events.size() >= query.max;
-                    const std::string next = is_full ? to_string(events.back().position()) : "";
-                    reply(is_page ? html(events_page(events, query, next), is_part)
-                                  : json(events_document(events, next)));
-                });
-}
-
-/// Outages and silences.
-std::optional<Response> Site::records_response(const Request& request, std::string_view path,
-                                               const Visitor& visitor) {
-    if (path == "/silences") {
-        return html(silences_page(fleet_, visitor.may_change), wants_part(request));
-    }
-    if (path == "/api/v1/silences") {
-        return json(silences_document(fleet_));
-    }
-    const auto row = find_row_of(k_outages, fleet_, path);
-    if (!row) {
-        return std::nullopt;
-    }
-    const auto outages = fleet_.events().outages().of(row->store->name(), row->cluster->name());
-    return path.starts_with(k_clusters)
-               ? json(outages_document(*row, outages, visitor.may_change))
-               : html(outages_page(*row, outages, visitor.may_change), wants_part(request));
 }
 
 std::optional<Response> Site::monitoring_response(std::string_view path) {

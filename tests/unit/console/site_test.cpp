@@ -1,15 +1,13 @@
 #include "console/site/site.hpp"
 
 #include "base/wall_now.hpp"
-#include "client/runtime_impl.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "codec/metrics_decoder.hpp"
 #include "console/fleet/search.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/watch/fleet_monitor.hpp"
-#include "support/event_loop.hpp"
 #include "support/own_file.hpp"
+#include "unit/console/console_fleet.hpp"
 
 #include <patroni/member.hpp>
 #include <patroni/simulator.hpp>
@@ -17,11 +15,8 @@
 
 #include <gmock/gmock.h>
 
-#include <array>
 #include <filesystem>
 #include <fstream>
-#include <sys/socket.h>
-#include <unistd.h>
 
 namespace console {
 namespace {
@@ -29,63 +24,6 @@ namespace {
 using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
-
-class ConsoleFleet : public patroni::testing::TestWithRuntime {
-protected:
-    void watch(const std::string& name = "eu1", const std::string& options = " --etcd3 HOST") {
-        fleet_.add(name, patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, options);
-        fleet_.start();
-        ASSERT_TRUE(run_until([&] { return fleet_.stores().front()->is_complete(); }));
-    }
-    std::string page(const std::string& query = "") const {
-        return document(fleet_page(FleetView(fleet_, query, k_page), query, 0));
-    }
-    std::string get(const std::string& target) {
-        Site site(runtime_, fleet_, Access());
-        return get(site, target);
-    }
-    std::string get(Site& site, const std::string& target, const std::string& headers = "") {
-        return send(site, "GET " + target, headers);
-    }
-    std::string post(Site& site, const std::string& target, const std::string& user,
-                     const std::string& body) {
-        return send(site, "POST " + target,
-                    "User: " + user + "\r\nX-Patctl: 1\r\nContent-Type: application/json\r\n" +
-                        "Content-Length: " + std::to_string(body.size()) + "\r\n",
-                    body);
-    }
-    static Access with_operator_anna() {
-        Access access;
-        access.set_proxy({.address = "", .user_header = "User", .operators = {"anna"}});
-        return access;
-    }
-    std::string send(Site& site, const std::string& line, const std::string& headers,
-                     const std::string& body = "") {
-        std::array<int, 2> ends{};
-        EXPECT_EQ(socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()), 0);
-        site.serve({runtime_.impl().context, {AF_UNIX, 0}, ends[0]});
-        const std::string request = line + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n" +
-                                    headers + "\r\n" + body;
-        EXPECT_EQ(write(ends[1], request.data(), request.size()), std::ssize(request));
-        std::string text;
-        EXPECT_TRUE(run_until([&] {
-            std::array<char, 4096> some{};
-            ssize_t size = 0;
-            while ((size = recv(ends[1], some.data(), some.size(), MSG_DONTWAIT)) > 0) {
-                text.append(some.data(), static_cast<std::size_t>(size));
-            }
-            return size == 0;
-        }));
-        close(ends[1]);
-        return text;
-    }
-
-    patroni::Simulator sim_;
-    std::set<std::string> changed_;
-    FleetMonitor fleet_{runtime_, [this](const WatchedStore&, const WatchedCluster* cluster) {
-                            changed_.insert(cluster != nullptr ? cluster->name() : "");
-                        }};
-};
 
 TEST_F(ConsoleFleet, ShowsEveryCluster) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
@@ -469,63 +407,6 @@ TEST_F(ConsoleFleet, KnowsItsClustersAfterARestartWithoutTheDcs) {
     EXPECT_TRUE(fleet_.find("eu1", "one")->cluster->status().find("a2")->observed_at);
 }
 
-TEST_F(ConsoleFleet, SilencesTheClusterOfOneDcs) {
-    sim_.add_cluster({.scope = "one", .members = {"a1"}});
-    fleet_.add("staging", patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, "");
-    watch();
-    ASSERT_TRUE(run_until([&] { return fleet_.find("eu1", "one").has_value(); }));
-    std::string log;
-    Site site(runtime_, fleet_, with_operator_anna(),
-              {.audit = [&](const std::string& line) { log += line; }});
-    const auto silence = [&](const std::string& path, const std::string& fields) {
-        return post(site, "/api/v1/" + path, "anna", R"({"scope":"one")" + fields + "}");
-    };
-    const auto page_of = [&](const std::string& path) { return get(site, path, "User: anna\r\n"); };
-    EXPECT_THAT(silence("silences", R"(,"seconds":60)"), HasSubstr(" 409 "));
-    EXPECT_THAT(silence("silences", R"(,"seconds":60,"store":"staging","reason":"<new disk>")"),
-                HasSubstr(" 201 "));
-    EXPECT_THAT(page_of("/api/v1/silences"), AllOf(HasSubstr("staging"), Not(HasSubstr("eu1"))));
-    EXPECT_THAT(page_of("/silences"),
-                AllOf(HasSubstr("&lt;new disk&gt;"), HasSubstr("End the silence"),
-                      HasSubstr("<span class=user>anna")));
-    EXPECT_THAT(log, HasSubstr("<new disk>"));
-    EXPECT_THAT(silence("silences/end", R"(,"store":"staging")"), HasSubstr(" 201 "));
-    EXPECT_THAT(page_of("/silences"), Not(HasSubstr("End the silence")));
-    EXPECT_THAT(get(site, "/"), HasSubstr(" 403 "));
-    EXPECT_THAT(page_of("/audit"),
-                AllOf(HasSubstr("new disk"), HasSubstr("ends the silence of one"),
-                      HasSubstr("failed login")));
-}
-
-TEST_F(ConsoleFleet, PagesThroughAllStoredEvents) {
-    const std::string file = patroni::testing::own_file("many.db");
-    const auto now = patroni::wall_now();
-    for (const std::uint64_t first : {1U, 6001U}) {
-        const auto history = EventHistory::open(file, [](const auto&) {}).value();
-        for (std::uint64_t id = first; id < first + 6000; ++id) {  // All in the same millisecond.
-            history->write({.id = id,
-                            .at = now,
-                            .ended = now,
-                            .store = "eu1",
-                            .cluster = id % 1000 == 0 ? "rare" : "other",
-                            .kind = "lagging"});
-        }
-    }
-    fleet_.set_history(EventHistory::open(file, [](const auto&) {}).value());
-    Site site(runtime_, fleet_, Access());
-    std::vector<std::uint64_t> ids;
-    for (std::string next; ids.empty() || !next.empty();) {
-        const std::string text = get(site, "/api/v1/events?q=cluster:rare&limit=5&before=" + next);
-        const auto document = patroni::codec::parse_json(text.substr(text.find('{'))).value();
-        std::ranges::transform(read_events_document(document), std::back_inserter(ids), &Event::id);
-        ASSERT_FALSE(ids.empty());
-        next = patroni::codec::text_field(document, "next");
-    }
-    EXPECT_EQ(ids.size(), 12U);
-    EXPECT_EQ(ids.back(), 1000U);
-    EXPECT_THAT(get(site, "/events?before=x"), HasSubstr(" 400 "));
-}
-
 TEST_F(ConsoleFleet, RefusesOversizedRequests) {
     Site site(runtime_, fleet_, Access());
     EXPECT_THAT(get(site, "/?q=" + std::string(20'000, 'x')), HasSubstr(" 431 "));
@@ -565,47 +446,6 @@ TEST_F(ConsoleFleet, WarnsOfTheCertificatesOfTheDcsAndOfItself) {
         [&] { return metrics(fleet_, {}, "").find("patctl_alerts 2\n") != std::string::npos; }));
     EXPECT_THAT(page(), AllOf(HasSubstr("The certificate of the DCS eu1"),
                               HasSubstr("The certificate of patctl serve is valid until ")));
-}
-
-TEST(EventsPage, GroupsByDayAndCutsLongNames) {
-    const patroni::WallTime now = patroni::wall_now();
-    const std::string name = "päyments-" + std::string(200, 'x') + "-eu-7";
-    const std::string text = document(events_page(
-        {{.at = now, .store = "eu1", .cluster = name, .kind = "leader"},
-         {.at = now - std::chrono::days(1), .store = "eu1", .cluster = "b", .kind = "lagging"},
-         {.at = now - std::chrono::days(1), .store = "eu1", .cluster = "b", .kind = "lagging"}},
-        {.words = "store:eu1"}));
-    EXPECT_LT(text.find(">Today<"), text.find(">Yesterday<"));
-    EXPECT_EQ(text.find(">Yesterday<"), text.rfind(">Yesterday<"));
-    EXPECT_THAT(text, HasSubstr(">päyments-xxxxx…xxxxxxxx-eu-7<"));
-    EXPECT_THAT(text, HasSubstr("kind%3Alagging\">Receive lag <b>2</b>"));
-}
-
-TEST_F(ConsoleFleet, HasMetrics) {
-    sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
-    watch();
-    const std::string text = metrics(fleet_, {}, "http://ops");
-    EXPECT_THAT(text, HasSubstr("patroni_cluster_verdict{scope=\"one\",store=\"eu1\"} 0\n"));
-    EXPECT_THAT(text, HasSubstr("patroni_cluster_members{scope=\"one\",store=\"eu1\"} 2\n"));
-    EXPECT_THAT(text, HasSubstr("patctl_store_connected{store=\"eu1\"} 1\n"));
-    EXPECT_THAT(text, Not(HasSubstr("patroni_cluster_problem{")));
-}
-
-TEST_F(ConsoleFleet, CountsMembersWithoutAKey) {
-    sim_.add_cluster({.scope = "one", .members = {"a1", "a2", "a3"}});
-    watch();
-    sim_.hang("a3");
-    patroni::Store store(patroni::Seeds::etcd3(sim_.etcd().text()).value(), {.writable = true});
-    store.write(patroni::StoreWrite::remove("/service/one/members/a3"));
-    ASSERT_TRUE(run_until([&] {
-        const auto* member = fleet_.find("eu1", "one")->cluster->status().find("a3");
-        return member != nullptr && member->has_reason("gone");
-    }));
-    const auto row = fleet_.find("eu1", "one");
-    EXPECT_EQ(*cluster_document(*row).find("members"), patroni::Value(3));
-    EXPECT_THAT(metrics(fleet_, {}, ""),
-                HasSubstr("patroni_cluster_members{scope=\"one\",store=\"eu1\"} 3\n"));
-    EXPECT_THAT(document(cluster_page(fleet_, *row, true)), HasSubstr("3 members responded"));
 }
 
 TEST_F(ConsoleFleet, RefusesInvalidParameters) {
@@ -656,29 +496,6 @@ TEST_F(ConsoleFleet, ReadsTheListOfAnotherConsole) {
     EXPECT_EQ(both.clusters[0].scope, "one");
     EXPECT_EQ(both.clusters[1].scope, "one");
     EXPECT_EQ(both.clusters[2].scope, "two");
-}
-
-TEST_F(ConsoleFleet, HasTheMetricsOfMembers) {
-    for (const char* version : {"2.1", "3.3", "4.1"}) {
-        const std::string name = std::string("v") + version;
-        sim_.add_cluster(
-            {.scope = name, .patroni_version = version, .members = {name + "a", name + "b"}});
-    }
-    watch();
-    const auto ours = patroni::codec::decode_metrics(member_metrics(fleet_)).value();
-    for (const char* member : {"v2.1a", "v2.1b", "v3.3a", "v3.3b", "v4.1a", "v4.1b"}) {
-        const auto own = patroni::Member(sim_.api(member).text()).call(patroni::GetMetrics());
-        ASSERT_GT(own.data.samples.size(), 15U);
-        for (const auto& sample : own.data.samples) {
-            SCOPED_TRACE(member + (" " + sample.name));
-            const auto* same =
-                ours.find(sample.name, {{"scope", std::string(member, 4)}, {"name", member}});
-            ASSERT_NE(same, nullptr);
-            EXPECT_NEAR(same->value, sample.value, 60) << "times go on";
-            EXPECT_TRUE(sample.value > 1 || same->value == sample.value);
-        }
-    }
-    EXPECT_EQ(ours.find("patroni_master", {{"name", "v4.1a"}})->value, 1) << "for old dashboards";
 }
 
 }  // namespace
