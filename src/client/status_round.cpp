@@ -372,7 +372,7 @@ Result<StatusReport> StatusRound::make_report() {
     StatusReport report = topology::assemble_report(completed ? *completed : members_.discovery(),
                                                     members_.observations(), overviews_);
     if (accepts_published_) {
-        topology::judge_by_pods(members_.discovery(), wall_now(), report);
+        topology::set_verdicts_from_pods(members_.discovery(), wall_now(), report);
     }
     report.store = members_.discovery().store;
     report.observed_at = wall_now();

@@ -101,7 +101,7 @@ void judge_cluster(const Cluster& stored, WallTime now, ClusterStatus& cluster) 
 
 }  // namespace
 
-void judge_by_pods(const Discovery& discovery, WallTime now, StatusReport& report) {
+void set_verdicts_from_pods(const Discovery& discovery, WallTime now, StatusReport& report) {
     std::string reason;
     for (ClusterStatus& cluster : report.clusters) {
         const auto stored = discovery.clusters.find(cluster.scope);

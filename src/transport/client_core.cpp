@@ -27,7 +27,7 @@ ClientCore::ClientCore(boost::asio::io_context& context, HttpClient::Options opt
 
 /// The client that has just read the DCS has connections to the API server of Kubernetes. A new
 /// one would cost two more round trips.
-std::unique_ptr<Stream> ClientCore::take_kept(const Call& call) {
+std::unique_ptr<Stream> ClientCore::take_idle_connection(const Call& call) {
     auto stream = kept_.take(call);
     if (call.behind && call.keep_alive) {
         for (KeptStreams* other : shared_->kept()) {
@@ -147,7 +147,7 @@ void ClientCore::start_ready_calls() {
         host.active = std::move(host.waiting.extract(host.waiting.begin()).mapped());
         ++active_;
         const std::shared_ptr<HttpCall> call = host.active;
-        auto stream = take_kept(call->call());
+        auto stream = take_idle_connection(call->call());
         // Idle connections count as well.
         kept_.shrink_to(options_.max_connections - active_);
         call->run(std::move(stream));

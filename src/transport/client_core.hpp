@@ -64,7 +64,7 @@ private:
     /// Adds the host to `ready_` if a call can start.
     void make_ready(const HostPort& address, Host& host);
     void start_ready_calls();
-    std::unique_ptr<Stream> take_kept(const Call& call);
+    std::unique_ptr<Stream> take_idle_connection(const Call& call);
 
     boost::asio::io_context& context_;
     HttpClient::Options options_;

@@ -43,7 +43,7 @@ protected:
                 .kind = ErrorKind::unreachable, .message = "no way", .http_status = http_status};
         }
         StatusReport result = topology::assemble_report(discovery, observations, {});
-        topology::judge_by_pods(discovery, now, result);
+        topology::set_verdicts_from_pods(discovery, now, result);
         return result;
     }
     ClusterStatus status() const { return report().clusters.at(0); }
