@@ -6,6 +6,7 @@
 #include "codec/setting_value.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/promotion_rules.hpp"
+#include "topology/member_health.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -108,9 +109,19 @@ Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedVi
 }
 
 bool has_streaming_replica(const ClusterStatus& cluster) {
-    return std::ranges::any_of(cluster.members, [](const MemberHealth& member) {
+    // Replicas go on streaming from a primary that has demoted itself.
+    const auto streams_from_standby = [&](const MemberHealth& member) {
+        return std::ranges::any_of(cluster.members, [&](const MemberHealth& upstream) {
+            return is_standby(upstream.role) && upstream.role != Role::standby_leader &&
+                   std::ranges::any_of(upstream.replication, [&](const auto& standby) {
+                       return is_connection_of(member, standby, upstream) == true;
+                   });
+        });
+    };
+    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
         return member.role_source == FactSource::live && member.replication_state == "streaming" &&
-               !codec::is_truthy(member.tags.find("replicatefrom"));
+               !codec::is_truthy(member.tags.find("replicatefrom")) &&
+               !streams_from_standby(member);
     });
 }
 

@@ -1,3 +1,4 @@
+#include "topology/analysis/failover_candidates.hpp"
 #include "unit/topology/picture.hpp"
 
 #include <gmock/gmock.h>
@@ -44,6 +45,29 @@ TEST(StoreProblem, AStreamingReplicaDoesNotProveThatThePrimaryRuns) {
     EXPECT_EQ(severity(), Severity::critical) << "its host may have failed with the DCS";
     picture.observations[1].postgres_listens = true;
     EXPECT_EQ(severity(), Severity::warning);
+}
+
+TEST(StoreProblem, AReplicaOfADemotedPrimaryIsNoSignOfAnotherOne) {
+    MemberStatus demoted = replica_at(5, 5);
+    demoted.replication_state.reset();
+    demoted.replication = {{.application_name = "r",
+                            .user = "",
+                            .client_address = "10.0.0.2",
+                            .state = "streaming",
+                            .sync_state = "async",
+                            .sync_priority = 0}};
+    MemberStatus replica = replica_at(5, 5);
+    replica.replication_state = "streaming";
+    Picture picture;
+    picture.answers("p", demoted).answers("r", replica).silent("off");
+    picture.discovery.source = "etcd3";
+    picture.discovery.is_remembered = true;
+    ClusterStatus cluster = picture.only();
+    cluster.members = {*cluster.find("p"), *cluster.find("r"), *cluster.find("off")};
+    cluster.members[1].postgres_addresses = {"10.0.0.2"};
+    EXPECT_FALSE(topology::has_streaming_replica(cluster));
+    cluster.members[0].replication.clear();
+    EXPECT_TRUE(topology::has_streaming_replica(cluster));
 }
 
 TEST(StoreProblem, LongTimeMeansAnotherClock) {
