@@ -156,8 +156,9 @@ void explain(const Outage& outage, const Causes& causes, const ClusterPast& clus
             : "The log of Patroni on " + name_of(outage) + " at the level INFO would decide.";
     incident.explanation =
         causes.size() == 1 ? sentences.front() + heartbeat_gap(outage, cluster)
-        : causes.empty()   ? "It is unknown why " + name_of(outage) + " has failed. " + deciding_log
-                           : "One of these. " + joined(sentences, " Or: ") + " " + deciding_log;
+        : causes.empty()
+            ? "It is unknown why " + name_of(outage) + " has failed. " + deciding_log
+            : "The logs fit several causes. " + joined(sentences, " Or: ") + " " + deciding_log;
     if (causes.size() == 1 && !causes.front()->prevention.empty()) {
         incident.prevention.emplace_back(causes.front()->prevention);
     }
@@ -166,7 +167,8 @@ void explain(const Outage& outage, const Causes& causes, const ClusterPast& clus
         incident.explanation = std::string(obstacle->text) + " " + incident.explanation;
         incident.prevention.emplace(incident.prevention.begin(), obstacle->prevention);
     } else if (const Event* idle = outage.others({Kind::lock_free});
-               is_after(idle, outage.last_heartbeat()) &&
+               // An earlier line can belong to the previous leader change.
+               idle != nullptr && idle >= outage.first_sign &&
                outage.during.back().time - idle->time > 15s) {
         incident.explanation += " No replica was eligible for " +
                                 duration_text(outage.during.back().time - idle->time) +
