@@ -19,8 +19,13 @@ int run_silence(const Options& options, Terminal& terminal) {
         if (!until) {
             return report_failure(until.error(), terminal);
         }
+        terminal.out(render::safe(*options.scope) + (member.empty() ? "" : " ") +
+                     render::safe(member));
+        if (length <= std::chrono::seconds(1)) {
+            terminal.out(": any silence has ended\n");
+            continue;
+        }
         terminal.out(
-            render::safe(*options.scope) + (member.empty() ? "" : " ") + render::safe(member) +
             ": alerts are suppressed until " + render::safe(*until) +
             (member.empty() ? ", except for split brain\n" : ", except for critical ones\n"));
     }
