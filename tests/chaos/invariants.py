@@ -178,7 +178,7 @@ def looks_idle(world, status, primary):
     """Whether commits wait only for the lost confirmations of a standby that has all WAL. The REST API shows an idle cluster then."""
     is_one_way = any(isinstance(fault, Cut) and fault.can_lose_confirmations for fault in faults_at(world, status.begin))
     lags = re.findall(r"(?m)^\W+db\d +(?:sync|quorum) standby +\S+ +(?:streaming +\d+ +(\S+))?", status.text)
-    has_all_wal = set(lags) == {"0"}
+    has_all_wal = "0" in lags if world.plan.mode == "quorum" else set(lags) == {"0"}  # One standby is a quorum.
     return is_one_way and has_all_wal and world.postgres.state(primary, status.begin) == BLOCKED
 
 

@@ -85,6 +85,7 @@ Value leadership_row(const Leadership::Memory& memory) {
                           {"down_since", or_null(memory.writes.down_since)},
                           {"planned", or_null(memory.writes.is_planned)},
                           {"writing", memory.writes.is_writing},
+                          {"busy", memory.writes.is_busy},
                           {"standbys", array_of(memory.writes.standbys)},
                           {"clock_lag", std::int64_t{memory.writes.clock_lag.count()}}});
 }
@@ -105,7 +106,8 @@ Leadership::Memory leadership_of(const Value& row) {
                        .is_writing = patroni::codec::flag_field(row, "writing"),
                        .clock_lag = std::chrono::seconds(
                            patroni::codec::int_field(row, "clock_lag").value_or(0)),
-                       .standbys = std::move(standbys)}};
+                       .standbys = std::move(standbys),
+                       .is_busy = patroni::codec::flag_field(row, "busy")}};
 }
 
 Value parsed(std::string_view json) {

@@ -31,6 +31,10 @@ bool is_switchover_requested(const Cluster& cluster, WallTime now) {
     return (cluster.waiting_switchover && cluster.waiting_switchover->from) || is_due;
 }
 
+std::vector<std::string> standbys_of(const Cluster& cluster) {
+    return cluster.sync ? cluster.sync->standbys : std::vector<std::string>();
+}
+
 }  // namespace
 
 void Leadership::restore(Memory memory, WallTime watched_until) {
@@ -54,6 +58,9 @@ void Leadership::on_published(const Cluster* before, const Cluster& now, WallTim
     on_history(before, now);
     on_leader(before, now, at);
     unseen_since_.reset();
+    if (before != nullptr && standbys_of(*before) != standbys_of(now)) {
+        writes_.on_sync_change(at);
+    }
     if (const auto* leader = now.find(now.leader.value_or(""));
         leader != nullptr && leader->state == "restarting") {
         writes_.on_restart_request();
@@ -173,7 +180,7 @@ void Leadership::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     if (is_down || may_be_blocked || std::ranges::count(status.primaries_seen, leader->name) == 0) {
         return;
     }
-    auto outage = writes_.on_writer(status, *leader);
+    auto outage = writes_.on_writer(status, *leader, now);
     if (is_changing_) {
         return finish_change(std::move(outage));
     }

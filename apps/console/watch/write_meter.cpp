@@ -29,6 +29,38 @@ bool receives_wal(const MemberHealth* member) {
            !member->has_reason(patroni::problem_kind::not_streaming) && member->is_stalled != true;
 }
 
+/// The time of the last response. A poll can end seconds later, because of a silent member.
+WallTime last_response(const ClusterStatus& status) {
+    WallTime last;
+    for (const MemberHealth& member : status.members) {
+        last = std::max(last, member.observed_at.value_or(last));
+    }
+    return last;
+}
+
+/// Returns the times of the last replayed commits of these members; empty `names`: of all.
+std::vector<WallTime> commit_times(const ClusterStatus& status,
+                                   const std::vector<std::string>& names,
+                                   std::chrono::seconds clock_lag) {
+    std::vector<WallTime> times;
+    for (const MemberHealth& member : status.members) {
+        const auto time = time_of(member.replayed_at);
+        if (time && member.observed_at &&
+            (names.empty() || std::ranges::count(names, member.name) > 0)) {
+            times.push_back(*time + clock_lag);
+        }
+    }
+    return times;
+}
+
+/// True if the primary waits for standbys, and none of them is connected.
+bool has_no_standby(const ClusterStatus& status, const MemberHealth& primary) {
+    return status.sync && status.sync->may_block_commits &&
+           std::ranges::none_of(primary.replication, [](const auto& standby) {
+               return standby.sync_state == "sync" || standby.sync_state == "quorum";
+           });
+}
+
 /// A standby that Patroni stops gets the nosync tag first, and is replaced without an outage.
 std::vector<std::string> needed_standbys(const ClusterStatus& status) {
     std::vector<std::string> names;
@@ -62,19 +94,35 @@ void WriteMeter::skip_to(const std::string& primary, WallTime at) {
 
 /// A commit on another standby may still be waiting for the synchronous ones.
 std::optional<WallTime> WriteMeter::last_commit(const ClusterStatus& status) const {
-    const bool is_synchronous = status.sync && !status.sync->standbys.empty();
-    std::vector<WallTime> times;
-    for (const MemberHealth& member : status.members) {
-        const auto time = time_of(member.replayed_at);
-        if (time && member.observed_at &&
-            (!is_synchronous || std::ranges::count(status.sync->standbys, member.name) > 0)) {
-            times.push_back(*time + state_.clock_lag);
-        }
-    }
+    // Patroni may have replaced a standby since the last evidence.
+    const auto& names =
+        state_.standbys.empty() && status.sync ? status.sync->standbys : state_.standbys;
+    const auto times = commit_times(status, names, state_.clock_lag);
     if (times.empty()) {
         return std::nullopt;
     }
-    return is_synchronous ? std::ranges::min(times) : std::ranges::max(times);
+    return names.empty() ? std::ranges::max(times) : std::ranges::min(times);
+}
+
+bool WriteMeter::has_fresh_commit(const ClusterStatus& status) const {
+    const auto times = commit_times(status, {}, state_.clock_lag);
+    return !times.empty() && std::ranges::max(times) > last_response(status) - k_fresh_commit;
+}
+
+/// A lost standby cannot report its last commit. The clients of a busy primary all begin to wait
+/// within a moment, so the last commit on another standby has that time. If further commits arrive,
+/// clients go on connecting, and the time means nothing.
+void WriteMeter::note_waiting_commit(const ClusterStatus& status) {
+    const auto times = commit_times(status, {}, state_.clock_lag);
+    if (!state_.is_busy || times.empty() || !has_lost_standby(status)) {
+        return;
+    }
+    const WallTime commit = std::ranges::max(times);
+    waiting_commit_ = waiting_commit_.value_or(commit);
+    if (commit == waiting_commit_ && !has_fresh_commit(status) &&
+        commit <= state_.down_since.value_or(commit)) {
+        state_.last_write_at = std::max(state_.last_write_at, waiting_commit_);
+    }
 }
 
 bool WriteMeter::has_restarted(const MemberHealth& primary) const {
@@ -117,17 +165,26 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     if (const auto unseen = std::exchange(unseen_since_, std::nullopt)) {
         is_unmeasured_ = now - *unseen > k_max_absence && !(is_down && commit > unseen);
     }
+    if (!has_other) {
+        note_waiting_commit(status);
+    }
     const MemberHealth* primary = status.find(state_.primary);
     const bool is_seen = primary != nullptr && primary->observed_at;
-    // PostgreSQL goes on without a lock while its Patroni is hung.
-    const bool commits = !is_seen && commit > now - k_fresh_commit &&
+    // Sessions go on while Patroni or the postmaster is hung, even without a lock.
+    const bool commits = (!is_seen || primary->state == "unknown") &&
+                         commit > last_response(status) - k_fresh_commit &&
                          !status.has_problem(patroni::problem_kind::writes_wait);
+    const bool is_hung = primary != nullptr && primary->is_postgres_hung;
     const bool is_demoted = is_seen && status.primaries_seen.empty() && !status.standby_leader;
-    if (state_.primary.empty() || !((is_down && !commits) || is_demoted)) {
+    const bool is_blocked = is_seen && has_no_standby(status, *primary);
+    was_blocked_ = was_blocked_ || (status.sync && status.sync->may_block_commits) ||
+                   status.has_problem(patroni::problem_kind::writes_wait);
+    if (state_.primary.empty() || commits || !(is_down || is_hung || is_demoted || is_blocked)) {
         return;
     }
     state_.down_since = state_.down_since.value_or(now);
-    has_stopped_ = has_stopped_ || (is_seen && primary->state != "running");
+    has_stopped_ =
+        has_stopped_ || (is_seen && primary->state != "running" && primary->state != "unknown");
     has_lost_lock_ = has_lost_lock_ || status.lock_holder != state_.primary;
     if (!state_.is_planned) {
         state_.is_planned = is_seen && primary->state == "restarting";
@@ -151,7 +208,7 @@ void WriteMeter::on_lock_lost(std::optional<bool> is_planned) {
 }
 
 std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
-                                            const MemberHealth& primary) {
+                                            const MemberHealth& primary, WallTime poll_end) {
     const WallTime now = *primary.observed_at;
     const bool is_same = primary.name == state_.primary;
     const bool has_stopped = has_stopped_ || (is_same && has_restarted(primary));
@@ -169,7 +226,13 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
                   .is_crash = is_same && has_stopped && !has_lost_lock_ && !needed_restart_ &&
                               state_.is_planned != true};
         if (!is_unmeasured_) {
-            outage->length = std::chrono::ceil<std::chrono::milliseconds>(now - outage->began);
+            // The DCS and the progress of a standby can be newer than the primary's response.
+            WallTime end = now;
+            if (is_same && (was_blocked || was_blocked_)) {
+                end = has_fresh_commit(status) ? std::max(now, sync_changed_at_.value_or(now))
+                                               : poll_end;
+            }
+            outage->length = std::chrono::ceil<std::chrono::milliseconds>(end - outage->began);
         }
     }
     // The state may be as old as the request.
@@ -182,8 +245,10 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
               .is_writing = true,
               .clock_lag = primary.clock_lag.value_or(std::chrono::seconds(0)),
               .standbys = needed_standbys(status)};
+    state_.is_busy = has_fresh_commit(status);
+    waiting_commit_.reset();
     needed_restart_ = primary.pending_restart == true;
-    has_lost_lock_ = has_stopped_ = is_unmeasured_ = false;
+    has_lost_lock_ = has_stopped_ = is_unmeasured_ = was_blocked_ = false;
     return outage;
 }
 

@@ -39,6 +39,7 @@ public:
         bool is_writing = false;                 ///< The last poll has seen it accept writes.
         std::chrono::seconds clock_lag{0};       ///< Of the primary.
         std::vector<std::string> standbys = {};  ///< Its synchronous ones, unless they are leaving.
+        bool is_busy = false;  ///< That poll has seen a commit of the last moment.
     };
 
     void restore(Memory memory, patroni::WallTime watched_until);
@@ -50,6 +51,7 @@ public:
     /// `changed_at`: when another member has taken the lock.
     void on_poll(const patroni::ClusterStatus& status, bool is_down, patroni::WallTime now,
                  std::optional<patroni::WallTime> changed_at);
+    void on_sync_change(patroni::WallTime at) { sync_changed_at_ = at; }
     void on_restart_request() { state_.is_planned = true; }
     /// The lock was released or has moved. The first call of an outage decides if it is planned.
     void on_lock_lost(std::optional<bool> is_planned);
@@ -58,17 +60,24 @@ public:
     /// `primary` runs, and its commits are not known to be blocked. Returns the outage that has
     /// ended, if there was one.
     std::optional<Outage> on_writer(const patroni::ClusterStatus& status,
-                                    const patroni::MemberHealth& primary);
+                                    const patroni::MemberHealth& primary,
+                                    patroni::WallTime poll_end);
 
 private:
     std::optional<patroni::WallTime> last_commit(const patroni::ClusterStatus& status) const;
     std::optional<patroni::WallTime> note_commit(const patroni::ClusterStatus& status,
                                                  patroni::WallTime until);
+    void note_waiting_commit(const patroni::ClusterStatus& status);
+    bool has_fresh_commit(const patroni::ClusterStatus& status) const;
     bool has_lost_standby(const patroni::ClusterStatus& status) const;
     bool has_restarted(const patroni::MemberHealth& primary) const;
 
     Memory state_;
     std::optional<patroni::WallTime> in_doubt_since_;
+    std::optional<patroni::WallTime> sync_changed_at_;
+    /// The last commit on any standby, when a synchronous one was first missing.
+    std::optional<patroni::WallTime> waiting_commit_;
+    bool was_blocked_ = false;
     bool needed_restart_ = false;
     bool has_lost_lock_ = false;
     bool has_stopped_ = false;

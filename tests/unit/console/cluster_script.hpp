@@ -26,7 +26,7 @@ public:
         respond(name, role);
     }
     /// Sets the role in responses of the member, independent of its key. Empty: it does not
-    /// respond. "expired certificate": TLS fails.
+    /// respond. "expired certificate": TLS fails. "hung": its PostgreSQL is.
     void respond(const std::string& name, const std::string& role) { roles_[name] = role; }
 
     void remove_keys() { keys_.clear(); }
@@ -66,6 +66,7 @@ public:
         std::vector<patroni::topology::Observation> responses;
         for (const auto& one : polled.members) {
             responses.push_back({answer(*one.name), now_, {}});
+            responses.back().is_postgres_hung = roles_[*one.name] == "hung";
             if (roles_[*one.name] == "expired certificate") {
                 responses.back().postgres_listens = true;
             }
@@ -110,7 +111,7 @@ private:
 
     patroni::Result<patroni::MemberStatus> answer(const std::string& name) {
         const std::string& role = roles_[name];
-        if (role.empty()) {
+        if (role.empty() || role == "hung") {
             return patroni::Error{.kind = patroni::ErrorKind::timeout, .message = "no answer"};
         }
         if (role == "expired certificate") {

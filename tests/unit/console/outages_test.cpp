@@ -27,6 +27,13 @@ protected:
     std::vector<LeaderChange> changes() {
         return script.cluster.leadership().pop_finished_changes();
     }
+    /// pg2 is the synchronous standby, and commits arrive all the time.
+    void begin_busy_synchronous_mode() {
+        script.key("config", R"({"synchronous_mode":true})");
+        script.key("sync", R"({"leader":"pg1","sync_standby":"pg2"})");
+        script.commit(script.now() + seconds(5));
+        script.advance();
+    }
     Outage only_outage() {
         const auto all = changes();
         EXPECT_EQ(all.size(), 1U);
@@ -90,6 +97,54 @@ TEST_F(Outages, IncludeTheWaitForALostSynchronousStandby) {
     script.key("sync", R"({"leader":"pg1"})");
     script.advance();
     EXPECT_THAT(changes(), testing::IsEmpty()) << "pg3 was running when it was replaced";
+}
+
+TEST_F(Outages, OfALostStandbyBeginWhenAllClientsWait) {
+    begin_busy_synchronous_mode();
+    script.commit(script.now() + seconds(20));
+    script.respond("pg2", "");
+    script.advance(seconds(25));
+    restart_console();
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
+}
+
+TEST_F(Outages, AreNotShortenedByClientsThatBeginToWaitLater) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "");
+    for (int round = 0; round < 3; ++round) {
+        script.commit(script.now() + seconds(5));
+        script.advance();
+    }
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(20) + WriteMeter::k_margin);
+}
+
+TEST_F(Outages, IncludeARestartOfTheSynchronousStandby) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "");
+    script.advance();
+    script.respond("pg2", "replica");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
+}
+
+TEST_F(Outages, IncludeAHungPrimaryUnlessCommitsArrive) {
+    script.respond("pg1", "hung");
+    script.commit(script.now() + seconds(5));
+    script.advance();
+    script.respond("pg1", "primary");
+    script.advance();
+    EXPECT_THAT(changes(), testing::IsEmpty());
+    script.respond("pg1", "hung");
+    script.advance(seconds(40));
+    script.respond("pg1", "primary");
+    script.advance();
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, seconds(45) + WriteMeter::k_margin);
+    EXPECT_FALSE(outage.is_crash);
 }
 
 TEST_F(Outages, LastUntilTheStandbyOfTheNewPrimaryIsConnected) {
