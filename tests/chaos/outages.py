@@ -6,7 +6,14 @@ import urllib.parse
 from typing import NamedTuple
 
 from hosts.observer import BLOCKED, INTERVAL, moments
-from invariants import faults_at, invariant, leader_changes, primaries, whole_run
+from invariants import (
+    faults_at,
+    invariant,
+    leader_changes,
+    lost_rows,
+    primaries,
+    whole_run,
+)
 from paging import is_console_cut_off
 
 TOLERANCE = 2  # seconds by which the record may differ
@@ -32,9 +39,14 @@ class Entry(NamedTuple):
 
 def is_excepted(world, gap, entry):
     """Whether a known limit of the console excuses this pair. The gap or the entry can be None. Give the reason for each case."""
+    if not (gap and entry and entry.seconds) or entry.seconds < gap.seconds:
+        return False
     # Without the primary's responses, the console has only an upper limit (docs/operations/console.md).
-    is_too_long = bool(gap and entry and entry.seconds) and entry.seconds > gap.seconds
-    return is_too_long and any(is_console_cut_off(world, at) for at in moments(gap.begin, gap.end))
+    if any(is_console_cut_off(world, at) for at in moments(gap.begin, gap.end)):
+        return True
+    # A commit that has reached no standby is no evidence. It is lost, so the entry may begin with the first lost row.
+    lost = [at for (_, host), rows in lost_rows(world).items() for at, _ in rows if host == gap.old and entry.begin - TOLERANCE <= at <= gap.begin]
+    return bool(lost) and entry.seconds - (gap.end - min(lost)) <= TOLERANCE
 
 
 def true_gaps(world):
