@@ -129,6 +129,7 @@ struct Seeds {
     /// - `http://HOST`, `https://HOST` or no scheme: `api`;
     /// - `etcd3://`, `etcd://` (v2), `consul://`, `zookeeper://`: a DCS. Append "-tls" to the
     ///   scheme for TLS. The path is the namespace: "etcd3://10.0.0.1:2379/service";
+    /// - `registrator+etcd://HOST/DIRECTORY`, or that prefix and another URL of `registrator`;
     /// - `kubernetes://[CONTEXT]/NAMESPACE`: Kubernetes, with the same configuration as kubectl:
     ///   the kubeconfig or the service account of the pod. This reads files. If the kubeconfig
     ///   names a program for the token, it runs when the DCS is first used.

@@ -173,6 +173,9 @@ Result<Seeds> parse_seeds_url(std::string_view url) {
     if (scheme.empty() || scheme == "http" || scheme == "https") {
         return Seeds::api(url);
     }
+    if (constexpr std::string_view k_prefix = "registrator+"; scheme.starts_with(k_prefix)) {
+        return Seeds::registrator(url.substr(k_prefix.size()));
+    }
     const std::string_view rest = url.substr(scheme.size() + 3);
     const bool tls = scheme.ends_with("-tls");
     scheme.remove_suffix(tls ? 4 : 0);

@@ -3,7 +3,7 @@
 //
 //     cluster SCOPE VERSION etcd2|etcd3     quorum on|off     login USER PASSWORD [PREFIX]
 //     advance MILLISECONDS                  compact           run SCALE
-//     kill MEMBER                           cut
+//     kill MEMBER                           cut               register IMAGE
 #include <patroni/simulator.hpp>
 
 #include <exception>
@@ -41,6 +41,8 @@ bool carry_out(Simulator& sim, const std::string& line) {
         sim.compact_etcd();
     } else if (command == "kill") {
         sim.kill(first);
+    } else if (command == "register") {
+        sim.register_in_etcd(first);
     } else if (command == "cut") {
         sim.cut_etcd_watches();
     } else {
