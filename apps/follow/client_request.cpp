@@ -197,10 +197,15 @@ Result<ClientRequest> parse_request(std::string_view line, Value& id) {
         request = parse_report(fields);
     } else if (ask == "prepare" || ask == "execute") {
         request = parse_change(fields, ask == "execute");
+    } else if (ask == "history" || ask == "config") {
+        request = Record{.kind = ask == "history" ? Record::Kind::history : Record::Kind::config,
+                         .scope = fields.text("scope"),
+                         .group = fields.group()};
     } else if (ask == "cancel") {
         request = Cancel{};
     } else {
-        fields.expect(ask == "status", "ask", "select, report, cancel, status, prepare or execute");
+        fields.expect(ask == "status", "ask",
+                      "select, report, cancel, status, history, config, prepare or execute");
     }
     if (std::string error = fields.error(); !error.empty()) {
         return patctl::misuse(std::move(error));

@@ -34,6 +34,16 @@ struct Report {
 struct Cancel {};
 /// The document of `patctl status`.
 struct Status {};
+/// "history" and "config".
+struct Record {
+    enum class Kind { history, config };
+
+    Kind kind;
+    std::string scope;
+    std::optional<int> group;
+
+    friend auto operator<=>(const Record&, const Record&) = default;
+};
 /// "prepare" and "execute": runs a command of patctl that changes a cluster, "prepare" with
 /// `--dry-run`.
 struct Change {
@@ -43,7 +53,7 @@ struct Change {
     bool execute = false;
 };
 
-using ClientRequest = std::variant<Select, Report, Cancel, Status, Change>;
+using ClientRequest = std::variant<Select, Report, Cancel, Status, Record, Change>;
 
 /// Sets `id` as soon as it is known, even if the rest is invalid.
 patroni::Result<ClientRequest> parse_request(std::string_view line, patroni::Value& id);

@@ -3,9 +3,9 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
-#include "codec/document_values.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
+#include "follow/change_answer.hpp"
 #include "follow/output_lines.hpp"
 #include "patctl/failure.hpp"
 #include "serve/patctl_process.hpp"
@@ -25,7 +25,7 @@ using patroni::Value;
 constexpr std::chrono::seconds k_heartbeat{5};
 constexpr std::chrono::milliseconds k_status_timeout{2500};
 constexpr std::size_t k_max_changes = 32;
-constexpr std::size_t k_max_statuses = 100;
+constexpr std::size_t k_max_queries = 100;
 constexpr std::size_t k_max_selects = 10'000;
 constexpr std::chrono::hours k_change_timeout{24};
 
@@ -33,12 +33,6 @@ bool is_change(const std::string& command) {
     const auto rows = patctl::option_rows();
     const auto dry_run = std::ranges::find(rows, "dry-run", &patctl::OptionSpec::key);
     return dry_run != rows.end() && patctl::has_option(command, *dry_run);
-}
-
-Value change_value(const patroni::serve::PatctlResult& end) {
-    return Value::object({{"exit_code", patroni::codec::or_null(end.exit_code)},
-                          {"steps", patroni::codec::array_of(end.documents())},
-                          {"message", patroni::codec::or_null(end.last_message())}});
 }
 
 patroni::MonitorOptions with_access(patroni::MonitorOptions options,
@@ -55,7 +49,8 @@ Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
     : runtime(loop),
       scope(source.seeds.scope),
       monitor(loop, source.seeds, with_access(std::move(options), source.client)),
-      client(loop, source.seeds, source.client) {}
+      client(loop, source.seeds, source.client),
+      records(loop, source.seeds, source.client) {}
 
 Follower::Follower(Followed& followed, std::function<void(const std::string&)> print)
     : followed_(followed),
@@ -157,18 +152,38 @@ void Follower::handle(const Value& id, const Cancel&) {
     finish_request();  // The select sends the answer.
 }
 
-void Follower::handle(const Value& id, const Status&) {
-    if (open_statuses_ >= k_max_statuses) {
-        return answer(id, patroni::Error{.kind = patroni::ErrorKind::limit,
-                                         .message = "too many status questions are open"});
+bool Follower::begin_query(const Value& id) {
+    if (open_queries_ >= k_max_queries) {
+        answer(id,
+               patroni::Error{.kind = patroni::ErrorKind::limit,
+                              .message = "too many status, history and config questions are open"});
+        return false;
     }
-    ++open_statuses_;
+    ++open_queries_;
+    return true;
+}
+
+void Follower::handle(const Value& id, const Status&) {
+    if (!begin_query(id)) {
+        return;
+    }
     followed_.client.start_status(
         k_status_timeout, while_alive([this, id](const Result<patroni::StatusReport>& report) {
-            --open_statuses_;
+            --open_queries_;
             answer(id, report ? Result<Value>(patroni::codec::status_document(*report))
                               : Result<Value>(report.error()));
         }));
+}
+
+void Follower::handle(const Value& id, Record record) {
+    std::tie(record.scope, record.group) = name_of(record.scope, record.group);
+    if (!begin_query(id)) {
+        return;
+    }
+    followed_.records.add(std::move(record), while_alive([this, id](const Result<Value>& document) {
+                              --open_queries_;
+                              answer(id, document);
+                          }));
 }
 
 void Follower::handle(const Value& id, const Change& change) {
@@ -189,9 +204,9 @@ void Follower::handle(const Value& id, const Change& change) {
     const auto process = std::make_shared<pid_t>(0);
     const auto run = patroni::serve::run_patctl(
         followed_.runtime.impl().context, arguments_for(change), nullptr,
-        [this, id, process](const patroni::serve::PatctlResult& end) {
+        [this, id, process, is_plan = !change.execute](const patroni::serve::PatctlResult& end) {
             changes_.erase(*process);
-            answer(id, change_value(end));
+            answer(id, change_answer(end, is_plan));
         },
         k_change_timeout);
     if (!run) {
@@ -200,13 +215,17 @@ void Follower::handle(const Value& id, const Change& change) {
     changes_.insert(*process = *run);
 }
 
+Follower::Name Follower::name_of(const std::string& scope, std::optional<int> group) const {
+    const auto cluster = followed_.monitor.topology(scope, group);
+    if (!cluster) {
+        return {scope.empty() ? followed_.scope : scope, group};
+    }
+    return {scope.empty() ? cluster->scope : scope, group ? group : cluster->group};
+}
+
 std::vector<std::string> Follower::arguments_for(const Change& change) const {
     const std::string& command = change.command.front();
-    const auto cluster = followed_.monitor.topology(change.scope, change.group);
-    const std::string scope = !change.scope.empty() ? change.scope
-                              : cluster             ? cluster->scope
-                                                    : followed_.scope;
-    const auto group = change.group ? change.group : cluster ? cluster->group : std::nullopt;
+    const auto [scope, group] = name_of(change.scope, change.group);
     std::vector<std::string> arguments{"/proc/self/exe", command};
     arguments.insert(arguments.end(), followed_.change_arguments->begin(),
                      followed_.change_arguments->end());

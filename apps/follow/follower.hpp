@@ -1,6 +1,7 @@
 #pragma once
 
 #include "follow/client_request.hpp"
+#include "follow/record_queue.hpp"
 #include "patctl/source/source.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -33,6 +34,7 @@ struct Followed {
     std::string scope;  ///< Empty: all clusters of the source.
     patroni::Monitor monitor;
     patroni::Client client;
+    RecordQueue records;
     /// The options of patctl for the same source; nullopt: changes are refused.
     std::optional<std::vector<std::string>> change_arguments;
 };
@@ -53,6 +55,7 @@ public:
 
 private:
     using Pool = std::tuple<std::string, std::optional<int>, bool>;
+    using Name = std::pair<std::string, std::optional<int>>;  ///< Scope and group.
 
     void print(const patroni::Value& line) const;
     void send_heartbeat();
@@ -63,7 +66,12 @@ private:
     void handle(const patroni::Value& id, const Report& report);
     void handle(const patroni::Value& id, const Cancel& cancel);
     void handle(const patroni::Value& id, const Status& status);
+    void handle(const patroni::Value& id, Record record);
     void handle(const patroni::Value& id, const Change& change);
+    /// Returns false, and answers with an error, if too many queries are open.
+    bool begin_query(const patroni::Value& id);
+    /// Adds what a request has left out, if only one cluster matches.
+    Name name_of(const std::string& scope, std::optional<int> group) const;
     std::vector<std::string> arguments_for(const Change& change) const;
     /// Requests with and without a scope share the guard of a cluster.
     patroni::PoolGuard& pool_guard(const patroni::Topology& cluster,
@@ -87,7 +95,7 @@ private:
     std::shared_ptr<const patroni::Topology> printed_;
     std::map<std::string, patroni::Operation> selects_;
     std::set<pid_t> changes_;
-    std::size_t open_statuses_ = 0;
+    std::size_t open_queries_ = 0;
     std::size_t open_requests_ = 0;
     bool has_requests_ = false;
     std::function<void()> on_idle_;

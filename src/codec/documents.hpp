@@ -6,6 +6,7 @@
 #include <patroni/doctor_report.hpp>
 #include <patroni/fleet.hpp>
 #include <patroni/health_explanation.hpp>
+#include <patroni/history.hpp>
 #include <patroni/maintenance_tasks.hpp>
 #include <patroni/member_queries.hpp>
 #include <patroni/reply.hpp>
@@ -80,6 +81,9 @@ struct SettingSource {
 std::string_view to_string(SettingSource::State state);
 
 Value api_document(const MemberCall& call);
+/// A dynamic configuration, with the values that are in effect.
+Value config_document(const Value& config);
+Value history_document(const History& history);
 Value operation_document(const OperationReport& report);
 /// All keys below `prefix`. `store` is the kind of DCS, such as "consul".
 Value dcs_dump_document(const std::string& prefix, const std::string& store,

@@ -1,7 +1,7 @@
 #include "postmortem/postmortem.hpp"
 
-#include "advice/cluster_state.hpp"
 #include "base/text.hpp"
+#include "client/record_reader.hpp"
 #include "codec/dcs_values.hpp"
 #include "doctor/cluster_reader.hpp"
 #include "postmortem/incidents.hpp"
@@ -25,16 +25,8 @@ struct Source {
     std::optional<Error> failure = {};
 };
 
-/// Without its DCS, a member would block a thread for `GET /history`.
 History history_from_member(const ClusterStatus& status, const doctor::Request& request) {
-    const auto member = std::ranges::find_if(status.members, [](const MemberHealth& one) {
-        return one.observed_at && one.discovered.api;
-    });
-    if (member == status.members.end() || advice::has_dcs_problem(status)) {
-        throw Failure(
-            Error{.kind = ErrorKind::unreachable, .message = "no member can read the DCS"});
-    }
-    return Member(member->discovered.api->text(), {.tls = request.options.client.member_tls})
+    return Member(member_with_dcs(status).value(), {.tls = request.options.client.member_tls})
         .call(GetHistory(), {.timeout = request.options.timeout})
         .data;
 }

@@ -109,6 +109,18 @@ TEST_F(FollowerTest, AnswersInvalidRequestsWithAnError) {
     EXPECT_EQ(text_field(status, "format"), "patroni.status/1");
 }
 
+TEST_F(FollowerTest, AnswersManyQuestionsAboutRecords) {
+    next("current");
+    for (int id = 0; id < 50; ++id) {
+        follower_->on_line(R"({"ask":"config","id":)" + std::to_string(id) + "}");
+    }
+    follower_->on_line(R"({"ask":"history","id":50,"scope":"other"})");
+    for (int id = 0; id < 50; ++id) {
+        EXPECT_EQ(natural_field(object_field(next("answer"), "answer"), "ttl"), 30U);
+    }
+    EXPECT_EQ(text_field(object_field(next("answer"), "error"), "kind"), "not_found");
+}
+
 TEST_F(FollowerTest, EndsAfterTheLastAnswerWhenTheInputHasEnded) {
     bool has_ended = false;
     follower_->on_line(R"({"id":1,"ask":"select","names":["pg9"]})");

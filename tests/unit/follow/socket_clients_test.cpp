@@ -94,7 +94,7 @@ TEST_F(SharedSocket, LimitsTheOpenStatusQuestionsOfAClient) {
         questions += R"({"id":)" + std::to_string(id) + R"(,"ask":"status"})" + "\n";
     }
     send(peer, questions);
-    EXPECT_TRUE(receives(peer, "too many status questions are open"));
+    EXPECT_TRUE(receives(peer, "too many status, history and config questions are open"));
 }
 
 TEST_F(SharedSocket, RemovesAClientThatLeavesWithOpenQuestions) {

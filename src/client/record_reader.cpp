@@ -1,0 +1,119 @@
+#include "client/record_reader.hpp"
+
+#include "base/text.hpp"
+#include "change/plan.hpp"
+#include "codec/dcs_values.hpp"
+
+#include <patroni/member_queries.hpp>
+#include <patroni/problem_kind.hpp>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace patroni {
+
+Result<Origin> member_with_dcs(const ClusterStatus& cluster) {
+    const bool lacks_dcs =
+        std::ranges::any_of(std::array{problem_kind::store_silent, problem_kind::store_unseen,
+                                       problem_kind::cluster_unread, problem_kind::failsafe},
+                            [&](const char* kind) { return cluster.has_problem(kind); });
+    const MemberHealth* leader = cluster.leader();
+    const auto any = std::ranges::find_if(cluster.members, [&](const MemberHealth& member) {
+        return member.observed_at && member.discovered.api &&
+               (leader == nullptr || &member == leader);
+    });
+    if (lacks_dcs || any == cluster.members.end()) {
+        return Error{.kind = ErrorKind::unreachable,
+                     .message = "no member is known to reach the DCS. Run patctl status"};
+    }
+    return *any->discovered.api;
+}
+
+RecordReader::RecordReader(Runtime& runtime, const Seeds& seeds, const ClientOptions& options)
+    : runtime_(runtime),
+      member_options_{.tls = options.member_tls, .trace = options.trace},
+      reader_(runtime, seeds, {.client = options}) {
+    if (is_store(seeds.kind)) {
+        store_.emplace(runtime, seeds, StoreOptions{.trace = options.trace});
+    }
+}
+
+void RecordReader::history(const Name& name, Callback<void(Result<History>)> done) {
+    if (!store_) {
+        return ask_member<GetHistory>(name, std::move(done));
+    }
+    read_store(name, [done = std::move(done)](Result<Cluster> cluster) mutable {
+        if (!cluster) {
+            return done(std::move(cluster).error());
+        }
+        const auto key = cluster->keys.find("history");
+        done(key != cluster->keys.end() ? codec::decode_history(key->second.value) : History());
+    });
+}
+
+void RecordReader::config(const Name& name, Callback<void(Result<Value>)> done) {
+    if (!store_) {
+        return ask_member<GetConfig>(name, std::move(done));
+    }
+    read_store(name, [done = std::move(done)](Result<Cluster> cluster) mutable {
+        if (!cluster) {
+            return done(std::move(cluster).error());
+        }
+        if (cluster->config.is_null()) {
+            return done(Error{.kind = ErrorKind::not_found,
+                              .message = in_quotes(cluster->scope) +
+                                         " has no valid dynamic configuration. Run patctl doctor"});
+        }
+        done(std::move(cluster->config));
+    });
+}
+
+void RecordReader::read_store(const Name& name, Callback<void(Result<Cluster>)> done) {
+    try {
+        store_->path(name.scope, name.group);
+    } catch (const Failure& failure) {  // The name is not valid.
+        return done(failure.error());
+    }
+    store_->start_clusters(
+        name.scope, Store::default_timeout,
+        [name, done = std::move(done)](Result<std::vector<Cluster>> groups) mutable {
+            if (!groups) {
+                return done(std::move(groups).error());
+            }
+            Cluster cluster = change::pick_cluster(*std::move(groups), name.scope, name.group);
+            if (cluster.keys.empty()) {
+                return done(Error{.kind = ErrorKind::not_found,
+                                  .message = "the DCS has no cluster " + in_quotes(name.scope) +
+                                             ". Check its name, group and namespace"});
+            }
+            done(std::move(cluster));
+        });
+}
+
+template <class Request>
+void RecordReader::ask_member(const Name& name,
+                              Callback<void(Result<typename Request::Data>)> done) {
+    const std::string group = name.group ? "/" + std::to_string(*name.group) : "";
+    reader_.status(
+        name.scope + group, k_status_timeout, nullptr,
+        [this, done = std::move(done)](Result<ClusterStatus> cluster) mutable {
+            auto origin = cluster ? member_with_dcs(*cluster) : Result<Origin>(cluster.error());
+            if (!origin) {
+                return done(std::move(origin).error());
+            }
+            if (!member_ || member_->origin() != *origin) {
+                member_.emplace(runtime_, *std::move(origin), member_options_);
+            }
+            member_->start(
+                Request(), {.timeout = k_status_timeout},
+                [done = std::move(done)](Result<Reply<typename Request::Data>> reply) mutable {
+                    if (!reply) {
+                        return done(std::move(reply).error());
+                    }
+                    done(std::move(reply->data));
+                });
+        });
+}
+
+}  // namespace patroni

@@ -1,0 +1,52 @@
+#include "codec/document_values.hpp"
+#include "codec/documents.hpp"
+#include "codec/dynamic_config.hpp"
+#include "codec/fields.hpp"
+#include "codec/json.hpp"
+#include "codec/setting_value.hpp"
+
+namespace patroni::codec {
+
+Value config_document(const Value& config) {
+    const auto number = [&](std::string_view name) { return number_in_effect(config, name); };
+    const Value configured = object_field(object_field(config, "postgresql"), "parameters");
+    Value parameters = Value::object();
+    if (const auto* all = configured.if_object()) {
+        for (const auto& [name, value] : *all) {
+            if (!value.is_null()) {
+                parameters.set(name, plain_text(value));
+            }
+        }
+    }
+    std::string_view mode = "off";
+    if (is_synchronous(config)) {
+        mode = is_quorum_mode(config) ? "quorum" : "on";
+    }
+    return Value::object(
+        {{"format", "patroni.config/1"},
+         {"ttl", number("ttl")},
+         {"loop_wait", number("loop_wait")},
+         {"retry_timeout", number("retry_timeout")},
+         {"maximum_lag_on_failover", number("maximum_lag_on_failover")},
+         {"paused", is_truthy(config.find("pause"))},
+         {"failsafe_mode", is_truthy(config.find("failsafe_mode"))},
+         {"synchronous_mode", mode},
+         {"synchronous_mode_strict", is_truthy(config.find("synchronous_mode_strict"))},
+         {"parameters", std::move(parameters)},
+         {"settings", config}});
+}
+
+Value history_document(const History& history) {
+    const auto entry_value = [](const HistoryEntry& entry) {
+        return Value::object({{"timeline", entry.timeline},
+                              {"lsn", entry.lsn.text()},
+                              {"reason", entry.reason},
+                              {"timestamp", or_null(entry.timestamp)},
+                              {"new_leader", or_null(entry.new_leader)}});
+    };
+    return Value::object({{"format", "patroni.history/1"},
+                          {"entries", array_of(history.entries, entry_value)},
+                          {"unreadable", std::uint64_t{history.unreadable}}});
+}
+
+}  // namespace patroni::codec
