@@ -2,149 +2,142 @@ package patroni
 
 import (
 	"context"
-	"encoding/json"
-	"slices"
+	"time"
 )
 
-// Step is a change to one cluster.
-type Step struct {
-	Action   string   `json:"action"` // "switchover", "restart", ...
-	Scope    string   `json:"scope"`
-	Group    *int     `json:"group"`
-	Summary  string   `json:"summary"`  // `switch over from "pg1" to "pg2"`
-	Warnings []string `json:"warnings"` // Side effects.
-	Result   *Result  `json:"outcome"`  // nil in a plan that was not refused.
-	Verified bool     `json:"verified"` // The cluster shows the result.
-	Error    *Error   `json:"error"`
-
-	Fingerprint string `json:"fingerprint"` // Identifies the plan; empty if it was refused.
+// ChangeResult describes a change that has succeeded.
+type ChangeResult struct {
+	Kind       string   `json:"kind"`    // "done" or "scheduled".
+	Reason     string   `json:"reason"`  // "none", or why there was nothing to do, such as "nothing_to_do".
+	Message    string   `json:"message"` // For display.
+	ServerText string   `json:"server_text"`
+	NewLeader  string   `json:"new_leader"` // After a leader change.
+	Verified   bool     `json:"verified"`   // The cluster shows the result. Otherwise only a member has reported it.
+	Warnings   []string `json:"warnings"`   // Side effects and risks. Read them after Drain, before you stop the host.
 }
 
-// Result is the result of a Step.
-type Result struct {
-	Kind      string `json:"kind"`       // "done", "scheduled", "rejected", "unsupported", "unknown".
-	Reason    string `json:"reason"`     // For programs.
-	Message   string `json:"message"`    // For display.
-	NewLeader string `json:"new_leader"` // After a switchover or failover.
+// changeAnswer is the answer to "prepare" and "execute".
+type changeAnswer struct {
+	Outcome
+	Result  *ChangeResult `json:"result"`
+	Failure *Error        `json:"failure"`
 }
 
-// Plan is a change that has not been carried out.
-type Plan struct {
-	Steps   []Step
-	Refusal string // Why the change is impossible, or empty.
+// ChangeOption is an option of every change: Scope, CitusGroup, Login, Timeout or NoWait.
+type ChangeOption interface{ change(*request) }
 
-	watcher *Watcher
-	change  request
+type changeOption func(*request)
+
+func (o changeOption) change(r *request) { o(r) }
+func (s Scope) change(r *request)        { r.Scope = string(s) }
+
+// CitusGroup is Group for a change.
+func CitusGroup(group int) ChangeOption {
+	return changeOption(Group(group).choose)
 }
 
-// Outcome is the result of a Plan.
-type Outcome struct {
-	ExitCode int    `json:"exit_code"` // Of patctl (docs/operations/cli.md): 0 is success.
-	Steps    []Step `json:"steps"`
-	Message  string `json:"message"` // Other output of patctl.
+// Login has the credentials for the REST API. The default is in the configuration file.
+func Login(user, passwordFile string) ChangeOption {
+	return changeOption(func(r *request) {
+		r.Command = arguments(r.Command).text("api-user", user).text("api-password-file", passwordFile)
+	})
 }
 
-// Prepare returns what a patctl command would do. It changes nothing:
+// Timeout limits the work of patctl. The default is five minutes for each step. The end of the context only ends the wait for the result.
+func Timeout(limit time.Duration) ChangeOption {
+	return changeOption(func(r *request) { r.Command = arguments(r.Command).seconds("timeout", limit) })
+}
+
+// NoWait returns without checking that the cluster shows the result.
+func NoWait() ChangeOption {
+	return changeOption(func(r *request) { r.Command = arguments(r.Command).flag("no-wait", true) })
+}
+
+// Switchover promotes another member while the leader is running, and waits until the cluster shows the result.
 //
-//	plan, err := watcher.Prepare(ctx, "switchover", "--candidate=pg2")
-//
-// docs/operations/cli.md has the commands that change a cluster. Omit the cluster name.
-func (w *Watcher) Prepare(ctx context.Context, command ...string) (*Plan, error) {
-	return w.PrepareFor(ctx, "", command...)
+// Like all changes, it returns an error unless it has succeeded completely: ErrRejected, ErrUnsupported, ErrIncomplete, ErrUnknown or another
+// Kind. If the Delivery is MayHaveBeenSent, the change may be complete or still running. A change is never repeated.
+func (w *Watcher) Switchover(ctx context.Context, change Switchover, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, change, options)
 }
 
-// PrepareFor is Prepare for one of several followed clusters.
-func (w *Watcher) PrepareFor(ctx context.Context, scope Scope, command ...string) (*Plan, error) {
-	change := request{Ask: "prepare", Scope: string(scope), Command: command}
-	outcome, err := w.change(ctx, change)
+// Failover promotes a member, even without a leader. Commits that it has not received are lost.
+func (w *Watcher) Failover(ctx context.Context, change Failover, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, change, options)
+}
+
+// Restart restarts PostgreSQL, on the leader last.
+func (w *Watcher) Restart(ctx context.Context, change Restart, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, change, options)
+}
+
+// RollingRestart restarts one replica at a time, then switches over.
+func (w *Watcher) RollingRestart(ctx context.Context, change RollingRestart, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, change, options)
+}
+
+// Drain moves the leader off a host. Without a Scope, it does so in each cluster that the Watcher follows.
+func (w *Watcher) Drain(ctx context.Context, change Drain, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, change, options)
+}
+
+// Reinit deletes the data directory of a replica, and copies the data again.
+func (w *Watcher) Reinit(ctx context.Context, change Reinit, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, change, options)
+}
+
+// Reload makes members read their configuration files again.
+func (w *Watcher) Reload(ctx context.Context, change Reload, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, change, options)
+}
+
+// EditConfig changes the dynamic configuration.
+func (w *Watcher) EditConfig(ctx context.Context, change EditConfig, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, change, options)
+}
+
+// Pause pauses automatic failover.
+func (w *Watcher) Pause(ctx context.Context, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, Pause{}, options)
+}
+
+// Resume resumes automatic failover.
+func (w *Watcher) Resume(ctx context.Context, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, Resume{}, options)
+}
+
+func (w *Watcher) carryOut(ctx context.Context, change Change, options []ChangeOption) (*ChangeResult, error) {
+	r, err := requestFor(change, options)
 	if err != nil {
 		return nil, err
 	}
-	change.Command = slices.Insert(slices.Clone(command), 1, conditionsOf(outcome)...)
-	plan := &Plan{Steps: outcome.Steps, watcher: w, change: change}
-	if outcome.ExitCode != 0 {
-		plan.Refusal = "patctl: " + outcome.Message
-		for _, step := range outcome.Steps {
-			if step.Result != nil {
-				plan.Refusal = step.Result.Message
-			} else if step.Error != nil {
-				plan.Refusal = step.Error.Message
-			}
-		}
-	}
-	return plan, nil
+	return w.apply(ctx, r)
 }
 
-// conditionsOf returns the options with which patctl refuses every other plan.
-func conditionsOf(plan *Outcome) []string {
-	var options []string
-	for _, step := range plan.Steps {
-		if step.Fingerprint != "" {
-			options = append(options, "--if-plan="+step.Fingerprint)
-		}
-	}
-	if len(options) == 0 {
-		return []string{"--if-plan=none"}
-	}
-	return options
-}
-
-// Execute carries out the change, unless the cluster no longer matches the plan. If the Delivery of an error is MayHaveBeenSent, for example because the context
-// ended, the change may be complete or still running.
-func (p *Plan) Execute(ctx context.Context) (*Outcome, error) {
-	change := p.change
-	change.Ask = "execute"
-	return p.watcher.change(ctx, change)
-}
-
-func (w *Watcher) change(ctx context.Context, change request) (*Outcome, error) {
-	answer, _, err := w.ask(ctx, change, change.Ask == "prepare")
+func requestFor(change Change, options []ChangeOption) (request, error) {
+	command, err := change.command()
 	if err != nil {
+		return request{}, &Error{Kind: ErrConfig, Message: err.Error(), Delivery: NotSent}
+	}
+	r := request{Command: []string{command[0]}}
+	for _, option := range options {
+		option.change(&r)
+	}
+	r.Command = append(r.Command, command[1:]...) // After "--", there can be no option.
+	return r, nil
+}
+
+func (w *Watcher) apply(ctx context.Context, r request) (*ChangeResult, error) {
+	r.Ask = "execute"
+	answer, _, err := query[changeAnswer](ctx, w, r, false)
+	switch {
+	case err != nil:
 		return nil, err
+	case answer.Failure != nil:
+		return nil, answer.Failure
+	case answer.Result == nil:
+		message := "patctl is too old to report the result. Check the cluster, and install patctl from the release of this package"
+		return nil, &Error{Kind: ErrUnknown, Message: message, Delivery: MayHaveBeenSent}
 	}
-	var outcome Outcome
-	if err := json.Unmarshal(answer.Answer, &outcome); err != nil {
-		return nil, &Error{Kind: ErrProtocol, Message: err.Error(), Delivery: Answered}
-	}
-	if outcome.ExitCode != 0 && len(outcome.Steps) == 0 {
-		return nil, errorOf(outcome.Message)
-	}
-	return &outcome, nil
-}
-
-// Status is the current state of all clusters, as in `patctl status`.
-type Status struct {
-	Clusters []ClusterStatus `json:"clusters"`
-	// The whole document: docs/schema/status-1.json. With a shared patctl follow, it has all clusters of that process.
-	Document json.RawMessage `json:"-"`
-}
-
-// ClusterStatus is the state of one cluster.
-type ClusterStatus struct {
-	Scope    string    `json:"scope"`
-	Verdict  string    `json:"verdict"` // "ok", "degraded", "no_leader", "split", "unknown".
-	Primary  string    `json:"primary"` // Empty if there is none.
-	Problems []Problem `json:"problems"`
-}
-
-// Problem is a problem of a cluster or member.
-type Problem struct {
-	Kind     string `json:"kind"`     // See docs/reference/status.md.
-	Member   string `json:"member"`   // Empty for the whole cluster.
-	Severity string `json:"severity"` // "warning", or "critical" if writes are impossible or can be lost.
-	Message  string `json:"message"`
-}
-
-// Status queries every member, which can take seconds. Use Select to decide where to connect.
-func (w *Watcher) Status(ctx context.Context) (*Status, error) {
-	answer, _, err := w.ask(ctx, request{Ask: "status"}, true)
-	if err != nil {
-		return nil, err
-	}
-	status := Status{Document: answer.Answer}
-	if err := json.Unmarshal(answer.Answer, &status); err != nil {
-		return nil, &Error{Kind: ErrProtocol, Message: err.Error(), Delivery: Answered}
-	}
-	status.Clusters = slices.DeleteFunc(status.Clusters, func(one ClusterStatus) bool { return w.isOtherCluster(one.Scope) })
-	return &status, nil
+	return answer.Result, nil
 }

@@ -1,28 +1,85 @@
 package patroni
 
 import (
+	"errors"
 	"testing"
 	"time"
 )
 
-func TestOutdatedPlanIsRefused(t *testing.T) {
+func TestEachChange(t *testing.T) {
 	w := startSimulator(t).watch()
-	ctx := within(t, time.Minute)
-	var plans []*Plan
-	for _, candidate := range []string{"pg2", "pg3", "pg1"} {
-		plan, err := w.Prepare(ctx, "switchover", "--candidate="+candidate)
+	ctx := within(t, 5*time.Minute)
+	done := func(result *ChangeResult, err error) *ChangeResult {
+		t.Helper()
 		if err != nil {
 			t.Fatal(err)
 		}
-		plans = append(plans, plan)
+		return result
 	}
-	if outcome, err := plans[0].Execute(ctx); err != nil || outcome.ExitCode != 0 {
-		t.Fatal(outcome, err)
+	config := func() *Config {
+		t.Helper()
+		config, err := w.Config(ctx, Scope("demo"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return config
 	}
-	for _, plan := range plans[1:] {
-		outcome, err := plan.Execute(ctx)
-		if err != nil || outcome.ExitCode != 1 || outcome.Steps[0].Result.Reason != "conflict" {
-			t.Error(outcome, err)
+	if result := done(w.Switchover(ctx, Switchover{Candidate: "pg2", Leader: "pg1"}, Timeout(time.Minute))); result.NewLeader != "pg2" || !result.Verified {
+		t.Error(result)
+	}
+	if history, err := w.History(ctx); err != nil || len(history.Entries) != 1 || history.Entries[0].NewLeader != "pg2" {
+		t.Error(history, err)
+	}
+	if result := done(w.Failover(ctx, Failover{Candidate: "pg3"})); result.NewLeader != "pg3" {
+		t.Error(result)
+	}
+	if result := done(w.Drain(ctx, Drain{Host: "pg1", Anyway: true}, Scope("demo"))); result.Reason != "nothing_to_do" || len(result.Warnings) == 0 {
+		t.Error(result)
+	}
+	if result := done(w.RollingRestart(ctx, RollingRestart{})); result.NewLeader == "" {
+		t.Error(result)
+	}
+	done(w.Reload(ctx, Reload{Role: RoleReplica}))
+	done(w.Reinit(ctx, Reinit{Member: "pg3"}))
+	if result := done(w.Restart(ctx, Restart{Members: []string{"pg3"}, At: time.Now().Add(time.Hour)})); result.Kind != "scheduled" {
+		t.Error(result)
+	}
+	const prefix = `%m <"%u"> \ # é: `
+	done(w.EditConfig(ctx, EditConfig{Settings: map[string]any{"ttl": 40}, Parameters: map[string]any{"log_line_prefix": prefix, "wal_level": nil}}, NoWait()))
+	if now := config(); now.TTL != 40 || now.Parameters["log_line_prefix"] != prefix || now.Parameters["wal_level"] != "" {
+		t.Error(now)
+	}
+	if done(w.Pause(ctx)); !config().Paused {
+		t.Error("not paused")
+	}
+	if done(w.Resume(ctx)); config().Paused {
+		t.Error("still paused")
+	}
+}
+
+func TestRejectedChangeIsAnError(t *testing.T) {
+	w := startSimulator(t).watch()
+	ctx := within(t, time.Minute)
+	expect := func(kind Kind, reason string) func(*ChangeResult, error) {
+		return func(result *ChangeResult, err error) {
+			t.Helper()
+			var failure *Error
+			if result != nil || !errors.As(err, &failure) || failure.Kind != kind || failure.Reason != reason || ErrorIsRetryable(err) {
+				t.Error(result, err)
+			}
 		}
 	}
+	expect(ErrRejected, "candidate_unknown")(w.Switchover(ctx, Switchover{Candidate: "--anyway"}))
+	expect(ErrConfig, "")(w.Drain(ctx, Drain{Host: "--anyway"}))
+	expect(ErrConfig, "")(w.Restart(ctx, Restart{Members: []string{}}))
+	expect(ErrConfig, "")(w.EditConfig(ctx, EditConfig{}))
+
+	plan, err := w.Plan(ctx, Switchover{Candidate: "pg2"})
+	if err != nil || plan.Refusal != "" {
+		t.Fatal(plan, err)
+	}
+	if _, err := w.Switchover(ctx, Switchover{Candidate: "pg3"}); err != nil {
+		t.Fatal(err)
+	}
+	expect(ErrRejected, "conflict")(plan.Apply(ctx))
 }

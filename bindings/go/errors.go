@@ -21,6 +21,10 @@ const (
 	ErrUnsupported  Kind = "unsupported"  // Waiting does not help, for example for the primary of a standby cluster.
 	ErrUnauthorized Kind = "unauthorized" // Credentials are missing or wrong.
 	ErrProtocol     Kind = "protocol"     // The program is not a patctl of this release.
+
+	ErrRejected   Kind = "rejected"   // A change was not carried out. Error.Reason says why.
+	ErrUnknown    Kind = "unknown"    // A change may have been carried out. Check the cluster before you repeat it.
+	ErrIncomplete Kind = "incomplete" // A part of a change was carried out, or it had a bad effect such as lost WAL.
 )
 
 func (k Kind) Error() string { return "patroni: " + string(k) }
@@ -34,12 +38,13 @@ const (
 	Answered        Delivery = "answered"
 )
 
-// Error is the error of all functions in this package. Code should compare Kind and Delivery only.
+// Error is the error of all functions in this package. Code should compare Kind, Delivery and Reason only.
 type Error struct {
 	Kind       Kind     `json:"kind"`
 	Message    string   `json:"message"`
 	Delivery   Delivery `json:"delivery"`
 	HTTPStatus int      `json:"http_status"` // 0 without an HTTP response.
+	Reason     string   `json:"reason"`      // Of a change: a value from include/patroni/outcome.hpp, such as "candidate_unknown".
 }
 
 func (e *Error) Error() string { return "patroni: " + string(e.Kind) + ": " + e.Message }

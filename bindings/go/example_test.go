@@ -58,25 +58,23 @@ func ExampleWatcher_Events() {
 	}
 }
 
-func ExamplePlan_Execute() {
+func ExampleWatcher_Plan() {
 	ctx := context.Background()
 	watcher, err := patroni.Watch(ctx, "etcd3://10.0.0.1", patroni.Scope("demo"))
 	if err != nil {
 		log.Fatal(err)
 	}
 	defer watcher.Close()
-	plan, err := watcher.Prepare(ctx, "switchover", "--candidate=pg2")
+	plan, err := watcher.Plan(ctx, patroni.Switchover{Candidate: "pg2"})
 	if err != nil {
 		log.Fatal(err)
 	}
-	if plan.Refusal != "" {
-		log.Fatal("the switchover is impossible: ", plan.Refusal)
+	for _, step := range plan.Steps {
+		fmt.Println(step.Summary, step.Warnings)
 	}
-	outcome, err := plan.Execute(ctx)
+	result, err := plan.Apply(ctx)
 	if err != nil {
 		log.Fatal(err)
 	}
-	for _, step := range outcome.Steps {
-		fmt.Println(step.Scope, step.Result.Kind, step.Result.NewLeader)
-	}
+	fmt.Println("the leader is", result.NewLeader)
 }

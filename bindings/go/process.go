@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"log/slog"
 	"os"
 	"os/exec"
@@ -78,11 +77,7 @@ func (p *process) run(ctx context.Context, command, variables []string, log func
 	writer.Close()
 	if err != nil {
 		output.Close()
-		message := err.Error()
-		if errors.Is(err, exec.ErrNotFound) || errors.Is(err, fs.ErrNotExist) {
-			message += ". Install patctl, or set $PATCTL to its path"
-		}
-		return &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
+		return startError(command[0], err)
 	}
 	// patctl exits when its output is closed. This also works behind a script, where a signal would only end the script.
 	wait, err := p.exchange(ctx, end, input, output, handle)
@@ -93,7 +88,7 @@ func (p *process) run(ctx context.Context, command, variables []string, log func
 	end(nil)
 	wait()
 	if err == nil {
-		err = errorText.explain(waited)
+		err = errorText.explain(command[0], waited)
 	}
 	return err
 }
@@ -263,10 +258,13 @@ func (w *errorOutput) Write(text []byte) (int, error) {
 func tail(text []byte) []byte { return bytes.Clone(text[max(len(text)-4096, 0):]) }
 
 // explain returns the reason for the end of the program.
-func (w *errorOutput) explain(exit error) error {
+func (w *errorOutput) explain(program string, exit error) error {
 	text := strings.TrimSpace(string(w.text) + string(w.unfinished))
 	if text == "" {
 		return &Error{Kind: ErrReset, Message: fmt.Sprintf("patctl follow exited: %v", exit), Delivery: MayHaveBeenSent}
+	}
+	if err := loaderError(program, text); err != nil {
+		return err
 	}
 	return errorOf(strings.TrimPrefix(text, "patctl: "))
 }

@@ -19,6 +19,7 @@ for prefix in "" bindings/go/ bindings/go/pgxhook/; do git tag "$prefix$VERSION"
 // Installs each module in each way of README.md into an empty directory, and runs the first example there.
 func TestInstall(t *testing.T) {
 	s := startSimulator(t)
+	s.do("register postgres")
 	commands, program := blocks(t, "sh"), blocks(t, "go")[0]
 	requirements, err := os.ReadFile("pgxhook/go.mod")
 	if err != nil {
@@ -56,8 +57,8 @@ func TestInstall(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			output := shell(t, directory, "go mod init example\n"+way.commands+"go mod tidy\ncat go.mod\ngo run . "+s.source())
-			if !strings.Contains(output, "writes go to pg1 at 127.0.0.1:") || !strings.Contains(output, way.replacement) {
+			output := shell(t, directory, "go mod init example\n"+way.commands+"go mod tidy\ncat go.mod\ngo run . registrator+etcd://"+s.address+"/postgres-8008")
+			if !strings.Contains(output, "container-pg1 primary lag: - healthy: true []\ncontainer-pg2 replica lag: 0 healthy: true []") || !strings.Contains(output, way.replacement) {
 				t.Error(output)
 			}
 		})

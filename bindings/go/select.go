@@ -26,6 +26,14 @@ type selectOption func(*request)
 
 func (o selectOption) choose(r *request) { o(r) }
 
+func requestWith(ask string, options []SelectOption) request {
+	r := request{Ask: ask}
+	for _, option := range options {
+		option.choose(&r)
+	}
+	return r
+}
+
 // MaxLag excludes replicas that are further behind or have an unknown lag.
 func MaxLag(bytes uint64) SelectOption {
 	return selectOption(func(r *request) { r.MaxLagBytes = &bytes })
@@ -88,10 +96,8 @@ func remainingWait(ctx context.Context) *float64 {
 // Select waits until a member matches, and returns one of the nearest. It waits until the context's deadline, or 30 s without one. The message
 // of ErrTimeout has the reason for each member.
 func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOption) (Selection, error) {
-	r := request{Ask: "select", Target: target}
-	for _, option := range options {
-		option.choose(&r)
-	}
+	r := requestWith("select", options)
+	r.Target = target
 	if _, hasEnd := ctx.Deadline(); !hasEnd {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, defaultWait)

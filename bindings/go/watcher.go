@@ -2,6 +2,7 @@ package patroni
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"log/slog"
 	"os"
@@ -14,7 +15,8 @@ import (
 const (
 	firstDelay   = 100 * time.Millisecond // Before a restart of patctl. The delay doubles after each restart.
 	longestDelay = 10 * time.Second
-	resetAfter   = time.Minute // After this run time, the next delay is the first one again.
+	socketDelay  = 500 * time.Millisecond // The longest one for a shared patctl follow, because an attempt costs almost nothing.
+	resetAfter   = time.Minute            // After this run time, the next delay is the first one again.
 )
 
 // Watcher follows one cluster, or all clusters in a DCS, for any number of pools and goroutines.
@@ -57,7 +59,8 @@ type WatchOption interface{ watch(*watchSettings) }
 type watchSettings struct {
 	program    string
 	arguments  []string
-	socket     string // The path of a shared patctl follow, or empty for a child process.
+	socket     string   // The path of a shared patctl follow, or empty for a child process.
+	server     *Address // Of the source postgres://, or nil.
 	scope      string
 	logger     *slog.Logger
 	maxSilence time.Duration
@@ -85,11 +88,14 @@ func (s Scope) choose(r *request)             { r.Scope = string(s) }
 
 // Watch starts patctl, and returns when it is running or has failed, without waiting for the cluster. The context limits the start only.
 //
-// The source is a URL ("etcd3://10.0.0.1", "http://10.0.0.1:8008"), the path of a Patroni configuration file, or "" for the file that patctl finds
-// by default.
+// The source is a URL ("etcd3://10.0.0.1", "http://10.0.0.1:8008", "registrator+etcd://10.0.0.1/DIRECTORY"), the path of a Patroni configuration
+// file, or "" for the file that patctl finds by default.
 //
 // The source "unix:/PATH" connects to a shared `patctl follow SOURCE --listen unix:/PATH` instead of starting patctl. Program and Arguments are then
-// an error, and Prepare returns ErrUnsupported. A lost connection counts as a restart of patctl.
+// an error, and changes return ErrUnsupported. A lost connection counts as a restart of patctl.
+//
+// The source "postgres://HOST:PORT" is one server without Patroni, for development. It needs no patctl. Every selection returns that server, and its
+// status is "unknown". Program and Arguments are ignored.
 func Watch(ctx context.Context, source string, options ...WatchOption) (*Watcher, error) {
 	settings := watchSettings{maxSilence: defaultSilence}
 	for _, option := range options {
@@ -97,9 +103,12 @@ func Watch(ctx context.Context, source string, options ...WatchOption) (*Watcher
 	}
 	var command, variables []string
 	var err error
-	if strings.HasPrefix(source, "unix:") {
+	switch {
+	case strings.HasPrefix(source, "unix:"):
 		settings.socket, err = socketPath(source, settings)
-	} else {
+	case strings.HasPrefix(source, "postgres://"), strings.HasPrefix(source, "postgresql://"):
+		settings.server, err = serverAddress(source)
+	default:
 		command, variables, err = commandFor(source, settings)
 	}
 	if err != nil {
@@ -168,18 +177,25 @@ func (w *Watcher) Close() error {
 // keepRunning starts patctl or connects to it, and does so again after its end.
 func (w *Watcher) keepRunning() {
 	defer w.work.Done()
-	delay := firstDelay
+	delay, longest := firstDelay, longestDelay
+	if w.settings.socket != "" {
+		longest = socketDelay
+	}
 	for number := uint64(1); w.life.Err() == nil; number++ {
 		start := time.Now()
 		p := newProcess(number, w.settings.maxSilence)
 		handle := func(received line) { w.handle(p, received) }
 		var err error
-		if w.settings.socket != "" {
+		switch {
+		case w.settings.socket != "":
 			err = p.connect(w.life, w.settings.socket, handle)
-		} else {
+		case w.settings.server != nil:
+			err = p.serveSingleServer(w.life, *w.settings.server, w.settings.scope, handle)
+		default:
 			err = p.run(w.life, w.command, w.variables, w.settings.log, handle)
 		}
 		w.mu.Lock()
+		isNew := w.lastErr == nil || w.lastErr.Error() != err.Error()
 		w.lastErr = err
 		hasStarted := w.process != nil // Otherwise Watch returns the error.
 		w.notifyChanged()
@@ -187,14 +203,14 @@ func (w *Watcher) keepRunning() {
 		if time.Since(start) > resetAfter {
 			delay = firstDelay
 		}
-		if hasStarted && w.life.Err() == nil {
+		if hasStarted && isNew && w.life.Err() == nil {
 			w.settings.log().Warn("patroni: lost patctl follow, trying again", "error", err, "delay", delay)
 		}
 		select {
 		case <-time.After(delay):
 		case <-w.life.Done():
 		}
-		delay = min(delay*2, longestDelay)
+		delay = min(delay*2, longest)
 	}
 }
 
@@ -257,6 +273,19 @@ func (w *Watcher) ask(ctx context.Context, r request, canRepeat bool) (line, uin
 			return line{}, 0, &Error{Kind: ErrReset, Message: "patctl follow exited before its response", Delivery: MayHaveBeenSent}
 		}
 	}
+}
+
+// query is ask for an answer of the type T. It also returns the answer as JSON.
+func query[T any](ctx context.Context, w *Watcher, r request, canRepeat bool) (*T, json.RawMessage, error) {
+	received, _, err := w.ask(ctx, r, canRepeat)
+	if err != nil {
+		return nil, nil, err
+	}
+	answer := new(T)
+	if err := json.Unmarshal(received.Answer, answer); err != nil {
+		return nil, nil, &Error{Kind: ErrProtocol, Message: err.Error(), Delivery: Answered}
+	}
+	return answer, received.Answer, nil
 }
 
 // handle processes a line that is not a response.

@@ -1,0 +1,131 @@
+package patroni
+
+import (
+	"context"
+	"slices"
+)
+
+// Step is a change to one cluster.
+type Step struct {
+	Action   string   `json:"action"` // "switchover", "restart", ...
+	Scope    string   `json:"scope"`
+	Group    *int     `json:"group"`
+	Summary  string   `json:"summary"`  // `switch over from "pg1" to "pg2"`
+	Warnings []string `json:"warnings"` // Side effects.
+	Result   *Result  `json:"outcome"`  // nil in a plan that was not refused.
+	Verified bool     `json:"verified"` // The cluster shows the result.
+	Error    *Error   `json:"error"`
+
+	Fingerprint string `json:"fingerprint"` // Identifies the plan; empty if it was refused.
+}
+
+// Result is the result of a Step.
+type Result struct {
+	Kind      string `json:"kind"`       // "done", "scheduled", "rejected", "unsupported", "unknown".
+	Reason    string `json:"reason"`     // For programs.
+	Message   string `json:"message"`    // For display.
+	NewLeader string `json:"new_leader"` // After a switchover or failover.
+}
+
+// Plan is a change that has not been carried out.
+type Plan struct {
+	Steps   []Step
+	Refusal string // Why the change is impossible, or empty.
+
+	watcher *Watcher
+	change  request
+}
+
+// Outcome is the result of a Plan.
+type Outcome struct {
+	ExitCode int    `json:"exit_code"` // Of patctl (docs/operations/cli.md): 0 is success.
+	Steps    []Step `json:"steps"`
+	Message  string `json:"message"` // Other output of patctl.
+}
+
+// Plan returns what a change would do. It changes nothing:
+//
+//	plan, err := watcher.Plan(ctx, patroni.Switchover{Candidate: "pg2"})
+func (w *Watcher) Plan(ctx context.Context, change Change, options ...ChangeOption) (*Plan, error) {
+	r, err := requestFor(change, options)
+	if err != nil {
+		return nil, err
+	}
+	return w.prepare(ctx, r)
+}
+
+// Prepare is Plan for any command of patctl that changes a cluster:
+//
+//	plan, err := watcher.Prepare(ctx, "switchover", "--candidate=pg2")
+//
+// docs/operations/cli.md has the commands that change a cluster. Omit the cluster name.
+func (w *Watcher) Prepare(ctx context.Context, command ...string) (*Plan, error) {
+	return w.PrepareFor(ctx, "", command...)
+}
+
+// PrepareFor is Prepare for one of several followed clusters.
+func (w *Watcher) PrepareFor(ctx context.Context, scope Scope, command ...string) (*Plan, error) {
+	return w.prepare(ctx, request{Scope: string(scope), Command: command})
+}
+
+func (w *Watcher) prepare(ctx context.Context, change request) (*Plan, error) {
+	change.Ask = "prepare"
+	outcome, err := w.change(ctx, change)
+	if err != nil {
+		return nil, err
+	}
+	change.Command = slices.Insert(slices.Clone(change.Command), 1, conditionsOf(outcome)...)
+	plan := &Plan{Steps: outcome.Steps, watcher: w, change: change}
+	if outcome.ExitCode != 0 {
+		plan.Refusal = "patctl: " + outcome.Message
+		for _, step := range outcome.Steps {
+			if step.Result != nil {
+				plan.Refusal = step.Result.Message
+			} else if step.Error != nil {
+				plan.Refusal = step.Error.Message
+			}
+		}
+	}
+	return plan, nil
+}
+
+// conditionsOf returns the options with which patctl refuses every other plan.
+func conditionsOf(plan *Outcome) []string {
+	var options []string
+	for _, step := range plan.Steps {
+		if step.Fingerprint != "" {
+			options = append(options, "--if-plan="+step.Fingerprint)
+		}
+	}
+	if len(options) == 0 {
+		return []string{"--if-plan=none"}
+	}
+	return options
+}
+
+// Apply carries out the change, unless the cluster no longer matches the plan. Its results and errors are those of Watcher.Switchover.
+func (p *Plan) Apply(ctx context.Context) (*ChangeResult, error) {
+	return p.watcher.apply(ctx, p.change)
+}
+
+// Execute is like Apply, but a rejected change is not an error: check the ExitCode of the Outcome.
+//
+// Deprecated: Use Apply.
+func (p *Plan) Execute(ctx context.Context) (*Outcome, error) {
+	change := p.change
+	change.Ask = "execute"
+	return p.watcher.change(ctx, change)
+}
+
+func (w *Watcher) change(ctx context.Context, change request) (*Outcome, error) {
+	answer, _, err := query[changeAnswer](ctx, w, change, change.Ask == "prepare")
+	switch {
+	case err != nil:
+		return nil, err
+	case answer.ExitCode == 0 && answer.Failure != nil: // patctl was killed, and has no exit code.
+		return nil, answer.Failure
+	case answer.ExitCode != 0 && len(answer.Steps) == 0:
+		return nil, errorOf(answer.Message)
+	}
+	return &answer.Outcome, nil
+}

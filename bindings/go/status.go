@@ -1,0 +1,135 @@
+package patroni
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Status is the current state of all clusters, as in `patctl status`. Unknown values are nil or empty.
+type Status struct {
+	Clusters   []ClusterStatus `json:"clusters"`
+	Problems   []SourceProblem `json:"problems"`
+	Source     string          `json:"source"` // Its kind, such as "registrator" or "etcd3".
+	ObservedAt time.Time       `json:"observed_at"`
+	ElapsedMS  int64           `json:"elapsed_ms"`
+
+	// The whole document: docs/schema/status-1.json. With a shared patctl follow, it has all clusters of that process.
+	Document json.RawMessage `json:"-"`
+}
+
+// SourceProblem is a problem of the source, such as an invalid entry or a DCS that does not respond.
+type SourceProblem struct {
+	Kind    string `json:"kind"`
+	Where   string `json:"where"` // The key or endpoint.
+	Message string `json:"message"`
+}
+
+// ClusterStatus is the state of one cluster.
+type ClusterStatus struct {
+	Scope    string         `json:"scope"`
+	Verdict  string         `json:"verdict"` // "ok", "degraded", "no_leader", "split", "unknown".
+	Primary  string         `json:"primary"` // Empty if there is none.
+	Problems []Problem      `json:"problems"`
+	Members  []MemberStatus `json:"members"` // Sorted by name.
+
+	StandbyLeader       string               `json:"standby_leader"`
+	PrimariesSeen       []string             `json:"primaries_seen"` // More than one is split brain.
+	LockHolder          string               `json:"lock_holder"`
+	Paused              *bool                `json:"paused"`
+	Failsafe            *bool                `json:"failsafe"`
+	Sync                *Synchronous         `json:"sync"`
+	ScheduledSwitchover *ScheduledSwitchover `json:"scheduled_switchover"`
+	SystemIdentifier    string               `json:"system_identifier"`
+}
+
+// Problem is a problem of a cluster or member.
+type Problem struct {
+	Kind     string `json:"kind"`     // See docs/reference/status.md.
+	Member   string `json:"member"`   // Empty for the whole cluster.
+	Severity string `json:"severity"` // "warning", or "critical" if writes are impossible or can be lost.
+	Message  string `json:"message"`
+	Pending  bool   `json:"pending"` // It may still recover on its own.
+	Hold     int    `json:"hold"`    // The alert delay in seconds.
+}
+
+// Synchronous is the state of synchronous replication.
+type Synchronous struct {
+	Mode     string   `json:"mode"` // "sync" or "quorum".
+	Leader   string   `json:"leader"`
+	Standbys []string `json:"standbys"`
+	Quorum   *int     `json:"quorum"`
+}
+
+// MemberStatus is the health of a member. docs/reference/status.md explains roles, reasons and lag.
+type MemberStatus struct {
+	Name    string   `json:"name"`  // With registrator, the name of its container.
+	Role    string   `json:"role"`  // "primary", "standby_leader", "sync_standby", "quorum_standby", "replica", "gone", "unknown", ...
+	State   string   `json:"state"` // Of its PostgreSQL: "running", "stopped", ...
+	Healthy bool     `json:"healthy"`
+	Reasons []string `json:"reasons"` // Why it is not healthy, such as "lagging".
+	Error   *Error   `json:"error"`   // Why it did not respond.
+
+	LagBytes        *uint64 `json:"lag_bytes"` // Behind the primary.
+	ReceiveLagBytes *uint64 `json:"receive_lag_bytes"`
+	ReplayLagBytes  *uint64 `json:"replay_lag_bytes"`
+	LagSource       string  `json:"lag_source"`    // "live", "cluster" or "dcs". Only "live" is the member's own response.
+	RoleSource      string  `json:"role_source"`   // The same for role, state, timeline and tags.
+	RoleReported    string  `json:"role_reported"` // Patroni's word, such as "master".
+
+	HoldsLock   *bool  `json:"holds_lock"`
+	CanTakeOver *bool  `json:"can_take_over"` // It is a failover candidate.
+	Obstacle    string `json:"obstacle"`      // Why it is not.
+	TakesOver   bool   `json:"takes_over"`    // Patroni prefers it in a failover.
+
+	APIURL          string     `json:"api_url"`
+	Host            string     `json:"host"` // Of its REST API.
+	Port            *int       `json:"port"`
+	Postgres        *Address   `json:"postgres"`
+	PostgresListens *bool      `json:"postgres_listens"` // If Patroni does not respond: whether PostgreSQL accepts connections.
+	Registrator     *Container `json:"registrator"`
+	NamedBy         string     `json:"named_by"` // For the role "gone": the key that names it.
+
+	Timeline         *int64 `json:"timeline"`
+	LSN              string `json:"lsn"` // Of a primary, such as "0/3000148".
+	ReceivedLSN      string `json:"received_lsn"`
+	ReplayedLSN      string `json:"replayed_lsn"`
+	ReplayedAt       string `json:"replayed_at"` // RFC 3339, or as written if its time zone is unknown.
+	ReplayPaused     *bool  `json:"replay_paused"`
+	ReplicationState string `json:"replication_state"`
+
+	PendingRestart       *bool          `json:"pending_restart"`
+	PendingRestartReason map[string]any `json:"pending_restart_reason"`
+	ScheduledRestart     map[string]any `json:"scheduled_restart"`
+	Tags                 map[string]any `json:"tags"`
+	ServerVersion        *int           `json:"server_version"` // Such as 160004.
+	PatroniVersion       string         `json:"patroni_version"`
+
+	PostmasterStartTime string     `json:"postmaster_start_time"` // In the form of ReplayedAt.
+	StoreSeenAt         *time.Time `json:"store_seen_at"`         // When it last reached the DCS.
+	CertificateExpires  *time.Time `json:"certificate_expires"`
+	ObservedAt          *time.Time `json:"observed_at"` // nil if it did not respond.
+}
+
+// Container has the parts of registrator's key for a member.
+type Container struct {
+	Host string `json:"host"`
+	Name string `json:"container"`
+	Port int    `json:"container_port"`
+}
+
+// Status queries every member, which can take seconds. Use Select to decide where to connect.
+func (w *Watcher) Status(ctx context.Context) (*Status, error) {
+	status, document, err := query[Status](ctx, w, request{Ask: "status"}, true)
+	if err != nil {
+		return nil, err
+	}
+	status.Document = document
+	status.Clusters = slices.DeleteFunc(status.Clusters, func(one ClusterStatus) bool {
+		scope, _, _ := strings.Cut(one.Scope, "/") // A group of Citus is "demo/0".
+		return w.isOtherCluster(scope)
+	})
+	return status, nil
+}
