@@ -1,7 +1,7 @@
 """Creates the wheel with the program `patctl`. A PEP 517 backend without dependencies.
 
 In a checkout, the wheel contains build/release/bin/patctl. If that does not exist, the backend builds a patctl without optimisation, in a third of the
-time. Without the compiler and libraries, the build fails.
+time. Without the compiler and libraries, the build fails. Outside Linux, and from a source distribution, the wheel has no program.
 
 `--config-settings program=/PATH` packs another patctl, such as a static or cross-built one. `program=none` creates a wheel without the program.
 The program must have the version of the wheel. A file NOTICES beside the program is packed with it.
@@ -44,7 +44,7 @@ def build_wheel(wheel_directory: str, config_settings: dict[str, str] | None = N
     """Creates the wheel and returns its name."""
     fields = project()
     program = find_program((config_settings or {}).get("program"))
-    files = {str(path.relative_to(HERE)): path.read_bytes() for path in sorted(HERE.glob("libpatroni/*")) if path.is_file()}
+    files = {str(path.relative_to(HERE)): path.read_bytes() for path in package_files()}
     licences = {"LICENSE": licence()}
     platforms = ["any"]
     info = f"libpatroni-{fields['version']}.dist-info/"
@@ -72,11 +72,11 @@ def build_wheel(wheel_directory: str, config_settings: dict[str, str] | None = N
 
 
 def build_sdist(sdist_directory: str, config_settings: dict[str, str] | None = None) -> str:
-    """Creates an archive with only the Python sources. Installing it needs `--config-settings program=`."""
+    """Creates an archive with only the Python sources."""
     fields = project()
     directory = f"libpatroni-{fields['version']}"
-    sources = [HERE / name for name in ("backend.py", "pyproject.toml", "README.md")] + sorted(HERE.glob("libpatroni/*"))
-    files = {str(path.relative_to(HERE)): path.read_bytes() for path in sources if path.is_file()}
+    sources = [HERE / name for name in ("backend.py", "pyproject.toml", "README.md")] + package_files()
+    files = {str(path.relative_to(HERE)): path.read_bytes() for path in sources}
     files["PKG-INFO"], files["LICENSE"] = metadata(fields, ["LICENSE"]), licence()
     with tarfile.open(pathlib.Path(sdist_directory, directory + ".tar.gz"), "w:gz") as archive:
         for name, content in files.items():
@@ -84,6 +84,11 @@ def build_sdist(sdist_directory: str, config_settings: dict[str, str] | None = N
             entry.size = len(content)
             archive.addfile(entry, io.BytesIO(content))
     return directory + ".tar.gz"
+
+
+def package_files() -> list[pathlib.Path]:
+    """Returns the sources of the package."""
+    return sorted([*HERE.glob("libpatroni/**/*.py"), HERE / "libpatroni" / "py.typed"])
 
 
 def find_program(setting: str | None) -> pathlib.Path | None:
@@ -95,14 +100,14 @@ def find_program(setting: str | None) -> pathlib.Path | None:
         if not pathlib.Path(setting).is_absolute() or not pathlib.Path(setting).is_file():
             raise SystemExit(f"libpatroni: program={setting} is not the absolute path of a file. Give the absolute path of patctl, or `none`.")
         return pathlib.Path(setting)
+    if sys.platform != "linux" or (HERE / "PKG-INFO").exists():  # A source distribution does not contain the sources of patctl.
+        return None
     if RELEASE.exists():
         return RELEASE
-    if not (PROJECT / "CMakePresets.json").exists():
-        raise no_program("a source distribution does not contain the sources of patctl. Install a wheel")
     missing = [name for name in NEEDED if not shutil.which(name)]
     if missing:
         raise no_program(f"cannot build patctl without {', '.join(missing)}. Run scripts/install-dependencies build dev, or install a wheel")
-    say("building patctl, which takes two minutes")
+    say("building patctl, which takes about 8 minutes of CPU time. A wheel of a release installs in seconds")
     is_built = all(subprocess.run(command, cwd=PROJECT, stdout=sys.stderr, check=False).returncode == 0 for command in BUILD)
     if not is_built:
         raise no_program("patctl could not be built")
@@ -189,5 +194,7 @@ def digest(content: bytes) -> str:
 
 
 def say(text: str) -> None:
-    """pip shows this text with -v, or if the build fails."""
+    """pip hides the output of a build unless it fails, so the text also goes to the terminal."""
     print(f"libpatroni: {text}", file=sys.stderr, flush=True)
+    with contextlib.suppress(OSError), open("/dev/tty", "w", encoding="utf-8") as terminal:
+        print(f"\nlibpatroni: {text}", file=terminal)

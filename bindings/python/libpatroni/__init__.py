@@ -1,11 +1,11 @@
 """Connects programs to the primary or a replica of a PostgreSQL cluster run by Patroni, also after a failover.
 
 `Monitor` (threads) and `AsyncMonitor` (asyncio) follow a cluster and select members. `libpatroni.psycopg_pool` and `libpatroni.asyncpg` have
-connection pools that use them, and `libpatroni.sqlalchemy` does the same for an engine.
+connection pools that use them, and `libpatroni.sqlalchemy` and `libpatroni.django` do the same for those frameworks.
 """
 
 from .async_monitor import AsyncMonitor, AsyncPlan
-from .errors import ConfigurationError, PatroniError, PatroniTimeout
+from .errors import ChangeError, ConfigurationError, PatroniError, PatroniTimeout
 from .guard import Guard
 from .model import (
            Cluster,
@@ -17,9 +17,21 @@ from .model import (
            Selection,
 )
 from .monitor import Monitor, Plan
-from .options import ChangeOptions, Command, SelectOptions, Target
+from .options import CallOptions, ChangeOptions, Command, SelectOptions, Target
+from .records import Config, History, HistoryEntry
 from .retry import is_retryable
+from .status import (
+           ClusterStatus,
+           Container,
+           MemberError,
+           MemberStatus,
+           Problem,
+           SourceProblem,
+           StatusReport,
+           Synchronous,
+)
 
-__all__ = ["AsyncMonitor", "AsyncPlan", "ChangeOptions", "Cluster", "Command", "ConfigurationError", "Event", "Guard", "HostPort", "Member",
-           "Monitor", "Outcome", "PatroniError", "PatroniTimeout", "Plan", "ScheduledSwitchover", "SelectOptions", "Selection", "Target",
-           "is_retryable"]
+__all__ = ["AsyncMonitor", "AsyncPlan", "CallOptions", "ChangeError", "ChangeOptions", "Cluster", "ClusterStatus", "Command", "Config",
+           "ConfigurationError", "Container", "Event", "Guard", "History", "HistoryEntry", "HostPort", "Member", "MemberError", "MemberStatus",
+           "Monitor", "Outcome", "PatroniError", "PatroniTimeout", "Plan", "Problem", "ScheduledSwitchover", "SelectOptions", "Selection",
+           "SourceProblem", "StatusReport", "Synchronous", "Target", "is_retryable"]

@@ -3,17 +3,20 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Mapping, Sequence
+from collections.abc import AsyncIterator, Coroutine, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
+from .changes import Changes
 from .model import Event, Outcome, Selection
 from .options import ChangeOptions, Command, Target
 from .plan import BasePlan, Change
+from .records import Config, History
 from .request import Request
+from .status import StatusReport
 from .subscription import Subscription
 
 if TYPE_CHECKING:
@@ -22,14 +25,14 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 
-class AsyncMonitor(BaseMonitor):
+class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
     """Like `Monitor`, for asyncio. Await the functions that wait:
 
         async with AsyncMonitor("etcd3://10.0.0.1", "demo") as monitor:
             primary = await monitor.select()
             connection = await psycopg.AsyncConnection.connect(primary.conninfo, dbname="app")
 
-    Any number of tasks can share it. Cancelled tasks leave nothing running.
+    Any number of tasks can share it. Cancelled tasks leave nothing running, except a change that has begun.
     """
 
     _is_async = True
@@ -58,11 +61,26 @@ class AsyncMonitor(BaseMonitor):
 
     async def status(self) -> dict[str, Any]:
         """Like `Monitor.status`."""
-        return await self._wait(self._status(), QUERY_LIMIT)
+        return await self._wait(self._status(dict), QUERY_LIMIT)
+
+    async def status_report(self) -> StatusReport:
+        """Like `Monitor.status_report`."""
+        return await self._wait(self._status(StatusReport.from_fields), QUERY_LIMIT)
+
+    async def history(self, *, scope: str | None = None, group: int | None = None) -> History:
+        """Like `Monitor.history`."""
+        return await self._wait(self._record("history", History.from_fields, scope, group), QUERY_LIMIT)
+
+    async def config(self, *, scope: str | None = None, group: int | None = None) -> Config:
+        """Like `Monitor.config`."""
+        return await self._wait(self._record("config", Config.from_fields, scope, group), QUERY_LIMIT)
 
     async def prepare(self, command: Command, *, scope: str | None = None, **options: Unpack[ChangeOptions]) -> AsyncPlan:
         """Like `Monitor.prepare`."""
         return await self._wait(Change.of(command, scope, options).prepare(partial(AsyncPlan, monitor=self)), QUERY_LIMIT)
+
+    async def _apply(self, change: Change) -> Outcome:
+        return await self._wait(change.apply(), None)
 
     async def _events(self, subscription: Subscription) -> AsyncIterator[Event]:
         while True:

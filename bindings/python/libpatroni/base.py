@@ -2,38 +2,47 @@
 
 from __future__ import annotations
 
+import logging
 import math
 import os
+import sys
 import weakref
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
-from typing import Any
+from typing import Any, Callable, TypeVar
 
 from .channel import UNIX, SharedSocket, socket_path
 from .errors import ConfigurationError, PatroniTimeout
-from .follower import Follower
+from .follower import LONGEST_SOCKET_DELAY, Follower
 from .fork import is_before_fork_of_uwsgi
+from .log import log
 from .model import Cluster, Selection
 from .process import Process
 from .program import find_program
 from .request import Request
+from .single_server import SCHEMES, SingleServer, server_address
 
 #: Seconds to wait for patctl after its own timeout. Its error has the reason for each member.
 RESPONSE_MARGIN = 2.0
 #: The limit in seconds for a request without its own timeout.
 QUERY_LIMIT = 60.0
 
+T = TypeVar("T")
+
 
 class BaseMonitor:
-    """`source` is a URL, such as `etcd3://10.0.0.1,10.0.0.2` or `http://10.0.0.1:8008`, or the path of a Patroni configuration file. Without a
-    `scope`, every cluster in the DCS is followed.
+    """`source` is a URL, such as `etcd3://10.0.0.1,10.0.0.2`, `http://10.0.0.1:8008` or `registrator+etcd://10.0.0.1/DIRECTORY`, or the path of
+    a Patroni configuration file. Without a `scope`, every cluster in the DCS is followed.
 
     `options` are further options of patctl, such as `["--namespace=/db"]`. They can replace the source:
     `Monitor(None, options=["-c", "/etc/patroni/patroni.yml"])`. `program` is the path of patctl. The default is $PATCTL, then the one in this
     package, then the one in PATH.
 
     The source `unix:/PATH` is the socket of a shared `patctl follow --listen unix:/PATH`. The Monitor then starts no process, and accepts neither
-    `options` nor `program`. It connects again if the socket is missing or closed. `prepare` is not supported there.
+    `options` nor `program`. It connects again if the socket is missing or closed. Changes are not supported there.
+
+    The source `postgres://HOST:PORT` is one server without Patroni, for development. It needs no patctl. Every selection returns that server,
+    and its status is `unknown`. `options` and `program` are ignored.
 
     `hung_read_limit` closes the read connections of all pools to a server that has not responded for this many seconds. Long statements on a
     healthy server continue. A read connection has any target but `primary`.
@@ -49,6 +58,9 @@ class BaseMonitor:
                  program: str | None = None, hung_read_limit: float | None = None) -> None:
         if hung_read_limit is not None and not 0 < hung_read_limit < math.inf:
             raise ConfigurationError(f"hung_read_limit is {hung_read_limit}. Use a positive number of seconds, or None", "config")
+        if hung_read_limit is not None and sys.platform != "linux":
+            log(logging.WARNING, "hung_read_limit is ignored, because it needs Linux")
+            hung_read_limit = None
         if isinstance(options, str):
             raise ConfigurationError('options is a string. Use a list, such as ["--user=app"]', "config")
         source = None if source is None else os.fspath(source)
@@ -56,7 +68,10 @@ class BaseMonitor:
             socket_path(source)
             if list(options) or program:
                 raise ConfigurationError(f"options and program have no effect with {source}. Pass them to the shared `patctl follow`", "config")
-            self._follower = Follower(source, partial(SharedSocket, source), scope=scope, hung_read_limit=hung_read_limit)
+            self._follower = Follower(source, partial(SharedSocket, source), scope=scope, hung_read_limit=hung_read_limit,
+                                      longest_delay=LONGEST_SOCKET_DELAY)
+        elif source and source.startswith(SCHEMES):
+            self._follower = Follower(source, partial(SingleServer, server_address(source), scope), hung_read_limit=hung_read_limit)
         else:
             arguments, variables = _arguments(source, scope, options)
             path = find_program(program)
@@ -99,13 +114,17 @@ class BaseMonitor:
             "select", partial(self._follower.selection, is_for_writes=target == "primary"), wait=wait, target=target, max_lag_bytes=max_lag_bytes,
             tags=tags, names=names, or_primary=or_primary, scope=scope or own, group=group)
 
-    def _status(self) -> Request[dict[str, Any]]:
+    def _status(self, convert: Callable[[Mapping[str, Any]], T]) -> Request[T]:
         own = self._follower.scope
 
-        def read(report: Mapping[str, Any]) -> dict[str, Any]:
-            return {**report, "clusters": [one for one in report["clusters"] if not own or one["scope"] == own]}
+        def read(report: Mapping[str, Any]) -> T:
+            clusters = [one for one in report["clusters"] if not own or (one["scope"] or "").partition("/")[0] == own]  # Citus: "demo/0"
+            return convert({**report, "clusters": clusters})
 
         return Request("status", read)
+
+    def _record(self, ask: str, read: Callable[[Mapping[str, Any]], T], scope: str | None, group: int | None) -> Request[T]:
+        return Request(ask, read, scope=scope or self._follower.scope, group=group)
 
     def _overdue(self, wait: float) -> PatroniTimeout:
         reason = self._follower.last_error

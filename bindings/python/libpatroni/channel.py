@@ -15,6 +15,7 @@ from .errors import ConfigurationError, PatroniError
 
 #: Seconds without output after which patctl counts as hung. It prints a line at least every five seconds.
 SILENCE_LIMIT = 15.0
+FORMAT = "patroni.follow/1"
 LONGEST_LINE = 256 * 1024 * 1024
 #: The start of a source that is the socket of a shared `patctl follow`.
 UNIX = "unix:"
@@ -28,6 +29,30 @@ class Unresponsive(Exception):
 
 class Channel(abc.ABC):
     """`send` and `stop` are thread-safe. Only the thread that reads can call the other functions."""
+
+    @abc.abstractmethod
+    def send(self, line: bytes) -> None:
+        """Sends the line as soon as patctl reads it. Does not wait."""
+
+    @abc.abstractmethod
+    def stop(self) -> None:
+        """Ends `lines`."""
+
+    @abc.abstractmethod
+    def lines(self) -> Iterator[bytes]:
+        """Yields the output until it ends or `stop` is called. Raises Unresponsive."""
+
+    @abc.abstractmethod
+    def end(self, *, is_hung: bool) -> PatroniError:
+        """Ends the conversation. Returns the error to report if patctl has ended it."""
+
+    @abc.abstractmethod
+    def abandon(self) -> None:
+        """Called after a fork: the conversation belongs to the parent, and only the parent may read the output."""
+
+
+class Stream(Channel):
+    """A conversation through descriptors."""
 
     #: Different descriptors for questions, for output and for standard error.
     _input: int
@@ -44,19 +69,16 @@ class Channel(abc.ABC):
         self._is_closed = False
 
     def send(self, line: bytes) -> None:
-        """Sends the line as soon as patctl reads it. Does not wait."""
         with self._lock:
             self._unsent += line
             self._wake_up()
 
     def stop(self) -> None:
-        """Ends `lines`."""
         with self._lock:
             self._is_stopped = True
             self._wake_up()
 
     def lines(self) -> Iterator[bytes]:
-        """Yields the output until it ends or `stop` is called. Raises Unresponsive."""
         rest = bytearray()
         last_output = time.monotonic()
         with selectors.PollSelector() as selector:
@@ -87,12 +109,7 @@ class Channel(abc.ABC):
                 elif time.monotonic() - last_output >= SILENCE_LIMIT:
                     raise Unresponsive
 
-    @abc.abstractmethod
-    def end(self, *, is_hung: bool) -> PatroniError:
-        """Ends the conversation. Returns the error to report if patctl has ended it."""
-
     def abandon(self) -> None:
-        """Called after a fork: the conversation belongs to the parent, and only the parent may read the output."""
         self._lock = threading.RLock()  # A thread of the parent may have held it.
         self._close()
 
@@ -128,7 +145,7 @@ class Channel(abc.ABC):
         os.close(self._wake_writer)
 
 
-class SharedSocket(Channel):
+class SharedSocket(Stream):
     """A connection to `patctl follow --listen`. Raises PatroniError if it cannot connect."""
 
     def __init__(self, source: str) -> None:

@@ -38,11 +38,33 @@ class ConfigurationError(PatroniError):
     """An option, an argument or a file is wrong, or patctl is missing. Waiting does not help."""
 
 
+class ChangeError(PatroniError):
+    """A change has not succeeded. Its `kind` is one of these:
+
+    - `rejected` or `unsupported`: it was not carried out.
+    - `unknown`: it may have been carried out. Check the cluster before you repeat it.
+    - `incomplete`: a part was carried out, or it had a bad effect such as lost WAL.
+
+    `reason` is a value from include/patroni/outcome.hpp, such as `candidate_unknown`, or None.
+    """
+
+    reason: str | None = None
+
+
 def error_from(fields: Mapping[str, Any]) -> PatroniError:
     """Returns the exception for an `error` of patctl."""
     kind = str(fields.get("kind"))
     error_type = {"timeout": PatroniTimeout, "config": ConfigurationError}.get(kind, PatroniError)
     return error_type(str(fields.get("message")), kind, str(fields.get("delivery")), fields.get("http_status"))
+
+
+def change_error_from(fields: Mapping[str, Any]) -> PatroniError:
+    """Returns the exception for the `failure` of a change."""
+    if fields["kind"] not in ("rejected", "unsupported", "unknown", "incomplete"):
+        return error_from(fields)
+    error = ChangeError(fields["message"], fields["kind"], fields["delivery"])
+    error.reason = fields["reason"]
+    return error
 
 
 def sqlstate_of(error: BaseException) -> str:

@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from concurrent.futures import Future
 from typing import Any, Callable, Optional, TypeVar
 
-from .channel import SILENCE_LIMIT, Channel, Unresponsive
+from .channel import FORMAT, SILENCE_LIMIT, Channel, Unresponsive
 from .errors import ConfigurationError, PatroniError, error_from
 from .fork import notice_fork, register, registered
 from .hung_reads import HungReads
@@ -25,9 +25,10 @@ from .watched import Watched
 
 #: Seconds before a restart. The delay doubles after each restart, and is reset after the process has run for RESET_AFTER seconds.
 FIRST_DELAY, LONGEST_DELAY, RESET_AFTER = 0.1, 10.0, 60.0
+#: An attempt to connect to a shared process costs almost nothing.
+LONGEST_SOCKET_DELAY = 0.5
 #: Seconds to wait for the first line of the process, which usually takes milliseconds.
 START_LIMIT = 5.0
-FORMAT = "patroni.follow/1"
 UNKNOWN_COMMIT = "Repeat the transaction, unless it was being committed: that commit may have succeeded"
 
 T = TypeVar("T")
@@ -37,12 +38,14 @@ Key = tuple[Optional[str], Optional[int]]
 class Follower:
     """Thread-safe. A separate thread communicates with the process."""
 
-    def __init__(self, name: str, open_channel: Callable[[], Channel], *, scope: str | None = None, hung_read_limit: float | None = None) -> None:
+    def __init__(self, name: str, open_channel: Callable[[], Channel], *, scope: str | None = None, hung_read_limit: float | None = None,
+                 longest_delay: float = LONGEST_DELAY) -> None:
         """`name` is the program or the socket. With a `scope`, events of other clusters are ignored."""
         self.name = name
         self.scope = scope
         self._open_channel = open_channel
         self._hung_read_limit = hung_read_limit
+        self._longest_delay = longest_delay
         self._subscriptions: weakref.WeakSet[Subscription] = weakref.WeakSet()
         self._is_closed = False
         #: The number of the process. Each process has its own generations, so connections of earlier ones are stale.
@@ -60,6 +63,8 @@ class Follower:
         self._last_id = 0
         self._has_started = threading.Event()
         self._rejection = ""
+        #: The process of `run` has ended. Its connections stay valid until the next one can replace them.
+        self._has_run_ended = False
         #: The last error since the last response.
         self.last_error = ""
         self.clusters: dict[Key, Cluster] = {}
@@ -160,6 +165,7 @@ class Follower:
 
     def selection(self, response: Mapping[str, Any], is_for_writes: bool) -> Selection:
         """Reads a response to `select`."""
+        self._begin_run()
         return Selection(response["postgres"]["host"], response["postgres"]["port"], response["generation"], Member.from_fields(response["member"]),
                          response["scope"], response["group"], is_for_writes, self.run)
 
@@ -181,7 +187,7 @@ class Follower:
         """Reports an error of a connection. The generation of a failed connection attempt is 0."""
         notice_fork()
         scope, group, target = selection.pool
-        if selection.run == self.run:  # A later process does not know this generation.
+        if selection.run == self.run and not self._has_run_ended:  # A later process does not know this generation.
             with contextlib.suppress(PatroniError):  # This error must not hide the reported one.
                 self.send(Request("report", lambda _: None, is_repeatable=False, scope=scope, group=group, target=target, sqlstate=sqlstate,
                                   postgres={"host": selection.host, "port": selection.port}, generation=generation))
@@ -209,8 +215,9 @@ class Follower:
             error = self._follow()
             if self._closing.is_set():
                 return
-            delay = FIRST_DELAY if time.monotonic() - start > RESET_AFTER else min(max(FIRST_DELAY, delay * 2), LONGEST_DELAY)
-            log(logging.WARNING, "%s%s", error, "" if isinstance(error, ConfigurationError) else f". The next attempt is in {delay:.1f} s")
+            delay = FIRST_DELAY if time.monotonic() - start > RESET_AFTER else min(max(FIRST_DELAY, delay * 2), self._longest_delay)
+            if str(error) != self.last_error:
+                log(logging.WARNING, "%s%s", error, "" if isinstance(error, ConfigurationError) else ". Trying again")
             with self._lock:
                 self.last_error = str(error)
                 if isinstance(error, ConfigurationError):
@@ -238,10 +245,16 @@ class Follower:
         finally:
             with self._lock:
                 self._channel = None
-                self.run += 1
-                self._cleared.clear()
+                self._has_run_ended = True
             end = channel.end(is_hung=is_hung)
         return PatroniError(why, "reset", "may_have_been_sent") if why else end
+
+    def _begin_run(self) -> None:
+        with self._lock:
+            if self._has_run_ended:
+                self.run += 1
+                self._cleared.clear()
+                self._has_run_ended = False
 
     def _attach(self, channel: Channel) -> None:
         with self._lock:
@@ -280,6 +293,7 @@ class Follower:
 
     def _publish(self, kind: str, line: Mapping[str, Any]) -> None:
         key = (line["scope"], line["group"])
+        self._begin_run()
         with self._lock:
             if line["cluster"]:
                 self.clusters[key] = Cluster.from_fields(line["cluster"], *key)

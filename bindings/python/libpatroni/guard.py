@@ -6,11 +6,13 @@ import asyncio
 import contextlib
 import inspect
 import os
+import time
 from collections.abc import Iterator, Mapping
-from typing import Any
+from typing import Any, Callable, TypeVar
 
 from .base import BaseMonitor
-from .errors import sqlstate_of
+from .errors import PatroniError
+from .login import is_parameter_error, sqlstate_of_login
 from .model import Selection
 from .retry import is_retryable, mark
 from .watched import Watched
@@ -21,6 +23,10 @@ CONNECT_TIMEOUT = 5
 WAIT = 30.0
 #: Seconds to wait for a member before a pool is checked again. It may have been closed.
 SELECT_WAIT = 1.0
+#: How often a framework tries a new connection. A server that shuts down refuses connections before the leader lock changes.
+ATTEMPTS = 3
+
+T = TypeVar("T")
 
 
 class Guard:
@@ -44,15 +50,19 @@ class Guard:
 
     @contextlib.contextmanager
     def connecting(self) -> Iterator[None]:
-        """Reports a failed connection attempt, unless the credentials or parameters are wrong."""
+        """Reports a failed connection attempt, unless the server has rejected the login or the parameters are wrong."""
         try:
             yield
         except Exception as error:
-            is_wrong = is_login_error(error) or is_parameter_error(error)
-            mark(error, is_temporary=not is_wrong and (isinstance(error, (OSError, asyncio.TimeoutError)) or is_retryable(error, idempotent=True)))
-            if not is_wrong:
-                # Drivers report a timeout only with the name of the exception.
-                sqlstate = sqlstate_of(error) or ("08001" if "Timeout" in type(error).__name__ else "")
+            sqlstate = sqlstate_of_login(error)
+            if is_parameter_error(error):
+                is_temporary = False
+            elif sqlstate:
+                is_temporary = sqlstate.startswith(("08", "53", "57P"))
+            else:
+                is_temporary = isinstance(error, (OSError, asyncio.TimeoutError)) or is_retryable(error, idempotent=True)
+            mark(error, is_temporary=is_temporary)
+            if is_temporary and not sqlstate.startswith("53"):  # A full server is still the primary.
                 self._monitor.report_error(self.selection, sqlstate, is_connected=False)
             raise
 
@@ -97,13 +107,22 @@ def check_arguments(monitor: BaseMonitor, select: Mapping[str, Any], *, is_async
     inspect.signature(type(monitor).__dict__["select"]).bind(monitor, **select)
 
 
-def is_login_error(error: BaseException) -> bool:
-    """Whether the server has rejected the credentials. psycopg2 reports that only in the text."""
-    return (getattr(getattr(error, "pgconn", None), "used_password", False) or sqlstate_of(error).startswith("28")
-            or any(text in str(error) for text in ("authentication failed", "no password supplied")))
-
-
-def is_parameter_error(error: BaseException) -> bool:
-    """Whether the parameters are wrong or lack the password, so that trying again does not help."""
-    return (isinstance(error, (TypeError, ValueError)) or type(error).__name__ == "ProgrammingError"
-            or getattr(getattr(error, "pgconn", None), "needs_password", False))
+def connect_to_member(monitor: BaseMonitor, select: Callable[[float], Selection], wait: float, connect: Callable[[Selection], T],
+                      operational_error: type[Exception]) -> tuple[Guard, T]:
+    """Opens a connection for a framework. `select` gets the seconds that are left of `wait`. Its errors become an `operational_error`."""
+    deadline, attempts_left = time.monotonic() + wait, ATTEMPTS
+    while True:
+        attempts_left -= 1
+        try:
+            guard = Guard(monitor, select(max(0.0, deadline - time.monotonic())))
+        except PatroniError as error:
+            converted = operational_error(str(error))
+            mark(converted, is_temporary=is_retryable(error))
+            raise converted from error
+        try:
+            with guard.connecting():
+                return guard, connect(guard.selection)
+        except Exception as error:
+            # `connecting` has reported the error, so the Monitor waits for the next primary.
+            if not attempts_left or not is_retryable(error):
+                raise

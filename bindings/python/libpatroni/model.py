@@ -72,6 +72,11 @@ class ScheduledSwitchover:
     leader: str | None = None
     candidate: str | None = None
 
+    @classmethod
+    def from_fields(cls, fields: Mapping[str, Any] | None) -> ScheduledSwitchover | None:
+        """Reads the output of patctl."""
+        return cls(fields["at"], fields.get("from"), fields.get("to")) if fields else None
+
 
 @dataclass(frozen=True)
 class Cluster:
@@ -109,10 +114,9 @@ class Cluster:
     @classmethod
     def from_fields(cls, fields: Mapping[str, Any], scope: str | None, group: int | None) -> Cluster:
         """Reads the output of patctl."""
-        planned = fields.get("scheduled_switchover")
         return known_fields(
             cls, fields, scope=scope, group=group, members=tuple(Member.from_fields(one) for one in fields["members"]),
-            scheduled_switchover=planned and ScheduledSwitchover(planned["at"], planned.get("from"), planned.get("to")))
+            scheduled_switchover=ScheduledSwitchover.from_fields(fields.get("scheduled_switchover")))
 
 
 @dataclass(frozen=True)
@@ -181,6 +185,8 @@ class Outcome:
     new_leader: str | None = None
     #: The cluster shows the result. Otherwise only a member has reported it.
     verified: bool = False
+    #: Side effects and risks. Read them after a `drain`, before you stop the host.
+    warnings: tuple[str, ...] = ()
 
 
 def time_from(text: str | None) -> datetime | None:

@@ -10,10 +10,13 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
+from .changes import Changes
 from .model import Event, Outcome, Selection
 from .options import ChangeOptions, Command, Target
 from .plan import BasePlan, Change
+from .records import Config, History
 from .request import Request
+from .status import StatusReport
 from .subscription import Subscription
 
 if TYPE_CHECKING:
@@ -22,7 +25,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 
-class Monitor(BaseMonitor):
+class Monitor(BaseMonitor, Changes[Outcome]):
     """Follows one cluster, or all clusters in a DCS, and selects members. For threads:
 
         with Monitor("etcd3://10.0.0.1", "demo") as monitor:
@@ -58,12 +61,27 @@ class Monitor(BaseMonitor):
         return self._events(self._follower.subscribe())
 
     def status(self) -> dict[str, Any]:
-        """Returns the document of `patctl status -f json` (docs/schema/status-1.json)."""
-        return self._wait(self._status(), QUERY_LIMIT)
+        """Returns `status_report` as the document of `patctl status -f json`."""
+        return self._wait(self._status(dict), QUERY_LIMIT)
+
+    def status_report(self) -> StatusReport:
+        """Queries every member, and returns the health of each cluster. To decide where to connect, use `select`."""
+        return self._wait(self._status(StatusReport.from_fields), QUERY_LIMIT)
+
+    def history(self, *, scope: str | None = None, group: int | None = None) -> History:
+        """Returns the past promotions of a cluster."""
+        return self._wait(self._record("history", History.from_fields, scope, group), QUERY_LIMIT)
+
+    def config(self, *, scope: str | None = None, group: int | None = None) -> Config:
+        """Returns the dynamic configuration of a cluster."""
+        return self._wait(self._record("config", Config.from_fields, scope, group), QUERY_LIMIT)
 
     def prepare(self, command: Command, *, scope: str | None = None, **options: Unpack[ChangeOptions]) -> Plan:
         """Returns what a patctl command would do: `prepare("switchover", candidate="pg2")`. Changes nothing."""
         return self._wait(Change.of(command, scope, options).prepare(partial(Plan, monitor=self)), QUERY_LIMIT)
+
+    def _apply(self, change: Change) -> Outcome:
+        return self._wait(change.apply(), None)
 
     def _events(self, subscription: Subscription) -> Iterator[Event]:
         while True:

@@ -31,6 +31,22 @@ class WaitingSelectOptions(SelectOptions, total=False):
     wait: float
 
 
+class CallOptions(TypedDict, total=False):
+    """The options of `Monitor.switchover` and all other changes."""
+
+    #: The cluster, if the Monitor follows several.
+    scope: str | None
+    #: Of a Citus cluster.
+    group: int | None
+    #: For the REST API. The default is in the configuration file.
+    api_user: str | None
+    api_password_file: str | PathLike[str] | None
+    #: The limit in seconds. The default is five minutes for each step.
+    timeout: float | None
+    #: Return without checking that the cluster shows the result.
+    no_wait: bool
+
+
 class ChangeOptions(TypedDict, total=False):
     """The options of `Monitor.prepare`. `patctl COMMAND --help` describes them, with `-` instead of `_`."""
 
@@ -43,6 +59,7 @@ class ChangeOptions(TypedDict, total=False):
     candidate: str | None
     from_leader: bool
     group: int | str | None
+    #: For `drain`: the host or member.
     host: str | None
     leader: str | None
     member: str | list[str] | tuple[str, ...] | None

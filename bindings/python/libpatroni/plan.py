@@ -6,7 +6,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Callable, TypeVar
 
-from .errors import EXIT_USAGE, ConfigurationError, PatroniError, error_from
+from .errors import (
+    EXIT_USAGE,
+    ConfigurationError,
+    PatroniError,
+    change_error_from,
+    error_from,
+)
 from .model import Outcome, known_fields
 from .request import Request
 
@@ -25,7 +31,8 @@ class Change:
     @classmethod
     def of(cls, command: str, scope: str | None, options: Mapping[str, Any]) -> Change:
         """`candidate="pg2"` becomes `--candidate=pg2`, `pending=True` becomes `--pending`, and a list repeats the option."""
-        arguments = [command]
+        arguments, options = [command], dict(options)
+        host = options.pop("host", None) if command == "drain" else None
         for name, value in options.items():
             option = "--" + name.replace("_", "-")
             for one in value if isinstance(value, (list, tuple)) else [value]:
@@ -33,7 +40,7 @@ class Change:
                     arguments.append(option)
                 elif one is not None and one is not False:
                     arguments.append(f"{option}={one}")
-        return cls(tuple(arguments), scope)
+        return cls((*arguments, *(() if host is None else ("--", host))), scope)
 
     def prepare(self, make_plan: Callable[[Change, str, tuple[str, ...], str | None], P]) -> Request[P]:
         """Requests a plan. `make_plan` gets the fields of BasePlan."""
@@ -55,6 +62,10 @@ class Change:
         command = (*self.arguments[:1], *(f"--if-plan={one}" for one in self.fingerprints), *self.arguments[1:])
         return Request("execute", _outcome, is_repeatable=False, scope=self.scope, command=command)
 
+    def apply(self) -> Request[Outcome]:
+        """Like `execute`, but without an earlier plan. The request fails unless the whole change succeeds."""
+        return Request("execute", _result, is_repeatable=False, scope=self.scope, command=self.arguments)
+
 
 @dataclass(frozen=True)
 class BasePlan:
@@ -75,7 +86,7 @@ def _steps(response: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     for step in steps:
         if step["error"]:
             raise error_from(step["error"])
-    if not steps:
+    if not steps and response["exit_code"] != 0:  # The drain of a replica has no step.
         message = response["message"] or f"patctl exited with code {response['exit_code']}"
         if response["exit_code"] == EXIT_USAGE:
             raise ConfigurationError(message, "config")
@@ -85,7 +96,20 @@ def _steps(response: Mapping[str, Any]) -> list[Mapping[str, Any]]:
 
 def _outcome(response: Mapping[str, Any]) -> Outcome:
     """Returns the outcome of the last step. patctl stops after a failed step."""
-    step = _steps(response)[-1]
+    steps = _steps(response)
+    if not steps:
+        return _result(response)
+    step = steps[-1]
     if not step["outcome"]:
         return Outcome("unknown", message=response["message"] or "")
-    return known_fields(Outcome, step["outcome"], verified=step["verified"])
+    return known_fields(Outcome, step["outcome"], verified=step["verified"], warnings=tuple(step["notices"]))
+
+
+def _result(response: Mapping[str, Any]) -> Outcome:
+    """Returns the result of a whole command, or raises its failure."""
+    if response.get("failure"):
+        raise change_error_from(response["failure"])
+    if not response.get("result"):
+        raise change_error_from({"kind": "unknown", "delivery": "may_have_been_sent", "reason": None,
+                                 "message": "patctl is too old to report the result. Check the cluster, and install patctl from the release of this package"})
+    return known_fields(Outcome, response["result"], warnings=tuple(response["result"]["warnings"]))

@@ -3,23 +3,23 @@
 from __future__ import annotations
 
 import contextlib
-import errno
 import logging
 import os
 import signal
 import subprocess
 from collections.abc import Mapping, Sequence
 
-from .channel import Channel
+from .channel import Stream
 from .errors import EXIT_USAGE, ConfigurationError, PatroniError
 from .log import log
+from .program import loader_error, start_error
 
 #: Seconds to wait for the end of the process after a signal.
 STOP_LIMIT = 3.0
 WARNING = b"patctl: warning: "
 
 
-class Process(Channel):
+class Process(Stream):
     """Raises PatroniError if the program cannot be started. `variables` are added to its environment."""
 
     def __init__(self, command: Sequence[str], variables: Mapping[str, str]) -> None:
@@ -34,9 +34,7 @@ class Process(Channel):
                     env={**os.environ, **variables})
                 on_error.pop_all()
         except OSError as error:
-            why = f"{self._program} cannot be started: {error.strerror}"
-            is_no_program = error.errno in (errno.ENOENT, errno.EACCES, errno.ENOEXEC)
-            raise (ConfigurationError(why, "config") if is_no_program else PatroniError(why, "limit")) from error
+            raise start_error(self._program, error.errno) from error
         assert self._process.stdin and self._process.stdout and self._process.stderr
         self._stdin, self._stdout, self._stderr = self._process.stdin, self._process.stdout, self._process.stderr
         self._input, self._output, self._error_output = self._stdin.fileno(), self._stdout.fileno(), self._stderr.fileno()
@@ -65,7 +63,7 @@ class Process(Channel):
         how = f"{self._program} " + (f"was killed by {signal.Signals(-code).name}" if code < 0 else f"exited with code {code}")
         if code == EXIT_USAGE:
             return ConfigurationError(output or how, "config")
-        return PatroniError(": ".join(filter(None, (how, output))), "reset", "may_have_been_sent")
+        return loader_error(self._program, output) or PatroniError(": ".join(filter(None, (how, output))), "reset", "may_have_been_sent")
 
     def abandon(self) -> None:
         self._process.returncode = 0  # Otherwise Popen would wait for a child of the parent.

@@ -27,16 +27,11 @@ import psycopg_pool
 
 from .async_monitor import AsyncMonitor
 from .errors import ConfigurationError, PatroniError, PatroniTimeout, sqlstate_of
-from .guard import (
-    CONNECT_TIMEOUT,
-    SELECT_WAIT,
-    Guard,
-    check_arguments,
-    is_parameter_error,
-)
+from .guard import CONNECT_TIMEOUT, SELECT_WAIT, Guard, check_arguments
+from .login import is_parameter_error
 from .monitor import Monitor
 from .options import SelectOptions
-from .retry import mark
+from .retry import is_retryable, mark
 
 if TYPE_CHECKING:
     from typing_extensions import Self
@@ -60,6 +55,8 @@ class Route:
     last_error: str = ""
     #: Waiting does not help, because `last_error` remains.
     is_lasting: bool = False
+    #: The next attempt can succeed without a change by an administrator.
+    is_temporary: bool = True
     #: The time when the pool started to wait for a member.
     waiting_since: float | None = None
     #: The process that has opened the pool.
@@ -94,7 +91,7 @@ class Route:
 
     def fail(self, error: Exception) -> None:
         """Stores the error of a connection attempt."""
-        self.last_error = str(error)
+        self.last_error, self.is_temporary = str(error), is_retryable(error)
         self.is_lasting = error.is_lasting if isinstance(error, PatroniError) else is_parameter_error(error)
 
     @contextlib.contextmanager
@@ -117,7 +114,7 @@ class Route:
             if self.last_error:
                 what = "couldn't get a connection" if self.is_lasting else error
                 explained = psycopg_pool.PoolTimeout(f"{what}: {self.last_error}")
-                mark(explained, is_temporary=not self.is_lasting)
+                mark(explained, is_temporary=self.is_temporary)
                 raise explained from error
             raise
 

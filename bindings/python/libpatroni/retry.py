@@ -54,7 +54,7 @@ def _failure_of(error: BaseException) -> Failure:
         is_temporary = error.delivery == "not_sent" and not error.is_lasting and error.kind != "internal"
         return Failure.NOT_COMMITTED if is_temporary else Failure.OTHER
     classes = {f"{one.__module__.partition('.')[0]}.{one.__name__}" for one in type(error).__mro__}
-    if classes & {"sqlalchemy.DBAPIError", "django.Error"}:
+    if classes & {"sqlalchemy.DBAPIError", "django.Error", "sqlalchemy.Error"}:  # The last one wraps an error of asyncpg.
         original = getattr(error, "orig", None) or error.__cause__
         return _failure_of(original) if original else Failure.OTHER
     if classes & {"sqlalchemy.TimeoutError", "psycopg.ConnectionTimeout", "psycopg_pool.PoolTimeout", "psycopg_pool.TooManyRequests"}:

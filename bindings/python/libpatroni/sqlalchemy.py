@@ -1,4 +1,4 @@
-"""For engines of SQLAlchemy 2.0 or newer, with psycopg or psycopg2.
+"""For engines of SQLAlchemy 2.0 or newer, with psycopg, psycopg2 or asyncpg.
 
     engine = create_engine("postgresql+psycopg://app@/app")
     with Monitor("etcd3://10.0.0.1", "demo") as monitor:
@@ -15,15 +15,13 @@ the next primary.
 
 from __future__ import annotations
 
-import time
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import create_engine, event, exc
 from sqlalchemy.util import await_only
 
-from .errors import PatroniError, sqlstate_of
-from .guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, is_login_error
-from .retry import is_retryable, mark
+from .errors import sqlstate_of
+from .guard import CONNECT_TIMEOUT, WAIT, check_arguments, connect_to_member
 
 if TYPE_CHECKING:
     from sqlalchemy import Engine
@@ -31,13 +29,12 @@ if TYPE_CHECKING:
     from typing_extensions import Unpack
 
     from .async_monitor import AsyncMonitor
+    from .model import Selection
     from .monitor import Monitor
     from .options import WaitingSelectOptions
 
 #: Where a connection keeps its guard.
 KEY = "libpatroni"
-#: How often a new connection is tried. A server that shuts down refuses connections before the leader lock changes.
-ATTEMPTS = 3
 
 
 def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **select: Unpack[WaitingSelectOptions]) -> None:
@@ -47,8 +44,9 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
     """
     engine = getattr(engine, "sync_engine", engine)
     check_arguments(monitor, select, is_async=engine.dialect.is_async)
-    if not engine.dialect.driver.startswith("psycopg"):
-        raise TypeError(f"{engine.dialect.driver}: only engines with psycopg or psycopg2 can follow a cluster")
+    is_asyncpg = engine.dialect.driver == "asyncpg"
+    if not is_asyncpg and not engine.dialect.driver.startswith("psycopg"):
+        raise TypeError(f"{engine.dialect.driver}: only engines with psycopg, psycopg2 or asyncpg can follow a cluster")
     # The function that fires `do_connect` is defined within create_engine.
     if engine.pool._creator.__module__ != create_engine.__module__:
         raise TypeError("an engine with creator=, async_creator= or pool= opens its own connections, so it cannot follow a cluster. "
@@ -57,28 +55,21 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
     selector: dict[str, Any] = dict(select)
     wait = selector.pop("wait", WAIT)
 
+    def select_member(seconds: float) -> Selection:
+        selection: Any = monitor.select(**selector, wait=seconds)
+        return await_only(selection) if engine.dialect.is_async else selection
+
     @event.listens_for(engine, "do_connect")
     def connect(dialect: Any, record: Any, arguments: Any, parameters: dict[str, Any]) -> Any:
-        deadline = time.monotonic() + wait
-        for attempt in range(1, ATTEMPTS + 1):
-            try:
-                selection: Any = monitor.select(**selector, wait=max(0.0, deadline - time.monotonic()))
-                guard = Guard(monitor, await_only(selection) if dialect.is_async else selection)
-            except PatroniError as error:  # Programs repeat an OperationalError.
-                converted = dialect.loaded_dbapi.OperationalError(str(error))
-                mark(converted, is_temporary=is_retryable(error))
-                raise converted from error
+        def connect_to(selection: Selection) -> Any:
             # A new dictionary, because before SQLAlchemy 2.0.48 all threads share `parameters`.
-            own = {"connect_timeout": CONNECT_TIMEOUT, **parameters, **guard.selection.parameters}
-            try:
-                with guard.connecting():
-                    connection = dialect.connect(*arguments, **own)
-                break
-            except dialect.loaded_dbapi.OperationalError as error:
-                # `connecting` has reported the error, so the Monitor waits for the next primary.
-                if attempt == ATTEMPTS or is_login_error(error):
-                    raise
-        guard.watch(getattr(connection, "driver_connection", connection).fileno())
+            if is_asyncpg:
+                return dialect.connect(*arguments, **{"timeout": CONNECT_TIMEOUT, **parameters, "host": selection.host, "port": selection.port})
+            return dialect.connect(*arguments, **{"connect_timeout": CONNECT_TIMEOUT, **parameters, **selection.parameters})
+
+        guard, connection = connect_to_member(monitor, select_member, wait, connect_to, dialect.loaded_dbapi.OperationalError)
+        inner = getattr(connection, "driver_connection", connection)
+        guard.watch((inner._transport.get_extra_info("socket") if is_asyncpg else inner).fileno())
         record.info[KEY] = guard
         return connection
 
@@ -95,7 +86,10 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
     def report(context: Any) -> None:
         if context.connection is None or context.connection.invalidated:
             return
-        guard, sqlstate = context.connection.info.get(KEY), sqlstate_of(context.original_exception)
+        error = context.original_exception
+        if is_asyncpg and error.__cause__:  # After a FATAL error asyncpg raises 08003, which would make the other connections stale.
+            error = error.__cause__.__cause__ or error.__cause__
+        guard, sqlstate = context.connection.info.get(KEY), sqlstate_of(error) or sqlstate_of(context.original_exception)
         if guard and guard.is_cut and context.sqlalchemy_exception:
             context.sqlalchemy_exception.add_detail(guard.why_cut)
         elif guard and (sqlstate or context.is_disconnect):

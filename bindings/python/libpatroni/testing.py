@@ -21,9 +21,9 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from typing import TYPE_CHECKING, Any, get_args
 
-from .channel import UNIX
+from .channel import FORMAT, UNIX
 from .errors import PatroniError
-from .follower import FORMAT, followers_of
+from .follower import followers_of
 from .model import Cluster, HostPort, Member
 from .options import Target
 from .request import Request
@@ -64,8 +64,8 @@ class Client:
 class FakeCluster:
     """A cluster whose first member is the primary. Pass `source` to a Monitor or an AsyncMonitor, and close the cluster or use it in `with`.
 
-    Each function returns when all Monitors of this process have seen its change. `select` returns the first matching member. `status`, `prepare`
-    and `execute` are not supported.
+    Each function returns when all Monitors of this process have seen its change. `select` returns the first matching member. Status, history,
+    configuration and changes are not supported.
 
     `address` is the host and port of your test database, for all members or by member name. Pools then open real connections, and a failover
     closes them. That database does not become read-only or hung. The default is 127.0.0.1 with the ports 1, 2 and so on.

@@ -13,6 +13,8 @@ from .model import Selection
 
 #: The field tcpi_last_data_recv of Linux's TCP_INFO, in milliseconds.
 LAST_DATA_RECEIVED = struct.Struct("52xI")
+#: Only Linux has it. Elsewhere, the end of a TLS connection can be hidden behind its last message.
+POLLRDHUP = getattr(select, "POLLRDHUP", 0)
 
 
 class Watched:
@@ -51,14 +53,14 @@ class Watched:
     def has_ended(self) -> bool:
         """Whether the server has closed the connection, or has sent the FATAL error that comes before. Other unread data does not matter."""
         poll = select.poll()
-        poll.register(self._file, select.POLLIN | select.POLLRDHUP)
+        poll.register(self._file, select.POLLIN | POLLRDHUP)
         for _, events in poll.poll(0):
             if events != select.POLLIN:
                 return True
             # PostgreSQL drops temporary tables before it closes the connection.
             with contextlib.suppress(OSError), self._connection() as connection:
                 unread = connection.recv(100, socket.MSG_PEEK | socket.MSG_DONTWAIT)
-                return unread.startswith(b"E") and b"\0VFATAL\0" in unread
+                return not unread or (unread.startswith(b"E") and b"\0VFATAL\0" in unread)
         return False
 
     def cut(self, why: str) -> bool:

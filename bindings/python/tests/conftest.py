@@ -49,6 +49,10 @@ class Simulator:
         self._process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.source = "etcd3://" + self._process.stdout.readline().strip()
 
+    def registrator(self, image):
+        """Returns the source for the entries of the command `register`."""
+        return f"{self.source.replace('etcd3', 'registrator+etcd')}/{image}-8008"
+
     def run(self, *commands):
         for command in commands:
             self._process.stdin.write(command + "\n")

@@ -48,7 +48,7 @@ def test_the_metadata_has_the_version_and_the_extras(checkout):
     assert name == f"libpatroni-{VERSION}-py3-none-any.whl"
     metadata = email.message_from_bytes(files["METADATA"])
     assert metadata["Version"] == VERSION
-    assert metadata.get_all("Provides-Extra") == ["psycopg", "sqlalchemy", "asyncpg"]
+    assert metadata.get_all("Provides-Extra") == ["psycopg", "sqlalchemy", "asyncpg", "django"]
     assert 'asyncpg>=0.30.0; extra == "asyncpg"' in metadata.get_all("Requires-Dist")
     assert all("; extra == " in one for one in metadata.get_all("Requires-Dist")), "the package has no dependencies"
 
@@ -60,7 +60,14 @@ def test_a_source_distribution_keeps_its_version(checkout):
             (checkout / "bindings" / entry.name).parent.mkdir(exist_ok=True)
             (checkout / "bindings" / entry.name).write_bytes(archive.extractfile(entry).read())
     set_version(checkout, "8.0.0")
-    assert VERSION in build(checkout, f"bindings/libpatroni-{VERSION}", program="none")[0]
+    assert build(checkout, f"bindings/libpatroni-{VERSION}")[0] == f"libpatroni-{VERSION}-py3-none-any.whl"
+
+
+def test_the_wheel_is_pure_outside_linux(checkout, monkeypatch):
+    monkeypatch.setattr("sys.platform", "darwin")
+    with zipfile.ZipFile(checkout / build(checkout)[0]) as wheel:
+        assert wheel.filename.endswith("-none-any.whl")
+        assert "libpatroni/django/base.py" in wheel.namelist()
 
 
 def test_the_release_build_must_have_the_version_of_the_wheel(checkout, patctl):

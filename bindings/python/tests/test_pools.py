@@ -6,6 +6,7 @@ The cluster uses synchronous mode. Otherwise the last rows would be lost with th
 import asyncio
 import concurrent.futures
 import contextlib
+import functools
 import os
 import signal
 import sys
@@ -27,8 +28,8 @@ sys.path.insert(0, str(REPOSITORY / "tests" / "integration"))
 LOGIN = "user=postgres password=super-pass dbname=postgres"
 URL = "postgresql+{}://postgres:super-pass@/postgres"
 DSN = "postgresql://postgres:super-pass@/postgres"
-#: The pool of psycopg, engines of SQLAlchemy, and the pool of asyncpg.
-DRIVERS = ["pool", "psycopg", "psycopg2", "asyncpg"]
+#: The pool of psycopg, engines of SQLAlchemy, the pool of asyncpg, and an engine with asyncpg.
+DRIVERS = ["pool", "psycopg", "psycopg2", "asyncpg", "asyncpg engine"]
 INSERT = "INSERT INTO written VALUES ('{}', {})"
 
 
@@ -203,23 +204,36 @@ def test_a_terminated_session_does_not_affect_the_others(monitor):
 @pytest.fixture
 def run_by(cluster, monitor, patctl):
     """Returns a function that runs a statement in a transaction, with one of DRIVERS."""
+    from sqlalchemy.ext.asyncio import create_async_engine
+
     from libpatroni.asyncpg import create_pool
     from libpatroni.psycopg_pool import ConnectionPool
     from libpatroni.sqlalchemy import follow
 
-    async def by_asyncpg(statement, password):
+    async def by_async_engine(statement, login):
+        async with libpatroni.AsyncMonitor(cluster.source, "demo", program=patctl) as own:
+            engine = create_async_engine(URL.format("asyncpg"), connect_args=login, poolclass=sqlalchemy.NullPool)
+            follow(engine, own)
+            async with engine.begin() as connection:
+                await connection.execute(sqlalchemy.text(statement))
+
+    async def by_asyncpg(statement, login):
         async with libpatroni.AsyncMonitor(cluster.source, "demo", program=patctl) as own, \
-                create_pool(own, DSN, password=password, min_size=1) as pool, pool.acquire() as connection, connection.transaction():
+                create_pool(own, DSN, select={"wait": 2}, min_size=1, **login) as pool, pool.acquire() as connection, connection.transaction():
             await connection.execute(statement)
 
-    def run(driver, statement, password="super-pass"):
-        if driver == "asyncpg":
-            asyncio.run(by_asyncpg(statement, password))
+    def run(driver, statement, user="postgres", password="super-pass"):
+        login = {"user": user, "password": password}
+        if driver.startswith("asyncpg"):
+            asyncio.run((by_asyncpg if driver == "asyncpg" else by_async_engine)(statement, login))
         elif driver == "pool":
-            with ConnectionPool(monitor, LOGIN, min_size=1, open=True) as pool, pool.connection() as connection:
-                connection.execute(statement)
+            with ConnectionPool(monitor, LOGIN, kwargs=login, min_size=1, open=True) as pool:
+                while not pool.route.last_error and not pool.get_stats()["pool_available"]:
+                    time.sleep(0.01)
+                with pool.connection(timeout=1) as connection:
+                    connection.execute(statement)
         else:
-            engine = sqlalchemy.create_engine(URL.format(driver), connect_args={"password": password}, poolclass=sqlalchemy.NullPool)
+            engine = sqlalchemy.create_engine(URL.format(driver), connect_args=login, poolclass=sqlalchemy.NullPool)
             follow(engine, monitor)
             with engine.begin() as connection:
                 connection.execute(sqlalchemy.text(statement))
@@ -239,8 +253,19 @@ def test_which_errors_are_retryable(run_by, driver):
     assert verdicts(run_by, driver, "SELECT 1 / 0") == (False, False)
     assert verdicts(run_by, driver, "DO $$BEGIN RAISE serialization_failure; END$$") == (True, True)
     assert verdicts(run_by, driver, "SELECT pg_terminate_backend(pg_backend_pid())") == (False, True)
-    if driver != "pool":  # It tries again until its timeout.
-        assert verdicts(run_by, driver, "SELECT 1", "wrong") == (False, False)
+
+
+@pytest.mark.parametrize("driver", DRIVERS)
+def test_a_rejected_login_and_a_full_server_are_no_outage(cluster, monitor, run_by, driver):
+    cluster.primary().sql("DROP USER IF EXISTS limited, disabled; CREATE USER limited PASSWORD 'p' CONNECTION LIMIT 0; CREATE USER disabled PASSWORD 'p' NOLOGIN")
+    selection = monitor.select()
+    events = monitor.events()
+    assert verdicts(run_by, driver, "SELECT 1", "postgres", "wrong") == (False, False)
+    assert verdicts(run_by, driver, "SELECT 1", "disabled", "p") == (False, False)
+    assert verdicts(run_by, driver, "SELECT 1", "limited", "p") == (True, True)
+    assert monitor.is_current(selection)
+    monitor.close()
+    assert "not_writable" not in [event.kind for event in events]
 
 
 def test_an_interrupted_commit_is_not_retryable(cluster, monitor, run_by):
@@ -333,37 +358,61 @@ def test_the_example_for_fastapi(fake_cluster):
         assert site.post("/visits").json() == 2
 
 
-def test_the_example_for_django(fake_cluster, tmp_path, monkeypatch):
+def test_django(fake_cluster, monkeypatch):
     django = pytest.importorskip("django")
-    (tmp_path / "mysite" / "patroni").mkdir(parents=True)
-    (tmp_path / "mysite/patroni/base.py").write_text(example("DatabaseWrapper").replace("etcd3://10.0.0.1", fake_cluster.source))
-    (tmp_path / "mysite/settings.py").write_text(example("DATABASES"))
-    monkeypatch.syspath_prepend(tmp_path)
-    monkeypatch.setenv("DJANGO_SETTINGS_MODULE", "mysite.settings")
-    django.setup()
+    from django.conf import settings
     from django.core.signals import request_started
-    from django.db import OperationalError, connection
-    from mysite.patroni.base import monitor
+    from django.db import InternalError, OperationalError, connection, connections
 
-    def session():
+    names = {}
+    exec(example("DATABASES").replace("etcd3://10.0.0.1", fake_cluster.source), names)  # noqa: S102
+    settings.configure(DATABASES={**names["DATABASES"], "wrong": {"ENGINE": "libpatroni.django", "NAME": "app", "PATRONI": {"url": "x"}}})
+    django.setup()
+
+    def session(statement="SELECT pg_backend_pid()"):
         with connection.cursor() as cursor:
-            cursor.execute("SELECT pg_backend_pid()")
+            cursor.execute(statement)
             return cursor.fetchone()[0], connection.guard.selection.member.name
 
     def request():
         request_started.send(None)
         return session()
 
-    with monitor:
+    with pytest.raises(django.core.exceptions.ImproperlyConfigured, match="source"):
+        connections["wrong"].cursor()
+    with connection.monitor as monitor:
+        assert connections["replica"].monitor is monitor
+        assert connections["replica"].select_member().member.name == "pg2"
         assert request() == request()
         fake_cluster.fail_over("pg2")
         assert request()[1] == "pg2"
         fake_cluster.fail_over("pg3")
-        with pytest.raises(OperationalError) as caught:  # within a request
+        with pytest.raises(OperationalError, match="writes to pg2 could be lost") as caught:  # within a request
             session()
         assert (libpatroni.is_retryable(caught.value), libpatroni.is_retryable(caught.value, idempotent=True)) == (False, True)
         assert request()[1] == "pg3"
+
+        reports = []
+        monkeypatch.setattr(monitor, "report_error", lambda selection, sqlstate: reports.append(sqlstate))
+        session("SELECT set_config('default_transaction_read_only', 'on', false)")
+        with pytest.raises(InternalError) as caught:
+            session("INSERT INTO visits DEFAULT VALUES")
+        assert (reports, libpatroni.is_retryable(caught.value)) == (["25006"], True)
         connection.close()
+
+
+def test_a_typed_switchover(cluster, monitor, tmp_path):
+    (tmp_path / "password").write_text("s3cret")
+    candidate = monitor.select("sync").member.name
+    with pytest.raises(libpatroni.ChangeError) as caught:
+        monitor.switchover(candidate)
+    assert caught.value.kind == "rejected"
+    outcome = monitor.switchover(candidate, api_user="admin", api_password_file=tmp_path / "password")
+    assert outcome.new_leader == cluster.primary().name == candidate
+    cluster.wait_until_healthy()
+    wait_for(lambda: [entry.new_leader for entry in monitor.history().entries[-1:]] == [candidate], 60)
+    assert monitor.config().synchronous_mode == "on"
+    monitor.select("sync")  # for the next test
 
 
 def test_the_example_repeats_an_interrupted_transaction(fake_cluster):
@@ -450,16 +499,17 @@ async def with_async(writers, source, patctl):
     from libpatroni.psycopg_pool import AsyncConnectionPool
     from libpatroni.sqlalchemy import follow
 
-    engine = create_async_engine(URL.format("psycopg"))
+    engines = [create_async_engine(URL.format(driver)) for driver in ("psycopg", "asyncpg")]
     async with libpatroni.AsyncMonitor(source, "demo", program=patctl) as monitor, \
             AsyncConnectionPool(monitor, LOGIN, min_size=2, open=False) as pool, create_pool(monitor, DSN, min_size=2) as of_asyncpg:
-        follow(engine, monitor)
+        for engine in engines:
+            follow(engine, monitor)
 
         async def insert(statement):
             async with pool.connection() as connection:
                 await connection.execute(statement)
 
-        async def insert_by_engine(statement):
+        async def insert_by_engine(engine, statement):
             async with engine.begin() as connection:
                 await connection.execute(sqlalchemy.text(statement))
 
@@ -467,9 +517,10 @@ async def with_async(writers, source, patctl):
             async with of_asyncpg.acquire() as connection, connection.transaction():
                 await connection.execute(statement)
 
-        await asyncio.gather(writers.write_async("async pool", insert), writers.write_async("async engine", insert_by_engine),
-                             writers.write_async("asyncpg", insert_by_asyncpg))
-        await engine.dispose()
+        await asyncio.gather(writers.write_async("async pool", insert), writers.write_async("asyncpg", insert_by_asyncpg),
+                             *(writers.write_async(f"async engine {one.driver}", functools.partial(insert_by_engine, one)) for one in engines))
+        for engine in engines:
+            await engine.dispose()
 
 
 def kill(member):
@@ -515,5 +566,5 @@ def test_no_acknowledged_row_is_lost(cluster, patctl, end):
         assert acknowledged <= found, f"{name}: lost {sorted(acknowledged - found)}"
         assert written[-1][0] > promoted + 2, f"{name} does not write after the failover: {writers.errors[name][-3:]}"
         assert all(libpatroni.is_retryable(error, idempotent=True) for error in writers.errors[name]), writers.errors[name]
-    assert len(writers.written) == 6
+    assert len(writers.written) == 7
     primary.kill()  # The next test uses the other two members.

@@ -69,11 +69,13 @@ def test_a_missing_or_lost_socket(simulator, server):
         guard = Guard(monitor, monitor.select())
         guard.watch(connection.fileno())
         server.kill()
-        wait_for(lambda: not guard.is_current)
-        assert not guard.is_cut
+        with pytest.raises(PatroniTimeout):
+            monitor.select(wait=0)
+        assert guard.is_current, "there is no way to replace the connection"
         simulator.run("kill pg1", "run 30")
         server.start()
         assert connection.recv(1) == b""
+        assert not guard.is_current
         assert monitor.is_current(monitor.select())
 
 

@@ -30,6 +30,11 @@ async def use(monitor: Monitor, other: AsyncMonitor, engine: Engine) -> None:
     ConnectionPool(monitor, select={"target": "standby"})  # wrong
     create_pool(other, select={"target": "any", "wait": 5})
     create_pool(other, select={"name": ["pg1"]})  # wrong
+    monitor.switchover("pg2", announce=3, scope="demo").new_leader
+    monitor.switchover(canddate="pg2")  # wrong
+    (await other.restart(["pg2"], role="replica")).warnings
+    other.pause().kind  # wrong
+    monitor.status_report().clusters[0].members[0].lag  # wrong
     follow(engine, monitor, target="sync", wait=1)
     follow(engine, monitor, targt="sync")  # wrong
 """

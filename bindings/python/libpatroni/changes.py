@@ -1,0 +1,103 @@
+"""One method for each change, for Monitor and AsyncMonitor. patctl checks the change, carries it out, and waits for its result."""
+
+from __future__ import annotations
+
+import abc
+import json
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import TYPE_CHECKING, Any, Generic, Literal, TypeVar
+
+from .errors import ConfigurationError
+from .options import CallOptions
+from .plan import Change
+
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
+#: An Outcome, or a coroutine that returns one.
+R = TypeVar("R")
+Role = Literal["leader", "primary", "standby-leader", "replica"]
+
+
+class Changes(abc.ABC, Generic[R]):
+    """Each change returns an `Outcome` if it has succeeded, and raises `ChangeError` or another `PatroniError` if not. It is never repeated.
+
+    `anyway` overrides the checks of patctl, and can lose commits. `announce` informs all pools that many seconds earlier. `at` needs a time
+    zone. `members=None` means all members.
+    """
+
+    def switchover(self, candidate: str | None = None, *, leader: str | None = None, at: datetime | None = None, announce: float | None = None,
+                   anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+        """Promotes `candidate`, or the healthiest replica. With `leader`, it is rejected if another member is the leader."""
+        return self._change("switchover", options, candidate=candidate, leader=leader, scheduled=_time(at), announce=announce, anyway=anyway)
+
+    def failover(self, candidate: str, *, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+        """Promotes `candidate`, even without a leader. Commits that it has not received are lost."""
+        return self._change("failover", options, candidate=candidate, anyway=anyway)
+
+    def restart(self, members: Sequence[str] | None = None, *, role: Role | None = None, pending: bool = False, at: datetime | None = None,
+                announce: float | None = None, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+        """Restarts PostgreSQL, on the leader last. `role` and `pending` select members by role, and by a pending restart."""
+        return self._change("restart", options, member=_names(members), role=role, pending=pending, scheduled=_time(at), announce=announce,
+                            anyway=anyway)
+
+    def rolling_restart(self, *, pending: bool = False, resume: bool = False, announce: float | None = None, anyway: bool = False,
+                        **options: Unpack[CallOptions]) -> R:
+        """Restarts one replica at a time, then switches over. `resume` skips members that were restarted within the last hour."""
+        return self._change("restart", options, rolling=True, pending=pending, resume=resume, announce=announce, anyway=anyway)
+
+    def drain(self, host: str, *, announce: float | None = None, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+        """Moves the leader off a host, a member or a Kubernetes node. Without a `scope`, it does so in each cluster that the Monitor follows."""
+        return self._change("drain", options, host=host, announce=announce, anyway=anyway)
+
+    def reinit(self, member: str, *, from_leader: bool = False, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+        """Deletes the data directory of a replica, and copies the data again."""
+        return self._change("reinit", options, member=member, from_leader=from_leader, anyway=anyway)
+
+    def reload(self, members: Sequence[str] | None = None, *, role: Role | None = None, **options: Unpack[CallOptions]) -> R:
+        """Makes members read their configuration files again."""
+        return self._change("reload", options, member=_names(members), role=role)
+
+    def pause(self, **options: Unpack[CallOptions]) -> R:
+        """Pauses automatic failover."""
+        return self._change("pause", options)
+
+    def resume(self, **options: Unpack[CallOptions]) -> R:
+        """Resumes automatic failover."""
+        return self._change("resume", options)
+
+    def edit_config(self, settings: Mapping[str, Any] | None = None, *, parameters: Mapping[str, str | float | bool | None] | None = None,
+                    anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+        """Changes the dynamic configuration: `edit_config({"ttl": 40, "postgresql.use_slots": True}, parameters={"work_mem": "8MB"})`.
+        None removes a setting. Other users of this host can see the values in the process list."""
+        if not settings and not parameters:
+            raise ConfigurationError("edit_config has nothing to change. Pass settings or parameters", "config")
+        return self._change("edit-config", options, set=_assignments(settings), pg=_assignments(parameters), anyway=anyway)
+
+    def _change(self, command: str, options: CallOptions, **own: Any) -> R:
+        for name in options.keys() - CallOptions.__annotations__.keys():
+            raise TypeError(f"{command}: unexpected keyword argument {name!r}")
+        return self._apply(Change.of(command, options.pop("scope", None), {**own, **options}))
+
+    @abc.abstractmethod
+    def _apply(self, change: Change) -> R: ...
+
+
+def _time(at: datetime | None) -> str | None:
+    if at is not None and at.utcoffset() is None:
+        raise ConfigurationError("`at` has no time zone. Add one, for example with astimezone()", "config")
+    return None if at is None else at.isoformat(timespec="seconds")
+
+
+def _names(members: Sequence[str] | None) -> list[str] | None:
+    if members is not None and not members:  # For patctl, no names mean all members.
+        raise ConfigurationError("`members` is empty. Name a member, or pass None for all", "config")
+    if isinstance(members, str):
+        return [members]
+    return None if members is None else list(members)
+
+
+def _assignments(values: Mapping[str, Any] | None) -> list[str]:
+    """patctl reads each value as YAML, which includes JSON."""
+    return [f"{name}={json.dumps(value, ensure_ascii=False)}" for name, value in (values or {}).items()]

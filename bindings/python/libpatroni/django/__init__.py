@@ -1,0 +1,7 @@
+"""A database backend for Django 4.2 or newer, with psycopg or psycopg2.
+
+    DATABASES = {"default": {"ENGINE": "libpatroni.django", "NAME": "app", "USER": "app", "PATRONI": {"source": "etcd3://10.0.0.1"}}}
+
+`PATRONI` has the arguments of `Monitor`, and `select` for those of `Monitor.select`, such as `{"target": "replica"}`. Databases with the same
+arguments share one Monitor, which starts at the first connection. `HOST` and `PORT` are ignored.
+"""

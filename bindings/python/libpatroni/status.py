@@ -1,0 +1,191 @@
+"""The status of clusters, as in docs/schema/status-1.json. Unknown values are None."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+from .model import HostPort, ScheduledSwitchover, known_fields, time_from
+
+
+@dataclass(frozen=True)
+class MemberError:
+    """Why a member did not respond. The fields are those of `PatroniError`."""
+
+    kind: str
+    message: str
+    delivery: str
+    http_status: int | None = None
+
+
+@dataclass(frozen=True)
+class Container:
+    """The parts of registrator's key for a member."""
+
+    host: str
+    container: str
+    container_port: int
+
+
+@dataclass(frozen=True)
+class MemberStatus:
+    """The health of a member. docs/reference/status.md explains roles, reasons and lag."""
+
+    #: With registrator, the name of its container.
+    name: str
+    #: `primary`, `standby_leader`, `sync_standby`, `quorum_standby`, `replica`, `gone`, `unknown` and so on.
+    role: str = "unknown"
+    #: Of its PostgreSQL: `running`, `stopped` and so on.
+    state: str | None = None
+    healthy: bool = False
+    #: Why it is not healthy, such as `lagging`.
+    reasons: tuple[str, ...] = ()
+    #: Behind the primary.
+    lag_bytes: int | None = None
+    receive_lag_bytes: int | None = None
+    replay_lag_bytes: int | None = None
+    #: `live`, `cluster` or `dcs`. Only `live` is the member's own response.
+    lag_source: str | None = None
+    #: The same for role, state, timeline and tags.
+    role_source: str | None = None
+    #: Patroni's word, such as `master`.
+    role_reported: str | None = None
+    holds_lock: bool | None = None
+    #: It is a failover candidate.
+    can_take_over: bool | None = None
+    #: Why it is not.
+    obstacle: str | None = None
+    #: Patroni prefers it in a failover.
+    takes_over: bool = False
+    api_url: str | None = None
+    #: Of its REST API.
+    host: str | None = None
+    port: int | None = None
+    postgres: HostPort | None = None
+    #: If Patroni does not respond: whether PostgreSQL accepts connections.
+    postgres_listens: bool | None = None
+    timeline: int | None = None
+    #: Of a primary, such as `0/3000148`.
+    lsn: str | None = None
+    received_lsn: str | None = None
+    replayed_lsn: str | None = None
+    #: RFC 3339, or as written if its time zone is unknown.
+    replayed_at: str | None = None
+    replay_paused: bool | None = None
+    replication_state: str | None = None
+    pending_restart: bool | None = None
+    pending_restart_reason: Mapping[str, Any] | None = field(default=None, hash=False)
+    scheduled_restart: Mapping[str, Any] | None = field(default=None, hash=False)
+    tags: Mapping[str, Any] | None = field(default=None, hash=False)
+    #: In the form of `replayed_at`.
+    postmaster_start_time: str | None = None
+    #: When it last reached the DCS.
+    store_seen_at: datetime | None = None
+    certificate_expires: datetime | None = None
+    #: Such as 160004.
+    server_version: int | None = None
+    patroni_version: str | None = None
+    #: None if it did not respond.
+    observed_at: datetime | None = None
+    registrator: Container | None = None
+    #: For the role `gone`: the key that names it.
+    named_by: str | None = None
+    error: MemberError | None = None
+
+    @classmethod
+    def from_fields(cls, fields: Mapping[str, Any]) -> MemberStatus:
+        """Reads the output of patctl."""
+        times = {name: time_from(fields.get(name)) for name in ("store_seen_at", "certificate_expires", "observed_at")}
+        parts = {name: known_fields(kind, fields[name]) if fields.get(name) else None
+                 for name, kind in (("postgres", HostPort), ("registrator", Container), ("error", MemberError))}
+        return known_fields(cls, fields, reasons=tuple(fields["reasons"]), **times, **parts)
+
+
+@dataclass(frozen=True)
+class Problem:
+    """A problem of a cluster or of a member."""
+
+    #: See docs/reference/status.md.
+    kind: str
+    #: None for the whole cluster.
+    member: str | None
+    message: str
+    #: `warning`, or `critical` if writes are impossible or can be lost.
+    severity: str
+    #: It may still recover on its own.
+    pending: bool
+    #: The alert delay in seconds.
+    hold: int
+
+
+@dataclass(frozen=True)
+class Synchronous:
+    """The state of synchronous replication."""
+
+    #: `sync` or `quorum`.
+    mode: str
+    leader: str | None
+    standbys: tuple[str, ...]
+    quorum: int | None
+
+
+@dataclass(frozen=True)
+class ClusterStatus:
+    """The health of a cluster."""
+
+    scope: str | None = None
+    #: `ok`, `degraded`, `no_leader`, `split` or `unknown`.
+    verdict: str = "unknown"
+    primary: str | None = None
+    members: tuple[MemberStatus, ...] = ()
+    problems: tuple[Problem, ...] = ()
+    standby_leader: str | None = None
+    #: More than one is split brain.
+    primaries_seen: tuple[str, ...] = ()
+    lock_holder: str | None = None
+    paused: bool | None = None
+    failsafe: bool | None = None
+    sync: Synchronous | None = None
+    scheduled_switchover: ScheduledSwitchover | None = None
+    system_identifier: str | None = None
+
+    @classmethod
+    def from_fields(cls, fields: Mapping[str, Any]) -> ClusterStatus:
+        """Reads the output of patctl."""
+        sync = fields["sync"]
+        return known_fields(
+            cls, fields, members=tuple(map(MemberStatus.from_fields, fields["members"])), primaries_seen=tuple(fields["primaries_seen"]),
+            problems=tuple(known_fields(Problem, one) for one in fields["problems"]),
+            sync=sync and known_fields(Synchronous, sync, standbys=tuple(sync["standbys"])),
+            scheduled_switchover=ScheduledSwitchover.from_fields(fields["scheduled_switchover"]))
+
+
+@dataclass(frozen=True)
+class SourceProblem:
+    """A problem of the source, such as an invalid entry or a DCS that does not respond."""
+
+    kind: str
+    #: The key or endpoint; can be empty.
+    where: str
+    message: str
+
+
+@dataclass(frozen=True)
+class StatusReport:
+    """The result of `Monitor.status_report`."""
+
+    clusters: tuple[ClusterStatus, ...]
+    problems: tuple[SourceProblem, ...]
+    #: Its kind, such as `registrator` or `etcd3`.
+    source: str
+    observed_at: datetime
+    elapsed_ms: int
+
+    @classmethod
+    def from_fields(cls, fields: Mapping[str, Any]) -> StatusReport:
+        """Reads the output of patctl."""
+        return known_fields(cls, fields, clusters=tuple(map(ClusterStatus.from_fields, fields["clusters"])),
+                            problems=tuple(known_fields(SourceProblem, one) for one in fields["problems"]),
+                            observed_at=time_from(fields["observed_at"]))

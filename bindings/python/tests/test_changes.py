@@ -1,0 +1,92 @@
+"""The typed results and changes, with a simulated cluster."""
+
+import asyncio
+from datetime import datetime, timedelta, timezone
+
+import pytest
+
+from libpatroni import (
+    AsyncMonitor,
+    ChangeError,
+    ConfigurationError,
+    Monitor,
+    PatroniError,
+    is_retryable,
+)
+
+
+@pytest.fixture
+def monitor(simulator, patctl):
+    with Monitor(simulator.source, "demo", program=patctl) as made:
+        yield made
+
+
+def test_each_change(monitor):
+    outcome = monitor.switchover("pg2", leader="pg1", timeout=60)
+    assert (outcome.kind, outcome.new_leader, outcome.verified) == ("done", "pg2", True)
+    assert [(entry.timeline, entry.new_leader) for entry in monitor.history().entries] == [(1, "pg2")]
+    assert monitor.failover("pg3").new_leader == "pg3"
+    assert monitor.drain("pg3", anyway=True).new_leader in ("pg1", "pg2")
+    assert monitor.rolling_restart().new_leader
+    assert monitor.reload(role="replica").kind == monitor.reinit("pg3").kind == "done"
+    assert monitor.restart("pg3", at=datetime.now(timezone.utc) + timedelta(hours=1)).kind == "scheduled"
+    prefix = '%m <"%u"> \\ # é: '
+    monitor.edit_config({"ttl": 40}, parameters={"log_line_prefix": prefix, "wal_level": None}, no_wait=True)
+    config = monitor.config()
+    assert (config.ttl, config.parameters["log_line_prefix"], "wal_level" in config.parameters) == (40, prefix, False)
+    monitor.pause()
+    assert monitor.config().paused
+    monitor.resume()
+    assert not monitor.config().paused
+
+
+def test_the_drain_of_a_replica_has_its_warnings(monitor):
+    for outcome in (monitor.drain("pg3", anyway=True), monitor.prepare("drain", host="pg3", anyway=True).execute()):
+        assert outcome.reason == "nothing_to_do"
+        assert "no quorum" in outcome.warnings[0]
+
+
+def test_a_rejected_change_raises(monitor):
+    with pytest.raises(ChangeError, match="not a member") as caught:
+        monitor.switchover("--anyway")
+    assert (caught.value.kind, caught.value.reason, is_retryable(caught.value)) == ("rejected", "candidate_unknown", False)
+    local_time = datetime(2030, 1, 1)
+    for call in (lambda: monitor.drain("--anyway"), lambda: monitor.restart([]), lambda: monitor.reinit(""), monitor.edit_config,
+                 lambda: monitor.restart(at=local_time)):
+        with pytest.raises(ConfigurationError):
+            call()
+    with pytest.raises(TypeError, match="canddate"):
+        monitor.switchover(canddate="pg2")
+    assert not monitor.history().entries
+
+
+def test_the_status_has_each_member(simulator, monitor):
+    simulator.run("kill pg3")
+    [cluster] = monitor.status_report().clusters
+    assert (cluster.verdict, cluster.primary, cluster.problems[0].member) == ("degraded", "pg1", "pg3")
+    _, replica, lost = cluster.members
+    assert (replica.role, replica.lag_bytes, replica.healthy, replica.postgres.host) == ("replica", 0, True, "127.0.0.1")
+    assert replica.observed_at.utcoffset() == timedelta(0)
+    assert (lost.healthy, lost.observed_at, lost.error.kind) == (False, None, "connect_refused")
+
+
+def test_members_get_no_request_that_needs_their_lost_dcs(simulator, patctl):
+    simulator.run("register postgres")
+    with Monitor(simulator.registrator("postgres"), program=patctl) as monitor:
+        assert monitor.switchover("container-pg2").new_leader == "pg2"
+        assert (monitor.config().ttl, monitor.history().entries[0].new_leader) == (30, "pg2")
+        simulator.run("quorum off", "advance 120000")
+        for read in (monitor.config, monitor.history):
+            with pytest.raises(PatroniError, match="no member is known to reach the DCS"):
+                read()
+
+
+def test_asyncio(simulator, patctl):
+    async def use():
+        async with AsyncMonitor(simulator.source, "demo", program=patctl) as monitor:
+            assert (await monitor.switchover("pg2")).new_leader == (await monitor.status_report()).clusters[0].primary == "pg2"
+            assert (len((await monitor.history()).entries), (await monitor.config()).synchronous_mode) == (1, "off")
+            with pytest.raises(ChangeError):
+                await monitor.failover("nosuch")
+
+    asyncio.run(use())

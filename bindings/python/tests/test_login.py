@@ -1,0 +1,22 @@
+"""Failed logins, by the texts of libpq."""
+
+import pytest
+
+from libpatroni.login import sqlstate_of_login
+
+BEGIN = 'connection to server at "10.0.0.1", port 5432 failed: '
+
+
+@pytest.mark.parametrize(("text", "sqlstate"), [
+    ('FATAL:  no pg_hba.conf entry for host "10.0.0.9", user "app", database "app", no encryption', "28000"),
+    ('FATAL:  database "app" does not exist', "28000"),
+    ('ВАЖНО:  в pg_hba.conf нет записи для компьютера "10.0.0.9"', "28000"),
+    ("fe_sendauth: no password supplied", "28000"),
+    ("FATAL:  sorry, too many clients already", "53300"),
+    ("FATAL:  remaining connection slots are reserved for roles with the SUPERUSER attribute", "53300"),
+    ("FATAL:  the database system is shutting down", "57P03"),
+    ("timeout expired", "08001"),
+    ("Connection refused\n\tIs the server running on that host and accepting TCP/IP connections?", ""),
+    ("server closed the connection unexpectedly", "")])
+def test_the_text_decides(text, sqlstate):
+    assert sqlstate_of_login(Exception(BEGIN + text)) == sqlstate
