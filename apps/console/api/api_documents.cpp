@@ -36,6 +36,7 @@ Value outages_document(const Row& row, std::span<const Event> outages, bool is_o
         list.push_back(
             Value::object({{"began", to_iso(outage.began)},
                            {"seconds", outage.length ? Value(seconds_of(*outage.length)) : Value()},
+                           {"estimate", outage.is_estimate},
                            {"old_leader", or_null(outage.old_leader)},
                            {"new_leader", event->member},
                            {"planned", or_null(outage.is_planned)},

@@ -14,7 +14,7 @@ using std::chrono::milliseconds;
 constexpr const char* k_select = R"(
     SELECT id, at, ended, store, cluster, kind, member, critical, text,
            is_switchover, is_failover, writes_down_ms, user,
-           outage_began, old_leader, is_planned, is_crash, cause, reason
+           outage_began, old_leader, is_planned, is_crash, cause, reason, is_estimate
     FROM event LEFT JOIN event_facts USING (id) LEFT JOIN event_details USING (id) )";
 
 template <class T>
@@ -43,7 +43,8 @@ EventFacts facts_at(sqlite3_stmt* row, const Event& event) {
                         .length = number_at<milliseconds>(row, 11),
                         .old_leader = text_at(row, 14),
                         .is_planned = number_at<bool>(row, 15),
-                        .is_crash = number_at<bool>(row, 16) == true};
+                        .is_crash = number_at<bool>(row, 16) == true,
+                        .is_estimate = number_at<bool>(row, 19) == true};
     }
     return facts;
 }
@@ -94,8 +95,8 @@ Event event_at(sqlite3_stmt* row) {
 EventWriter::EventWriter(sqlite3* database)
     : event_(prepare(database, "INSERT OR REPLACE INTO event VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)")),
       facts_(prepare(database, "INSERT OR REPLACE INTO event_facts VALUES (?, ?, ?, ?, ?)")),
-      details_(
-          prepare(database, "INSERT OR REPLACE INTO event_details VALUES (?, ?, ?, ?, ?, ?, ?)")) {}
+      details_(prepare(database,
+                       "INSERT OR REPLACE INTO event_details VALUES (?, ?, ?, ?, ?, ?, ?, ?)")) {}
 
 bool EventWriter::write(std::int64_t id, const Event& event) {
     bind_all(event_, id, event.at, event.ended, event.store, event.cluster, event.kind,
@@ -107,7 +108,8 @@ bool EventWriter::write(std::int64_t id, const Event& event) {
     const Outage outage = facts.outage.value_or(Outage());
     bind_all(facts_, id, facts.is_switchover, facts.is_failover, outage.length, facts.user);
     bind_all(details_, id, facts.outage ? std::optional(outage.began) : std::nullopt,
-             outage.old_leader, outage.is_planned, outage.is_crash, facts.cause, facts.reason);
+             outage.old_leader, outage.is_planned, outage.is_crash, facts.cause, facts.reason,
+             outage.is_estimate);
     return run_once(event_) && run_once(facts_) && run_once(details_);
 }
 

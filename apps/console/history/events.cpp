@@ -28,7 +28,8 @@ std::string leader_text(const LeaderChange& change) {
                change.from.value_or("?") + " to " + change.to;
     }
     if (change.outage && change.outage->length) {
-        return text + "; no writes for up to " + seconds_text(*change.outage->length);
+        return text + "; no writes for " +
+               length_text(*change.outage->length, change.outage->is_estimate);
     }
     return text + (change.outage || !change.is_planned
                        ? "; patctl serve was not running"
@@ -71,6 +72,10 @@ bool is_audited(const Event& event) {
 std::string seconds_text(std::chrono::milliseconds time) {
     const auto tenths = (time.count() + 99) / 100;
     return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " s";
+}
+
+std::string length_text(std::chrono::milliseconds length, bool is_estimate) {
+    return (is_estimate ? "about " : "up to ") + seconds_text(length);
 }
 
 std::string lost_host_text(const std::string& host) {

@@ -48,7 +48,8 @@ constexpr const char* k_later_tables = R"(
         is_planned INTEGER,
         is_crash INTEGER NOT NULL,
         cause TEXT NOT NULL,
-        reason TEXT NOT NULL);
+        reason TEXT NOT NULL,
+        is_estimate INTEGER NOT NULL);
     CREATE TABLE IF NOT EXISTS state (
         store TEXT NOT NULL,
         cluster TEXT NOT NULL,

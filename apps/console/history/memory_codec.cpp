@@ -86,6 +86,7 @@ Value leadership_row(const Leadership::Memory& memory) {
                           {"planned", or_null(memory.writes.is_planned)},
                           {"writing", memory.writes.is_writing},
                           {"busy", memory.writes.is_busy},
+                          {"estimate", memory.writes.is_estimate},
                           {"standbys", array_of(memory.writes.standbys)},
                           {"clock_lag", std::int64_t{memory.writes.clock_lag.count()}}});
 }
@@ -107,7 +108,8 @@ Leadership::Memory leadership_of(const Value& row) {
                        .clock_lag = std::chrono::seconds(
                            patroni::codec::int_field(row, "clock_lag").value_or(0)),
                        .standbys = std::move(standbys),
-                       .is_busy = patroni::codec::flag_field(row, "busy")}};
+                       .is_busy = patroni::codec::flag_field(row, "busy"),
+                       .is_estimate = patroni::codec::flag_field(row, "estimate")}};
 }
 
 Value parsed(std::string_view json) {

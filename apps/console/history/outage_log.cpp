@@ -33,6 +33,7 @@ std::vector<MonthTotal> month_totals(std::span<const Event> outages, WallTime si
         ++total.count;
         total.unmeasured += outage.length ? 0 : 1;
         total.length += length;
+        total.is_estimate = total.is_estimate || outage.is_estimate;
         total.planned_length += outage.is_planned == true ? length : std::chrono::milliseconds(0);
     }
     std::vector<MonthTotal> totals;

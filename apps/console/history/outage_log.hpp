@@ -21,6 +21,7 @@ struct MonthTotal {
     std::size_t unmeasured = 0;  ///< Of `count`.
     std::chrono::milliseconds length{0};
     std::chrono::milliseconds planned_length{0};  ///< Of `length`.
+    bool is_estimate = false;                     ///< One of the lengths is.
 };
 
 /// `outages`: see `OutageLog::of`. Returns the months with an outage since that of `since`, the

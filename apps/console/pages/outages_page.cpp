@@ -12,15 +12,15 @@ constexpr std::size_t k_on_card = 5;
 constexpr std::size_t k_on_page = 1000;
 
 std::string total_text(const MonthTotal& total) {
-    return count_text(total.count) + (total.count == 1 ? " outage" : " outages") + ", up to " +
-           seconds_text(total.length) +
+    return count_text(total.count) + (total.count == 1 ? " outage" : " outages") + ", " +
+           length_text(total.length, total.is_estimate) +
            (total.unmeasured > 0 ? " without " + count_text(total.unmeasured) + " unmeasured" : "");
 }
 
 void add_outage(Html& html, const Event& event, bool is_operator) {
     const Outage& outage = *event.facts.outage;
     html << "<tr><td class=num>"_html << time_text(outage.began) << "<td class=r>"_html
-         << (outage.length ? "up to " + seconds_text(*outage.length) : "not measured")
+         << (outage.length ? length_text(*outage.length, outage.is_estimate) : "not measured")
          << "<td>"_html << short_name(outage.old_leader);
     if (outage.old_leader != event.member) {
         html << " → "_html << short_name(event.member);
@@ -83,8 +83,8 @@ Page outages_page(const Row& row, std::span<const Event> outages, bool is_operat
          << crumb(row.path(), row.store->name(), name) << "<h1>Outages of "_html
          << short_name(name, 60) << "</h1><p class=lead>"_html
          << (outages.empty() ? "No outage was recorded in the last twelve months."
-                             : "An outage is listed when writes have resumed. Its time is an upper "
-                               "limit.")
+                             : "An outage is listed when writes have resumed. A time with “about” "
+                               "is an estimate, and can be too short.")
          << "</p>"_html;
     if (!outages.empty()) {
         html << "<section class=card>"_html << month_table(outages)

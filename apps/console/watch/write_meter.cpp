@@ -110,8 +110,8 @@ bool WriteMeter::has_fresh_commit(const ClusterStatus& status) const {
 }
 
 /// A lost standby cannot report its last commit. The clients of a busy primary all begin to wait
-/// within a moment, so the last commit on another standby has that time. If further commits arrive,
-/// clients go on connecting, and the time means nothing.
+/// within a moment, so the last commit on another standby estimates that time. If further commits
+/// arrive, clients go on connecting, and the time means nothing.
 void WriteMeter::note_waiting_commit(const ClusterStatus& status) {
     const auto times = commit_times(status, {}, state_.clock_lag);
     if (!state_.is_busy || times.empty() || !has_lost_standby(status)) {
@@ -120,8 +120,9 @@ void WriteMeter::note_waiting_commit(const ClusterStatus& status) {
     const WallTime commit = std::ranges::max(times);
     waiting_commit_ = waiting_commit_.value_or(commit);
     if (commit == waiting_commit_ && !has_fresh_commit(status) &&
-        commit <= state_.down_since.value_or(commit)) {
-        state_.last_write_at = std::max(state_.last_write_at, waiting_commit_);
+        commit <= state_.down_since.value_or(commit) && commit > state_.last_write_at) {
+        state_.last_write_at = commit;
+        state_.is_estimate = true;
     }
 }
 
@@ -224,7 +225,8 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
                   .old_leader = state_.primary,
                   .is_planned = state_.is_planned,
                   .is_crash = is_same && has_stopped && !has_lost_lock_ && !needed_restart_ &&
-                              state_.is_planned != true};
+                              state_.is_planned != true,
+                  .is_estimate = state_.is_estimate};
         if (!is_unmeasured_) {
             // The DCS and the progress of a standby can be newer than the primary's response.
             WallTime end = now;

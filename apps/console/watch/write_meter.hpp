@@ -13,11 +13,12 @@ namespace console {
 /// A time without writes.
 struct Outage {
     patroni::WallTime began{};  ///< Just before the last evidence of a write.
-    /// An upper limit; nullopt: the console was not running.
+    /// An upper limit, unless `is_estimate`; nullopt: the console was not running.
     std::optional<std::chrono::milliseconds> length = {};
     std::string old_leader = {};
     std::optional<bool> is_planned = {};
-    bool is_crash = false;  ///< PostgreSQL has stopped, and its member has kept the leader lock.
+    bool is_crash = false;     ///< PostgreSQL has stopped, and its member has kept the leader lock.
+    bool is_estimate = false;  ///< It may have begun earlier: see `note_waiting_commit`.
 
     friend bool operator==(const Outage&, const Outage&) = default;
 };
@@ -39,7 +40,8 @@ public:
         bool is_writing = false;                 ///< The last poll has seen it accept writes.
         std::chrono::seconds clock_lag{0};       ///< Of the primary.
         std::vector<std::string> standbys = {};  ///< Its synchronous ones, unless they are leaving.
-        bool is_busy = false;  ///< That poll has seen a commit of the last moment.
+        bool is_busy = false;      ///< That poll has seen a commit of the last moment.
+        bool is_estimate = false;  ///< `last_write_at` is that of a commit that may have waited.
     };
 
     void restore(Memory memory, patroni::WallTime watched_until);

@@ -107,7 +107,10 @@ TEST_F(Outages, OfALostStandbyBeginWhenAllClientsWait) {
     restart_console();
     script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
     script.advance();
-    EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, seconds(10) + WriteMeter::k_margin);
+    EXPECT_TRUE(outage.is_estimate)
+        << "the last client may have begun to wait long after the first";
 }
 
 TEST_F(Outages, AreNotShortenedByClientsThatBeginToWaitLater) {
