@@ -29,8 +29,13 @@ bool has_succeeded(const Value& step) {
     return kind == "done" || kind == "scheduled";
 }
 
-bool has_changed(const Value& step) {
+bool is_change_done(const Value& step) {
     return has_succeeded(step) && outcome_field(step, "reason") != "nothing_to_do";
+}
+
+/// A step for several members has the worst of their outcomes.
+bool has_changed(const Value& step) {
+    return is_change_done(step) || std::ranges::any_of(list_field(step, "steps"), is_change_done);
 }
 
 /// A command without steps, such as the drain of a replica, has warnings only on standard error.

@@ -225,7 +225,11 @@ Follower::Name Follower::name_of(const std::string& scope, std::optional<int> gr
 
 std::vector<std::string> Follower::arguments_for(const Change& change) const {
     const std::string& command = change.command.front();
-    const auto [scope, group] = name_of(change.scope, change.group);
+    // A host must be drained in every cluster and every group of Citus, unless one is named.
+    const auto [scope, group] =
+        command == "drain"
+            ? Name(change.scope.empty() ? followed_.scope : change.scope, change.group)
+            : name_of(change.scope, change.group);
     std::vector<std::string> arguments{"/proc/self/exe", command};
     arguments.insert(arguments.end(), followed_.change_arguments->begin(),
                      followed_.change_arguments->end());

@@ -18,16 +18,18 @@ Result<Origin> member_with_dcs(const ClusterStatus& cluster) {
         std::ranges::any_of(std::array{problem_kind::store_silent, problem_kind::store_unseen,
                                        problem_kind::cluster_unread, problem_kind::failsafe},
                             [&](const char* kind) { return cluster.has_problem(kind); });
-    const MemberHealth* leader = cluster.leader();
-    const auto any = std::ranges::find_if(cluster.members, [&](const MemberHealth& member) {
-        return member.observed_at && member.discovered.api &&
-               (leader == nullptr || &member == leader);
-    });
-    if (lacks_dcs || any == cluster.members.end()) {
+    const MemberHealth* chosen = nullptr;
+    for (const MemberHealth& member : cluster.members) {
+        if (member.observed_at && member.discovered.api &&
+            (chosen == nullptr || &member == cluster.leader())) {
+            chosen = &member;
+        }
+    }
+    if (lacks_dcs || chosen == nullptr) {
         return Error{.kind = ErrorKind::unreachable,
                      .message = "no member is known to reach the DCS. Run patctl status"};
     }
-    return *any->discovered.api;
+    return *chosen->discovered.api;
 }
 
 RecordReader::RecordReader(Runtime& runtime, const Seeds& seeds, const ClientOptions& options)
@@ -95,6 +97,9 @@ template <class Request>
 void RecordReader::ask_member(const Name& name,
                               Callback<void(Result<typename Request::Data>)> done) {
     const std::string group = name.group ? "/" + std::to_string(*name.group) : "";
+    if (std::exchange(scope_, name.scope) != name.scope) {  // Otherwise each name would use memory.
+        reader_.forget_overview();
+    }
     reader_.status(
         name.scope + group, k_status_timeout, nullptr,
         [this, done = std::move(done)](Result<ClusterStatus> cluster) mutable {

@@ -41,6 +41,7 @@ private:
     Runtime& runtime_;
     MemberOptions member_options_;
     ClusterReader reader_;
+    std::string scope_;  ///< Of the last status.
     std::optional<Store> store_;
     std::optional<Member> member_;
 };

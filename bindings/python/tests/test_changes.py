@@ -46,13 +46,28 @@ def test_the_drain_of_a_replica_has_its_warnings(monitor):
         assert "no quorum" in outcome.warnings[0]
 
 
+def test_a_plan_without_steps_moves_no_leader(monitor):
+    plan = monitor.prepare("drain", host="pg3", anyway=True)
+    monitor.switchover("pg3")
+    assert plan.execute().reason == "conflict"
+
+
+def test_a_drain_includes_every_cluster(simulator, patctl):
+    with Monitor(simulator.source, program=patctl) as monitor:
+        monitor.select()
+        simulator.run("cluster later 4.1 etcd3")
+        [leader] = [one.primary for one in monitor.status_report().clusters if one.scope == "later"]
+        monitor.drain(leader, anyway=True)
+        assert monitor.history(scope="later").entries
+
+
 def test_a_rejected_change_raises(monitor):
     with pytest.raises(ChangeError, match="not a member") as caught:
         monitor.switchover("--anyway")
     assert (caught.value.kind, caught.value.reason, is_retryable(caught.value)) == ("rejected", "candidate_unknown", False)
     local_time = datetime(2030, 1, 1)
-    for call in (lambda: monitor.drain("--anyway"), lambda: monitor.restart([]), lambda: monitor.reinit(""), monitor.edit_config,
-                 lambda: monitor.restart(at=local_time)):
+    for call in (lambda: monitor.drain("--anyway"), lambda: monitor.restart(iter([])), lambda: monitor.restart([None]),
+                 lambda: monitor.reinit(""), monitor.edit_config, lambda: monitor.restart(at=local_time)):
         with pytest.raises(ConfigurationError):
             call()
     with pytest.raises(TypeError, match="canddate"):

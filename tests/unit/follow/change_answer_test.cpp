@@ -28,6 +28,10 @@ TEST(ChangeAnswer, IsRejectedOnlyIfNothingHasChanged) {
               "rejected answered");
     EXPECT_EQ(failure_kind(1, step_with("done") + step_with("rejected")), "incomplete answered");
     EXPECT_EQ(failure_kind(1, step_with("done")), "incomplete answered") << "WAL was lost";
+    EXPECT_EQ(
+        failure_kind(1, R"({"outcome":{"kind":"rejected"},"steps":[{"outcome":{"kind":"done"}}]})"),
+        "incomplete answered")
+        << "one of two members has restarted";
 }
 
 TEST(ChangeAnswer, IsUnknownWithoutAnEnd) {
