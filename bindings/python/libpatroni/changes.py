@@ -91,11 +91,12 @@ def _time(at: datetime | None) -> str | None:
 
 
 def _names(members: Sequence[str] | None) -> list[str] | None:
-    if members is not None and not members:  # For patctl, no names mean all members.
-        raise ConfigurationError("`members` is empty. Name a member, or pass None for all", "config")
-    if isinstance(members, str):
-        return [members]
-    return None if members is None else list(members)
+    if members is None:
+        return None
+    names = [members] if isinstance(members, str) else list(members)
+    if not names or not all(isinstance(name, str) and name for name in names):  # For patctl, no names mean all members.
+        raise ConfigurationError("`members` lacks a name. Name each member, or pass None for all", "config")
+    return names
 
 
 def _assignments(values: Mapping[str, Any] | None) -> list[str]:

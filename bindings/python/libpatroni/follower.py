@@ -114,6 +114,8 @@ class Follower:
                 self._channel.stop()
         if thread and thread is not threading.current_thread():
             thread.join()
+        self._fail_requests(lambda request: request.is_sent and not request.is_repeatable,
+                            PatroniError("the Monitor was closed during a change. Check the cluster", "cancelled", "may_have_been_sent"))
         self._fail_requests(lambda _: True, PatroniError("the Monitor was closed", "cancelled"))
         for subscription in self._all(self._subscriptions):
             subscription.end()

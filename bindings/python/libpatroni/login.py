@@ -8,29 +8,32 @@ from .errors import sqlstate_of
 
 #: libpq puts two spaces after the severity of a server's message, in any language.
 FROM_SERVER = re.compile(r"(?:^|: )[^\W\d]+:  \S")
-#: The messages of PostgreSQL and PgBouncer for conditions that pass. A translated one counts as a rejected login.
-TEMPORARY = {
+#: Messages of PostgreSQL and PgBouncer, by the SQLSTATE that they stand for.
+MESSAGES = {
+    "28000": ("authentication failed", "no password supplied", "pg_hba.conf", "not permitted to log in", "permission denied for database",
+              "does not exist", "not currently accepting connections", "no such database", "no such user"),
     "53300": ("too many clients", "too many connections for", "connection slots are reserved", "no more connections allowed"),
-    "53200": ("out of memory", "out of shared memory"),
     "57P01": ("terminating connection",),
-    "57P03": ("the database system is",),
-    "08P01": ("server login has been failing", "cannot connect to server", "client_login_timeout", "query_wait_timeout")}
-#: invalid_authorization_specification
-REJECTED = "28000"
+    "57P03": ("the database system is",)}
+#: PgBouncer reports most of its errors with this SQLSTATE.
+PROTOCOL_VIOLATION = "08P01"
 
 
 def sqlstate_of_login(error: BaseException) -> str:
     """Returns 08001 if the server did not respond, and "" if the connection has failed without a message of the server."""
     reported = sqlstate_of(error) or (sqlstate_of(error.__cause__) if error.__cause__ else "")
-    if reported:
+    if reported and reported != PROTOCOL_VIOLATION:
         return reported
-    if "Timeout" in type(error).__name__ or "timeout expired" in str(error):
-        return "08001"
     text = str(error)
-    for sqlstate, messages in TEMPORARY.items():
+    if "Timeout" in type(error).__name__ or "timeout expired" in text:
+        return "08001"
+    for sqlstate, messages in MESSAGES.items():
         if any(message in text for message in messages):
             return sqlstate
-    return REJECTED if FROM_SERVER.search(text) or "no password supplied" in text else ""
+    if reported or not FROM_SERVER.search(text):
+        return reported
+    # The message is unknown, or translated. Before the password, it is most likely about a full or starting server.
+    return "28000" if getattr(getattr(error, "pgconn", None), "used_password", False) else "53000"
 
 
 def is_parameter_error(error: BaseException) -> bool:

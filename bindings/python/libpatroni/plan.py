@@ -50,7 +50,8 @@ class Change:
             results = [(step["outcome"]["kind"] == "done", step["outcome"]["message"]) for step in steps if step["outcome"]]
             refusals = [message for is_done, message in results if not is_done]
             # A refused step has no fingerprint, and must match no later plan. An older patctl lacks the field.
-            planned = replace(self, fingerprints=tuple(step["fingerprint"] or "none" for step in steps if "fingerprint" in step))
+            fingerprints = tuple(step["fingerprint"] or "none" for step in steps if "fingerprint" in step)
+            planned = replace(self, fingerprints=fingerprints if steps else ("none",))
             # A change without an effect has no summary, but a message.
             return make_plan(planned, "; ".join([step["summary"] for step in steps if step["summary"]] or [message for is_done, message in results if is_done]),
                         tuple(warning for step in steps for warning in step["warnings"]), "; ".join(refusals) or None)

@@ -40,6 +40,13 @@ def test_a_change_is_not_repeated(fake):
     assert (caught.value.kind, caught.value.delivery) == ("reset", "may_have_been_sent")
 
 
+def test_a_change_may_go_on_after_close(fake):
+    monitor = fake("works")  # It answers no change.
+    future = monitor._follower.send(Change(("switchover",)).apply())
+    monitor.close()
+    assert future.exception().delivery == "may_have_been_sent"
+
+
 def test_connections_are_stale_after_a_restart(fake, tmp_path):
     monitor = fake("works")
     old = monitor.select()

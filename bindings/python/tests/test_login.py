@@ -15,8 +15,17 @@ BEGIN = 'connection to server at "10.0.0.1", port 5432 failed: '
     ("FATAL:  sorry, too many clients already", "53300"),
     ("FATAL:  remaining connection slots are reserved for roles with the SUPERUSER attribute", "53300"),
     ("FATAL:  the database system is shutting down", "57P03"),
+    ("FATAL:  das Datenbanksystem fährt herunter", "53000"),
     ("timeout expired", "08001"),
     ("Connection refused\n\tIs the server running on that host and accepting TCP/IP connections?", ""),
     ("server closed the connection unexpectedly", "")])
 def test_the_text_decides(text, sqlstate):
     assert sqlstate_of_login(Exception(BEGIN + text)) == sqlstate
+
+
+@pytest.mark.parametrize(("text", "sqlstate"), [("password authentication failed", "28000"), ("no more connections allowed (max_client_conn)", "53300"),
+                                                ("query_wait_timeout", "08P01")])
+def test_pgbouncer_has_one_sqlstate_for_everything(text, sqlstate):
+    error = Exception(text)
+    error.sqlstate = "08P01"
+    assert sqlstate_of_login(error) == sqlstate
