@@ -58,6 +58,12 @@ public:
     std::size_t recent_failures(patroni::WallTime now);
     /// When the current outage was first seen.
     std::optional<patroni::WallTime> down_since() const { return writes_.memory().down_since; }
+    /// Commits were arriving when the primary was last seen to accept writes.
+    bool is_busy() const noexcept { return writes_.memory().is_busy; }
+    /// The old leader, until the new one accepts writes.
+    std::optional<std::string> replaced_leader() const {
+        return is_changing_ ? changes_.back().from : std::nullopt;
+    }
     /// From Patroni's history.
     std::optional<patroni::WallTime> leader_since() const noexcept { return leader_since_; }
     /// Now, soon, or at a scheduled time. Frequent polls then measure the outage.

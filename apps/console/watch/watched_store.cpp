@@ -31,10 +31,15 @@ constexpr milliseconds k_leader_change_poll_interval{200};
 constexpr std::chrono::seconds k_min_poll_age{2};
 /// For each member, while writes are down: the budget of a client that waits for a primary.
 constexpr milliseconds k_down_poll_interval{520};
+/// For each member, while commits arrive. Otherwise a short outage could lie between two polls.
+constexpr milliseconds k_busy_poll_interval{600};
+/// For each cluster of the DCS, so that a large fleet costs no more if it is busy.
+constexpr milliseconds k_fleet_poll_interval{30};
 constexpr std::chrono::minutes k_max_measured_outage{10};
 /// While PostgreSQL is starting, Patroni repeats its query after a pause of up to two seconds.
 constexpr milliseconds k_response_timeout{3000};
-/// For a member that was silent before. It must not delay the polls of a leader change.
+/// For a member that was silent before, and for the old leader. They must not delay the polls of a
+/// leader change.
 constexpr milliseconds k_silent_timeout{1000};
 /// Clusters that are polled at the same time. Members usually respond within milliseconds.
 constexpr std::size_t k_max_polls = 150;
@@ -387,8 +392,10 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
     const auto now = patroni::wall_now();
     const bool is_urgent = cluster.leadership().next_leader_change(cluster.published(), now) == now;
     for (std::size_t i = 0; i < members.size(); ++i) {
-        const auto timeout =
-            is_urgent && members[i].silent_since ? k_silent_timeout : k_response_timeout;
+        const bool may_be_slow =
+            members[i].silent_since ||
+            (members[i].name && members[i].name == cluster.leadership().replaced_leader());
+        const auto timeout = is_urgent && may_be_slow ? k_silent_timeout : k_response_timeout;
         patroni::observe_member(
             loop_.http(), members[i].api, members[i].postgres,
             {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + timeout}},
@@ -480,6 +487,10 @@ milliseconds WatchedStore::next_interval(const WatchedCluster& cluster, bool is_
         interval = std::max(interval, patroni::with_jitter(k_outage_poll_interval * members));
     } else if (down_since && now - *down_since < k_max_measured_outage) {
         interval = std::min(interval, k_down_poll_interval * members);
+    } else if (cluster.leadership().is_busy() && !down_since) {
+        const auto clusters = static_cast<int>(clusters_.size());
+        interval = std::min(
+            interval, std::max(k_busy_poll_interval * members, k_fleet_poll_interval * clusters));
     }
     const auto change = cluster.leadership().next_leader_change(cluster.published(), now);
     return change ? std::clamp(std::chrono::duration_cast<milliseconds>(*change - now),

@@ -53,12 +53,10 @@ std::vector<WallTime> commit_times(const ClusterStatus& status,
     return times;
 }
 
-/// True if the primary waits for standbys, and none of them is connected.
-bool has_no_standby(const ClusterStatus& status, const MemberHealth& primary) {
-    return status.sync && status.sync->may_block_commits &&
-           std::ranges::none_of(primary.replication, [](const auto& standby) {
-               return standby.sync_state == "sync" || standby.sync_state == "quorum";
-           });
+bool has_no_standby(const MemberHealth& primary) {
+    return std::ranges::none_of(primary.replication, [](const auto& standby) {
+        return standby.sync_state == "sync" || standby.sync_state == "quorum";
+    });
 }
 
 /// A standby that Patroni stops gets the nosync tag first, and is replaced without an outage.
@@ -111,19 +109,24 @@ bool WriteMeter::has_fresh_commit(const ClusterStatus& status) const {
 
 /// A lost standby cannot report its last commit. The clients of a busy primary all begin to wait
 /// within a moment, so the last commit on another standby estimates that time. If further commits
-/// arrive, clients go on connecting, and the time means nothing.
-void WriteMeter::note_waiting_commit(const ClusterStatus& status) {
+/// arrive, clients go on connecting, and the time means nothing. Returns true if the commits have
+/// stopped.
+bool WriteMeter::note_waiting_commit(const ClusterStatus& status) {
     const auto times = commit_times(status, {}, state_.clock_lag);
     if (!state_.is_busy || times.empty() || !has_lost_standby(status)) {
-        return;
+        return false;
     }
     const WallTime commit = std::ranges::max(times);
     waiting_commit_ = waiting_commit_.value_or(commit);
-    if (commit == waiting_commit_ && !has_fresh_commit(status) &&
-        commit <= state_.down_since.value_or(commit) && commit > state_.last_write_at) {
+    if (has_fresh_commit(status)) {
+        return false;
+    }
+    if (commit == waiting_commit_ && commit <= state_.down_since.value_or(commit) &&
+        commit > state_.last_write_at) {
         state_.last_write_at = commit;
         state_.is_estimate = true;
     }
+    return true;
 }
 
 bool WriteMeter::has_restarted(const MemberHealth& primary) const {
@@ -166,9 +169,7 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     if (const auto unseen = std::exchange(unseen_since_, std::nullopt)) {
         is_unmeasured_ = now - *unseen > k_max_absence && !(is_down && commit > unseen);
     }
-    if (!has_other) {
-        note_waiting_commit(status);
-    }
+    const bool have_commits_stopped = !has_other && note_waiting_commit(status);
     const MemberHealth* primary = status.find(state_.primary);
     const bool is_seen = primary != nullptr && primary->observed_at;
     // Sessions go on while Patroni or the postmaster is hung, even without a lock.
@@ -177,9 +178,11 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
                          !status.has_problem(patroni::problem_kind::writes_wait);
     const bool is_hung = primary != nullptr && primary->is_postgres_hung;
     const bool is_demoted = is_seen && status.primaries_seen.empty() && !status.standby_leader;
-    const bool is_blocked = is_seen && has_no_standby(status, *primary);
-    was_blocked_ = was_blocked_ || (status.sync && status.sync->may_block_commits) ||
-                   status.has_problem(patroni::problem_kind::writes_wait);
+    const bool is_in_doubt = status.sync && status.sync->may_block_commits;
+    const bool is_blocked =
+        is_in_doubt && is_seen && (have_commits_stopped || has_no_standby(*primary));
+    was_blocked_ =
+        was_blocked_ || is_in_doubt || status.has_problem(patroni::problem_kind::writes_wait);
     if (state_.primary.empty() || commits || !(is_down || is_hung || is_demoted || is_blocked)) {
         return;
     }

@@ -69,7 +69,7 @@ private:
     std::optional<patroni::WallTime> last_commit(const patroni::ClusterStatus& status) const;
     std::optional<patroni::WallTime> note_commit(const patroni::ClusterStatus& status,
                                                  patroni::WallTime until);
-    void note_waiting_commit(const patroni::ClusterStatus& status);
+    bool note_waiting_commit(const patroni::ClusterStatus& status);
     bool has_fresh_commit(const patroni::ClusterStatus& status) const;
     bool has_lost_standby(const patroni::ClusterStatus& status) const;
     bool has_restarted(const patroni::MemberHealth& primary) const;

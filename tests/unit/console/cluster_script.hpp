@@ -100,7 +100,7 @@ private:
         const auto sync = keys_.find("sync");
         std::string list;
         for (const auto& [name, role] : roles_) {
-            if (role == "replica" && sync != keys_.end() &&
+            if ((role == "replica" || role == "hung") && sync != keys_.end() &&
                 sync->second.find(name) != std::string::npos) {
                 list += std::string(list.empty() ? "" : ",") + R"({"application_name":")" + name +
                         R"(","state":"streaming","sync_state":"sync"})";

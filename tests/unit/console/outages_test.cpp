@@ -134,6 +134,19 @@ TEST_F(Outages, IncludeARestartOfTheSynchronousStandby) {
     EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
 }
 
+TEST_F(Outages, IncludeAHungSynchronousStandbyUnlessCommitsArrive) {
+    begin_busy_synchronous_mode();
+    for (const bool do_commits_stop : {false, true}) {
+        script.respond("pg2", "hung");
+        script.commit(script.now() + seconds(do_commits_stop ? 1 : 5));
+        script.advance();
+        script.respond("pg2", "replica");
+        script.commit(script.now() + seconds(5));
+        script.advance();
+        EXPECT_EQ(changes().size(), do_commits_stop ? 1U : 0U);
+    }
+}
+
 TEST_F(Outages, IncludeAHungPrimaryUnlessCommitsArrive) {
     script.respond("pg1", "hung");
     script.commit(script.now() + seconds(5));
