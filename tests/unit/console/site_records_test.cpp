@@ -5,6 +5,8 @@
 #include "support/own_file.hpp"
 #include "unit/console/console_fleet.hpp"
 
+#include <filesystem>
+
 namespace console {
 namespace {
 
@@ -42,6 +44,7 @@ TEST_F(ConsoleFleet, SilencesTheClusterOfOneDcs) {
 
 TEST_F(ConsoleFleet, PagesThroughAllStoredEvents) {
     const std::string file = patroni::testing::own_file("many.db");
+    std::filesystem::remove(file);  // Of an earlier run.
     const auto now = patroni::wall_now();
     for (const std::uint64_t first : {1U, 6001U}) {
         const auto history = EventHistory::open(file, [](const auto&) {}).value();

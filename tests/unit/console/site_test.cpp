@@ -362,6 +362,7 @@ TEST_F(ConsoleFleet, ForgetsARemovedMember) {
 TEST_F(ConsoleFleet, KeepsTheAddressesOfAGoneMemberDuringARestart) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}, .automatic_failover = true});
     const std::string file = patroni::testing::own_file("history.db");
+    std::filesystem::remove(file);  // Of an earlier run.
     const auto start = [&](FleetMonitor& fleet) {
         fleet.set_history(EventHistory::open(file, [](const auto&) {}).value());
         fleet.add("eu1", patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, "");
@@ -386,6 +387,7 @@ TEST_F(ConsoleFleet, KeepsTheAddressesOfAGoneMemberDuringARestart) {
 TEST_F(ConsoleFleet, KnowsItsClustersAfterARestartWithoutTheDcs) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
     const std::string file = patroni::testing::own_file("restarted.db");
+    std::filesystem::remove(file);  // Of an earlier run.
     const auto start = [&](FleetMonitor& fleet) {
         fleet.set_history(EventHistory::open(file, [](const auto&) {}).value());
         fleet.add("eu1", patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, "");
