@@ -15,6 +15,7 @@ from invariants import (
     whole_run,
 )
 from paging import is_console_cut_off
+from witnesses import NOBODY
 
 TOLERANCE = 2  # seconds by which the record may differ
 PRECISION = 3 * INTERVAL  # A gap can exceed the outage: by one commit before it, and by a query and a commit after it.
@@ -49,10 +50,16 @@ def is_excepted(world, gap, entry):
     return bool(lost) and entry.seconds - (gap.end - min(lost)) <= TOLERANCE
 
 
+def may_write(world, host, at):
+    """The test itself also commits on a primary without the lock. The writers must not, so they have an outage then."""
+    holder = world.dcs.holder(at)
+    return holder in (host, None) or (holder == NOBODY and world.plan.has_failsafe)
+
+
 def true_gaps(world):
     """A leader change is always a gap, however short."""
     rows = [(at, row.host) for writer in world.clients.writers for at, row in writer.rows.between(*whole_run(world))]
-    commits = sorted(rows + world.postgres.commits(*whole_run(world)))
+    commits = sorted(rows + [(at, host) for at, host in world.postgres.commits(*whole_run(world)) if may_write(world, host, at)])
     gaps = [Gap(begin, end, old, new) for (begin, old), (end, new) in itertools.pairwise(commits)]
     return [gap for gap in gaps if gap.seconds > PRECISION or gap.old != gap.new]
 
