@@ -107,7 +107,7 @@ def find_program(setting: str | None) -> pathlib.Path | None:
     missing = [name for name in NEEDED if not shutil.which(name)]
     if missing:
         raise no_program(f"cannot build patctl without {', '.join(missing)}. Run scripts/install-dependencies build dev, or install a wheel")
-    say("building patctl, which takes about 8 minutes of CPU time. A wheel of a release installs in seconds")
+    say("building patctl, which takes about 7 minutes of CPU time. A wheel of a release installs in seconds")
     is_built = all(subprocess.run(command, cwd=PROJECT, stdout=sys.stderr, check=False).returncode == 0 for command in BUILD)
     if not is_built:
         raise no_program("patctl could not be built")
