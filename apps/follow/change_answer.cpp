@@ -2,6 +2,7 @@
 
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
+#include "codec/json.hpp"
 #include "patctl/exit_code.hpp"
 
 #include <algorithm>
@@ -41,9 +42,11 @@ bool has_changed(const Value& step) {
 /// A command without steps, such as the drain of a replica, has warnings only on standard error.
 Value warnings_of(const PatctlResult& run, const Steps& steps) {
     constexpr std::string_view k_prefix = "patctl: warning: ";
-    Value::Array warnings;
-    const auto add = [&](const Value& text) {
-        if (std::ranges::count(warnings, text) == 0) {
+    std::vector<std::string> warnings;
+    const auto add = [&](const Value& warning) {
+        const std::string text = patroni::codec::plain_text(warning);
+        // A notice can repeat a warning after the name of its cluster.
+        if (std::ranges::none_of(warnings, [&](const auto& one) { return one.ends_with(text); })) {
             warnings.push_back(text);
         }
     };
@@ -55,6 +58,7 @@ Value warnings_of(const PatctlResult& run, const Steps& steps) {
     }
     for (const Value& step : steps) {
         std::ranges::for_each(list_field(step, "notices"), add);
+        std::ranges::for_each(list_field(step, "warnings"), add);
     }
     return patroni::codec::array_of(warnings);
 }
@@ -64,6 +68,7 @@ Value result_of(const PatctlResult& run, const Steps& steps) {
                                       {"reason", "nothing_to_do"},
                                       {"message", "there was nothing to change"}});
     const Value last = steps.empty() ? none : object_field(steps.back(), "outcome");
+    const std::string message = text_field(last, "message");
     std::string new_leader;
     for (const Value& step : steps) {
         if (std::string name = outcome_field(step, "new_leader"); !name.empty()) {
@@ -75,7 +80,7 @@ Value result_of(const PatctlResult& run, const Steps& steps) {
     };
     return Value::object({{"kind", text_field(last, "kind")},
                           {"reason", text_field(last, "reason")},
-                          {"message", text_field(last, "message")},
+                          {"message", message.empty() ? "carried out" : message},
                           {"server_text", or_null(text_field(last, "server_text"))},
                           {"new_leader", or_null(new_leader)},
                           {"verified", !steps.empty() && std::ranges::all_of(steps, is_verified)},
@@ -104,6 +109,34 @@ Value failure_without_steps(int exit_code, std::string message) {
                                             : failure("unknown", "may_have_been_sent", message);
 }
 
+/// Says what has failed and why, and what is complete.
+std::string failure_message(const PatctlResult& run, const Steps& steps, const Value& failed) {
+    std::string text = text_field(failed, "summary");
+    const auto add = [&](std::string_view label, const std::string& part) {
+        if (!part.empty()) {
+            text.append(text.empty() ? "" : label).append(part);
+        }
+    };
+    if (failed.find("error") != nullptr && !failed.find("error")->is_null()) {
+        // Only the line on standard error has the address.
+        add(": ", run.messages.empty() ? text_field(*failed.find("error"), "message")
+                                       : run.last_message());
+    }
+    add(": ", outcome_field(failed, "message"));
+    add(". ", outcome_field(failed, "error"));
+    add(". ", has_succeeded(failed) ? run.last_message() : "");
+    for (const Value& step : steps) {
+        add(". Done: ",
+            &step != &failed && is_change_done(step) ? text_field(step, "summary") : "");
+    }
+    for (const Value& request : list_field(failed, "steps")) {
+        add(". Done on ",
+            !has_succeeded(failed) && is_change_done(request) ? text_field(request, "member") : "");
+    }
+    add(". ", text_field(failed, "advice"));
+    return text;
+}
+
 Value failure_of(const PatctlResult& run, const Steps& steps) {
     if (!run.exit_code) {
         return failure(
@@ -116,10 +149,7 @@ Value failure_of(const PatctlResult& run, const Steps& steps) {
     const auto failed = std::ranges::find_if_not(steps, has_succeeded);
     const Value& step = failed != steps.end() ? *failed : steps.back();
     Value error = object_field(step, "error");
-    std::string message = text_field(error, "message") + outcome_field(step, "message");
-    if (failed == steps.end() && !run.last_message().empty()) {
-        message += ". " + run.last_message();
-    }
+    const std::string message = failure_message(run, steps, step);
     const std::string reason = outcome_field(step, "reason");
     if (run.exit_code == patctl::exit_unknown || outcome_field(step, "kind") == "unknown") {
         return failure("unknown", "may_have_been_sent", message, reason);
@@ -128,7 +158,11 @@ Value failure_of(const PatctlResult& run, const Steps& steps) {
         std::ranges::any_of(steps, has_changed)) {
         return failure("incomplete", "answered", message, reason);
     }
+    if (text_field(error, "kind") == "conflict") {  // The state of the cluster forbids the change.
+        return failure("rejected", "answered", message, "conflict");
+    }
     if (error.find("kind") != nullptr) {
+        error.set("message", message);
         error.set("reason", {});
         return error;
     }

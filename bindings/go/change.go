@@ -91,7 +91,7 @@ func (w *Watcher) Reload(ctx context.Context, change Reload, options ...ChangeOp
 	return w.carryOut(ctx, change, options)
 }
 
-// EditConfig changes the dynamic configuration.
+// EditConfig changes the dynamic configuration. The result is Verified once the DCS has it; its Message names members that have not confirmed it.
 func (w *Watcher) EditConfig(ctx context.Context, change EditConfig, options ...ChangeOption) (*ChangeResult, error) {
 	return w.carryOut(ctx, change, options)
 }

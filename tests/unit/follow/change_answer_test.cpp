@@ -45,6 +45,19 @@ TEST(ChangeAnswer, HasTheErrorOfAStep) {
     EXPECT_EQ(failure_kind(5, failed), "timeout not_sent");
     EXPECT_EQ(failure_kind(5, step_with("done") + failed), "incomplete answered");
     EXPECT_EQ(failure_kind(2, ""), "config not_sent");
+    EXPECT_EQ(failure_kind(1, R"({"error":{"kind":"conflict"}})"), "rejected answered");
+}
+
+TEST(ChangeAnswer, NamesWhatHasFailedAndWhatIsDone) {
+    const auto answer = change_answer(
+        {.exit_code = 1,
+         .output =
+             R"({"summary":"restart a","outcome":{"kind":"done"}})"
+             "\n"
+             R"({"summary":"restart b","outcome":{"kind":"rejected","message":"it failed"}})"},
+        false);
+    EXPECT_EQ(text_field(object_field(answer, "failure"), "message"),
+              "restart b: it failed. Done: restart a");
 }
 
 }  // namespace
