@@ -49,7 +49,8 @@ def test_the_drain_of_a_replica_has_its_warnings(monitor):
 def test_a_plan_without_steps_moves_no_leader(monitor):
     plan = monitor.prepare("drain", host="pg3", anyway=True)
     monitor.switchover("pg3")
-    assert plan.execute().reason == "conflict"
+    with pytest.raises(PatroniError, match="no longer matches the plan"):
+        plan.execute()
 
 
 def test_a_drain_includes_every_cluster(simulator, patctl):

@@ -358,7 +358,7 @@ def test_the_example_for_fastapi(fake_cluster):
         assert site.post("/visits").json() == 2
 
 
-def test_django(fake_cluster, monkeypatch):
+def test_django(cluster, fake_cluster, monkeypatch):
     django = pytest.importorskip("django")
     from django.conf import settings
     from django.core.signals import request_started
@@ -384,6 +384,9 @@ def test_django(fake_cluster, monkeypatch):
         assert connections["replica"].monitor is monitor
         assert connections["replica"].select_member().member.name == "pg2"
         assert request() == request()
+        monkeypatch.setenv("PGHOSTADDR", "127.0.0.9")
+        monkeypatch.setenv("PATH", f"{cluster.primary().programs}:{os.environ['PATH']}")
+        connection.client.runshell(["-c", "SELECT 1"])
         fake_cluster.fail_over("pg2")
         assert request()[1] == "pg2"
         fake_cluster.fail_over("pg3")
