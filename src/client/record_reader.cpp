@@ -72,6 +72,19 @@ void RecordReader::config(const Name& name, Callback<void(Result<Value>)> done) 
 }
 
 void RecordReader::read_store(const Name& name, Callback<void(Result<Cluster>)> done) {
+    if (name.scope.empty()) {  // The status finds the only cluster.
+        reader_.status("", k_status_timeout, nullptr,
+                       [this, name, done = std::move(done)](Result<ClusterStatus> only) mutable {
+                           if (!only || only->scope.empty()) {
+                               return done(only ? Error{.kind = ErrorKind::config,
+                                                        .message = "the cluster has no name"}
+                                                : only.error());
+                           }
+                           read_store({only->scope.substr(0, only->scope.find('/')), name.group},
+                                      std::move(done));
+                       });
+        return;
+    }
     try {
         store_->path(name.scope, name.group);
     } catch (const Failure& failure) {  // The name is not valid.
@@ -83,7 +96,10 @@ void RecordReader::read_store(const Name& name, Callback<void(Result<Cluster>)> 
             if (!groups) {
                 return done(std::move(groups).error());
             }
-            Cluster cluster = change::pick_cluster(*std::move(groups), name.scope, name.group);
+            const bool is_citus = !groups->empty() && groups->back().group;
+            Cluster cluster =
+                change::pick_cluster(*std::move(groups), name.scope,
+                                     is_citus ? std::optional(name.group.value_or(0)) : name.group);
             if (cluster.keys.empty()) {
                 return done(Error{.kind = ErrorKind::not_found,
                                   .message = "the DCS has no cluster " + in_quotes(name.scope) +

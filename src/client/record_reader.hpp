@@ -23,8 +23,8 @@ Result<Origin> member_with_dcs(const ClusterStatus& cluster);
 class RecordReader {
 public:
     struct Name {
-        std::string scope;         ///< Empty: the only cluster of a source of members.
-        std::optional<int> group;  ///< Of a Citus cluster.
+        std::string scope;         ///< Empty: the only cluster.
+        std::optional<int> group;  ///< Of a Citus cluster. The default is the coordinator's.
     };
 
     RecordReader(Runtime& runtime, const Seeds& seeds, const ClientOptions& options);

@@ -121,6 +121,17 @@ TEST_F(FollowerTest, AnswersManyQuestionsAboutRecords) {
     EXPECT_EQ(text_field(object_field(next("answer"), "error"), "kind"), "not_found");
 }
 
+TEST_F(FollowerTest, FindsTheOnlyClusterBeforeTheFirstEvent) {
+    std::optional<patroni::Result<Value>> config;
+    patroni::RecordReader reader(runtime_, patroni::Seeds::etcd3(sim_.etcd().text()).value(), {});
+    reader.config({}, [&](patroni::Result<Value> result) {
+        config = std::move(result);
+        runtime_.stop();
+    });
+    runtime_.run_until_stopped();
+    EXPECT_EQ(natural_field(config.value().value(), "ttl"), 30U);
+}
+
 TEST_F(FollowerTest, EndsAfterTheLastAnswerWhenTheInputHasEnded) {
     bool has_ended = false;
     follower_->on_line(R"({"id":1,"ask":"select","names":["pg9"]})");
