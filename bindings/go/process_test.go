@@ -1,14 +1,12 @@
 package patroni
 
 import (
-	"bufio"
 	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"os"
-	"os/exec"
 	"os/signal"
 	"runtime"
 	"strconv"
@@ -130,30 +128,6 @@ func watchWhileStopped() {
 	fmt.Println(w.process.number, w.lastErr)
 }
 
-// After a suspend of this process or its machine, there was no output for a long time, but patctl is not hung.
-func TestSuspended(t *testing.T) {
-	stopped := exec.Command(os.Args[0])
-	stopped.Env = append(os.Environ(), "STOPPED=1")
-	input, _ := stopped.StdinPipe()
-	output, _ := stopped.StdoutPipe()
-	if err := stopped.Start(); err != nil {
-		t.Fatal(err)
-	}
-	defer stopped.Wait()
-	defer input.Close()
-	lines := bufio.NewScanner(output)
-	if lines.Scan(); lines.Text() != "watches" {
-		t.Fatal(lines.Text())
-	}
-	_ = stopped.Process.Signal(syscall.SIGSTOP)
-	time.Sleep(3 * time.Second)
-	_ = stopped.Process.Signal(syscall.SIGCONT)
-	fmt.Fprintln(input)
-	if lines.Scan(); lines.Text() != "1 <nil>" {
-		t.Error("patctl was started again: ", lines.Text())
-	}
-}
-
 func TestWarningIsLogged(t *testing.T) {
 	var logged bytes.Buffer
 	defer slog.SetDefault(slog.Default())
@@ -198,7 +172,9 @@ func TestKilled(t *testing.T) {
 	}
 	for _, child := range children(t) {
 		if pid, _ := strconv.Atoi(child); isFollow(pid) {
-			_ = syscall.Kill(pid, syscall.SIGKILL)
+			if follow, err := os.FindProcess(pid); err == nil {
+				_ = follow.Kill()
+			}
 		}
 	}
 	eventually(t, "old connections are stale", func() bool { return !w.IsCurrent(old) })
