@@ -3,6 +3,7 @@
 #include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
+#include "client/cluster_reader.hpp"
 
 #include <algorithm>
 #include <set>
@@ -15,7 +16,6 @@ using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
 constexpr milliseconds k_retry_delay{150};
-constexpr milliseconds k_status_timeout{2500};
 /// With less time, members may respond too late, so the last error says more.
 constexpr milliseconds k_min_status_timeout{500};
 

@@ -114,7 +114,7 @@ bool has_streaming_replica(const ClusterStatus& cluster) {
         return std::ranges::any_of(cluster.members, [&](const MemberHealth& upstream) {
             return is_standby(upstream.role) && upstream.role != Role::standby_leader &&
                    std::ranges::any_of(upstream.replication, [&](const auto& standby) {
-                       return is_connection_of(member, standby, upstream) == true;
+                       return is_connection_of(member, standby, upstream).value_or(false);
                    });
         });
     };
