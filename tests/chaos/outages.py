@@ -53,7 +53,8 @@ def is_excepted(world, gap, entry):
 def may_write(world, host, at):
     """The test itself also commits on a primary without the lock. The writers must not, so they have an outage then."""
     holder = world.dcs.holder(at)
-    return holder in (host, None) or (holder == NOBODY and world.plan.has_failsafe)
+    is_failsafe = world.plan.has_failsafe and world.liveness.responses[host].last(at)[0] > at - 6  # That mode needs a running Patroni.
+    return holder in (host, None) or (holder == NOBODY and is_failsafe)
 
 
 def true_gaps(world):
