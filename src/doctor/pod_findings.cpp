@@ -2,6 +2,7 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/pod_text.hpp"
+#include "doctor/doctor.hpp"
 #include "doctor/findings.hpp"
 
 #include <algorithm>

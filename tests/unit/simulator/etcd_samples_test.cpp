@@ -36,7 +36,6 @@ void replay_all(EtcdReplay& replay, Simulator& sim, const std::vector<Row>& rows
 
 constexpr const char* lease = "4390624845765862368";
 constexpr const char* token = "HDrFhugEKvhlyWHO.1478";
-constexpr const char* status_key = "L3NlcnZpY2UvZGVtby9zdGF0dXM=";
 
 std::string put_operation(const std::string& key, const std::string& value) {
     return R"({"request_put":{"key":")" + key + R"(","value":")" + value + R"("}})";
