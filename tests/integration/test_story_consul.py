@@ -78,8 +78,8 @@ class StoryConsul(Story, LabTestCase):
     def test_4_a_frozen_agent(self):
         with self.store.frozen():
             result = self.patctl("status", *self.file, "-f", "json")
-            # The members are known from earlier tests and still respond.
-            self.assert_exit(result, 0)
+            # The members are known from earlier tests and still respond. 3: the list of members may be outdated.
+            self.assert_exit(result, 3)
             self.assertIn("store_silent", [problem["kind"] for problem in result.cluster()["problems"]])
         wait_until("the agent is back", lambda: self.patctl("status", *self.file, "-f", "json").exit == 0, 60)
 
