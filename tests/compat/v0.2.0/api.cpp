@@ -1,0 +1,1135 @@
+// Written by tests/compat/write_api from the headers of this release.
+#include <patroni/callback.hpp>
+#include <patroni/capability.hpp>
+#include <patroni/client.hpp>
+#include <patroni/cluster.hpp>
+#include <patroni/diagnosis.hpp>
+#include <patroni/discovery.hpp>
+#include <patroni/doctor.hpp>
+#include <patroni/doctor_report.hpp>
+#include <patroni/error.hpp>
+#include <patroni/finding.hpp>
+#include <patroni/fleet.hpp>
+#include <patroni/health_explanation.hpp>
+#include <patroni/history.hpp>
+#include <patroni/leader_change.hpp>
+#include <patroni/log.hpp>
+#include <patroni/lsn.hpp>
+#include <patroni/maintenance.hpp>
+#include <patroni/maintenance_tasks.hpp>
+#include <patroni/member.hpp>
+#include <patroni/member_commands.hpp>
+#include <patroni/member_group.hpp>
+#include <patroni/member_queries.hpp>
+#include <patroni/member_status.hpp>
+#include <patroni/metrics.hpp>
+#include <patroni/monitor.hpp>
+#include <patroni/operation.hpp>
+#include <patroni/operation_plan.hpp>
+#include <patroni/operations.hpp>
+#include <patroni/outcome.hpp>
+#include <patroni/patroni_file.hpp>
+#include <patroni/pool.hpp>
+#include <patroni/pool_core.hpp>
+#include <patroni/pool_guard.hpp>
+#include <patroni/postmortem.hpp>
+#include <patroni/printing.hpp>
+#include <patroni/problem_kind.hpp>
+#include <patroni/reply.hpp>
+#include <patroni/result.hpp>
+#include <patroni/runtime.hpp>
+#include <patroni/secret.hpp>
+#include <patroni/seeds.hpp>
+#include <patroni/simulator.hpp>
+#include <patroni/status.hpp>
+#include <patroni/store.hpp>
+#include <patroni/store_watch.hpp>
+#include <patroni/store_write.hpp>
+#include <patroni/timestamp.hpp>
+#include <patroni/tls_settings.hpp>
+#include <patroni/topology.hpp>
+#include <patroni/untrusted_text.hpp>
+#include <patroni/url.hpp>
+#include <patroni/value.hpp>
+#include <patroni/version.hpp>
+#include <patroni/writable_primary.hpp>
+
+namespace patroni::uses {
+namespace {
+
+namespace of_ErrorStep {
+[[maybe_unused]] constexpr auto unknown_ = ErrorStep::unknown;
+[[maybe_unused]] constexpr auto name_ = ErrorStep::name;
+[[maybe_unused]] constexpr auto tcp_ = ErrorStep::tcp;
+[[maybe_unused]] constexpr auto tls_ = ErrorStep::tls;
+[[maybe_unused]] constexpr auto proxy_ = ErrorStep::proxy;
+[[maybe_unused]] constexpr auto session_ = ErrorStep::session;
+[[maybe_unused]] constexpr auto login_ = ErrorStep::login;
+[[maybe_unused]] constexpr auto response_ = ErrorStep::response;
+}
+namespace of_TlsCause {
+[[maybe_unused]] constexpr auto none_ = TlsCause::none;
+[[maybe_unused]] constexpr auto not_tls_ = TlsCause::not_tls;
+[[maybe_unused]] constexpr auto expired_ = TlsCause::expired;
+[[maybe_unused]] constexpr auto untrusted_ = TlsCause::untrusted;
+[[maybe_unused]] constexpr auto other_name_ = TlsCause::other_name;
+[[maybe_unused]] constexpr auto other_ = TlsCause::other;
+}
+[[maybe_unused]] void call_29(ErrorStep a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_30(TlsCause a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Error {
+using Self = Error;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .code = {}, .message = {}, .endpoint = {}, .http_status = {}, .server_text = {}, .delivery = {}, .step = {}, .tls_cause = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_code(Self& self) { static_cast<void>(self.code); }
+[[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
+[[maybe_unused]] void read_endpoint(Self& self) { static_cast<void>(self.endpoint); }
+[[maybe_unused]] void read_http_status(Self& self) { static_cast<void>(self.http_status); }
+[[maybe_unused]] void read_server_text(Self& self) { static_cast<void>(self.server_text); }
+[[maybe_unused]] void read_delivery(Self& self) { static_cast<void>(self.delivery); }
+[[maybe_unused]] void read_step(Self& self) { static_cast<void>(self.step); }
+[[maybe_unused]] void read_tls_cause(Self& self) { static_cast<void>(self.tls_cause); }
+}
+namespace of_Value {
+using Self = Value;
+using Array [[maybe_unused]] = Self::Array;
+using Field [[maybe_unused]] = Self::Field;
+using Object [[maybe_unused]] = Self::Object;
+using Number [[maybe_unused]] = Self::Number;
+namespace in_Number {
+namespace of_Value_Number {
+using Self = Value::Number;
+[[maybe_unused]] void make() { static_cast<void>(Self{.text = {}}); }
+[[maybe_unused]] void read_text(Self& self) { static_cast<void>(self.text); }
+[[maybe_unused]] void call_34(const Self& self) { static_cast<void>(self.as_double()); }
+}
+}
+[[maybe_unused]] void call_35() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_36(std::nullptr_t a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_37(bool a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_38(int a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_39(std::int64_t a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_40(std::uint64_t a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_41(double a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_42(Number a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_43(std::string a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_44(std::string_view a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_45(const char * a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_46(Array a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_47(Object a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_48() { static_cast<void>(Self::array()); }
+[[maybe_unused]] void call_49() { static_cast<void>(Self::object()); }
+[[maybe_unused]] void call_50(std::initializer_list<Field> a0) { static_cast<void>(Self::object(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_51(std::string_view a0) { static_cast<void>(Self::parse(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_52(const Self& self) { static_cast<void>(self.to_json()); }
+[[maybe_unused]] void call_53(const Self& self) { static_cast<void>(self.is_null()); }
+[[maybe_unused]] void call_54(const Self& self) { static_cast<void>(self.if_bool()); }
+[[maybe_unused]] void call_55(const Self& self) { static_cast<void>(self.if_int()); }
+[[maybe_unused]] void call_56(const Self& self) { static_cast<void>(self.if_uint()); }
+[[maybe_unused]] void call_57(const Self& self) { static_cast<void>(self.if_number()); }
+[[maybe_unused]] void call_58(const Self& self) { static_cast<void>(self.is_container()); }
+[[maybe_unused]] void call_59(const Self& self) { static_cast<void>(self.if_string()); }
+[[maybe_unused]] void call_60(const Self& self) { static_cast<void>(self.if_array()); }
+[[maybe_unused]] void call_61(Self& self) { static_cast<void>(self.if_array()); }
+[[maybe_unused]] void call_62(const Self& self) { static_cast<void>(self.if_object()); }
+[[maybe_unused]] void call_63(Self& self) { static_cast<void>(self.if_object()); }
+[[maybe_unused]] void call_64(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_65(Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_66(Self& self, std::string_view a0, Value a1) { static_cast<void>(self.set(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_67(Self& self, Value a0) { static_cast<void>(self.push_back(static_cast<decltype(a0)&&>(a0))); }
+}
+namespace of_Pod {
+using Self = Pod;
+[[maybe_unused]] void make() { static_cast<void>(Self{.ip = {}, .node = {}, .state = {}, .ready = {}, .restarts = {}, .container = {}, .fault = {}, .detail = {}, .last_end = {}, .last_ended_at = {}, .is_running = {}}); }
+[[maybe_unused]] void read_ip(Self& self) { static_cast<void>(self.ip); }
+[[maybe_unused]] void read_node(Self& self) { static_cast<void>(self.node); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+[[maybe_unused]] void read_ready(Self& self) { static_cast<void>(self.ready); }
+[[maybe_unused]] void read_restarts(Self& self) { static_cast<void>(self.restarts); }
+[[maybe_unused]] void read_container(Self& self) { static_cast<void>(self.container); }
+[[maybe_unused]] void read_fault(Self& self) { static_cast<void>(self.fault); }
+[[maybe_unused]] void read_detail(Self& self) { static_cast<void>(self.detail); }
+[[maybe_unused]] void read_last_end(Self& self) { static_cast<void>(self.last_end); }
+[[maybe_unused]] void read_last_ended_at(Self& self) { static_cast<void>(self.last_ended_at); }
+[[maybe_unused]] void read_is_running(Self& self) { static_cast<void>(self.is_running); }
+}
+namespace of_PublishedMember {
+using Self = PublishedMember;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .api = {}, .postgres = {}, .state = {}, .role = {}, .role_reported = {}, .timeline = {}, .position = {}, .receive_lsn = {}, .replay_lsn = {}, .lag = {}, .receive_lag = {}, .replay_lag = {}, .pending_restart = {}, .tags = {}, .patroni_version = {}, .state_reported = {}, .pending_restart_reason = {}, .scheduled_restart = {}, .paused = {}, .pooler = {}, .server_version = {}, .pod = {}, .alias = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_api(Self& self) { static_cast<void>(self.api); }
+[[maybe_unused]] void read_postgres(Self& self) { static_cast<void>(self.postgres); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+[[maybe_unused]] void read_role(Self& self) { static_cast<void>(self.role); }
+[[maybe_unused]] void read_role_reported(Self& self) { static_cast<void>(self.role_reported); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_position(Self& self) { static_cast<void>(self.position); }
+[[maybe_unused]] void read_receive_lsn(Self& self) { static_cast<void>(self.receive_lsn); }
+[[maybe_unused]] void read_replay_lsn(Self& self) { static_cast<void>(self.replay_lsn); }
+[[maybe_unused]] void read_lag(Self& self) { static_cast<void>(self.lag); }
+[[maybe_unused]] void read_receive_lag(Self& self) { static_cast<void>(self.receive_lag); }
+[[maybe_unused]] void read_replay_lag(Self& self) { static_cast<void>(self.replay_lag); }
+[[maybe_unused]] void read_pending_restart(Self& self) { static_cast<void>(self.pending_restart); }
+[[maybe_unused]] void read_tags(Self& self) { static_cast<void>(self.tags); }
+[[maybe_unused]] void read_patroni_version(Self& self) { static_cast<void>(self.patroni_version); }
+[[maybe_unused]] void read_state_reported(Self& self) { static_cast<void>(self.state_reported); }
+[[maybe_unused]] void read_pending_restart_reason(Self& self) { static_cast<void>(self.pending_restart_reason); }
+[[maybe_unused]] void read_scheduled_restart(Self& self) { static_cast<void>(self.scheduled_restart); }
+[[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
+[[maybe_unused]] void read_pooler(Self& self) { static_cast<void>(self.pooler); }
+[[maybe_unused]] void read_server_version(Self& self) { static_cast<void>(self.server_version); }
+[[maybe_unused]] void read_pod(Self& self) { static_cast<void>(self.pod); }
+[[maybe_unused]] void read_alias(Self& self) { static_cast<void>(self.alias); }
+}
+namespace of_ClusterOverview {
+using Self = ClusterOverview;
+[[maybe_unused]] void make() { static_cast<void>(Self{.members = {}, .scope = {}, .paused = {}, .scheduled_switchover = {}, .gone = {}, .config = {}, .promoted_at = {}}); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
+[[maybe_unused]] void read_scheduled_switchover(Self& self) { static_cast<void>(self.scheduled_switchover); }
+[[maybe_unused]] void read_gone(Self& self) { static_cast<void>(self.gone); }
+[[maybe_unused]] void read_config(Self& self) { static_cast<void>(self.config); }
+[[maybe_unused]] void read_promoted_at(Self& self) { static_cast<void>(self.promoted_at); }
+[[maybe_unused]] void call_83(const Self& self) { static_cast<void>(self.leader()); }
+}
+namespace of_Cluster {
+using Self = Cluster;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .path = {}, .group = {}, .initialize = {}, .leader = {}, .members = {}, .gone = {}, .config = {}, .sync = {}, .quorum_mode = {}, .standby_cluster = {}, .paused = {}, .scheduled_switchover = {}, .waiting_switchover = {}, .leader_lsn = {}, .slots = {}, .timeline = {}, .failsafe = {}, .problems = {}, .keys = {}, .objects = {}, .service_addresses = {}, .managed_by = {}, .promoted_at = {}, .missing_labels = {}, .lock_expired_at = {}, .lock_renewed_at = {}}); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_path(Self& self) { static_cast<void>(self.path); }
+[[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
+[[maybe_unused]] void read_initialize(Self& self) { static_cast<void>(self.initialize); }
+[[maybe_unused]] void read_leader(Self& self) { static_cast<void>(self.leader); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void read_gone(Self& self) { static_cast<void>(self.gone); }
+[[maybe_unused]] void read_config(Self& self) { static_cast<void>(self.config); }
+[[maybe_unused]] void read_sync(Self& self) { static_cast<void>(self.sync); }
+[[maybe_unused]] void read_quorum_mode(Self& self) { static_cast<void>(self.quorum_mode); }
+[[maybe_unused]] void read_standby_cluster(Self& self) { static_cast<void>(self.standby_cluster); }
+[[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
+[[maybe_unused]] void read_scheduled_switchover(Self& self) { static_cast<void>(self.scheduled_switchover); }
+[[maybe_unused]] void read_waiting_switchover(Self& self) { static_cast<void>(self.waiting_switchover); }
+[[maybe_unused]] void read_leader_lsn(Self& self) { static_cast<void>(self.leader_lsn); }
+[[maybe_unused]] void read_slots(Self& self) { static_cast<void>(self.slots); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_failsafe(Self& self) { static_cast<void>(self.failsafe); }
+[[maybe_unused]] void read_problems(Self& self) { static_cast<void>(self.problems); }
+[[maybe_unused]] void read_keys(Self& self) { static_cast<void>(self.keys); }
+[[maybe_unused]] void read_objects(Self& self) { static_cast<void>(self.objects); }
+[[maybe_unused]] void read_service_addresses(Self& self) { static_cast<void>(self.service_addresses); }
+[[maybe_unused]] void read_managed_by(Self& self) { static_cast<void>(self.managed_by); }
+[[maybe_unused]] void read_promoted_at(Self& self) { static_cast<void>(self.promoted_at); }
+[[maybe_unused]] void read_missing_labels(Self& self) { static_cast<void>(self.missing_labels); }
+[[maybe_unused]] void read_lock_expired_at(Self& self) { static_cast<void>(self.lock_expired_at); }
+[[maybe_unused]] void read_lock_renewed_at(Self& self) { static_cast<void>(self.lock_renewed_at); }
+[[maybe_unused]] void call_85(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
+}
+namespace of_DiscoveredMember {
+using Self = DiscoveredMember;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .scope = {}, .api = {}, .postgres = {}, .registrator = {}, .seen_at = {}, .led_by = {}, .silent_since = {}, .system_identifier = {}, .is_forgotten = {}, .alias = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_api(Self& self) { static_cast<void>(self.api); }
+[[maybe_unused]] void read_postgres(Self& self) { static_cast<void>(self.postgres); }
+[[maybe_unused]] void read_registrator(Self& self) { static_cast<void>(self.registrator); }
+[[maybe_unused]] void read_seen_at(Self& self) { static_cast<void>(self.seen_at); }
+[[maybe_unused]] void read_led_by(Self& self) { static_cast<void>(self.led_by); }
+[[maybe_unused]] void read_silent_since(Self& self) { static_cast<void>(self.silent_since); }
+[[maybe_unused]] void read_system_identifier(Self& self) { static_cast<void>(self.system_identifier); }
+[[maybe_unused]] void read_is_forgotten(Self& self) { static_cast<void>(self.is_forgotten); }
+[[maybe_unused]] void read_alias(Self& self) { static_cast<void>(self.alias); }
+[[maybe_unused]] void call_86(const Self& self) { static_cast<void>(self.display_name()); }
+}
+namespace of_Discovery {
+using Self = Discovery;
+[[maybe_unused]] void make() { static_cast<void>(Self{.members = {}, .clusters = {}, .seed_overview = {}, .seed = {}, .source = {}, .problems = {}, .found_at = {}, .is_remembered = {}, .configs = {}, .store = {}, .promotions_due = {}}); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void read_clusters(Self& self) { static_cast<void>(self.clusters); }
+[[maybe_unused]] void read_seed_overview(Self& self) { static_cast<void>(self.seed_overview); }
+[[maybe_unused]] void read_seed(Self& self) { static_cast<void>(self.seed); }
+[[maybe_unused]] void read_source(Self& self) { static_cast<void>(self.source); }
+[[maybe_unused]] void read_problems(Self& self) { static_cast<void>(self.problems); }
+[[maybe_unused]] void read_found_at(Self& self) { static_cast<void>(self.found_at); }
+[[maybe_unused]] void read_is_remembered(Self& self) { static_cast<void>(self.is_remembered); }
+[[maybe_unused]] void read_configs(Self& self) { static_cast<void>(self.configs); }
+[[maybe_unused]] void read_store(Self& self) { static_cast<void>(self.store); }
+[[maybe_unused]] void read_promotions_due(Self& self) { static_cast<void>(self.promotions_due); }
+[[maybe_unused]] void call_87(Self& self, std::vector<DiscoveredMember> a0, WallTime a1) { static_cast<void>(self.remember(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_88(const Self& self, const std::set<std::pair<std::string, std::string>> & a0, WallTime a1) { static_cast<void>(self.vanished(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+}
+namespace of_LogLevel {
+[[maybe_unused]] constexpr auto trace_ = LogLevel::trace;
+[[maybe_unused]] constexpr auto debug_ = LogLevel::debug;
+[[maybe_unused]] constexpr auto info_ = LogLevel::info;
+[[maybe_unused]] constexpr auto warning_ = LogLevel::warning;
+}
+[[maybe_unused]] void call_89(LogLevel a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_RequestEvent {
+using Self = RequestEvent;
+[[maybe_unused]] void make() { static_cast<void>(Self{.endpoint = {}, .method = {}, .path = {}, .duration = {}, .http_status = {}, .error = {}}); }
+[[maybe_unused]] void read_endpoint(Self& self) { static_cast<void>(self.endpoint); }
+[[maybe_unused]] void read_method(Self& self) { static_cast<void>(self.method); }
+[[maybe_unused]] void read_path(Self& self) { static_cast<void>(self.path); }
+[[maybe_unused]] void read_duration(Self& self) { static_cast<void>(self.duration); }
+[[maybe_unused]] void read_http_status(Self& self) { static_cast<void>(self.http_status); }
+[[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+}
+namespace of_LogEvent {
+using Self = LogEvent;
+[[maybe_unused]] void make() { static_cast<void>(Self{.level = {}, .message = {}, .request = {}}); }
+[[maybe_unused]] void read_level(Self& self) { static_cast<void>(self.level); }
+[[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
+[[maybe_unused]] void read_request(Self& self) { static_cast<void>(self.request); }
+}
+namespace of_Log {
+using Self = Log;
+[[maybe_unused]] void make() { static_cast<void>(Self{.level = {}, .write = {}}); }
+[[maybe_unused]] void read_level(Self& self) { static_cast<void>(self.level); }
+[[maybe_unused]] void read_write(Self& self) { static_cast<void>(self.write); }
+[[maybe_unused]] void call_90(const Self& self, LogLevel a0) { static_cast<void>(self.is_enabled(static_cast<decltype(a0)&&>(a0))); }
+}
+namespace of_Runtime {
+using Self = Runtime;
+using Impl [[maybe_unused]] = Self::Impl;
+[[maybe_unused]] void call_94() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_95(Self& self) { static_cast<void>(self.run()); }
+[[maybe_unused]] void call_96(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.run_for(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_97(Self& self) { static_cast<void>(self.run_until_stopped()); }
+[[maybe_unused]] void call_98(Self& self) { static_cast<void>(self.stop()); }
+[[maybe_unused]] void call_99(Self& self, Callback<void ()> a0) { static_cast<void>(self.post(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_100(const Self& self) { static_cast<void>(self.running_in_this_thread()); }
+[[maybe_unused]] void call_101(const Self& self) { static_cast<void>(self.is_inherited()); }
+namespace in_Impl {
+}
+[[maybe_unused]] void call_102(Self& self) { static_cast<void>(self.impl()); }
+}
+namespace of_Seeds {
+using Self = Seeds;
+using Kind [[maybe_unused]] = Self::Kind;
+using Registry [[maybe_unused]] = Self::Registry;
+using KubernetesAccess [[maybe_unused]] = Self::KubernetesAccess;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .registry = {}, .endpoints = {}, .directory = {}, .name_space = {}, .scope = {}, .user = {}, .password = {}, .token = {}, .datacenter = {}, .chroot = {}, .auth_data = {}, .acl = {}, .srv_domain = {}, .srv_suffix = {}, .exhibitors = {}, .exhibitor_poll_interval = {}, .exhibitor_names_tls = {}, .found_with_tls = {}, .kubernetes = {}, .tls = {}, .uses_proxies = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_registry(Self& self) { static_cast<void>(self.registry); }
+[[maybe_unused]] void read_endpoints(Self& self) { static_cast<void>(self.endpoints); }
+[[maybe_unused]] void read_directory(Self& self) { static_cast<void>(self.directory); }
+[[maybe_unused]] void read_name_space(Self& self) { static_cast<void>(self.name_space); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_user(Self& self) { static_cast<void>(self.user); }
+[[maybe_unused]] void read_password(Self& self) { static_cast<void>(self.password); }
+[[maybe_unused]] void read_token(Self& self) { static_cast<void>(self.token); }
+[[maybe_unused]] void read_datacenter(Self& self) { static_cast<void>(self.datacenter); }
+[[maybe_unused]] void read_chroot(Self& self) { static_cast<void>(self.chroot); }
+[[maybe_unused]] void read_auth_data(Self& self) { static_cast<void>(self.auth_data); }
+[[maybe_unused]] void read_acl(Self& self) { static_cast<void>(self.acl); }
+[[maybe_unused]] void read_srv_domain(Self& self) { static_cast<void>(self.srv_domain); }
+[[maybe_unused]] void read_srv_suffix(Self& self) { static_cast<void>(self.srv_suffix); }
+[[maybe_unused]] void read_exhibitors(Self& self) { static_cast<void>(self.exhibitors); }
+[[maybe_unused]] void read_exhibitor_poll_interval(Self& self) { static_cast<void>(self.exhibitor_poll_interval); }
+[[maybe_unused]] void read_exhibitor_names_tls(Self& self) { static_cast<void>(self.exhibitor_names_tls); }
+[[maybe_unused]] void read_found_with_tls(Self& self) { static_cast<void>(self.found_with_tls); }
+[[maybe_unused]] void read_kubernetes(Self& self) { static_cast<void>(self.kubernetes); }
+[[maybe_unused]] void read_tls(Self& self) { static_cast<void>(self.tls); }
+[[maybe_unused]] void read_uses_proxies(Self& self) { static_cast<void>(self.uses_proxies); }
+namespace in_Kind {
+[[maybe_unused]] constexpr auto registrator_ = Seeds::Kind::registrator;
+[[maybe_unused]] constexpr auto etcd2_ = Seeds::Kind::etcd2;
+[[maybe_unused]] constexpr auto etcd3_ = Seeds::Kind::etcd3;
+[[maybe_unused]] constexpr auto consul_ = Seeds::Kind::consul;
+[[maybe_unused]] constexpr auto zookeeper_ = Seeds::Kind::zookeeper;
+[[maybe_unused]] constexpr auto kubernetes_ = Seeds::Kind::kubernetes;
+[[maybe_unused]] constexpr auto api_ = Seeds::Kind::api;
+[[maybe_unused]] constexpr auto members_ = Seeds::Kind::members;
+}
+namespace in_Registry {
+[[maybe_unused]] constexpr auto etcd2_ = Seeds::Registry::etcd2;
+[[maybe_unused]] constexpr auto consul_kv_ = Seeds::Registry::consul_kv;
+[[maybe_unused]] constexpr auto consul_catalog_ = Seeds::Registry::consul_catalog;
+}
+namespace in_KubernetesAccess {
+namespace of_Seeds_KubernetesAccess {
+using Self = Seeds::KubernetesAccess;
+[[maybe_unused]] void make() { static_cast<void>(Self{.labels = {}, .scope_label = {}, .uses_endpoints = {}, .token_file = {}, .token_command = {}, .token_environment = {}, .through_api_server = {}, .path = {}, .login = {}, .login_place = {}, .node = {}, .context = {}, .kubeconfig = {}, .uses_kubectl = {}, .selector = {}, .impersonation = {}}); }
+[[maybe_unused]] void read_labels(Self& self) { static_cast<void>(self.labels); }
+[[maybe_unused]] void read_scope_label(Self& self) { static_cast<void>(self.scope_label); }
+[[maybe_unused]] void read_uses_endpoints(Self& self) { static_cast<void>(self.uses_endpoints); }
+[[maybe_unused]] void read_token_file(Self& self) { static_cast<void>(self.token_file); }
+[[maybe_unused]] void read_token_command(Self& self) { static_cast<void>(self.token_command); }
+[[maybe_unused]] void read_token_environment(Self& self) { static_cast<void>(self.token_environment); }
+[[maybe_unused]] void read_through_api_server(Self& self) { static_cast<void>(self.through_api_server); }
+[[maybe_unused]] void read_path(Self& self) { static_cast<void>(self.path); }
+[[maybe_unused]] void read_login(Self& self) { static_cast<void>(self.login); }
+[[maybe_unused]] void read_login_place(Self& self) { static_cast<void>(self.login_place); }
+[[maybe_unused]] void read_node(Self& self) { static_cast<void>(self.node); }
+[[maybe_unused]] void read_context(Self& self) { static_cast<void>(self.context); }
+[[maybe_unused]] void read_kubeconfig(Self& self) { static_cast<void>(self.kubeconfig); }
+[[maybe_unused]] void read_uses_kubectl(Self& self) { static_cast<void>(self.uses_kubectl); }
+[[maybe_unused]] void read_selector(Self& self) { static_cast<void>(self.selector); }
+[[maybe_unused]] void read_impersonation(Self& self) { static_cast<void>(self.impersonation); }
+}
+}
+[[maybe_unused]] void call_103(std::string_view a0) { static_cast<void>(Self::from_url(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_104(std::string_view a0) { static_cast<void>(Self::registrator(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_105(std::string_view a0, std::string_view a1) { static_cast<void>(Self::etcd2(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::etcd2(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_106(std::string_view a0, std::string_view a1) { static_cast<void>(Self::etcd3(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::etcd3(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_107(std::string_view a0, std::string_view a1) { static_cast<void>(Self::consul(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::consul(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_108(std::string_view a0, std::string_view a1) { static_cast<void>(Self::zookeeper(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self::zookeeper(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_109(std::string_view a0) { static_cast<void>(Self::api(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_110(std::string_view a0) { static_cast<void>(Self::members(static_cast<decltype(a0)&&>(a0))); }
+}
+[[maybe_unused]] void call_111(Seeds::Registry a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_MemberHealth {
+using Self = MemberHealth;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .discovered = {}, .postgres = {}, .role = {}, .role_reported = {}, .role_source = {}, .holds_lock = {}, .state = {}, .healthy = {}, .reasons = {}, .can_take_over = {}, .obstacle = {}, .takes_over = {}, .takes_switchover = {}, .timeline = {}, .lsn = {}, .received_lsn = {}, .replayed_lsn = {}, .lag_bytes = {}, .receive_lag_bytes = {}, .replay_lag_bytes = {}, .lag_source = {}, .replayed_at = {}, .replay_paused = {}, .replication_state = {}, .replication = {}, .pending_restart = {}, .pending_restart_reason = {}, .scheduled_restart = {}, .watchdog_failed = {}, .tags = {}, .postmaster_start_time = {}, .store_seen_at = {}, .clock_lag = {}, .server_version = {}, .patroni_version = {}, .observed_at = {}, .round_trip = {}, .error = {}, .postgres_listens = {}, .silent_for = {}, .named_by = {}, .may_have_led = {}, .postgres_addresses = {}, .certificate = {}, .pod = {}, .takes_over_without_loss = {}, .is_stalled = {}, .is_postgres_hung = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_discovered(Self& self) { static_cast<void>(self.discovered); }
+[[maybe_unused]] void read_postgres(Self& self) { static_cast<void>(self.postgres); }
+[[maybe_unused]] void read_role(Self& self) { static_cast<void>(self.role); }
+[[maybe_unused]] void read_role_reported(Self& self) { static_cast<void>(self.role_reported); }
+[[maybe_unused]] void read_role_source(Self& self) { static_cast<void>(self.role_source); }
+[[maybe_unused]] void read_holds_lock(Self& self) { static_cast<void>(self.holds_lock); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+[[maybe_unused]] void read_healthy(Self& self) { static_cast<void>(self.healthy); }
+[[maybe_unused]] void read_reasons(Self& self) { static_cast<void>(self.reasons); }
+[[maybe_unused]] void read_can_take_over(Self& self) { static_cast<void>(self.can_take_over); }
+[[maybe_unused]] void read_obstacle(Self& self) { static_cast<void>(self.obstacle); }
+[[maybe_unused]] void read_takes_over(Self& self) { static_cast<void>(self.takes_over); }
+[[maybe_unused]] void read_takes_switchover(Self& self) { static_cast<void>(self.takes_switchover); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_lsn(Self& self) { static_cast<void>(self.lsn); }
+[[maybe_unused]] void read_received_lsn(Self& self) { static_cast<void>(self.received_lsn); }
+[[maybe_unused]] void read_replayed_lsn(Self& self) { static_cast<void>(self.replayed_lsn); }
+[[maybe_unused]] void read_lag_bytes(Self& self) { static_cast<void>(self.lag_bytes); }
+[[maybe_unused]] void read_receive_lag_bytes(Self& self) { static_cast<void>(self.receive_lag_bytes); }
+[[maybe_unused]] void read_replay_lag_bytes(Self& self) { static_cast<void>(self.replay_lag_bytes); }
+[[maybe_unused]] void read_lag_source(Self& self) { static_cast<void>(self.lag_source); }
+[[maybe_unused]] void read_replayed_at(Self& self) { static_cast<void>(self.replayed_at); }
+[[maybe_unused]] void read_replay_paused(Self& self) { static_cast<void>(self.replay_paused); }
+[[maybe_unused]] void read_replication_state(Self& self) { static_cast<void>(self.replication_state); }
+[[maybe_unused]] void read_replication(Self& self) { static_cast<void>(self.replication); }
+[[maybe_unused]] void read_pending_restart(Self& self) { static_cast<void>(self.pending_restart); }
+[[maybe_unused]] void read_pending_restart_reason(Self& self) { static_cast<void>(self.pending_restart_reason); }
+[[maybe_unused]] void read_scheduled_restart(Self& self) { static_cast<void>(self.scheduled_restart); }
+[[maybe_unused]] void read_watchdog_failed(Self& self) { static_cast<void>(self.watchdog_failed); }
+[[maybe_unused]] void read_tags(Self& self) { static_cast<void>(self.tags); }
+[[maybe_unused]] void read_postmaster_start_time(Self& self) { static_cast<void>(self.postmaster_start_time); }
+[[maybe_unused]] void read_store_seen_at(Self& self) { static_cast<void>(self.store_seen_at); }
+[[maybe_unused]] void read_clock_lag(Self& self) { static_cast<void>(self.clock_lag); }
+[[maybe_unused]] void read_server_version(Self& self) { static_cast<void>(self.server_version); }
+[[maybe_unused]] void read_patroni_version(Self& self) { static_cast<void>(self.patroni_version); }
+[[maybe_unused]] void read_observed_at(Self& self) { static_cast<void>(self.observed_at); }
+[[maybe_unused]] void read_round_trip(Self& self) { static_cast<void>(self.round_trip); }
+[[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+[[maybe_unused]] void read_postgres_listens(Self& self) { static_cast<void>(self.postgres_listens); }
+[[maybe_unused]] void read_silent_for(Self& self) { static_cast<void>(self.silent_for); }
+[[maybe_unused]] void read_named_by(Self& self) { static_cast<void>(self.named_by); }
+[[maybe_unused]] void read_may_have_led(Self& self) { static_cast<void>(self.may_have_led); }
+[[maybe_unused]] void read_postgres_addresses(Self& self) { static_cast<void>(self.postgres_addresses); }
+[[maybe_unused]] void read_certificate(Self& self) { static_cast<void>(self.certificate); }
+[[maybe_unused]] void read_pod(Self& self) { static_cast<void>(self.pod); }
+[[maybe_unused]] void read_takes_over_without_loss(Self& self) { static_cast<void>(self.takes_over_without_loss); }
+[[maybe_unused]] void read_is_stalled(Self& self) { static_cast<void>(self.is_stalled); }
+[[maybe_unused]] void read_is_postgres_hung(Self& self) { static_cast<void>(self.is_postgres_hung); }
+[[maybe_unused]] void call_116(const Self& self, std::string_view a0) { static_cast<void>(self.has_reason(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_117(const Self& self) { static_cast<void>(self.bytes_to_replay()); }
+[[maybe_unused]] void call_118(const Self& self) { static_cast<void>(self.replays_late()); }
+}
+namespace of_SyncSummary {
+using Self = SyncSummary;
+[[maybe_unused]] void make() { static_cast<void>(Self{.quorum_mode = {}, .leader = {}, .standbys = {}, .quorum = {}, .strict = {}, .commits_wait = {}, .may_block_commits = {}}); }
+[[maybe_unused]] void read_quorum_mode(Self& self) { static_cast<void>(self.quorum_mode); }
+[[maybe_unused]] void read_leader(Self& self) { static_cast<void>(self.leader); }
+[[maybe_unused]] void read_standbys(Self& self) { static_cast<void>(self.standbys); }
+[[maybe_unused]] void read_quorum(Self& self) { static_cast<void>(self.quorum); }
+[[maybe_unused]] void read_strict(Self& self) { static_cast<void>(self.strict); }
+[[maybe_unused]] void read_commits_wait(Self& self) { static_cast<void>(self.commits_wait); }
+[[maybe_unused]] void read_may_block_commits(Self& self) { static_cast<void>(self.may_block_commits); }
+}
+namespace of_ClusterStatus {
+using Self = ClusterStatus;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .system_identifier = {}, .verdict = {}, .primary = {}, .standby_leader = {}, .upstream = {}, .primaries_seen = {}, .lock_source = {}, .lock_holder = {}, .paused = {}, .failsafe = {}, .sync = {}, .scheduled_switchover = {}, .ttl = {}, .primary_start_timeout = {}, .succession = {}, .takes_switchover = {}, .problems = {}, .members = {}, .promoted_at = {}, .promotion_due_since = {}}); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_system_identifier(Self& self) { static_cast<void>(self.system_identifier); }
+[[maybe_unused]] void read_verdict(Self& self) { static_cast<void>(self.verdict); }
+[[maybe_unused]] void read_primary(Self& self) { static_cast<void>(self.primary); }
+[[maybe_unused]] void read_standby_leader(Self& self) { static_cast<void>(self.standby_leader); }
+[[maybe_unused]] void read_upstream(Self& self) { static_cast<void>(self.upstream); }
+[[maybe_unused]] void read_primaries_seen(Self& self) { static_cast<void>(self.primaries_seen); }
+[[maybe_unused]] void read_lock_source(Self& self) { static_cast<void>(self.lock_source); }
+[[maybe_unused]] void read_lock_holder(Self& self) { static_cast<void>(self.lock_holder); }
+[[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
+[[maybe_unused]] void read_failsafe(Self& self) { static_cast<void>(self.failsafe); }
+[[maybe_unused]] void read_sync(Self& self) { static_cast<void>(self.sync); }
+[[maybe_unused]] void read_scheduled_switchover(Self& self) { static_cast<void>(self.scheduled_switchover); }
+[[maybe_unused]] void read_ttl(Self& self) { static_cast<void>(self.ttl); }
+[[maybe_unused]] void read_primary_start_timeout(Self& self) { static_cast<void>(self.primary_start_timeout); }
+[[maybe_unused]] void read_succession(Self& self) { static_cast<void>(self.succession); }
+[[maybe_unused]] void read_takes_switchover(Self& self) { static_cast<void>(self.takes_switchover); }
+[[maybe_unused]] void read_problems(Self& self) { static_cast<void>(self.problems); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void read_promoted_at(Self& self) { static_cast<void>(self.promoted_at); }
+[[maybe_unused]] void read_promotion_due_since(Self& self) { static_cast<void>(self.promotion_due_since); }
+[[maybe_unused]] void call_121(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_122(const Self& self, std::string_view a0) { static_cast<void>(self.has_problem(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_123(const Self& self) { static_cast<void>(self.leader()); }
+[[maybe_unused]] void call_124(const Self& self) { static_cast<void>(self.starting_leader()); }
+[[maybe_unused]] void call_125(const Self& self, std::string_view a0) { static_cast<void>(self.is_led_by(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_126(const Self& self) { static_cast<void>(self.successors()); }
+[[maybe_unused]] void call_127(const Self& self) { static_cast<void>(self.heir()); }
+}
+[[maybe_unused]] void call_128(const ClusterStatus & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
+namespace of_ClientOptions {
+using Self = ClientOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.member_tls = {}, .max_connections = {}, .trace = {}, .on_waiting = {}, .waiting_after = {}, .known = {}, .uses_member_names = {}, .log = {}, .accepts_published = {}}); }
+[[maybe_unused]] void read_member_tls(Self& self) { static_cast<void>(self.member_tls); }
+[[maybe_unused]] void read_max_connections(Self& self) { static_cast<void>(self.max_connections); }
+[[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
+[[maybe_unused]] void read_on_waiting(Self& self) { static_cast<void>(self.on_waiting); }
+[[maybe_unused]] void read_waiting_after(Self& self) { static_cast<void>(self.waiting_after); }
+[[maybe_unused]] void read_known(Self& self) { static_cast<void>(self.known); }
+[[maybe_unused]] void read_uses_member_names(Self& self) { static_cast<void>(self.uses_member_names); }
+[[maybe_unused]] void read_log(Self& self) { static_cast<void>(self.log); }
+[[maybe_unused]] void read_accepts_published(Self& self) { static_cast<void>(self.accepts_published); }
+}
+namespace of_Client {
+using Self = Client;
+[[maybe_unused]] void call_129(std::string_view a0, ClientOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_130(Seeds a0, ClientOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_131(Runtime & a0, Seeds a1, ClientOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_132(Client && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_133(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.discover()); static_cast<void>(self.discover(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_134(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.status()); static_cast<void>(self.status(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_135(const Self& self) { static_cast<void>(self.status_delay()); }
+[[maybe_unused]] void call_136(Self& self, std::chrono::milliseconds a0, std::string_view a1) { static_cast<void>(self.writable_primary()); static_cast<void>(self.writable_primary(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.writable_primary(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_137(Self& self, std::chrono::milliseconds a0, Callback<void (Result<Discovery>)> a1) { static_cast<void>(self.start_discover(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_138(Self& self, std::chrono::milliseconds a0, Callback<void (Result<StatusReport>)> a1) { static_cast<void>(self.start_status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_139(Self& self, const Cluster & a0, std::chrono::milliseconds a1, Callback<void (Result<StatusReport>)> a2) { static_cast<void>(self.start_status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_140(Self& self, std::chrono::milliseconds a0, std::string_view a1, Callback<void (Result<WritablePrimary>)> a2) { static_cast<void>(self.start_writable_primary(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+}
+namespace of_DiagnosisOptions {
+using Self = DiagnosisOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.timeout = {}, .trace = {}, .log = {}}); }
+[[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
+[[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
+[[maybe_unused]] void read_log(Self& self) { static_cast<void>(self.log); }
+}
+namespace of_QuorumForecast {
+using Self = QuorumForecast;
+using State [[maybe_unused]] = Self::State;
+[[maybe_unused]] void make() { static_cast<void>(Self{.state = {}, .message = {}}); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+[[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
+namespace in_State {
+[[maybe_unused]] constexpr auto unaffected_ = QuorumForecast::State::unaffected;
+[[maybe_unused]] constexpr auto kept_ = QuorumForecast::State::kept;
+[[maybe_unused]] constexpr auto lost_ = QuorumForecast::State::lost;
+[[maybe_unused]] constexpr auto unknown_ = QuorumForecast::State::unknown;
+}
+}
+[[maybe_unused]] void call_144(QuorumForecast::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_145(const Seeds & a0, const std::vector<std::string> & a1, DiagnosisOptions a2) { static_cast<void>(forecast_quorum(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(forecast_quorum(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+namespace of_DoctorFinding {
+using Self = DoctorFinding;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .cause = {}, .severity = {}, .scope = {}, .member = {}, .evidence = {}, .effect = {}, .remedy = {}, .command = {}, .is_risk = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_cause(Self& self) { static_cast<void>(self.cause); }
+[[maybe_unused]] void read_severity(Self& self) { static_cast<void>(self.severity); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_evidence(Self& self) { static_cast<void>(self.evidence); }
+[[maybe_unused]] void read_effect(Self& self) { static_cast<void>(self.effect); }
+[[maybe_unused]] void read_remedy(Self& self) { static_cast<void>(self.remedy); }
+[[maybe_unused]] void read_command(Self& self) { static_cast<void>(self.command); }
+[[maybe_unused]] void read_is_risk(Self& self) { static_cast<void>(self.is_risk); }
+}
+namespace of_DoctorReport {
+using Self = DoctorReport;
+using Setting [[maybe_unused]] = Self::Setting;
+using Endpoint [[maybe_unused]] = Self::Endpoint;
+using Member [[maybe_unused]] = Self::Member;
+using Scope [[maybe_unused]] = Self::Scope;
+using Unexamined [[maybe_unused]] = Self::Unexamined;
+[[maybe_unused]] void make() { static_cast<void>(Self{.source = {}, .settings = {}, .endpoints = {}, .store_message = {}, .store_advice = {}, .scope = {}, .members = {}, .findings = {}, .unexamined = {}}); }
+[[maybe_unused]] void read_source(Self& self) { static_cast<void>(self.source); }
+[[maybe_unused]] void read_settings(Self& self) { static_cast<void>(self.settings); }
+[[maybe_unused]] void read_endpoints(Self& self) { static_cast<void>(self.endpoints); }
+[[maybe_unused]] void read_store_message(Self& self) { static_cast<void>(self.store_message); }
+[[maybe_unused]] void read_store_advice(Self& self) { static_cast<void>(self.store_advice); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void read_findings(Self& self) { static_cast<void>(self.findings); }
+[[maybe_unused]] void read_unexamined(Self& self) { static_cast<void>(self.unexamined); }
+namespace in_Setting {
+namespace of_DoctorReport_Setting {
+using Self = DoctorReport::Setting;
+[[maybe_unused]] void make() { static_cast<void>(Self{.key = {}, .value = {}, .place = {}}); }
+[[maybe_unused]] void read_key(Self& self) { static_cast<void>(self.key); }
+[[maybe_unused]] void read_value(Self& self) { static_cast<void>(self.value); }
+[[maybe_unused]] void read_place(Self& self) { static_cast<void>(self.place); }
+}
+}
+namespace in_Endpoint {
+namespace of_DoctorReport_Endpoint {
+using Self = DoctorReport::Endpoint;
+[[maybe_unused]] void make() { static_cast<void>(Self{.diagnosis = {}, .advice = {}}); }
+[[maybe_unused]] void read_diagnosis(Self& self) { static_cast<void>(self.diagnosis); }
+[[maybe_unused]] void read_advice(Self& self) { static_cast<void>(self.advice); }
+}
+}
+namespace in_Member {
+namespace of_DoctorReport_Member {
+using Self = DoctorReport::Member;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .name = {}, .api_url = {}, .ok = {}, .message = {}, .error = {}, .advice = {}}); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_api_url(Self& self) { static_cast<void>(self.api_url); }
+[[maybe_unused]] void read_ok(Self& self) { static_cast<void>(self.ok); }
+[[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
+[[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+[[maybe_unused]] void read_advice(Self& self) { static_cast<void>(self.advice); }
+}
+}
+namespace in_Scope {
+namespace of_DoctorReport_Scope {
+using Self = DoctorReport::Scope;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .name_space = {}, .found = {}, .clusters = {}, .message = {}, .advice = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_name_space(Self& self) { static_cast<void>(self.name_space); }
+[[maybe_unused]] void read_found(Self& self) { static_cast<void>(self.found); }
+[[maybe_unused]] void read_clusters(Self& self) { static_cast<void>(self.clusters); }
+[[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
+[[maybe_unused]] void read_advice(Self& self) { static_cast<void>(self.advice); }
+}
+}
+namespace in_Unexamined {
+namespace of_DoctorReport_Unexamined {
+using Self = DoctorReport::Unexamined;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .member = {}, .reason = {}, .remedy = {}}); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_reason(Self& self) { static_cast<void>(self.reason); }
+[[maybe_unused]] void read_remedy(Self& self) { static_cast<void>(self.remedy); }
+}
+}
+[[maybe_unused]] void call_146(const Self& self) { static_cast<void>(self.is_store_read()); }
+[[maybe_unused]] void call_147(const Self& self) { static_cast<void>(self.is_healthy()); }
+}
+namespace of_DoctorOptions {
+using Self = DoctorOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.client = {}, .timeout = {}, .config_file = {}, .uses_ssh = {}}); }
+[[maybe_unused]] void read_client(Self& self) { static_cast<void>(self.client); }
+[[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
+[[maybe_unused]] void read_config_file(Self& self) { static_cast<void>(self.config_file); }
+[[maybe_unused]] void read_uses_ssh(Self& self) { static_cast<void>(self.uses_ssh); }
+}
+[[maybe_unused]] void call_148(const Seeds & a0, const DoctorOptions & a1) { static_cast<void>(run_doctor(static_cast<decltype(a0)&&>(a0))); static_cast<void>(run_doctor(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+namespace of_Finding {
+using Self = Finding;
+using Kind [[maybe_unused]] = Self::Kind;
+using Severity [[maybe_unused]] = Self::Severity;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .severity = {}, .member = {}, .message = {}, .command = {}, .loses_data = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_severity(Self& self) { static_cast<void>(self.severity); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
+[[maybe_unused]] void read_command(Self& self) { static_cast<void>(self.command); }
+[[maybe_unused]] void read_loses_data(Self& self) { static_cast<void>(self.loses_data); }
+namespace in_Kind {
+[[maybe_unused]] constexpr auto not_responding_ = Finding::Kind::not_responding;
+[[maybe_unused]] constexpr auto not_running_ = Finding::Kind::not_running;
+[[maybe_unused]] constexpr auto not_streaming_ = Finding::Kind::not_streaming;
+[[maybe_unused]] constexpr auto unhealthy_ = Finding::Kind::unhealthy;
+[[maybe_unused]] constexpr auto was_primary_ = Finding::Kind::was_primary;
+[[maybe_unused]] constexpr auto newer_timeline_ = Finding::Kind::newer_timeline;
+[[maybe_unused]] constexpr auto second_primary_ = Finding::Kind::second_primary;
+[[maybe_unused]] constexpr auto replay_lag_ = Finding::Kind::replay_lag;
+[[maybe_unused]] constexpr auto clock_skew_ = Finding::Kind::clock_skew;
+[[maybe_unused]] constexpr auto lower_limits_ = Finding::Kind::lower_limits;
+[[maybe_unused]] constexpr auto server_files_ = Finding::Kind::server_files;
+[[maybe_unused]] constexpr auto pending_restart_ = Finding::Kind::pending_restart;
+[[maybe_unused]] constexpr auto restart_result_ = Finding::Kind::restart_result;
+[[maybe_unused]] constexpr auto no_leader_ = Finding::Kind::no_leader;
+[[maybe_unused]] constexpr auto leader_starting_ = Finding::Kind::leader_starting;
+[[maybe_unused]] constexpr auto old_primary_ = Finding::Kind::old_primary;
+[[maybe_unused]] constexpr auto already_primary_ = Finding::Kind::already_primary;
+[[maybe_unused]] constexpr auto no_candidate_ = Finding::Kind::no_candidate;
+[[maybe_unused]] constexpr auto ineligible_candidate_ = Finding::Kind::ineligible_candidate;
+[[maybe_unused]] constexpr auto candidate_behind_ = Finding::Kind::candidate_behind;
+[[maybe_unused]] constexpr auto switchover_possible_ = Finding::Kind::switchover_possible;
+[[maybe_unused]] constexpr auto new_leader_ = Finding::Kind::new_leader;
+[[maybe_unused]] constexpr auto downtime_ = Finding::Kind::downtime;
+[[maybe_unused]] constexpr auto no_standby_ = Finding::Kind::no_standby;
+[[maybe_unused]] constexpr auto paused_ = Finding::Kind::paused;
+[[maybe_unused]] constexpr auto cluster_running_ = Finding::Kind::cluster_running;
+[[maybe_unused]] constexpr auto dcs_unreachable_ = Finding::Kind::dcs_unreachable;
+[[maybe_unused]] constexpr auto dcs_quorum_ = Finding::Kind::dcs_quorum;
+[[maybe_unused]] constexpr auto not_checked_ = Finding::Kind::not_checked;
+[[maybe_unused]] constexpr auto other_clusters_ = Finding::Kind::other_clusters;
+[[maybe_unused]] constexpr auto plan_ = Finding::Kind::plan;
+[[maybe_unused]] constexpr auto risk_ = Finding::Kind::risk;
+}
+namespace in_Severity {
+[[maybe_unused]] constexpr auto note_ = Finding::Severity::note;
+[[maybe_unused]] constexpr auto warning_ = Finding::Severity::warning;
+[[maybe_unused]] constexpr auto doubt_ = Finding::Severity::doubt;
+[[maybe_unused]] constexpr auto refusal_ = Finding::Severity::refusal;
+}
+}
+[[maybe_unused]] void call_149(Finding::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_150(Finding::Severity a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_151(const std::vector<Finding> & a0) { static_cast<void>(find_refusal(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Reason {
+[[maybe_unused]] constexpr auto none_ = Reason::none;
+[[maybe_unused]] constexpr auto unrecognized_ = Reason::unrecognized;
+[[maybe_unused]] constexpr auto not_authenticated_ = Reason::not_authenticated;
+[[maybe_unused]] constexpr auto access_denied_ = Reason::access_denied;
+[[maybe_unused]] constexpr auto certificate_required_ = Reason::certificate_required;
+[[maybe_unused]] constexpr auto bad_request_ = Reason::bad_request;
+[[maybe_unused]] constexpr auto paused_ = Reason::paused;
+[[maybe_unused]] constexpr auto time_in_past_ = Reason::time_in_past;
+[[maybe_unused]] constexpr auto bad_time_ = Reason::bad_time;
+[[maybe_unused]] constexpr auto nothing_to_do_ = Reason::nothing_to_do;
+[[maybe_unused]] constexpr auto already_scheduled_ = Reason::already_scheduled;
+[[maybe_unused]] constexpr auto busy_ = Reason::busy;
+[[maybe_unused]] constexpr auto conditions_not_met_ = Reason::conditions_not_met;
+[[maybe_unused]] constexpr auto still_starting_ = Reason::still_starting;
+[[maybe_unused]] constexpr auto restart_failed_ = Reason::restart_failed;
+[[maybe_unused]] constexpr auto no_leader_ = Reason::no_leader;
+[[maybe_unused]] constexpr auto is_leader_ = Reason::is_leader;
+[[maybe_unused]] constexpr auto nothing_changed_ = Reason::nothing_changed;
+[[maybe_unused]] constexpr auto leader_mismatch_ = Reason::leader_mismatch;
+[[maybe_unused]] constexpr auto candidate_unknown_ = Reason::candidate_unknown;
+[[maybe_unused]] constexpr auto candidate_not_sync_ = Reason::candidate_not_sync;
+[[maybe_unused]] constexpr auto candidate_required_ = Reason::candidate_required;
+[[maybe_unused]] constexpr auto leader_required_ = Reason::leader_required;
+[[maybe_unused]] constexpr auto same_member_ = Reason::same_member;
+[[maybe_unused]] constexpr auto no_sync_standby_ = Reason::no_sync_standby;
+[[maybe_unused]] constexpr auto no_other_member_ = Reason::no_other_member;
+[[maybe_unused]] constexpr auto no_candidate_ = Reason::no_candidate;
+[[maybe_unused]] constexpr auto not_schedulable_ = Reason::not_schedulable;
+[[maybe_unused]] constexpr auto switchover_failed_ = Reason::switchover_failed;
+[[maybe_unused]] constexpr auto other_member_won_ = Reason::other_member_won;
+[[maybe_unused]] constexpr auto conflict_ = Reason::conflict;
+[[maybe_unused]] constexpr auto no_cluster_ = Reason::no_cluster;
+[[maybe_unused]] constexpr auto no_config_ = Reason::no_config;
+[[maybe_unused]] constexpr auto write_failed_ = Reason::write_failed;
+[[maybe_unused]] constexpr auto status_unknown_ = Reason::status_unknown;
+[[maybe_unused]] constexpr auto empty_reply_ = Reason::empty_reply;
+[[maybe_unused]] constexpr auto connection_lost_ = Reason::connection_lost;
+[[maybe_unused]] constexpr auto no_answer_ = Reason::no_answer;
+[[maybe_unused]] constexpr auto cancelled_ = Reason::cancelled;
+[[maybe_unused]] constexpr auto candidate_behind_ = Reason::candidate_behind;
+[[maybe_unused]] constexpr auto data_lost_ = Reason::data_lost;
+[[maybe_unused]] constexpr auto check_failed_ = Reason::check_failed;
+}
+[[maybe_unused]] void call_165(StoreWrite::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_168(Restart::Role a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_169(NotifyCoordinator::Event a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_FailOver {
+using Self = FailOver;
+[[maybe_unused]] void make() { static_cast<void>(Self{.candidate = {}, .accept_asynchronous = {}, .accept_data_loss = {}, .requires_catch_up = {}}); }
+[[maybe_unused]] void read_candidate(Self& self) { static_cast<void>(self.candidate); }
+[[maybe_unused]] void read_accept_asynchronous(Self& self) { static_cast<void>(self.accept_asynchronous); }
+[[maybe_unused]] void read_accept_data_loss(Self& self) { static_cast<void>(self.accept_data_loss); }
+[[maybe_unused]] void read_requires_catch_up(Self& self) { static_cast<void>(self.requires_catch_up); }
+}
+namespace of_ReinitializeMembers {
+using Self = ReinitializeMembers;
+[[maybe_unused]] void make() { static_cast<void>(Self{.which = {}, .how = {}, .accept_data_loss = {}}); }
+[[maybe_unused]] void read_which(Self& self) { static_cast<void>(self.which); }
+[[maybe_unused]] void read_how(Self& self) { static_cast<void>(self.how); }
+[[maybe_unused]] void read_accept_data_loss(Self& self) { static_cast<void>(self.accept_data_loss); }
+}
+namespace of_SetPause {
+using Self = SetPause;
+[[maybe_unused]] void make() { static_cast<void>(Self{.on = {}, .accept_data_loss = {}}); }
+[[maybe_unused]] void read_on(Self& self) { static_cast<void>(self.on); }
+[[maybe_unused]] void read_accept_data_loss(Self& self) { static_cast<void>(self.accept_data_loss); }
+}
+namespace of_OperationPlan {
+using Self = OperationPlan;
+[[maybe_unused]] void make() { static_cast<void>(Self{.action = {}, .scope = {}, .group = {}, .seen = {}, .requests = {}, .one_is_enough = {}, .leader_request = {}, .warnings = {}, .refusal = {}, .summary = {}, .findings = {}, .status = {}}); }
+[[maybe_unused]] void read_action(Self& self) { static_cast<void>(self.action); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
+[[maybe_unused]] void read_seen(Self& self) { static_cast<void>(self.seen); }
+[[maybe_unused]] void read_requests(Self& self) { static_cast<void>(self.requests); }
+[[maybe_unused]] void read_one_is_enough(Self& self) { static_cast<void>(self.one_is_enough); }
+[[maybe_unused]] void read_leader_request(Self& self) { static_cast<void>(self.leader_request); }
+[[maybe_unused]] void read_warnings(Self& self) { static_cast<void>(self.warnings); }
+[[maybe_unused]] void read_refusal(Self& self) { static_cast<void>(self.refusal); }
+[[maybe_unused]] void read_summary(Self& self) { static_cast<void>(self.summary); }
+[[maybe_unused]] void read_findings(Self& self) { static_cast<void>(self.findings); }
+[[maybe_unused]] void read_status(Self& self) { static_cast<void>(self.status); }
+}
+namespace of_OperationResult {
+using Self = OperationResult;
+using Step [[maybe_unused]] = Self::Step;
+[[maybe_unused]] void make() { static_cast<void>(Self{.outcome = {}, .steps = {}, .store = {}}); }
+[[maybe_unused]] void read_outcome(Self& self) { static_cast<void>(self.outcome); }
+[[maybe_unused]] void read_steps(Self& self) { static_cast<void>(self.steps); }
+[[maybe_unused]] void read_store(Self& self) { static_cast<void>(self.store); }
+namespace in_Step {
+namespace of_OperationResult_Step {
+using Self = OperationResult::Step;
+[[maybe_unused]] void make() { static_cast<void>(Self{.member = {}, .outcome = {}, .status_before = {}}); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_outcome(Self& self) { static_cast<void>(self.outcome); }
+[[maybe_unused]] void read_status_before(Self& self) { static_cast<void>(self.status_before); }
+}
+}
+}
+namespace of_ChangeReport {
+using Self = ChangeReport;
+[[maybe_unused]] void make() { static_cast<void>(Self{.plan = {}, .steps = {}, .outcome = {}, .is_verified = {}, .error = {}, .warnings = {}, .problem = {}, .elapsed = {}, .fingerprint = {}}); }
+[[maybe_unused]] void read_plan(Self& self) { static_cast<void>(self.plan); }
+[[maybe_unused]] void read_steps(Self& self) { static_cast<void>(self.steps); }
+[[maybe_unused]] void read_outcome(Self& self) { static_cast<void>(self.outcome); }
+[[maybe_unused]] void read_is_verified(Self& self) { static_cast<void>(self.is_verified); }
+[[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+[[maybe_unused]] void read_warnings(Self& self) { static_cast<void>(self.warnings); }
+[[maybe_unused]] void read_problem(Self& self) { static_cast<void>(self.problem); }
+[[maybe_unused]] void read_elapsed(Self& self) { static_cast<void>(self.elapsed); }
+[[maybe_unused]] void read_fingerprint(Self& self) { static_cast<void>(self.fingerprint); }
+[[maybe_unused]] void call_170(const Self& self) { static_cast<void>(self.succeeded()); }
+}
+namespace of_Change {
+using Self = Change;
+using Report [[maybe_unused]] = Self::Report;
+[[maybe_unused]] void make() { static_cast<void>(Self{.action = {}, .cluster = {}}); }
+[[maybe_unused]] void read_action(Self& self) { static_cast<void>(self.action); }
+[[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+}
+namespace of_StepsReport {
+using Self = StepsReport;
+[[maybe_unused]] void make() { static_cast<void>(Self{.outcome = {}, .findings = {}, .steps = {}, .problems = {}}); }
+[[maybe_unused]] void read_outcome(Self& self) { static_cast<void>(self.outcome); }
+[[maybe_unused]] void read_findings(Self& self) { static_cast<void>(self.findings); }
+[[maybe_unused]] void read_steps(Self& self) { static_cast<void>(self.steps); }
+[[maybe_unused]] void read_problems(Self& self) { static_cast<void>(self.problems); }
+[[maybe_unused]] void call_171(const Self& self) { static_cast<void>(self.succeeded()); }
+}
+namespace of_RollingRestartReport {
+using Self = RollingRestartReport;
+[[maybe_unused]] void make() { static_cast<void>(Self{.cluster = {}, .summary = {}, .members = {}, .remaining = {}, .old_leader = {}, .candidate = {}, .has_stopped = {}, .state = {}}); }
+[[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+[[maybe_unused]] void read_summary(Self& self) { static_cast<void>(self.summary); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void read_remaining(Self& self) { static_cast<void>(self.remaining); }
+[[maybe_unused]] void read_old_leader(Self& self) { static_cast<void>(self.old_leader); }
+[[maybe_unused]] void read_candidate(Self& self) { static_cast<void>(self.candidate); }
+[[maybe_unused]] void read_has_stopped(Self& self) { static_cast<void>(self.has_stopped); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+}
+namespace of_RollingRestart {
+using Self = RollingRestart;
+using Report [[maybe_unused]] = Self::Report;
+[[maybe_unused]] void make() { static_cast<void>(Self{.which = {}, .how = {}, .skips_recent = {}, .cluster = {}}); }
+[[maybe_unused]] void read_which(Self& self) { static_cast<void>(self.which); }
+[[maybe_unused]] void read_how(Self& self) { static_cast<void>(self.how); }
+[[maybe_unused]] void read_skips_recent(Self& self) { static_cast<void>(self.skips_recent); }
+[[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+}
+namespace of_DrainedMember {
+using Self = DrainedMember;
+[[maybe_unused]] void make() { static_cast<void>(Self{.cluster = {}, .member = {}, .is_leader = {}, .candidate = {}, .findings = {}, .error = {}, .was_replaced = {}}); }
+[[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_is_leader(Self& self) { static_cast<void>(self.is_leader); }
+[[maybe_unused]] void read_candidate(Self& self) { static_cast<void>(self.candidate); }
+[[maybe_unused]] void read_findings(Self& self) { static_cast<void>(self.findings); }
+[[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+[[maybe_unused]] void read_was_replaced(Self& self) { static_cast<void>(self.was_replaced); }
+}
+namespace of_DrainReport {
+using Self = DrainReport;
+[[maybe_unused]] void make() { static_cast<void>(Self{.members = {}, .has_paused_cluster = {}, .has_synchronous_cluster = {}}); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void read_has_paused_cluster(Self& self) { static_cast<void>(self.has_paused_cluster); }
+[[maybe_unused]] void read_has_synchronous_cluster(Self& self) { static_cast<void>(self.has_synchronous_cluster); }
+}
+namespace of_Drain {
+using Self = Drain;
+using Report [[maybe_unused]] = Self::Report;
+[[maybe_unused]] void make() { static_cast<void>(Self{.host = {}, .cluster = {}, .group = {}}); }
+[[maybe_unused]] void read_host(Self& self) { static_cast<void>(self.host); }
+[[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+[[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
+}
+namespace of_WaitFor {
+using Self = WaitFor;
+using Report [[maybe_unused]] = Self::Report;
+using State [[maybe_unused]] = Self::State;
+[[maybe_unused]] void make() { static_cast<void>(Self{.state = {}, .member = {}, .member_state = {}, .cluster = {}}); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_member_state(Self& self) { static_cast<void>(self.member_state); }
+[[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+namespace in_State {
+[[maybe_unused]] constexpr auto primary_ = WaitFor::State::primary;
+[[maybe_unused]] constexpr auto healthy_ = WaitFor::State::healthy;
+[[maybe_unused]] constexpr auto config_applied_ = WaitFor::State::config_applied;
+[[maybe_unused]] constexpr auto member_state_ = WaitFor::State::member_state;
+}
+}
+[[maybe_unused]] void call_172(WaitFor::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_ChooseCandidate {
+using Self = ChooseCandidate;
+using Report [[maybe_unused]] = Self::Report;
+[[maybe_unused]] void make() { static_cast<void>(Self{.filter = {}, .cluster = {}}); }
+[[maybe_unused]] void read_filter(Self& self) { static_cast<void>(self.filter); }
+[[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+}
+[[maybe_unused]] void call_178(HealthCheck a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_180(CheckHealth::Method a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_181(CheckReadiness::Mode a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_MemberOptions {
+using Self = MemberOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.user = {}, .password = {}, .authenticate_reads = {}, .tls = {}, .trace = {}, .log = {}}); }
+[[maybe_unused]] void read_user(Self& self) { static_cast<void>(self.user); }
+[[maybe_unused]] void read_password(Self& self) { static_cast<void>(self.password); }
+[[maybe_unused]] void read_authenticate_reads(Self& self) { static_cast<void>(self.authenticate_reads); }
+[[maybe_unused]] void read_tls(Self& self) { static_cast<void>(self.tls); }
+[[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
+[[maybe_unused]] void read_log(Self& self) { static_cast<void>(self.log); }
+}
+namespace of_MaintenanceOptions {
+using Self = MaintenanceOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.member = {}, .known = {}, .checks_server_files = {}}); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_known(Self& self) { static_cast<void>(self.known); }
+[[maybe_unused]] void read_checks_server_files(Self& self) { static_cast<void>(self.checks_server_files); }
+}
+namespace of_Progress {
+using Self = Progress;
+using Kind [[maybe_unused]] = Self::Kind;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .message = {}, .elapsed = {}, .cluster = {}, .member = {}, .step = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
+[[maybe_unused]] void read_elapsed(Self& self) { static_cast<void>(self.elapsed); }
+[[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_step(Self& self) { static_cast<void>(self.step); }
+namespace in_Kind {
+[[maybe_unused]] constexpr auto state_ = Progress::Kind::state;
+[[maybe_unused]] constexpr auto skipped_ = Progress::Kind::skipped;
+[[maybe_unused]] constexpr auto step_ = Progress::Kind::step;
+[[maybe_unused]] constexpr auto refused_ = Progress::Kind::refused;
+}
+}
+[[maybe_unused]] void call_189(Progress::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_RunOptions {
+using Self = RunOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.timeout = {}, .dry_run = {}, .waits = {}, .announce = {}, .anyway = {}, .approved_plans = {}, .stop = {}, .on_progress = {}}); }
+[[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
+[[maybe_unused]] void read_dry_run(Self& self) { static_cast<void>(self.dry_run); }
+[[maybe_unused]] void read_waits(Self& self) { static_cast<void>(self.waits); }
+[[maybe_unused]] void read_announce(Self& self) { static_cast<void>(self.announce); }
+[[maybe_unused]] void read_anyway(Self& self) { static_cast<void>(self.anyway); }
+[[maybe_unused]] void read_approved_plans(Self& self) { static_cast<void>(self.approved_plans); }
+[[maybe_unused]] void read_stop(Self& self) { static_cast<void>(self.stop); }
+[[maybe_unused]] void read_on_progress(Self& self) { static_cast<void>(self.on_progress); }
+}
+namespace of_Maintenance {
+using Self = Maintenance;
+[[maybe_unused]] void call_190(Seeds a0, MaintenanceOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_191(Runtime & a0, Seeds a1, MaintenanceOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_192(Maintenance && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+}
+namespace of_MonitorOptions {
+using Self = MonitorOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.member_tls = {}, .known = {}, .lock_grace = {}, .early_hold = {}, .trace = {}, .planned_hold = {}, .hold_limit = {}, .log = {}}); }
+[[maybe_unused]] void read_member_tls(Self& self) { static_cast<void>(self.member_tls); }
+[[maybe_unused]] void read_known(Self& self) { static_cast<void>(self.known); }
+[[maybe_unused]] void read_lock_grace(Self& self) { static_cast<void>(self.lock_grace); }
+[[maybe_unused]] void read_early_hold(Self& self) { static_cast<void>(self.early_hold); }
+[[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
+[[maybe_unused]] void read_planned_hold(Self& self) { static_cast<void>(self.planned_hold); }
+[[maybe_unused]] void read_hold_limit(Self& self) { static_cast<void>(self.hold_limit); }
+[[maybe_unused]] void read_log(Self& self) { static_cast<void>(self.log); }
+}
+namespace of_Monitor {
+using Self = Monitor;
+[[maybe_unused]] void call_201(std::string_view a0, MonitorOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_202(Seeds a0, MonitorOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_203(Runtime & a0, Seeds a1, MonitorOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_204(const Self& self, std::string_view a0, std::optional<int> a1) { static_cast<void>(self.topology()); static_cast<void>(self.topology(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.topology(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_205(Self& self, Selector a0, std::chrono::milliseconds a1) { static_cast<void>(self.select()); static_cast<void>(self.select(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_206(Self& self, std::stop_token a0, Selector a1, std::chrono::milliseconds a2) { static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_207(Self& self, Selector a0, std::chrono::milliseconds a1, Callback<void (Result<Selection>)> a2) { static_cast<void>(self.start_select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_208(Self& self, Callback<void (const TopologyEvent &)> a0) { static_cast<void>(self.start_events(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_209(Self& self) { static_cast<void>(self.close()); }
+}
+namespace of_PoolOptions {
+using Self = PoolOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.selector = {}, .max_connections = {}, .timeout = {}, .max_attempts = {}}); }
+[[maybe_unused]] void read_selector(Self& self) { static_cast<void>(self.selector); }
+[[maybe_unused]] void read_max_connections(Self& self) { static_cast<void>(self.max_connections); }
+[[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
+[[maybe_unused]] void read_max_attempts(Self& self) { static_cast<void>(self.max_attempts); }
+}
+namespace of_PoolCore {
+using Self = PoolCore;
+using Slot [[maybe_unused]] = Self::Slot;
+using Connect [[maybe_unused]] = Self::Connect;
+using ReadSqlstate [[maybe_unused]] = Self::ReadSqlstate;
+using Attempt [[maybe_unused]] = Self::Attempt;
+namespace in_Slot {
+namespace of_PoolCore_Slot {
+using Self = PoolCore::Slot;
+[[maybe_unused]] void make() { static_cast<void>(Self{.connection = {}, .socket = {}, .endpoint = {}}); }
+[[maybe_unused]] void read_connection(Self& self) { static_cast<void>(self.connection); }
+[[maybe_unused]] void read_socket(Self& self) { static_cast<void>(self.socket); }
+[[maybe_unused]] void read_endpoint(Self& self) { static_cast<void>(self.endpoint); }
+}
+}
+[[maybe_unused]] void call_226(Monitor & a0, PoolOptions a1, Connect a2, ReadSqlstate a3) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_227(Self& self) { static_cast<void>(self.acquire()); }
+[[maybe_unused]] void call_228(Self& self, const Slot & a0, std::string_view a1) { static_cast<void>(self.report_error(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_229(Self& self, const Slot & a0, bool a1) { static_cast<void>(self.release(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_230(Self& self, const Attempt & a0) { static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_231(Self& self) { static_cast<void>(self.close()); }
+}
+namespace of_PoolGuardOptions {
+using Self = PoolGuardOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.generation_per_connection = {}}); }
+[[maybe_unused]] void read_generation_per_connection(Self& self) { static_cast<void>(self.generation_per_connection); }
+}
+namespace of_PoolGuard {
+using Self = PoolGuard;
+[[maybe_unused]] void call_232(Monitor & a0, Selector a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_233(Monitor & a0, Selector a1, PoolGuardOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_234(const Self& self, const HostPort & a0) { static_cast<void>(self.generation(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_235(const Self& self, const HostPort & a0, std::uint64_t a1) { static_cast<void>(self.is_current(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_236(Self& self, Callback<void (const PoolClear &)> a0) { static_cast<void>(self.on_clear(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_237(Self& self, const HostPort & a0, std::uint64_t a1, std::string_view a2) { static_cast<void>(self.report_error(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+}
+namespace of_Incident {
+using Self = Incident;
+using Step [[maybe_unused]] = Self::Step;
+[[maybe_unused]] void make() { static_cast<void>(Self{.began = {}, .cause = {}, .other_causes = {}, .old_leader = {}, .new_leader = {}, .writes_down = {}, .is_estimate = {}, .has_ended = {}, .two_primaries = {}, .wal_discarded = {}, .explanation = {}, .data = {}, .prevention = {}, .timeline = {}}); }
+[[maybe_unused]] void read_began(Self& self) { static_cast<void>(self.began); }
+[[maybe_unused]] void read_cause(Self& self) { static_cast<void>(self.cause); }
+[[maybe_unused]] void read_other_causes(Self& self) { static_cast<void>(self.other_causes); }
+[[maybe_unused]] void read_old_leader(Self& self) { static_cast<void>(self.old_leader); }
+[[maybe_unused]] void read_new_leader(Self& self) { static_cast<void>(self.new_leader); }
+[[maybe_unused]] void read_writes_down(Self& self) { static_cast<void>(self.writes_down); }
+[[maybe_unused]] void read_is_estimate(Self& self) { static_cast<void>(self.is_estimate); }
+[[maybe_unused]] void read_has_ended(Self& self) { static_cast<void>(self.has_ended); }
+[[maybe_unused]] void read_two_primaries(Self& self) { static_cast<void>(self.two_primaries); }
+[[maybe_unused]] void read_wal_discarded(Self& self) { static_cast<void>(self.wal_discarded); }
+[[maybe_unused]] void read_explanation(Self& self) { static_cast<void>(self.explanation); }
+[[maybe_unused]] void read_data(Self& self) { static_cast<void>(self.data); }
+[[maybe_unused]] void read_prevention(Self& self) { static_cast<void>(self.prevention); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+namespace in_Step {
+namespace of_Incident_Step {
+using Self = Incident::Step;
+[[maybe_unused]] void make() { static_cast<void>(Self{.time = {}, .member = {}, .text = {}, .file = {}, .line = {}}); }
+[[maybe_unused]] void read_time(Self& self) { static_cast<void>(self.time); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_text(Self& self) { static_cast<void>(self.text); }
+[[maybe_unused]] void read_file(Self& self) { static_cast<void>(self.file); }
+[[maybe_unused]] void read_line(Self& self) { static_cast<void>(self.line); }
+}
+}
+}
+namespace of_PostmortemReport {
+using Self = PostmortemReport;
+[[maybe_unused]] void make() { static_cast<void>(Self{.incidents = {}, .members = {}, .covered = {}, .is_utc = {}, .notes = {}, .unread = {}}); }
+[[maybe_unused]] void read_incidents(Self& self) { static_cast<void>(self.incidents); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void read_covered(Self& self) { static_cast<void>(self.covered); }
+[[maybe_unused]] void read_is_utc(Self& self) { static_cast<void>(self.is_utc); }
+[[maybe_unused]] void read_notes(Self& self) { static_cast<void>(self.notes); }
+[[maybe_unused]] void read_unread(Self& self) { static_cast<void>(self.unread); }
+}
+namespace of_PostmortemOptions {
+using Self = PostmortemOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.logs = {}, .seeds = {}, .access = {}, .since = {}, .until = {}}); }
+[[maybe_unused]] void read_logs(Self& self) { static_cast<void>(self.logs); }
+[[maybe_unused]] void read_seeds(Self& self) { static_cast<void>(self.seeds); }
+[[maybe_unused]] void read_access(Self& self) { static_cast<void>(self.access); }
+[[maybe_unused]] void read_since(Self& self) { static_cast<void>(self.since); }
+[[maybe_unused]] void read_until(Self& self) { static_cast<void>(self.until); }
+}
+[[maybe_unused]] void call_238(const PostmortemOptions & a0) { static_cast<void>(run_postmortem(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Simulator {
+using Self = Simulator;
+using Options [[maybe_unused]] = Self::Options;
+namespace in_Options {
+namespace of_Simulator_Options {
+using Self = Simulator::Options;
+[[maybe_unused]] void make() { static_cast<void>(Self{.time = {}, .time_scale = {}}); }
+[[maybe_unused]] void read_time(Self& self) { static_cast<void>(self.time); }
+[[maybe_unused]] void read_time_scale(Self& self) { static_cast<void>(self.time_scale); }
+}
+}
+[[maybe_unused]] void call_257() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_258(Options a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_259() { static_cast<void>(Self::versions()); }
+[[maybe_unused]] void call_260(std::string_view a0) { static_cast<void>(Self::is_verified(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_261(Self& self, SimulatedCluster a0) { static_cast<void>(self.add_cluster(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_262(Self& self, SimulatedMember a0, std::string_view a1) { static_cast<void>(self.add_member(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.add_member(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_263(const Self& self, std::string_view a0) { static_cast<void>(self.api(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_264(const Self& self, std::string_view a0) { static_cast<void>(self.postgres(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_265(const Self& self) { static_cast<void>(self.etcd()); }
+[[maybe_unused]] void call_266(const Self& self, std::string_view a0) { static_cast<void>(self.leader()); static_cast<void>(self.leader(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_267(const Self& self, std::string_view a0) { static_cast<void>(self.traffic(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_268(const Self& self) { static_cast<void>(self.etcd_traffic()); }
+[[maybe_unused]] void call_269(Self& self, std::string_view a0) { static_cast<void>(self.kill(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_270(Self& self, std::string_view a0) { static_cast<void>(self.start(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_271(Self& self, std::string_view a0) { static_cast<void>(self.promote(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_272(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.silence(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.silence(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_273(Self& self, std::string_view a0, const Fault & a1) { static_cast<void>(self.fault(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_274(Self& self, const Fault & a0) { static_cast<void>(self.fault_etcd(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_275(Self& self, std::string_view a0) { static_cast<void>(self.clear_fault(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_276(Self& self) { static_cast<void>(self.clear_etcd_fault()); }
+[[maybe_unused]] void call_277(Self& self, std::string_view a0, SimulatedTls a1) { static_cast<void>(self.tls(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_278(Self& self, SimulatedTls a0) { static_cast<void>(self.tls_etcd(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_279(const Self& self) { static_cast<void>(self.ca_certificate()); }
+[[maybe_unused]] void call_280(Self& self) { static_cast<void>(self.silent_name_server()); }
+[[maybe_unused]] void call_281(Self& self, std::string_view a0) { static_cast<void>(self.stop_postgres(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_282(Self& self, std::string_view a0, std::uint64_t a1, std::uint64_t a2) { static_cast<void>(self.lag(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.lag(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_283(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.pause_replay(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.pause_replay(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_284(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.stall_replication(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.stall_replication(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_285(Self& self, std::uint64_t a0, std::string_view a1) { static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_286(Self& self, SimulatedSync a0, std::string_view a1) { static_cast<void>(self.sync_mode(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.sync_mode(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_287(Self& self, std::string_view a0, Value a1) { static_cast<void>(self.tags(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_288(Self& self, bool a0, std::string_view a1) { static_cast<void>(self.maintenance()); static_cast<void>(self.maintenance(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.maintenance(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_289(Self& self, std::string_view a0) { static_cast<void>(self.crash_postgres(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_290(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.hang_postgres(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.hang_postgres(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_291(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.fail_starts(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.fail_starts(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_292(Self& self, std::string_view a0) { static_cast<void>(self.partition(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_293(Self& self, std::string_view a0) { static_cast<void>(self.heal(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_294(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.hang(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.hang(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_295(Self& self, unsigned int a0, std::string_view a1) { static_cast<void>(self.conflict()); static_cast<void>(self.conflict(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.conflict(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_296(Self& self, std::string_view a0, std::string_view a1, std::string_view a2, std::string_view a3) { static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_297(Self& self, std::string_view a0, std::int64_t a1) { static_cast<void>(self.lag_rate(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_298(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.advance(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_299(Self& self, double a0) { static_cast<void>(self.run_real_time()); static_cast<void>(self.run_real_time(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_300(Self& self) { static_cast<void>(self.stop_time()); }
+[[maybe_unused]] void call_301(const Self& self) { static_cast<void>(self.now()); }
+[[maybe_unused]] void call_302(Self& self, const std::function<bool ()> & a0, std::chrono::milliseconds a1) { static_cast<void>(self.wait_until(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.wait_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_303(Self& self) { static_cast<void>(self.expire()); }
+[[maybe_unused]] void call_304(Self& self, bool a0) { static_cast<void>(self.etcd_quorum(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_305(Self& self) { static_cast<void>(self.compact_etcd()); }
+[[maybe_unused]] void call_306(Self& self, std::string_view a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.require_etcd_login(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.require_etcd_login(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_307(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.etcd_login_time(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_308(Self& self) { static_cast<void>(self.forget_etcd_tokens()); }
+[[maybe_unused]] void call_309(Self& self) { static_cast<void>(self.cut_etcd_watches()); }
+[[maybe_unused]] void call_310(Self& self, std::string_view a0, std::string_view a1) { static_cast<void>(self.register_in_etcd(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.register_in_etcd(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_311(Self& self, SimulatedStore a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.put(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_312(Self& self, SimulatedStore a0, std::string_view a1) { static_cast<void>(self.remove(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+}
+namespace of_StoreOptions {
+using Self = StoreOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.writable = {}, .trace = {}, .log = {}}); }
+[[maybe_unused]] void read_writable(Self& self) { static_cast<void>(self.writable); }
+[[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
+[[maybe_unused]] void read_log(Self& self) { static_cast<void>(self.log); }
+}
+
+}  // namespace
+}  // namespace patroni::uses

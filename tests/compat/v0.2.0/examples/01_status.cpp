@@ -1,0 +1,18 @@
+#include <patroni/client.hpp>
+
+#include <iostream>
+
+// Pass the URL of any member (http://10.0.0.1:8008) or of the DCS (etcd3://10.0.0.1).
+int main(int argc, char** argv) try {
+    patroni::Client client{argc > 1 ? argv[1] : "http://127.0.0.1:8008"};
+    for (const auto& cluster : client.status().clusters) {
+        std::cout << cluster.scope << ": primary " << cluster.primary.value_or("none") << '\n';
+        for (const auto& member : cluster.members) {
+            std::cout << "  " << member.name << ' ' << member.role << ' '
+                      << (member.healthy ? "healthy" : member.reasons.front()) << '\n';
+        }
+    }
+} catch (const patroni::Failure& failure) {
+    std::cerr << failure.what() << '\n';
+    return 1;
+}

@@ -1,0 +1,36 @@
+// Restarts all members one after the other, and then moves the leader away from a host:
+//     11_maintenance etcd3://10.0.0.1 SCOPE HOST USER PASSWORD
+#include <patroni/maintenance.hpp>
+
+#include <iostream>
+
+bool print(const std::vector<patroni::Finding>& findings) {
+    for (const patroni::Finding& finding : findings) {
+        std::cout << to_string(finding.severity) << ": " << finding.message << '\n';
+    }
+    return find_refusal(findings) == nullptr;
+}
+
+int main(int argc, char** argv) try {
+    if (argc != 6) {
+        std::cerr << "usage: 11_maintenance SOURCE SCOPE HOST USER PASSWORD\n";
+        return 2;
+    }
+    const patroni::MemberOptions login{.user = argv[4], .password = patroni::Secret(argv[5])};
+    patroni::Maintenance maintenance{patroni::Seeds::from_url(argv[1]).value(), {.member = login}};
+    const patroni::RunOptions options{.on_progress = [](const patroni::Progress& now) {
+        std::cout << (now.step ? now.step->plan.summary : now.message) << std::endl;
+    }};
+    const auto restart = maintenance.run(patroni::RollingRestart{.cluster = argv[2]}, options);
+    if (!print(restart.findings) || !print(restart.problems) || !restart.succeeded()) {
+        return 1;
+    }
+    const auto drain = maintenance.run(patroni::Drain{.host = argv[3]}, options);
+    for (const patroni::DrainedMember& member : drain.members) {
+        print(member.findings);
+    }
+    return print(drain.findings) && print(drain.problems) && drain.succeeded() ? 0 : 1;
+} catch (const patroni::Failure& failure) {
+    std::cerr << failure.what() << '\n';
+    return 5;
+}
