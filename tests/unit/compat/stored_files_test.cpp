@@ -91,4 +91,23 @@ INSTANTIATE_TEST_SUITE_P(
                       Release{"f37cc00e", "34727c28ff91464a9df36e011b3c3a02",
                               "12bae95a3eef1245b768ade93842a931d09f4dbddbcb3aaa2ea4e05725450ed7"}));
 
+// 0.2.0 added outages and the reasons of silences to the history.
+TEST(StoredHistory, KeepsOutagesAndReasons) {
+    const fs::path file = patroni::testing::own_file("history-0.2.0.db");
+    fs::copy_file(fs::path(PATRONI_TEST_DATA).parent_path() / "compat/v0.2.0/stored/history.db",
+                  file, fs::copy_options::overwrite_existing);
+    const auto history = console::EventHistory::open(file, [](const std::string&) {});
+    ASSERT_TRUE(history) << to_line(history.error());
+
+    const auto events = (*history)->read(10);
+    ASSERT_EQ(events.size(), 2U);
+    EXPECT_EQ(events.back().facts.reason, "patching");
+    const auto outages = (*history)->read_outages({}, 10);
+    ASSERT_EQ(outages.size(), 1U);
+    EXPECT_EQ(outages.front().member, "pg2");
+    EXPECT_TRUE(outages.front().facts.is_switchover);
+    EXPECT_TRUE(outages.front().facts.outage.has_value());
+    EXPECT_TRUE((*history)->read_states().contains({"eu1", "demo"}));
+}
+
 }  // namespace
