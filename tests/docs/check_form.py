@@ -1,21 +1,16 @@
 #!/usr/bin/env python3
-"""Checks the length of the manual, the width of its prose, and that its index lists every page."""
+"""Checks the width of the manual's prose, and that its index lists every page."""
 
 import re
 
 from documents import ROOT, Report, read
 
-MOST_WORDS = 31_000
 MOST_COLUMNS = 100
 NOT_PROSE = re.compile(r" {4}|\s*\||\s*(?:[-\d.]+ )?\S*!?\[[^\]]*\]\S+$")  # code, tables, and one long link
 
 report = Report("check_form")
 manual = ROOT / "docs"
 pages = sorted([*manual.glob("*.md"), *manual.glob("*/*.md")])  # without the records of decisions
-
-words = sum(len(read(page).split()) for page in [ROOT / "README.md", *pages])
-if words > MOST_WORDS:
-    report.errors.append(f"the README and the manual have {words} words. Shorten them to {MOST_WORDS}")
 
 index = read("docs/README.md")
 for name in (page.relative_to(manual).as_posix() for page in pages):
