@@ -1,5 +1,6 @@
 #include "client/member_prober.hpp"
 
+#include "base/earlier.hpp"
 #include "base/proxy.hpp"
 #include "base/random_engine.hpp"
 
@@ -39,11 +40,6 @@ double random_part() {
 bool is_routine(ProbeReason reason) {
     return reason == ProbeReason::store_lost || reason == ProbeReason::members_only ||
            reason == ProbeReason::without_lock;
-}
-
-std::optional<steady_clock::time_point> earlier(std::optional<steady_clock::time_point> a,
-                                                std::optional<steady_clock::time_point> b) {
-    return a && b ? std::min(a, b) : a ? a : b;
 }
 
 }  // namespace
@@ -128,7 +124,7 @@ std::optional<MemberProber::Time> MemberProber::retry_connections(milliseconds m
         if (due <= now) {
             connect(member);
         } else {
-            next = earlier(next, due);
+            next = earlier(next, std::optional(due));
         }
     }
     return next;

@@ -1,5 +1,6 @@
 #include "topology/live_cluster.hpp"
 
+#include "base/earlier.hpp"
 #include "base/host.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/fields.hpp"
@@ -364,9 +365,7 @@ std::optional<Probe> LiveCluster::probe() const {
 }
 
 std::optional<LiveCluster::Time> LiveCluster::due() const {
-    const auto rules = rules_.due();
-    const auto stops = stops_.due();
-    return rules && stops ? std::min(rules, stops) : rules ? rules : stops;
+    return earlier(rules_.due(), stops_.due());
 }
 
 void LiveCluster::start_events() {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "topology/probe.hpp"
+
 #include <patroni/error.hpp>
 #include <patroni/member_status.hpp>
 
@@ -17,25 +19,6 @@ struct Route {
     std::string why_not_writable;
     bool split = false;
 };
-
-enum class ProbeReason {
-    promotion,     ///< It has acquired the leader lock.
-    lock_lost,     ///< Its sessions are closed unless it may remain primary.
-    without_lock,  ///< It remains primary, in failsafe or maintenance mode.
-    refusing,      ///< It holds the lock, but connections to its PostgreSQL fail.
-    store_lost,
-    members_only,  ///< No DCS is configured.
-};
-
-struct Probe {
-    std::string member;
-    ProbeReason reason = ProbeReason::promotion;
-    std::chrono::steady_clock::time_point since{};  ///< Earlier responses do not count.
-};
-
-/// Returns the time before the next probe. `jitter` (0 to 1) spreads the probes of many programs:
-/// Patroni's REST API has five workers and serves about 1,300 requests per second.
-std::chrono::milliseconds probe_delay(ProbeReason reason, int attempts, double jitter);
 
 /// Detects the failovers of a cluster (`on_lock_changed`), and decides which member is writable and
 /// which sessions are stale. docs/library/topology.md has the rules R1 to R12.
