@@ -44,6 +44,7 @@ struct MemberAccess {
     bool by_our_clock = false;
     /// The caller may repeat its requests. See `transport::Call::occupies_server`.
     bool is_polling = false;
+    std::shared_ptr<transport::SpentConnection> spent = nullptr;  ///< See `transport::Call`.
 
     MemberAccess to(Origin member, transport::SteadyTime deadline) const {
         MemberAccess access = *this;

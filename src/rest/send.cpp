@@ -59,6 +59,7 @@ public:
         call.budget = access_.budget;
         call.takes_long = takes_long(request_);
         call.occupies_server = access_.is_polling && occupies_thread(request_);
+        call.spent = access_.spent;
         step_ = http_.start(std::move(call),
                             [self = shared_from_this()](Result<protocol::Response> result) {
                                 self->on_result(std::move(result));

@@ -4,6 +4,7 @@
 #include "protocol/gunzip.hpp"
 #include "protocol/request_text.hpp"
 #include "transport/client_core.hpp"
+#include "transport/spent_connection.hpp"
 #include "transport/tls_error.hpp"
 
 #include <boost/asio/post.hpp>
@@ -288,6 +289,8 @@ void HttpCall::finish(Result<protocol::Response> result) {
     std::unique_ptr<Stream> kept;
     if (result && exchange_.reusable()) {
         kept = runner_->take_stream();
+    } else if (result && call_.spent && !call_.origin.way) {
+        call_.spent->keep(runner_->take_stream()->release());
     }
     release();
     result_.emplace(std::move(result));

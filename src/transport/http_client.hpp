@@ -29,6 +29,7 @@ namespace patroni::transport {
 class ClientCore;
 class RawConnection;
 class Resolver;
+class SpentConnection;
 
 /// Time limits of one call. The first one to expire ends the call with the Error `timeout`.
 struct Deadlines {
@@ -77,6 +78,8 @@ struct Call {
     std::function<void()> on_reached = {};
     /// Called when a new connection is ready. If it returns false, the call is cancelled unsent.
     std::function<bool()> may_send = {};
+    /// If set, it gets the socket of a direct connection after a complete response.
+    std::shared_ptr<SpentConnection> spent = nullptr;
 
     const HostPort& host() const { return behind ? *behind : origin.address; }
     /// Calls with the same queue run one at a time.

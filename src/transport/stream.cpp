@@ -40,6 +40,12 @@ void Stream::enable_keepalive() {
                               {.idle = 6s, .interval = 3s, .probes = 3, .unacknowledged = 15s});
 }
 
+Descriptor Stream::release() {
+    send_close_notify();
+    boost::system::error_code ignored;
+    return Descriptor(socket_.release(ignored));
+}
+
 IoResult PlainStream::read_some(char* data, std::size_t size) {
     IoResult result =
         result_of(::recv(socket().native_handle(), data, size, MSG_DONTWAIT), Io::want_read);

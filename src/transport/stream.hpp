@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/descriptor.hpp"
+
 #include <patroni/error.hpp>
 #include <patroni/timestamp.hpp>
 
@@ -59,6 +61,8 @@ public:
     /// Makes reads fail when the peer has not responded for 15 s. For event streams, which may be
     /// silent for long.
     void enable_keepalive();
+    /// Ends TLS, and returns the socket without closing it. The stream is useless afterwards.
+    Descriptor release();
 
 private:
     boost::asio::ip::tcp::socket socket_;

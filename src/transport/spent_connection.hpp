@@ -1,0 +1,32 @@
+#pragma once
+
+#include "base/descriptor.hpp"
+#include "transport/http_client.hpp"
+
+#include <patroni/callback.hpp>
+
+#include <utility>
+
+namespace patroni::transport {
+
+/// The client's end of a connection that the server has closed after its response. It costs the
+/// server no thread, and tells two causes of a connect timeout apart:
+/// - A firewall drops the packets to that port, or the host is down.
+/// - The server is hung, and other clients have filled its queue of connections.
+///
+/// Only in the second case does the server's kernel respond to a byte on this connection, with a
+/// reset.
+class SpentConnection {
+public:
+    /// Replaces the earlier one.
+    void keep(Descriptor socket) noexcept { socket_ = std::move(socket); }
+
+    /// Calls `done` with true if packets reach the server's port. False is no evidence: there may
+    /// be no connection, because each one serves for one check.
+    void check_port(HttpClient& http, Callback<void(bool is_reached)> done);
+
+private:
+    Descriptor socket_;
+};
+
+}  // namespace patroni::transport
