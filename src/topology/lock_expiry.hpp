@@ -1,0 +1,97 @@
+#pragma once
+
+#include <patroni/error.hpp>
+#include <patroni/member_status.hpp>
+#include <patroni/timestamp.hpp>
+
+#include <chrono>
+#include <optional>
+
+namespace patroni::topology {
+
+/// The settings of Patroni that decide when its leader lock expires. These are their defaults.
+struct LockTiming {
+    std::chrono::seconds ttl{30};
+    std::chrono::seconds loop_wait{10};
+};
+
+/// `config` is the dynamic configuration, or null.
+LockTiming lock_timing(const Value& config);
+
+/// True if a request fails in this way when Patroni has been killed or is hung. False if the
+/// request has not reached Patroni's port, or if Patroni has responded.
+bool is_sign_of_stop(const Error& error);
+
+/// R13: decides when writes must wait, for a client that does not watch the DCS.
+///
+/// A primary accepts writes after its Patroni has stopped. When its lock expires, the replicas stop
+/// following it within a third of a second, and later commits are lost. No poll is that fast. So
+/// writes wait from the earliest time at which the lock can expire.
+///
+/// No I/O and no clock, as RouteRules. Call `update` after each event.
+class LockExpiry {
+public:
+    using Time = std::chrono::steady_clock::time_point;
+
+    void set_clock(WallTime clock, Time now) noexcept { clock_ = {clock, now}; }
+    void set_timing(LockTiming timing) noexcept { timing_ = timing; }
+    /// Forgets the evidence about the leader, because there is another one or the DCS responds.
+    void reset() noexcept { leader_ = {}; }
+
+    /// The leader's Patroni has responded, with any role.
+    void on_response(const MemberStatus& status, Time probed_at, Time now);
+    /// It has not. See `is_sign_of_stop`.
+    void on_failure(bool may_have_stopped, Time now);
+    /// All members were queried. `has_candidate`: Patroni may promote one of those that responded.
+    void on_poll(bool has_candidate, std::optional<bool> is_paused);
+    /// At this time, another member has read in the DCS that the leader holds the lock.
+    void on_lock_read(Time read_at);
+    void update(Time now);
+
+    /// True while writes must wait, and the sessions of the leader must be closed.
+    bool holds_writes() const noexcept { return leader_.state == State::expiring; }
+    /// True if the leader's Patroni does not respond, and no other member can be promoted.
+    bool lacks_successor() const noexcept;
+
+    /// When `update` must be called.
+    std::optional<Time> due() const;
+    /// When the leader must be probed at the latest, so that the result arrives in time.
+    std::optional<Time> probe_due() const;
+    /// A lock that still exists at this time has been renewed since the leader's first failure.
+    std::optional<Time> lock_read_due() const;
+
+private:
+    enum class State {
+        responding,
+        unreachable,  ///< Nothing shows that Patroni has stopped. A firewall can be the cause.
+        stopped,      ///< Patroni seems to have stopped, but writes continue.
+        expiring,     ///< The lock can expire at any moment.
+        overdue,      ///< The lock should have expired, but has not. A firewall can be the cause.
+    };
+    struct Leader {
+        State state = State::responding;
+        std::optional<Time> responded_at;
+        std::optional<Time> dcs_seen_at;  ///< Its `dcs_last_seen`, if that shows its last HA loop.
+        Time failed_at{};                 ///< The first failure since `responded_at`.
+        Time held_at{};                   ///< The start of `expiring`.
+    };
+
+    /// One poll can miss a candidate whose REST API is busy.
+    static constexpr int k_polls_to_lose_candidate = 2;
+
+    bool may_fail_over() const noexcept;
+    Time earliest_expiry() const;
+    Time end_of_hold() const;
+    std::chrono::seconds longest_ttl() const;
+
+    struct {
+        WallTime wall;
+        Time time;
+    } clock_{};
+    LockTiming timing_;
+    Leader leader_;
+    int polls_without_candidate_ = k_polls_to_lose_candidate;
+    bool is_paused_ = false;
+};
+
+}  // namespace patroni::topology
