@@ -95,6 +95,8 @@ private:
     // The members, while no DCS responds: cluster_watcher_polls.cpp
     bool needs_polls() const;
     void poll_members();
+    void require_overview(const Name& name, const ClusterEntry& cluster);
+    topology::LiveCluster::Overview overview_of(const Name& name) const;
     void schedule_poll();
     Time next_poll_at();
     std::optional<Discovery> known_members() const;

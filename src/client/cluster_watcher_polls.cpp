@@ -39,6 +39,7 @@ void ClusterWatcher::poll_members() {
     }
     for (auto& [name, cluster] : clusters_) {
         cluster->prober.on_polled();
+        require_overview(name, *cluster);
     }
     is_polling_ = true;
     const auto started_at = steady_clock::now();
@@ -59,6 +60,24 @@ void ClusterWatcher::poll_members() {
             }
         });
     round->start();
+}
+
+/// Only `GET /cluster` shows that a leader without a reachable REST API still renews its lock.
+void ClusterWatcher::require_overview(const Name& name, const ClusterEntry& cluster) {
+    const auto due = cluster.live.overview_due();
+    OverviewSchedule* schedule = poll_memory_->schedule_of(name.first);
+    if (due && *due <= steady_clock::now() && schedule != nullptr) {
+        schedule->require_read_after(*due);
+    }
+}
+
+topology::LiveCluster::Overview ClusterWatcher::overview_of(const Name& name) const {
+    const OverviewSchedule* schedule = poll_memory_->schedule_of(name.first);
+    if (schedule == nullptr) {
+        return {};
+    }
+    const auto& read = schedule->last();
+    return {schedule->config(), schedule->read_at(), read ? read->overview.leader() : nullptr};
 }
 
 std::optional<Discovery> ClusterWatcher::known_members() const {
@@ -117,12 +136,18 @@ void ClusterWatcher::on_report(const StatusReport& report, Time started_at) {
         }
         ClusterEntry& cluster = entry(name);
         cluster.budget.spend(poll_memory_->requests_for(status), steady_clock::now());
-        cluster.live.on_status(status, started_at, steady_clock::now());
+        cluster.live.on_status(status, overview_of(name), started_at, steady_clock::now());
         publish_changes(cluster);
         if (is_stopped_) {
             return;
         }
     }
+    for_each_cluster([&](const Name& name, ClusterEntry& cluster) {
+        if (!reported.contains(name)) {
+            cluster.live.on_silent_poll(steady_clock::now());
+            publish_changes(cluster);
+        }
+    });
     if (!store_) {
         missing_reason_ = other_scopes.empty() || !reported.empty()
                               ? ""

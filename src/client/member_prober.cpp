@@ -30,6 +30,8 @@ constexpr int k_response_times = 4;
 constexpr milliseconds k_max_slowdown{250};
 /// After so many probes without a primary, the polls of all members get the whole budget.
 constexpr int k_probes_beside_polls = 3;
+/// The first routine probe comes after about a second instead of five.
+constexpr int k_first_probe_speedup = 5;
 constexpr milliseconds k_min_measure_interval{2000};
 
 double random_part() {
@@ -40,6 +42,10 @@ double random_part() {
 bool is_routine(ProbeReason reason) {
     return reason == ProbeReason::store_lost || reason == ProbeReason::members_only ||
            reason == ProbeReason::without_lock;
+}
+
+bool is_unsent_timeout(const Error& error) {
+    return error.kind == ErrorKind::timeout && error.delivery == Delivery::not_sent;
 }
 
 }  // namespace
@@ -79,6 +85,11 @@ void MemberProber::update(Pace pace) {
 /// Returns when the next probe is due, unless one was started.
 std::optional<MemberProber::Time> MemberProber::update_probe(Pace pace, Time now) {
     const auto next = cluster_.probe();
+    if (!next || !pace.is_polled) {
+        spent_.reset();
+    } else if (!spent_ || !probe_ || next->member != probe_->member) {
+        spent_ = std::make_shared<transport::SpentConnection>();
+    }
     if (!next || !probe_ || next->member != probe_->member || next->reason != probe_->reason) {
         attempts_ = 0;
         probed_at_ = now;
@@ -94,21 +105,33 @@ std::optional<MemberProber::Time> MemberProber::update_probe(Pace pace, Time now
         probed_at_ >= next->since) {
         return std::nullopt;
     }
-    auto delay = probe_delay(next->reason, attempts_, jitter_);
-    if (attempts_ > 0) {
-        delay = std::max(delay, std::min(k_response_times * response_time_, k_max_slowdown));
-    }
-    if (attempts_ > 0 || next->reason == ProbeReason::store_lost) {
-        delay = std::max(delay, pace.min_interval);
-    }
-    if (probed_at_ < next->since) {
-        delay = std::min(delay, k_min_interval);
-    }
-    if (const Time due = std::max(probed_at_ + delay, budget_.ready_at()); due > now) {
+    if (const Time due = next_probe_at(*next, pace); due > now) {
         return due;
     }
     probe(*member, next->reason);
     return std::nullopt;
+}
+
+MemberProber::Time MemberProber::next_probe_at(const topology::Probe& probe, Pace pace) const {
+    auto delay = probe_delay(probe.reason, attempts_, jitter_);
+    if (attempts_ > 0) {
+        delay = std::max(delay, std::min(k_response_times * response_time_, k_max_slowdown));
+    }
+    if (attempts_ > 0 || probe.reason == ProbeReason::store_lost) {
+        delay = std::max(delay, pace.min_interval);
+    }
+    if (probed_at_ < probe.since) {
+        delay = std::min(delay, k_min_interval);
+    }
+    const Time usual = std::max(probed_at_ + delay, budget_.ready_at());
+    if (!probe.due || !is_routine(probe.reason)) {
+        return usual;
+    }
+    // Without a spent connection, a hung Patroni can look like a firewall.
+    if (attempts_ == 0 && spent_ && spent_->is_empty()) {
+        return probed_at_ + delay / k_first_probe_speedup;
+    }
+    return probed_at_ < *probe.due ? std::min(usual, *probe.due) : usual;
 }
 
 /// A member that accepted no connection usually accepts one again soon. Returns when the next
@@ -156,6 +179,22 @@ void MemberProber::probe(const TopologyMember& member, ProbeReason reason) {
         if (!seen.answer && !seen.is_postgres_hung && reason != ProbeReason::lock_lost) {
             connect(member);
         }
+        if (!seen.answer && !seen.is_postgres_hung && is_unsent_timeout(seen.answer.error())) {
+            check_for_full_queue(member.name);
+        }
+    });
+}
+
+/// A hung Patroni accepts six connections. Other clients may have taken all of them.
+void MemberProber::check_for_full_queue(const std::string& member) {
+    if (!spent_ || spent_->is_empty() || probe_->member != member) {
+        return;
+    }
+    spent_->check_port(http_, [this, alive = std::weak_ptr(alive_), member](bool is_reached) {
+        if (is_reached && !alive.expired()) {
+            cluster_.on_patroni_hung(member, steady_clock::now());
+            on_result_();
+        }
     });
 }
 
@@ -191,10 +230,12 @@ void MemberProber::measure(const TopologyMember& member) {
 void MemberProber::get_status(const TopologyMember& member, milliseconds connect_timeout,
                               std::function<void(const topology::Observation&)> done) {
     const auto started_at = steady_clock::now();
+    const bool is_probed = probe_ && probe_->member == member.name;
     observe_member(
         http_, member.api, member.postgres,
         {.tls = tls_,
-         .deadlines = {.total = started_at + k_response_timeout, .connect = connect_timeout}},
+         .deadlines = {.total = started_at + k_response_timeout, .connect = connect_timeout},
+         .spent = is_probed ? spent_ : nullptr},
         {.for_hang = !unchecked_.contains(member.api), .after_failure = false},
         [this, alive = std::weak_ptr(alive_), name = member.name, api = member.api,
          done = std::move(done)](topology::Observation seen) {

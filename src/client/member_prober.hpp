@@ -6,6 +6,7 @@
 #include "transport/http_client.hpp"
 #include "transport/loop_timer.hpp"
 #include "transport/raw_connection.hpp"
+#include "transport/spent_connection.hpp"
 
 #include <chrono>
 #include <functional>
@@ -52,8 +53,10 @@ private:
     using Time = topology::LiveCluster::Time;
 
     std::optional<Time> update_probe(Pace pace, Time now);
+    Time next_probe_at(const topology::Probe& probe, Pace pace) const;
     std::optional<Time> retry_connections(std::chrono::milliseconds min_interval, Time now);
     void probe(const TopologyMember& member, topology::ProbeReason reason);
+    void check_for_full_queue(const std::string& member);
     void note_result(const Result<MemberStatus>& response);
     void get_status(const TopologyMember& member, std::chrono::milliseconds connect_timeout,
                     std::function<void(const topology::Observation&)> done);
@@ -72,6 +75,8 @@ private:
     std::chrono::milliseconds response_time_{0};
     std::string probed_member_;  ///< Its response is pending; empty: none.
     std::string lock_holder_;
+    /// Of the last response of the member in `probe_`; nullptr while the DCS responds.
+    std::shared_ptr<transport::SpentConnection> spent_;
     bool has_failed_ = false;  ///< The last probe.
     bool has_news_ = false;
     /// Of the last response: whether the leader lock is free, and the timeline.

@@ -97,6 +97,7 @@ void OverviewSchedule::on_read(OverviewRead read, const Responses& responses, Ti
         state_.empty() && is_complete
             ? max_interval()
             : std::clamp<milliseconds>(2 * interval_, k_min_overview_interval, max_interval());
+    read_at_ = now;
     due_at_ = now + with_jitter(interval_);
     state_ = state_of(responses);
     if (!read.config_error) {
@@ -115,6 +116,12 @@ void OverviewSchedule::on_failure(Error error, Time now) {
     if (failures_++ > 0) {
         const seconds delay(1 << std::min(failures_ - 1, 10));
         retry_at_ = now + with_jitter(std::min(delay, k_max_overview_retry));
+    }
+}
+
+void OverviewSchedule::require_read_after(Time time) {
+    if (read_at_ < time) {
+        interval_ = milliseconds(0);
     }
 }
 

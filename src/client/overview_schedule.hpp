@@ -46,9 +46,15 @@ public:
     Decision decide(const Responses& responses, Time now, WallTime clock, bool is_repeated);
     void on_read(OverviewRead read, const Responses& responses, Time now);
     void on_failure(Error error, Time now);
+    /// The next round reads the cluster again, unless the last read has ended after this time.
+    void require_read_after(Time time);
 
     /// nullopt if it is out of date.
     const std::optional<OverviewRead>& last() const noexcept { return last_; }
+    /// When `last` was read.
+    std::optional<Time> read_at() const { return last_ ? std::optional(read_at_) : std::nullopt; }
+    /// The dynamic configuration, even while `last` is out of date; null: unknown.
+    const Value& config() const noexcept { return config_; }
 
 private:
     std::chrono::milliseconds max_interval() const;
@@ -61,6 +67,7 @@ private:
     Value config_;       ///< Kept while `last_` is out of date.
     std::string state_;  ///< What the members reported at the last read.
     std::chrono::milliseconds interval_{0};
+    Time read_at_{};
     Time due_at_{};
     std::optional<Error> error_;  ///< Of the last read.
     int failures_ = 0;

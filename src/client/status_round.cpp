@@ -38,6 +38,13 @@ std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
         static_cast<std::size_t>(reached) + overview_requests + poll.further_requests, 1);
 }
 
+OverviewSchedule* RoundMemory::schedule_of(const std::string& scope) {
+    const auto found = std::ranges::find_if(schedules, [&](const auto& entry) {
+        return entry.first.empty() || entry.first.starts_with(scope + "/");
+    });
+    return found != schedules.end() ? &found->second : nullptr;
+}
+
 StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request,
                          std::shared_ptr<RoundMemory> memory,
                          Callback<void(Result<StatusReport>)> done)

@@ -36,6 +36,8 @@ struct RoundMemory {
     /// The cost of the last round for a cluster of its report. A member costs nothing if it is
     /// unreachable, or if an earlier request is still awaited.
     std::size_t requests_for(const ClusterStatus& cluster) const;
+    /// nullptr if no round has found this cluster without a DCS.
+    OverviewSchedule* schedule_of(const std::string& scope);
 };
 
 /// The work behind `Client::status`, with one deadline:

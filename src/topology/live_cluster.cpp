@@ -7,6 +7,7 @@
 #include "codec/member_decoder.hpp"
 #include "codec/setting_value.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/possible_successor.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -117,40 +118,17 @@ std::optional<RouteRules::Lock> lock_of(const Cluster& cluster) {
                             leader != nullptr ? leader->timeline : std::nullopt};
 }
 
-const MemberHealth* newest_primary(const ClusterStatus& status) {
-    const MemberHealth* newest = nullptr;
-    bool is_unique = true;
-    for (const std::string& name : status.primaries_seen) {
-        const MemberHealth* member = status.find(name);
-        if (member != nullptr && (newest == nullptr || member->timeline >= newest->timeline)) {
-            is_unique = newest == nullptr || member->timeline > newest->timeline;
-            newest = member;
-        }
-    }
-    return is_unique ? newest : nullptr;
-}
-
-/// The lock holder when the DCS is not available; nullopt: unknown or none.
-std::optional<RouteRules::Lock> lock_of(const ClusterStatus& status) {
-    const MemberHealth* primary = newest_primary(status);
-    const auto& holder = status.lock_holder ? status.lock_holder : status.standby_leader;
-    const MemberHealth* leader = holder ? status.find(*holder) : nullptr;
-    // A member that has lost the DCS still names the last leader in `GET /cluster`.
-    const bool is_outdated = primary != nullptr && leader != nullptr && leader->timeline &&
-                             primary->timeline > leader->timeline;
-    if (holder && !is_outdated) {
-        return RouteRules::Lock{*holder, 0, leader != nullptr ? leader->timeline : std::nullopt};
-    }
-    return primary != nullptr ? std::optional(RouteRules::Lock{primary->name, 0, primary->timeline})
-                              : std::nullopt;
-}
-
 MemberStatus member_status(const MemberHealth& member, const ClusterStatus& cluster) {
     MemberStatus status;
     status.state = member.state;
     status.role = member.role;
     status.paused = cluster.paused == true;
     status.failsafe_mode_is_active = cluster.failsafe == true;
+    if (member.store_seen_at) {
+        status.dcs_last_seen = std::chrono::floor<std::chrono::seconds>(*member.store_seen_at)
+                                   .time_since_epoch()
+                                   .count();
+    }
     return status;
 }
 
@@ -162,6 +140,11 @@ LiveCluster::LiveCluster(std::string scope, std::optional<int> group, Options op
 }
 
 // Events
+
+void LiveCluster::set_clock(WallTime clock, Time now) {
+    rules_.lock_expiry().set_clock(clock, now);
+    stops_.set_clock(clock, now);
+}
 
 void LiveCluster::set_source(RouteRules::Source source, Time now) {
     source_ = source;
@@ -183,6 +166,7 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
     scheduled_switchover_ = cluster->scheduled_switchover;
     set_members(make_members(cluster->members));
     find_failsafe_leader(*cluster);
+    rules_.lock_expiry().set_timing(lock_timing(cluster->config));
     rules_.on_config_changed(route_config(*cluster, members_), now);
     rules_.on_lock_changed(lock_of(*cluster), now);
     for (const PublishedMember& member : cluster->members) {
@@ -228,29 +212,17 @@ void LiveCluster::update_system_identifier(const Cluster& cluster) {
     system_identifier_ = identifier;
 }
 
-void LiveCluster::on_status(const ClusterStatus& status, Time probed_at, Time now) {
+void LiveCluster::on_status(const ClusterStatus& status, const Overview& overview, Time probed_at,
+                            Time now) {
     if (source_ == RouteRules::Source::store) {
         return;
     }
     exists_ = true;
     is_paused_ = status.paused.value_or(is_paused_);
     scheduled_switchover_ = status.scheduled_switchover;
-    std::vector<TopologyMember> members = make_members(status.members);
-    other_names_.clear();
-    for (std::size_t i = 0; i < members.size(); ++i) {
-        if (!patroni_name(status.members[i].discovered)) {
-            other_names_.insert(members[i].name);
-        }
-        if (const TopologyMember* before = find(members[i].name)) {
-            members[i].pooler = before->pooler;
-            if (status.members[i].role_source == FactSource::none) {
-                members[i].role = before->role;
-                members[i].state = before->state;
-            }
-        }
-    }
-    set_members(std::move(members));
-    const auto lock = lock_of(status);
+    set_members(status);
+    const auto lock = reported_lock_.find(status, overview.leader);
+    update_lock_expiry(status, overview, lock ? lock->holder : rules_.last_leader());
     if (source_ == RouteRules::Source::members) {
         is_standby_cluster_ = status.standby_leader.has_value();
         const auto leader = lock ? std::optional(lock->holder) : std::nullopt;
@@ -273,6 +245,23 @@ void LiveCluster::on_status(const ClusterStatus& status, Time probed_at, Time no
     update(now);
 }
 
+void LiveCluster::update_lock_expiry(const ClusterStatus& status, const Overview& overview,
+                                     const std::string& leader) {
+    LockExpiry& expiry = rules_.lock_expiry();
+    if (!overview.config.is_null()) {
+        expiry.set_timing(lock_timing(overview.config));
+    }
+    expiry.on_poll(has_possible_successor(status, leader, overview.config), status.paused);
+    if (overview.read_at && status.lock_holder && leader == rules_.last_leader()) {
+        expiry.on_lock_read(*overview.read_at);
+    }
+}
+
+void LiveCluster::on_silent_poll(Time now) {
+    rules_.lock_expiry().on_poll(false, std::nullopt);
+    on_timer(now);
+}
+
 void LiveCluster::reject_other_member(std::string_view name, Result<MemberStatus>& response) const {
     const std::string_view expected = other_names_.contains(name) ? "" : name;
     const std::string other =
@@ -288,11 +277,19 @@ void LiveCluster::on_probe(std::string_view name, const Result<MemberStatus>& re
         if (TopologyMember* member = find(name)) {
             add_round_trip(*member, now - probed_at);
         }
+        if (response->name && name == rules_.last_leader()) {
+            reported_lock_.on_leader_named(*response->name, std::string(name));
+        }
         rules_.on_member_status(name, *response, probed_at, now);
         stops_.on_member_status(name, *response);
     } else {
         rules_.on_probe_failed(name, response.error(), now);
     }
+    update(now);
+}
+
+void LiveCluster::on_patroni_hung(std::string_view name, Time now) {
+    rules_.on_patroni_hung(name, now);
     update(now);
 }
 
@@ -343,6 +340,26 @@ void LiveCluster::set_members(std::vector<TopologyMember> members) {
         }
     }
     members_ = std::move(members);
+}
+
+void LiveCluster::set_members(const ClusterStatus& status) {
+    std::vector<TopologyMember> members = make_members(status.members);
+    std::erase_if(other_names_, [&](const std::string& name) {
+        return name != rules_.last_leader();  // It is still probed if the status has no row for it.
+    });
+    for (std::size_t i = 0; i < members.size(); ++i) {
+        if (!patroni_name(status.members[i].discovered)) {
+            other_names_.insert(members[i].name);
+        }
+        if (const TopologyMember* before = find(members[i].name)) {
+            members[i].pooler = before->pooler;
+            if (status.members[i].role_source == FactSource::none) {
+                members[i].role = before->role;
+                members[i].state = before->state;
+            }
+        }
+    }
+    set_members(std::move(members));
 }
 
 TopologyMember* LiveCluster::find(std::string_view member) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "topology/announced_stops.hpp"
+#include "topology/reported_lock.hpp"
 #include "topology/route_rules.hpp"
 
 #include <patroni/cluster.hpp>
@@ -40,17 +41,28 @@ public:
     using Addresses = std::map<std::string, HostPort>;  ///< Of PostgreSQL, by member name.
     /// From an earlier run, for a primary whose member key has already expired.
     void set_known_addresses(Addresses addresses) { known_addresses_ = std::move(addresses); }
-    void set_clock(WallTime clock, Time now) { stops_.set_clock(clock, now); }
+    void set_clock(WallTime clock, Time now);
     void set_source(RouteRules::Source source, Time now);
     /// The DCS has new data; nullptr: it has no key of this cluster.
     void on_cluster_changed(const Cluster* cluster, Time now);
     void on_watch_gap() { rules_.on_watch_gap(); }
+
+    /// What a ClusterStatus does not show of the last `GET /cluster`.
+    struct Overview {
+        Value config;                 ///< The dynamic configuration; null: unknown.
+        std::optional<Time> read_at;  ///< nullopt: the status has none.
+        const PublishedMember* leader = nullptr;
+    };
     /// A report made from the members' own responses. Ignored while the DCS responds.
-    void on_status(const ClusterStatus& status, Time probed_at, Time now);
+    void on_status(const ClusterStatus& status, const Overview& overview, Time probed_at, Time now);
+    /// No member of this cluster has responded to a poll.
+    void on_silent_poll(Time now);
     /// Replaces a response of another member or cluster by an error (conflict).
     void reject_other_member(std::string_view member, Result<MemberStatus>& response) const;
     void on_probe(std::string_view member, const Result<MemberStatus>& response, Time probed_at,
                   Time now);
+    /// See `RouteRules::on_patroni_hung`.
+    void on_patroni_hung(std::string_view member, Time now);
     void on_connect(std::string_view member, std::optional<ErrorKind> failure, Time started_at,
                     Time now);
     void on_session_lost(std::string_view member, Time now) { rules_.on_session_lost(member, now); }
@@ -65,10 +77,15 @@ public:
     const std::shared_ptr<const Topology>& topology() const noexcept { return topology_; }
     std::optional<Probe> probe() const;
     std::optional<Time> due() const;
+    /// From this time on, a poll should have a `GET /cluster` that is not older.
+    std::optional<Time> overview_due() const { return rules_.lock_expiry().lock_read_due(); }
 
 private:
     void find_failsafe_leader(const Cluster& cluster);
     void update_system_identifier(const Cluster& cluster);
+    void set_members(const ClusterStatus& status);
+    void update_lock_expiry(const ClusterStatus& status, const Overview& overview,
+                            const std::string& leader);
     template <class Members>
     void set_announced_stops(const Members& members, const Value& config, Time now);
     void set_members(std::vector<TopologyMember> members);
@@ -92,6 +109,7 @@ private:
     std::vector<TopologyMember> members_;  ///< Sorted by name.
     /// Members whose source does not have the name that Patroni uses.
     std::set<std::string, std::less<>> other_names_;
+    ReportedLock reported_lock_;
     Addresses known_addresses_;
     /// The last leader. Its member key can expire while it remains primary: in failsafe mode, or
     /// when its Patroni was stopped in maintenance mode.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <optional>
 #include <string>
 
 namespace patroni::topology {
@@ -18,6 +19,8 @@ struct Probe {
     std::string member;
     ProbeReason reason = ProbeReason::promotion;
     std::chrono::steady_clock::time_point since{};  ///< Earlier responses do not count.
+    /// A probe must have started by then, even if the request budget is used up.
+    std::optional<std::chrono::steady_clock::time_point> due = std::nullopt;
 };
 
 /// Returns the time before the next probe. `jitter` (0 to 1) spreads the probes of many programs:

@@ -1,5 +1,6 @@
 #include "topology/route_rules.hpp"
 
+#include "base/earlier.hpp"
 #include "base/text.hpp"
 
 #include <algorithm>
@@ -56,6 +57,7 @@ void RouteRules::on_lock_acquired(const Lock& lock, Time now) {
             }
         }
         last_leader_ = lock.holder;
+        expiry_.reset();
         acquired_revision_ = lock.revision;
         leader.evidence_valid_from = now;
         leader.connect_error.reset();
@@ -69,9 +71,9 @@ void RouteRules::on_lock_acquired(const Lock& lock, Time now) {
     grace_started_at_.reset();
 }
 
-/// R2. In maintenance mode there is no failover, so the last leader remains the primary.
+/// R2
 void RouteRules::on_lock_released(Time now) {
-    if (lock_ && !config_.paused) {
+    if (lock_ && needs_lock()) {
         Member& leader = members_[last_leader_];
         valid_from_before_release_ = std::exchange(leader.evidence_valid_from, now);
         grace_started_at_ = now;
@@ -94,6 +96,9 @@ bool RouteRules::is_outdated(const Lock& claim, Time now) const {
 void RouteRules::set_source(Source source, Time now) {
     source_ = source;
     is_split_ = is_split_ && source != Source::store;  // The DCS knows the lock holder.
+    if (source == Source::store) {
+        expiry_.reset();
+    }
     decide(now);
 }
 
@@ -113,6 +118,7 @@ void RouteRules::on_cluster_replaced() {
     }
     lock_.reset();
     last_leader_.clear();
+    expiry_.reset();
     grace_started_at_.reset();
     on_watch_gap();
 }
@@ -151,19 +157,32 @@ void RouteRules::on_member_status(std::string_view name, const MemberStatus& sta
                      .needs_no_lock = status.failsafe_mode_is_active || status.paused,
                      .is_failsafe = status.failsafe_mode_is_active};
     member.probe_error.reset();
+    if (is_judged_by_expiry(name)) {
+        expiry_.on_response(status, probed_at, now);
+    }
     decide(now);
 }
 
-/// R7: a failed probe does not affect the leader. Without the lock the grace period starts.
+/// R7: a failed probe alone does not affect the leader. Without the lock the grace period starts.
 void RouteRules::on_probe_failed(std::string_view name, const Error& error, Time now) {
     Member& member = members_[std::string(name)];
     member.probe_error = error;
     member.probe_failed_at = now;
-    if (!lock_ && !config_.paused && name == last_leader_ && !grace_started_at_) {
+    if (is_judged_by_expiry(name)) {
+        expiry_.on_failure(is_sign_of_stop(error), now);
+    }
+    if (!lock_ && needs_lock() && name == last_leader_ && !grace_started_at_) {
         grace_started_at_ = now;
         member.evidence_valid_from = now;
     }
     decide(now);
+}
+
+void RouteRules::on_patroni_hung(std::string_view name, Time now) {
+    if (is_judged_by_expiry(name) && members_[last_leader_].probe_error) {
+        expiry_.on_failure(true, now);
+        decide(now);
+    }
 }
 
 /// R5
@@ -185,7 +204,18 @@ void RouteRules::on_session_lost(std::string_view name, Time now) {
 
 // Decisions
 
+/// R13
+bool RouteRules::is_judged_by_expiry(std::string_view member) const {
+    return source_ != Source::store && member == last_leader_;
+}
+
+/// False if no failover can happen, so that the last leader remains the primary.
+bool RouteRules::needs_lock() const {
+    return !config_.paused && !(source_ == Source::members && expiry_.lacks_successor());
+}
+
 void RouteRules::decide(Time now) {
+    expiry_.update(now);
     if (config_.standby_cluster) {  // R8
         return hold("a standby cluster accepts no writes");
     }
@@ -199,7 +229,10 @@ void RouteRules::decide(Time now) {
         return hold(reason_without_leader());
     }
     Member& leader = members_[last_leader_];
-    if (lock_ || config_.paused) {
+    if (expiry_.holds_writes()) {  // R13
+        close_sessions(leader);
+        hold(reason_without_patroni());
+    } else if (lock_ || !needs_lock()) {
         decide_leader(last_leader_, leader, now);
     } else {
         decide_former_leader(last_leader_, leader, now);
@@ -290,6 +323,15 @@ void RouteRules::hold(std::string reason, bool split) {
     route_ = {{}, std::move(reason), split};
 }
 
+std::string RouteRules::reason_without_patroni() const {
+    const std::string name = shown_word(last_leader_);
+    if (!lock_) {
+        return "the leader lock is free; " + name + " held it last and may still accept writes";
+    }
+    return "Patroni on " + name +
+           " is not responding, so its leader lock can expire, and later commits would be lost";
+}
+
 std::string RouteRules::reason_without_leader() const {
     if (config_.paused) {
         return "the leader lock is free, and the cluster is paused. A primary may be running "
@@ -376,6 +418,10 @@ void RouteRules::close_sessions(Member& member) {
 // Results
 
 std::optional<RouteRules::Time> RouteRules::due() const {
+    return expiry_.holds_writes() ? expiry_.due() : earlier(expiry_.due(), timeout_due());
+}
+
+std::optional<RouteRules::Time> RouteRules::timeout_due() const {
     if (route_.writable || route_.split || config_.standby_cluster || last_leader_.empty()) {
         return std::nullopt;
     }
@@ -383,7 +429,7 @@ std::optional<RouteRules::Time> RouteRules::due() const {
         return switchover_ends_at_;
     }
     const Member& leader = members_.find(last_leader_)->second;
-    if (!lock_ && !config_.paused && grace_started_at_ && leader.may_have_sessions &&
+    if (!lock_ && needs_lock() && grace_started_at_ && leader.may_have_sessions &&
         may_close_sessions()) {
         return *grace_started_at_ + options_.lock_grace;
     }
@@ -400,7 +446,8 @@ std::optional<Probe> RouteRules::probe() const {
     const Member& leader = members_.find(last_leader_)->second;
     const auto probe_for = [&](ProbeReason reason) {
         return Probe{last_leader_, reason,
-                     std::max(leader.evidence_valid_from, leader.session_lost_at)};
+                     std::max(leader.evidence_valid_from, leader.session_lost_at),
+                     expiry_.probe_due()};
     };
     if (!route_.writable) {
         return probe_for(!lock_                 ? ProbeReason::lock_lost

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "topology/lock_expiry.hpp"
 #include "topology/probe.hpp"
 
 #include <patroni/error.hpp>
@@ -21,7 +22,7 @@ struct Route {
 };
 
 /// Detects the failovers of a cluster (`on_lock_changed`), and decides which member is writable and
-/// which sessions are stale. docs/library/topology.md has the rules R1 to R12.
+/// which sessions are stale. docs/library/topology.md has the rules R1 to R13.
 ///
 /// The leader lock changes before a promotion is complete, and a primary with a hung Patroni
 /// accepts writes after it has lost the lock. So the members' own reports count as well.
@@ -68,6 +69,9 @@ public:
     enum class Source { store, store_lost, members };
 
     void set_source(Source source, Time now);
+    /// For the facts that only R13 uses. They take effect with the next event.
+    LockExpiry& lock_expiry() noexcept { return expiry_; }
+    const LockExpiry& lock_expiry() const noexcept { return expiry_; }
     void on_config_changed(Config config, Time now);
     /// Detects a failover or switchover: the lock has another holder. nullopt: it is free. Outdated
     /// claims are ignored.
@@ -90,6 +94,8 @@ public:
                           Time now);
     /// `conflict`: another member responded at this address.
     void on_probe_failed(std::string_view member, const Error& error, Time now);
+    /// The REST API accepts no connection, although packets reach its port.
+    void on_patroni_hung(std::string_view member, Time now);
     /// A connection to PostgreSQL has succeeded (nullopt) or failed.
     void on_connect(std::string_view member, std::optional<ErrorKind> failure, Time now);
     /// The server closed a session on its own.
@@ -151,11 +157,16 @@ private:
     void on_lock_released(Time now);
     bool is_outdated(const Lock& claim, Time now) const;
 
+    bool is_judged_by_expiry(std::string_view member) const;
+    bool needs_lock() const;
+
     void decide(Time now);
     void decide_leader(const std::string& name, Member& leader, Time now);
     void decide_former_leader(const std::string& name, Member& leader, Time now);
     void open(const std::string& name, Member& member, Time now);
     void hold(std::string reason, bool split = false);
+    std::optional<Time> timeout_due() const;
+    std::string reason_without_patroni() const;
     std::string reason_without_leader() const;
     std::string find_primary_without_lock() const;
 
@@ -172,6 +183,7 @@ private:
     Source source_ = Source::store;
     std::optional<Lock> lock_;
     std::string last_leader_;
+    LockExpiry expiry_;                    ///< Of the last leader's lock, while no DCS responds.
     std::uint64_t acquired_revision_ = 0;  ///< Of the lock when its holder acquired it.
     std::uint64_t newest_revision_ = 0;
     /// The last leader has neither the lock nor permission to remain primary since then.

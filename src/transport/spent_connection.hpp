@@ -20,9 +20,10 @@ class SpentConnection {
 public:
     /// Replaces the earlier one.
     void keep(Descriptor socket) noexcept { socket_ = std::move(socket); }
+    bool is_empty() const noexcept { return socket_.number() < 0; }
 
-    /// Calls `done` with true if packets reach the server's port. False is no evidence: there may
-    /// be no connection, because each one serves for one check.
+    /// Calls `done` with true if packets reach the server's port. False is no evidence. The check
+    /// uses up the connection.
     void check_port(HttpClient& http, Callback<void(bool is_reached)> done);
 
 private:

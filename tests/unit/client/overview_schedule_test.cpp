@@ -62,6 +62,19 @@ TEST_F(OverviewReads, BeginWithThePrimary) {
     EXPECT_THAT(decide().candidates, ElementsAre(1, 0, 2));
 }
 
+TEST_F(OverviewReads, CanBeRequiredOnce) {
+    read();
+    time_ += 24s;
+    reach_dcs();
+    const OverviewSchedule::Time required(time_);
+    EXPECT_THAT(decide().candidates, IsEmpty());
+    schedule_.require_read_after(required);
+    EXPECT_THAT(decide().candidates, ElementsAre(1, 0, 2));
+    read();
+    schedule_.require_read_after(required);
+    EXPECT_THAT(decide().candidates, IsEmpty());
+}
+
 TEST_F(OverviewReads, AreRareWithoutAChange) {
     read();
     int reads = 0;

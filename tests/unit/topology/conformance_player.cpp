@@ -53,10 +53,14 @@ const Value::Object& fields(const Value* value) {
 }
 
 /// The JSON of the file, completed by what every response has.
-std::string status_document(const Value& response, const std::string& name) {
+std::string status_document(const Value& response, const std::string& name, WallTime now) {
     Value full = Value::object({{"state", "running"}});
     for (const auto& [key, value] : fields(&response)) {
         full.set(key, value);
+    }
+    if (const Value* silence = response.find("dcs_silence")) {
+        const auto seen = std::chrono::floor<std::chrono::seconds>(now - time_of(*silence));
+        full.set("dcs_last_seen", std::int64_t{seen.time_since_epoch().count()});
     }
     full.set("patroni", Value::object({{"version", "4.1.4"}, {"scope", "demo"}, {"name", name}}));
     return codec::to_json(full);
@@ -131,11 +135,16 @@ std::vector<std::string> ConformancePlayer::play(const Value& file) {
     if (phases == nullptr || phases->if_array() == nullptr || phases->if_array()->empty()) {
         return {"the file has no phases"};
     }
-    cluster_.set_clock(Timestamp::parse("2030-01-01T00:00:00Z")->time.value(), start_);
+    cluster_.set_clock(wall_time(), now_);
     for (const Phase& phase : *phases->if_array()) {
         play_phase(phase);
     }
     return std::move(failures_);
+}
+
+WallTime ConformancePlayer::wall_time() const {
+    return Timestamp::parse("2030-01-01T00:00:00Z")->time.value() +
+           std::chrono::duration_cast<milliseconds>(now_ - start_);
 }
 
 void ConformancePlayer::play_phase(const Phase& phase) {
@@ -188,6 +197,9 @@ void ConformancePlayer::change_world(const Phase& phase) {
     }
     if (const Value* overview = phase.find("overview")) {
         overview_ = *overview;
+    }
+    if (const Value* config = phase.find("config")) {
+        config_ = *config;
     }
     if (has_store_ && store_responds_) {
         send_cluster();
@@ -282,18 +294,23 @@ void ConformancePlayer::send_status() {
                                      .registrator = {}});
         Result<MemberStatus> status = Error{.kind = ErrorKind::timeout};
         if (response.if_object() != nullptr) {
-            status = codec::decode_member_status(status_document(response, name));
+            status = codec::decode_member_status(status_document(response, name, wall_time()));
         }
-        observations.push_back({std::move(status), {}});
+        observations.push_back({std::move(status), wall_time()});
     }
     std::vector<topology::OverviewAnswer> overviews;
     if (!overview_.is_null()) {
         overviews.push_back({0, codec::decode_cluster_overview(
                                     codec::to_json(overview_document(overview_, responses_)))});
     }
+    topology::LiveCluster::Overview last;
+    if (!overviews.empty()) {
+        last = {config_, now_};
+        overviews.front().overview->config = config_;
+    }
     const auto report = topology::assemble_report(discovery, observations, overviews);
     if (!report.clusters.empty()) {
-        cluster_.on_status(report.clusters.front(), now_, now_);
+        cluster_.on_status(report.clusters.front(), last, now_, now_);
     }
 }
 
@@ -301,13 +318,18 @@ void ConformancePlayer::respond(const std::string& member) {
     const auto found = responses_.find(member);
     Result<MemberStatus> status = Error{.kind = ErrorKind::timeout};
     if (found != responses_.end() && found->second.if_object() != nullptr) {
-        status = codec::decode_member_status(status_document(found->second, member));
+        status = codec::decode_member_status(status_document(found->second, member, wall_time()));
     } else if (found != responses_.end() && is_word(found->second, "stranger")) {
         status = Error{.kind = ErrorKind::conflict, .message = "another member"};
     } else if (found != responses_.end() && is_word(found->second, "refused")) {
         status = Error{.kind = ErrorKind::connect_refused};
+    } else if (found != responses_.end() && is_word(found->second, "silent")) {
+        status = Error{.kind = ErrorKind::timeout, .delivery = Delivery::may_have_been_sent};
     }
     cluster_.on_probe(member, status, now_, now_);
+    if (found != responses_.end() && is_word(found->second, "queue_full")) {
+        cluster_.on_patroni_hung(member, now_);
+    }
 }
 
 /// Advances the clock, with the probes, timers and polls of a Monitor.
@@ -355,7 +377,9 @@ std::optional<topology::LiveCluster::Time> ConformancePlayer::next_probe() {
         probed_at_ = now_;
     }
     probe_ = probe;
-    return probed_at_ + std::max(milliseconds(1), probe_delay(probe->reason, attempts_, 0.5));
+    const Time usual =
+        probed_at_ + std::max(milliseconds(1), probe_delay(probe->reason, attempts_, 0.5));
+    return probe->due > probed_at_ ? std::min(usual, std::max(*probe->due, now_)) : usual;
 }
 
 void ConformancePlayer::collect_events() {

@@ -30,6 +30,7 @@ private:
     using Time = topology::LiveCluster::Time;
     using Phase = Value;
 
+    WallTime wall_time() const;
     void play_phase(const Phase& phase);
     void check_words(const Phase& phase);
     void change_world(const Phase& phase);
@@ -63,6 +64,7 @@ private:
     std::set<std::string> removed_;           ///< Members that get no key by a response.
     std::map<std::string, Value> responses_;  ///< Of each member to a probe.
     Value overview_;                          ///< The leader in `GET /cluster`.
+    Value config_;                            ///< The response to `GET /config`.
     std::optional<topology::Probe> probe_;
     int attempts_ = 0;
     Time probed_at_{};
