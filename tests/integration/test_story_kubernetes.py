@@ -3,6 +3,7 @@
 import itertools
 import json
 import os
+import signal
 import unittest
 
 import test_changes
@@ -121,6 +122,18 @@ class StoryKubernetes(test_changes.Changes):
         self.cluster.wait_until_healthy()
         back = status_until(self.patctl, self.file, caught_up, "verdict ok and no lag", 90)
         assert_healthy(self, back, leader.name, self.cluster.names)
+
+    def test_6_lock_expires_without_a_successor(self):
+        """Sessions must end when the lock expires, although no member removes or takes it."""
+        leader = self.cluster.primary()
+        with Watcher(self.patctl, *self.reader, command=["follow"]) as follower:
+            follower.wait("a primary", lambda one: any(event["cluster"] and event["cluster"]["writable"] for event in one.events))
+            for member in self.cluster.members:
+                member.signal(signal.SIGSTOP)
+                self.addCleanup(member.signal, signal.SIGCONT)
+            cut = follower.wait("the end of the sessions", lambda one: one.of("cut"), 90)
+        self.assertEqual([event["member"] for event in cut], [leader.name])
+        self.assertEqual(follower.of("lock_moved"), [])
 
 
 class StoryKubernetesEndpoints(StoryKubernetes):

@@ -6,6 +6,7 @@
 namespace patroni::dcs::kubernetes {
 namespace {
 
+/// No `ttl` is shorter, so a new lease never ends before the next check.
 constexpr std::chrono::seconds k_lease_interval{1};
 
 }  // namespace
@@ -242,13 +243,16 @@ void JoinedWatch::on_changes(Stream& stream, WatchChanges changes) {
     }
 }
 
+/// On time, because the replicas can stop following a third of a second later.
 void JoinedWatch::expire_leaders() {
+    auto next = std::chrono::steady_clock::now() + k_lease_interval;
     for (const auto& stream : std::vector(streams_)) {
         for (std::string& key : stream->clock->expire(std::chrono::steady_clock::now())) {
             on_changes(*stream, {{Change{Entry{std::move(key), "", 0}, true}}, 0});
         }
+        next = std::min(next, stream->clock->next_end());
     }
-    timer_.start(k_lease_interval, [weak = weak_from_this()] {
+    timer_.start(next, [weak = weak_from_this()] {
         if (const auto self = weak.lock()) {
             self->expire_leaders();
         }

@@ -26,6 +26,8 @@ public:
     void forget(const std::string& key) { leaders_.erase(key); }
     /// The keys of dead leaders. Each is returned once after its on_lease().
     std::vector<std::string> expire(Time now);
+    /// When `expire` returns the next key, unless its lease is renewed.
+    Time next_end() const;
 
 private:
     struct Leader {

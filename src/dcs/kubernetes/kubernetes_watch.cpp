@@ -164,4 +164,14 @@ std::vector<std::string> LeaderClock::expire(Time now) {
     return dead;
 }
 
+LeaderClock::Time LeaderClock::next_end() const {
+    Time next = Time::max();
+    for (const auto& [key, leader] : leaders_) {
+        if (!leader.is_reported) {
+            next = std::min(next, leader.end);
+        }
+    }
+    return next;
+}
+
 }  // namespace patroni::dcs::kubernetes

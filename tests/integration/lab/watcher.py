@@ -1,4 +1,4 @@
-"""Runs `patctl watch -f json` and collects its events."""
+"""Runs `patctl watch -f json`, or `patctl follow`, and collects its events."""
 
 import json
 import subprocess
@@ -9,9 +9,9 @@ from .waiting import wait_until
 
 
 class Watcher:
-    def __init__(self, patctl, *arguments):
+    def __init__(self, patctl, *arguments, command=("watch", "-f", "json")):
         self.events = []
-        self.process = subprocess.Popen([str(patctl.program), "watch", *map(str, arguments), "-f", "json"], env=patctl.environment(), cwd=patctl.folder,
+        self.process = subprocess.Popen([str(patctl.program), *command, *map(str, arguments)], env=patctl.environment(), cwd=patctl.folder,
                                         stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         processes.adopt(self.process)
         self._errors = ""

@@ -178,6 +178,16 @@ TEST(KubernetesLeaderClock, ALeaderWithoutRenewalIsDead) {
     EXPECT_THAT(clock.expire(begin + seconds(43)), ElementsAre("k"));
 }
 
+TEST(KubernetesLeaderClock, KnowsTheEndOfTheNextLease) {
+    LeaderClock clock;
+    const LeaderClock::Time begin{};
+    clock.on_lease({.key = "a", .state = "pg1 1", .ttl = seconds(30)}, begin);
+    clock.on_lease({.key = "b", .state = "pg1 1", .ttl = seconds(20)}, begin);
+    EXPECT_EQ(clock.next_end(), begin + seconds(20));
+    clock.expire(begin + seconds(21));
+    EXPECT_EQ(clock.next_end(), begin + seconds(30));
+}
+
 TEST(KubernetesWrite, APatchDependsOnTheRevision) {
     const std::string config = R"({"ttl":31,"loop_wait":10,"retry_timeout":10})";
     WriteKey writing(StoreWrite::put_if("/default/probe/config", config, 2890), access());
