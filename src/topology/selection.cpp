@@ -145,6 +145,11 @@ std::string no_match_reason(const Topology& topology, const Selector& selector) 
     if (selector.target == Target::primary && writable != nullptr && !writable->draining.empty()) {
         return shown_word(writable->name) + " " + mismatch_reason(*writable, selector);
     }
+    if (selector.target == Target::primary && writable != nullptr && !writable->postgres) {
+        return "the primary " + shown_word(writable->name) +
+               " has no known PostgreSQL address. Patroni's REST API reports it only since 1.6.1. "
+               "Use the DCS as the source, or registrator with an entry for port 5432";
+    }
     std::string text =
         lacks_primary
             ? "no writable primary in " + scope + ": " + topology.why_not_writable
