@@ -75,11 +75,13 @@ OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, 
             const auto silence = codec::dcs_silence(*one.status, clock);
             return now < due_at_ || (!is_overdue && silence > k_recent_dcs_contact);
         });
+        keeps_details_ = false;
         return {.candidates = choose_candidates(std::move(usable))};
     }
     if (!usable.empty() && now >= retry_at_) {
+        keeps_details_ = may_keep_details(responses, now);
         return {.candidates = choose_candidates(std::move(usable)),
-                .keeps_details = reader_ == Reader::monitor && last_ && !last_->config_error};
+                .keeps_details = keeps_details_};
     }
     last_.reset();
     if (able.empty()) {
@@ -98,6 +100,9 @@ void OverviewSchedule::on_read(OverviewRead read, const Responses& responses, Ti
             ? max_interval()
             : std::clamp<milliseconds>(2 * interval_, k_min_overview_interval, max_interval());
     read_at_ = now;
+    if (!keeps_details_) {
+        details_read_at_ = now;
+    }
     due_at_ = now + with_jitter(interval_);
     state_ = state_of(responses);
     if (!read.config_error) {
@@ -128,6 +133,19 @@ void OverviewSchedule::require_read_after(Time time) {
 milliseconds OverviewSchedule::max_interval() const {
     return reader_ == Reader::monitor ? milliseconds(k_monitor_overview_interval)
                                       : milliseconds(k_status_overview_interval);
+}
+
+/// While a member does not respond, the configuration decides when its leader lock can expire.
+bool OverviewSchedule::may_keep_details(const Responses& responses, Time now) const {
+    if (reader_ != Reader::monitor || !last_ || last_->config_error) {
+        return false;
+    }
+    const bool has_silent_member =
+        std::ranges::any_of(responses, [](const Response& one) { return one.status == nullptr; });
+    if (has_silent_member) {
+        return now - details_read_at_ < k_status_overview_interval;
+    }
+    return now - details_read_at_ < k_monitor_overview_interval;
 }
 
 bool OverviewSchedule::has_changed(const Responses& responses) const {

@@ -58,6 +58,7 @@ public:
 
 private:
     std::chrono::milliseconds max_interval() const;
+    bool may_keep_details(const Responses& responses, Time now) const;
     bool has_changed(const Responses& responses) const;
     Responses with_dcs(const Responses& responses, WallTime clock, bool is_repeated) const;
     std::vector<std::size_t> choose_candidates(Responses responses) const;
@@ -68,6 +69,8 @@ private:
     std::string state_;  ///< What the members reported at the last read.
     std::chrono::milliseconds interval_{0};
     Time read_at_{};
+    Time details_read_at_{};
+    bool keeps_details_ = false;  ///< Of the last decision.
     Time due_at_{};
     std::optional<Error> error_;  ///< Of the last read.
     int failures_ = 0;

@@ -17,6 +17,11 @@ void RequestBudget::spend(std::size_t requests, Time now) {
     tokens_ -= static_cast<double>(requests);
 }
 
+void RequestBudget::limit_debt() {
+    constexpr double k_overview_requests = 8;
+    tokens_ = std::max(tokens_, -burst_ - k_overview_requests);
+}
+
 RequestBudget::Time RequestBudget::ready_at(std::size_t requests) const {
     const double needed = is_urgent_ ? 1 : std::clamp(static_cast<double>(requests), 1.0, burst_);
     const std::chrono::duration<double> wait(std::max(0.0, needed - tokens_) / rate());

@@ -16,6 +16,8 @@ public:
     void spend(std::size_t requests, Time now);
     /// Allows a new burst, after an event that is rare and decides where writes go.
     void refill() { tokens_ = burst_; }
+    /// Forgives what has been overdrawn beyond one burst and the requests for `GET /cluster`.
+    void limit_debt();
     /// When this many requests may be sent. If it is urgent, a round may overdraw the budget.
     Time ready_at(std::size_t requests = 1) const;
 

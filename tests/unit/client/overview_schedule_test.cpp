@@ -75,6 +75,23 @@ TEST_F(OverviewReads, CanBeRequiredOnce) {
     EXPECT_THAT(decide().candidates, IsEmpty());
 }
 
+TEST_F(OverviewReads, KeepTheConfigurationOnlyForAWhile) {
+    const auto change_after = [&](std::chrono::seconds time) {
+        time_ += time;
+        reach_dcs();
+        members_[0].pending_restart = !members_[0].pending_restart;
+        const bool keeps_details = decide().keeps_details;
+        read();
+        return keeps_details;
+    };
+    read();
+    EXPECT_TRUE(change_after(200s));
+    EXPECT_FALSE(change_after(200s));
+    responses_[1].status = nullptr;
+    EXPECT_TRUE(change_after(20s));
+    EXPECT_FALSE(change_after(20s)) << "it decides when the lock of a silent leader expires";
+}
+
 TEST_F(OverviewReads, AreRareWithoutAChange) {
     read();
     int reads = 0;

@@ -45,6 +45,15 @@ TEST(RequestBudget, AllowsTwoASecondWhileACallerWaits) {
     EXPECT_EQ(requests_in_a_minute(true, 3), 102U);
 }
 
+TEST(RequestBudget, CanForgiveALargeDebt) {
+    RequestBudget budget;
+    budget.set(true, 3, k_budget_start);
+    budget.spend(240, k_budget_start);
+    budget.limit_debt();
+    EXPECT_LT(budget.ready_at(), k_budget_start + 10s);
+    EXPECT_GT(budget.ready_at(), k_budget_start + 5s);
+}
+
 TEST(RequestBudget, SavesNoMoreThanOneBurst) {
     RequestBudget budget;
     const auto later = k_budget_start + 1h;
