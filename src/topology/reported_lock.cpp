@@ -44,10 +44,17 @@ std::optional<RouteRules::Lock> ReportedLock::find(const ClusterStatus& status,
         on_leader_named(leader->name, lock->holder);
         return lock;
     }
-    // Patroni before 3.2 reports no name. A former primary would be on an older timeline.
-    const MemberHealth* primary = newest_primary(status);
-    if (primary != nullptr && !primary->holds_lock && primary->timeline >= leader->timeline) {
-        on_leader_named(leader->name, primary->name);
+    if (const MemberHealth* primary = newest_primary(status); primary && !primary->holds_lock) {
+        if (primary->timeline > leader->timeline) {  // See `lock_in`.
+            return RouteRules::Lock{primary->name, 0, primary->timeline};
+        }
+        // Patroni before 3.2 reports no name. Until its promotion, a new leader has the timeline of
+        // the former one.
+        const bool is_former = primary->name == in_source_ && primary->timeline == timeline_;
+        if (primary->timeline == leader->timeline && !is_former) {
+            on_leader_named(leader->name, primary->name);
+            timeline_ = primary->timeline;
+        }
     }
     if (leader->name == in_patroni_) {
         lock->holder = in_source_;

@@ -4,6 +4,7 @@
 
 #include <patroni/status.hpp>
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -25,6 +26,7 @@ public:
 private:
     std::string in_patroni_;
     std::string in_source_;
+    std::optional<std::int64_t> timeline_;  ///< By which the names were matched.
 };
 
 }  // namespace patroni::topology
