@@ -9,4 +9,6 @@ phases:
   - {at: 23.1s, expect: {route: hold, cut: [pg1], why: its leader lock can expire}}
   - {at: 34s, expect: {route: hold}}
   - {at: 37s, expect: {route: open pg1}}
+  - {at: 50s, answers: {pg1: timeout}}
+  - {at: 60s, answers: {pg1: refused}}
   - {at: 200s, expect: {route: open pg1, generation: {pg1: 2}}}

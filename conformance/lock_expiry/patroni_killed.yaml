@@ -7,5 +7,5 @@ phases:
   - {at: 10.1s, answers: {pg1: refused}, expect: {route: open pg1}}
   - {at: 22.9s, expect: {route: open pg1, cut: []}}
   - {at: 23.1s, expect: {route: hold, cut: [pg1], why: its leader lock can expire}}
-  - {at: 28s, overview: {}, expect: {route: hold, why: the leader lock is free}}
+  - {at: 28s, overview: {}, expect: {route: hold, why: its leader lock has expired}}
   - {at: 30s, overview: {leader: pg2, timeline: 2}, answers: {pg2: {role: primary}}, expect: {route: open pg2, cut: []}}

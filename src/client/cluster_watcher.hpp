@@ -102,6 +102,7 @@ private:
     std::optional<Discovery> known_members() const;
     void on_poll_ended(Result<StatusReport> report, Time started_at);
     void on_report(const StatusReport& report, Time started_at);
+    void on_silent_poll(const std::set<Name>& reported, Time started_at);
     void remove_unlisted(const std::set<Name>& reported);
     bool has_other_scope(const ClusterStatus& status) const;
     Name name_of(const ClusterStatus& status) const;

@@ -103,8 +103,11 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
     source_budget_.spend(std::max<std::size_t>(poll_memory_->overview_requests, 1), *polled_at_);
     if (report) {
         on_report(*report, started_at);
-    } else if (!store_) {
-        source_error_ = std::move(report).error();
+    } else {
+        if (!store_) {
+            source_error_ = std::move(report).error();
+        }
+        on_silent_poll({}, started_at);
     }
     if (!seeds_.scope.empty() && clusters_.empty()) {
         is_complete_ = true;
@@ -136,18 +139,15 @@ void ClusterWatcher::on_report(const StatusReport& report, Time started_at) {
         }
         ClusterEntry& cluster = entry(name);
         cluster.budget.spend(poll_memory_->requests_for(status), steady_clock::now());
+        // The outage of another cluster may have set the pace. That must not delay later polls.
+        cluster.budget.limit_debt();
         cluster.live.on_status(status, overview_of(name), started_at, steady_clock::now());
         publish_changes(cluster);
         if (is_stopped_) {
             return;
         }
     }
-    for_each_cluster([&](const Name& name, ClusterEntry& cluster) {
-        if (!reported.contains(name)) {
-            cluster.live.on_silent_poll(steady_clock::now());
-            publish_changes(cluster);
-        }
-    });
+    on_silent_poll(reported, started_at);
     if (!store_) {
         missing_reason_ = other_scopes.empty() || !reported.empty()
                               ? ""
@@ -156,6 +156,15 @@ void ClusterWatcher::on_report(const StatusReport& report, Time started_at) {
         source_error_ = std::move(unreachable);
         remove_unlisted(reported);
     }
+}
+
+void ClusterWatcher::on_silent_poll(const std::set<Name>& reported, Time started_at) {
+    for_each_cluster([&](const Name& name, ClusterEntry& cluster) {
+        if (!reported.contains(name)) {
+            cluster.live.on_silent_poll(started_at, steady_clock::now());
+            publish_changes(cluster);
+        }
+    });
 }
 
 /// Without a DCS, a cluster ends when the source lists none of its members.

@@ -174,12 +174,14 @@ void MemberProber::probe(const TopologyMember& member, ProbeReason reason) {
         if (probed_member_ == member.name) {
             probed_member_.clear();
         }
-        // Without the leader lock, an open port does not prove that the member is
-        // writable.
-        if (!seen.answer && !seen.is_postgres_hung && reason != ProbeReason::lock_lost) {
+        if (seen.answer || seen.is_postgres_hung) {
+            return;
+        }
+        // Without the leader lock, an open port does not prove that the member is writable.
+        if (reason != ProbeReason::lock_lost) {
             connect(member);
         }
-        if (!seen.answer && !seen.is_postgres_hung && is_unsent_timeout(seen.answer.error())) {
+        if (is_unsent_timeout(seen.answer.error())) {
             check_for_full_queue(member.name);
         }
     });

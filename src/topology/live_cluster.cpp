@@ -222,7 +222,7 @@ void LiveCluster::on_status(const ClusterStatus& status, const Overview& overvie
     scheduled_switchover_ = status.scheduled_switchover;
     set_members(status);
     const auto lock = reported_lock_.find(status, overview.leader);
-    update_lock_expiry(status, overview, lock ? lock->holder : rules_.last_leader());
+    update_lock_expiry(status, overview, lock ? lock->holder : rules_.last_leader(), probed_at);
     if (source_ == RouteRules::Source::members) {
         is_standby_cluster_ = status.standby_leader.has_value();
         const auto leader = lock ? std::optional(lock->holder) : std::nullopt;
@@ -246,19 +246,19 @@ void LiveCluster::on_status(const ClusterStatus& status, const Overview& overvie
 }
 
 void LiveCluster::update_lock_expiry(const ClusterStatus& status, const Overview& overview,
-                                     const std::string& leader) {
+                                     const std::string& leader, Time polled_at) {
     LockExpiry& expiry = rules_.lock_expiry();
     if (!overview.config.is_null()) {
         expiry.set_timing(lock_timing(overview.config));
     }
-    expiry.on_poll(has_possible_successor(status, leader, overview.config), status.paused);
+    expiry.on_poll(find_successor(status, leader, overview.config), status.paused, polled_at);
     if (overview.read_at && status.lock_holder && leader == rules_.last_leader()) {
         expiry.on_lock_read(*overview.read_at);
     }
 }
 
-void LiveCluster::on_silent_poll(Time now) {
-    rules_.lock_expiry().on_poll(false, std::nullopt);
+void LiveCluster::on_silent_poll(Time polled_at, Time now) {
+    rules_.lock_expiry().on_poll(Successor::unknown, std::nullopt, polled_at);
     on_timer(now);
 }
 

@@ -56,7 +56,7 @@ public:
     /// A report made from the members' own responses. Ignored while the DCS responds.
     void on_status(const ClusterStatus& status, const Overview& overview, Time probed_at, Time now);
     /// No member of this cluster has responded to a poll.
-    void on_silent_poll(Time now);
+    void on_silent_poll(Time polled_at, Time now);
     /// Replaces a response of another member or cluster by an error (conflict).
     void reject_other_member(std::string_view member, Result<MemberStatus>& response) const;
     void on_probe(std::string_view member, const Result<MemberStatus>& response, Time probed_at,
@@ -85,7 +85,7 @@ private:
     void update_system_identifier(const Cluster& cluster);
     void set_members(const ClusterStatus& status);
     void update_lock_expiry(const ClusterStatus& status, const Overview& overview,
-                            const std::string& leader);
+                            const std::string& leader, Time polled_at);
     template <class Members>
     void set_announced_stops(const Members& members, const Value& config, Time now);
     void set_members(std::vector<TopologyMember> members);

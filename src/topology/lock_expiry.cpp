@@ -1,9 +1,11 @@
 #include "topology/lock_expiry.hpp"
 
+#include "codec/dcs_contact.hpp"
 #include "codec/dynamic_config.hpp"
 
 #include <algorithm>
 #include <cstdint>
+#include <utility>
 
 namespace patroni::topology {
 namespace {
@@ -36,18 +38,21 @@ LockTiming lock_timing(const Value& config) {
             .loop_wait = codec::loop_wait(config)};
 }
 
-bool is_sign_of_stop(const Error& error) {
-    switch (error.kind) {
-        case ErrorKind::connect_refused:
-        case ErrorKind::reset:
-            return true;
-        case ErrorKind::timeout:  // The kernel accepts connections for a hung process.
-            return error.step == ErrorStep::tls || error.delivery != Delivery::not_sent;
-        case ErrorKind::tls:  // A port forwarder accepts the connection, and then closes it.
-            return error.tls_cause == TlsCause::not_tls;
-        default:  // A proxy responds instead of Patroni.
-            return error.http_status >= k_bad_gateway && error.http_status <= k_gateway_timeout;
+StopSign stop_sign(const Error& error) {
+    // The kernel accepts connections for a hung process.
+    const bool was_accepted = error.step == ErrorStep::tls || error.delivery != Delivery::not_sent;
+    if (error.kind == ErrorKind::timeout && was_accepted) {
+        return StopSign::no_response;
     }
+    // A port forwarder accepts the connection and closes it. A proxy responds instead of Patroni.
+    const bool is_closed = error.kind == ErrorKind::reset ||
+                           (error.kind == ErrorKind::tls && error.tls_cause == TlsCause::not_tls);
+    const bool is_from_proxy =
+        error.http_status >= k_bad_gateway && error.http_status <= k_gateway_timeout;
+    if (error.kind == ErrorKind::connect_refused || is_closed || is_from_proxy) {
+        return StopSign::refused;
+    }
+    return StopSign::none;
 }
 
 // Events
@@ -62,36 +67,48 @@ void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time no
     leader_.dcs_seen_at.reset();
     // In failsafe mode, the HA loop keeps the replicas from a promotion without the DCS.
     if (status.dcs_last_seen.value_or(0) > 0 && !status.failsafe_mode_is_active) {
-        const auto wall = std::chrono::floor<seconds>(clock_.wall);
-        const seconds age = wall.time_since_epoch() - seconds(*status.dcs_last_seen);
-        const seconds limit(k_max_ttl_seconds);
-        leader_.dcs_seen_at = clock_.time - (clock_.wall - wall) - std::clamp(age, -limit, limit);
+        const auto wall = clock_.wall + std::chrono::floor<milliseconds>(now - clock_.time);
+        const seconds age = std::min(*codec::dcs_silence(status, wall), seconds(k_max_ttl_seconds));
+        leader_.dcs_seen_at = now - (wall - std::chrono::floor<seconds>(wall)) - age;
     }
     // A Patroni that wakes up responds as primary until its HA loop has read the DCS.
     const bool is_outdated = leader_.dcs_seen_at && *leader_.dcs_seen_at + longest_ttl() <= now;
     if (!holds_writes() || !is_outdated) {
         leader_.state = State::responding;
+        leader_.has_refused = false;
     }
 }
 
-void LockExpiry::on_failure(bool may_have_stopped, Time now) {
+/// A stopped Patroni never becomes `unreachable`, although it looks so when its queue is full.
+void LockExpiry::on_failure(StopSign sign, Time now) {
     if (leader_.state == State::responding) {
         leader_.state = State::unreachable;
         leader_.failed_at = now;
     }
-    // A stopped Patroni stays stopped: when its queue is full, it looks unreachable.
-    if (leader_.state == State::unreachable && may_have_stopped &&
-        now < leader_.failed_at + longest_ttl()) {
+    const bool is_first_refusal =
+        sign == StopSign::refused && !std::exchange(leader_.has_refused, true);
+    if (leader_.state == State::stopped || leader_.state == State::expiring) {
+        return;
+    }
+    if (is_first_refusal) {  // It was probably running until now, whatever has failed before.
+        leader_.state = State::stopped;
+        leader_.failed_at = now;
+    } else if (sign == StopSign::no_response && now < leader_.failed_at + longest_ttl()) {
         leader_.state = State::stopped;
     }
 }
 
-void LockExpiry::on_poll(bool has_candidate, std::optional<bool> is_paused) {
+/// Only a poll can end a hold by time, because it would have found a new primary.
+void LockExpiry::on_poll(Successor successor, std::optional<bool> is_paused, Time polled_at) {
     is_paused_ = is_paused.value_or(is_paused_);
-    if (has_candidate) {
-        polls_without_candidate_ = 0;
-    } else if (polls_without_candidate_ < k_polls_to_lose_candidate) {
-        ++polls_without_candidate_;
+    // One poll can miss a candidate whose REST API is busy.
+    if (successor == Successor::unknown && successor_ != Successor::possible) {
+        successor_ = Successor::none;
+    } else {
+        successor_ = successor;
+    }
+    if (holds_writes() && polled_at >= end_of_hold()) {
+        leader_.state = State::overdue;
     }
 }
 
@@ -108,24 +125,18 @@ void LockExpiry::update(Time now) {
         leader_.held_at = now;
     } else if (leader_.state == State::expiring && is_paused_) {
         leader_.state = State::stopped;
-    } else if (leader_.state == State::expiring && now >= end_of_hold()) {
-        leader_.state = State::overdue;
     }
 }
 
 // Results
 
 bool LockExpiry::lacks_successor() const noexcept {
-    return leader_.state != State::responding && !holds_writes() &&
-           polls_without_candidate_ >= k_polls_to_lose_candidate;
+    return leader_.state != State::responding && !holds_writes() && successor_ == Successor::none;
 }
 
 std::optional<LockExpiry::Time> LockExpiry::due() const {
     if (leader_.state == State::stopped && may_fail_over()) {
         return earliest_expiry();
-    }
-    if (leader_.state == State::expiring) {
-        return end_of_hold();
     }
     return std::nullopt;
 }
@@ -153,7 +164,7 @@ std::optional<LockExpiry::Time> LockExpiry::lock_read_due() const {
 }
 
 bool LockExpiry::may_fail_over() const noexcept {
-    return !is_paused_ && polls_without_candidate_ < k_polls_to_lose_candidate;
+    return !is_paused_ && successor_ != Successor::none;
 }
 
 /// Each HA loop reads the DCS, and then renews the lock. Patroni can stop between the two, so only

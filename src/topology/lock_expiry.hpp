@@ -1,5 +1,7 @@
 #pragma once
 
+#include "topology/possible_successor.hpp"
+
 #include <patroni/error.hpp>
 #include <patroni/member_status.hpp>
 #include <patroni/timestamp.hpp>
@@ -18,9 +20,13 @@ struct LockTiming {
 /// `config` is the dynamic configuration, or null.
 LockTiming lock_timing(const Value& config);
 
-/// True if a request fails in this way when Patroni has been killed or is hung. False if the
-/// request has not reached Patroni's port, or if Patroni has responded.
-bool is_sign_of_stop(const Error& error);
+/// What a failed request shows about Patroni.
+enum class StopSign {
+    none,         ///< The request has not reached Patroni's port, or Patroni has responded.
+    no_response,  ///< Patroni may be hung.
+    refused,      ///< Patroni may have been killed.
+};
+StopSign stop_sign(const Error& error);
 
 /// R13: decides when writes must wait, for a client that does not watch the DCS.
 ///
@@ -40,10 +46,9 @@ public:
 
     /// The leader's Patroni has responded, with any role.
     void on_response(const MemberStatus& status, Time probed_at, Time now);
-    /// It has not. See `is_sign_of_stop`.
-    void on_failure(bool may_have_stopped, Time now);
-    /// All members were queried. `has_candidate`: Patroni may promote one of those that responded.
-    void on_poll(bool has_candidate, std::optional<bool> is_paused);
+    void on_failure(StopSign sign, Time now);
+    /// All members were queried, starting at `polled_at`.
+    void on_poll(Successor successor, std::optional<bool> is_paused, Time polled_at);
     /// At this time, another member has read in the DCS that the leader holds the lock.
     void on_lock_read(Time read_at);
     void update(Time now);
@@ -74,10 +79,8 @@ private:
         std::optional<Time> dcs_seen_at;  ///< Its `dcs_last_seen`, if that shows its last HA loop.
         Time failed_at{};                 ///< The first failure since `responded_at`.
         Time held_at{};                   ///< The start of `expiring`.
+        bool has_refused = false;         ///< Since `responded_at`.
     };
-
-    /// One poll can miss a candidate whose REST API is busy.
-    static constexpr int k_polls_to_lose_candidate = 2;
 
     bool may_fail_over() const noexcept;
     Time earliest_expiry() const;
@@ -90,7 +93,7 @@ private:
     } clock_{};
     LockTiming timing_;
     Leader leader_;
-    int polls_without_candidate_ = k_polls_to_lose_candidate;
+    Successor successor_ = Successor::none;
     bool is_paused_ = false;
 };
 

@@ -2,12 +2,11 @@
 
 #include "codec/setting_value.hpp"
 
-#include <algorithm>
-
 namespace patroni::topology {
 namespace {
 
-bool has_lost_dcs(const MemberHealth& member, const ClusterStatus& cluster) {
+/// Longer than the test of `codec::has_lost_dcs`: a replica with a slow HA loop can be promoted.
+bool has_missed_dcs_for_ttl(const MemberHealth& member, const ClusterStatus& cluster) {
     return member.store_seen_at && *member.observed_at - *member.store_seen_at > cluster.ttl;
 }
 
@@ -20,16 +19,30 @@ bool stays_asynchronous(const MemberHealth& member, const ClusterStatus& cluster
            member.state == "running";
 }
 
+bool stays_ineligible(const MemberHealth& member, const ClusterStatus& cluster,
+                      const Value& config) {
+    return !codec::allows_promotion(member.tags) || member.watchdog_failed ||
+           has_missed_dcs_for_ttl(member, cluster) || stays_asynchronous(member, cluster, config);
+}
+
 }  // namespace
 
-bool has_possible_successor(const ClusterStatus& cluster, std::string_view leader,
-                            const Value& config) {
-    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+Successor find_successor(const ClusterStatus& cluster, std::string_view leader,
+                         const Value& config) {
+    Successor found = Successor::none;
+    for (const MemberHealth& member : cluster.members) {
+        if (member.name == leader || member.role == Role::gone) {
+            continue;
+        }
         const bool has_responded = member.observed_at && member.role_source == FactSource::live;
-        return member.name != leader && has_responded && codec::allows_promotion(member.tags) &&
-               !member.watchdog_failed && !has_lost_dcs(member, cluster) &&
-               !stays_asynchronous(member, cluster, config);
-    });
+        if (has_responded && !stays_ineligible(member, cluster, config)) {
+            return Successor::possible;
+        }
+        if (!has_responded && member.error && member.error->kind != ErrorKind::connect_refused) {
+            found = Successor::unknown;
+        }
+    }
+    return found;
 }
 
 }  // namespace patroni::topology

@@ -7,12 +7,18 @@
 
 namespace patroni::topology {
 
-/// True if Patroni may promote a member that has responded, when the lock of `leader` expires.
-/// `config` is the dynamic configuration, or null.
+enum class Successor {
+    none,
+    unknown,  ///< No eligible member has responded, but another one may be running.
+    possible,
+};
+
+/// Whether Patroni may promote another member when the lock of `leader` expires. `config` is the
+/// dynamic configuration, or null.
 ///
 /// `MemberHealth::can_take_over` is the state of this moment. This function excludes only members
 /// that stay ineligible: lag, a restart or an old timeline can end before the lock does.
-bool has_possible_successor(const ClusterStatus& cluster, std::string_view leader,
-                            const Value& config);
+Successor find_successor(const ClusterStatus& cluster, std::string_view leader,
+                         const Value& config);
 
 }  // namespace patroni::topology

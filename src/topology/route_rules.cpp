@@ -37,6 +37,9 @@ void RouteRules::on_lock_changed(const std::optional<Lock>& lock, Time now) {
         }
         newest_revision_ = lock->revision;
     }
+    if (source_ == Source::store) {  // Not before: a DCS that is back reports its data later.
+        expiry_.reset();
+    }
     if (!lock) {
         on_lock_released(now);
     } else if (lock_ && lock_->holder == lock->holder) {
@@ -96,9 +99,6 @@ bool RouteRules::is_outdated(const Lock& claim, Time now) const {
 void RouteRules::set_source(Source source, Time now) {
     source_ = source;
     is_split_ = is_split_ && source != Source::store;  // The DCS knows the lock holder.
-    if (source == Source::store) {
-        expiry_.reset();
-    }
     decide(now);
 }
 
@@ -169,7 +169,7 @@ void RouteRules::on_probe_failed(std::string_view name, const Error& error, Time
     member.probe_error = error;
     member.probe_failed_at = now;
     if (is_judged_by_expiry(name)) {
-        expiry_.on_failure(is_sign_of_stop(error), now);
+        expiry_.on_failure(stop_sign(error), now);
     }
     if (!lock_ && needs_lock() && name == last_leader_ && !grace_started_at_) {
         grace_started_at_ = now;
@@ -180,7 +180,7 @@ void RouteRules::on_probe_failed(std::string_view name, const Error& error, Time
 
 void RouteRules::on_patroni_hung(std::string_view name, Time now) {
     if (is_judged_by_expiry(name) && members_[last_leader_].probe_error) {
-        expiry_.on_failure(true, now);
+        expiry_.on_failure(StopSign::no_response, now);
         decide(now);
     }
 }
@@ -324,12 +324,8 @@ void RouteRules::hold(std::string reason, bool split) {
 }
 
 std::string RouteRules::reason_without_patroni() const {
-    const std::string name = shown_word(last_leader_);
-    if (!lock_) {
-        return "the leader lock is free; " + name + " held it last and may still accept writes";
-    }
-    return "Patroni on " + name +
-           " is not responding, so its leader lock can expire, and later commits would be lost";
+    return "Patroni on " + shown_word(last_leader_) + " is not responding, so its leader lock " +
+           (lock_ ? "can expire" : "has expired") + ", and later commits would be lost";
 }
 
 std::string RouteRules::reason_without_leader() const {
@@ -418,7 +414,10 @@ void RouteRules::close_sessions(Member& member) {
 // Results
 
 std::optional<RouteRules::Time> RouteRules::due() const {
-    return expiry_.holds_writes() ? expiry_.due() : earlier(expiry_.due(), timeout_due());
+    if (expiry_.holds_writes()) {
+        return std::nullopt;  // No timeout ends it, so one that has passed would stay due.
+    }
+    return earlier(expiry_.due(), timeout_due());
 }
 
 std::optional<RouteRules::Time> RouteRules::timeout_due() const {

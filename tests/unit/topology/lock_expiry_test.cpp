@@ -11,26 +11,32 @@ namespace patroni::testing {
 namespace {
 
 using namespace std::chrono_literals;
-using topology::is_sign_of_stop;
 using topology::LockExpiry;
+using topology::stop_sign;
+using topology::StopSign;
+using topology::Successor;
 
 TEST(SignOfStop, IsAFailureAtThePortOfPatroni) {
-    EXPECT_TRUE(is_sign_of_stop({.kind = ErrorKind::connect_refused}));
-    EXPECT_TRUE(is_sign_of_stop({.kind = ErrorKind::reset}));
-    EXPECT_TRUE(is_sign_of_stop({.kind = ErrorKind::timeout, .step = ErrorStep::tls}));
-    EXPECT_TRUE(
-        is_sign_of_stop({.kind = ErrorKind::timeout, .delivery = Delivery::may_have_been_sent}));
-    EXPECT_TRUE(is_sign_of_stop({.kind = ErrorKind::tls, .tls_cause = TlsCause::not_tls}));
-    EXPECT_TRUE(is_sign_of_stop({.kind = ErrorKind::http_status, .http_status = 502}));
+    for (const Error& error :
+         {Error{.kind = ErrorKind::connect_refused}, Error{.kind = ErrorKind::reset},
+          Error{.kind = ErrorKind::tls, .tls_cause = TlsCause::not_tls},
+          Error{.kind = ErrorKind::http_status, .http_status = 502}}) {
+        EXPECT_EQ(stop_sign(error), StopSign::refused) << to_string(error.kind);
+    }
+    EXPECT_EQ(stop_sign({.kind = ErrorKind::timeout, .step = ErrorStep::tls}),
+              StopSign::no_response);
+    EXPECT_EQ(stop_sign({.kind = ErrorKind::timeout, .delivery = Delivery::may_have_been_sent}),
+              StopSign::no_response);
 }
 
 TEST(SignOfStop, IsNoFailureOnTheWayAndNoResponse) {
-    EXPECT_FALSE(is_sign_of_stop({.kind = ErrorKind::timeout, .step = ErrorStep::tcp}));
-    EXPECT_FALSE(is_sign_of_stop({.kind = ErrorKind::unreachable}));
-    EXPECT_FALSE(is_sign_of_stop({.kind = ErrorKind::resolve}));
-    EXPECT_FALSE(is_sign_of_stop({.kind = ErrorKind::limit}));
-    EXPECT_FALSE(is_sign_of_stop({.kind = ErrorKind::tls, .tls_cause = TlsCause::expired}));
-    EXPECT_FALSE(is_sign_of_stop({.kind = ErrorKind::unauthorized, .http_status = 401}));
+    for (const Error& error : {Error{.kind = ErrorKind::timeout, .step = ErrorStep::tcp},
+                               Error{.kind = ErrorKind::unreachable},
+                               Error{.kind = ErrorKind::resolve}, Error{.kind = ErrorKind::limit},
+                               Error{.kind = ErrorKind::tls, .tls_cause = TlsCause::expired},
+                               Error{.kind = ErrorKind::unauthorized, .http_status = 401}}) {
+        EXPECT_EQ(stop_sign(error), StopSign::none) << to_string(error.kind);
+    }
 }
 
 /// A cluster with a failover candidate and the default timing.
@@ -41,7 +47,7 @@ protected:
 
     LockExpiryOfLeader() {
         expiry_.set_clock(WallTime(std::chrono::seconds(k_wall_seconds)), k_start);
-        expiry_.on_poll(true, false);
+        expiry_.on_poll(Successor::possible, false, k_start);
     }
 
     void respond(std::int64_t dcs_last_seen) {
@@ -54,7 +60,7 @@ protected:
 };
 
 TEST_F(LockExpiryOfLeader, ALatePollDoesNotHideAFailure) {
-    expiry_.on_failure(true, k_start + 1s);
+    expiry_.on_failure(StopSign::refused, k_start + 1s);
     respond(k_wall_seconds);
     expiry_.update(k_start + 2s);
     EXPECT_TRUE(expiry_.holds_writes());
@@ -62,26 +68,35 @@ TEST_F(LockExpiryOfLeader, ALatePollDoesNotHideAFailure) {
 
 TEST_F(LockExpiryOfLeader, OnePollWithoutTheCandidateChangesNothing) {
     respond(k_wall_seconds - 5);
-    expiry_.on_failure(true, k_start + 1s);
-    expiry_.on_poll(false, false);
+    expiry_.on_failure(StopSign::refused, k_start + 1s);
+    expiry_.on_poll(Successor::unknown, false, k_start + 2s);
     EXPECT_EQ(expiry_.due(), k_start + 15s);
-    expiry_.on_poll(false, false);
+    expiry_.on_poll(Successor::unknown, false, k_start + 2s);
     EXPECT_EQ(expiry_.due(), std::nullopt);
 }
 
 TEST_F(LockExpiryOfLeader, AClockInTheFutureDoesNotDelayTheHold) {
     respond(std::numeric_limits<std::int64_t>::max());
-    expiry_.on_failure(true, k_start + 1s);
+    expiry_.on_failure(StopSign::refused, k_start + 1s);
     EXPECT_EQ(expiry_.due(), k_start + 18s);
 }
 
 TEST_F(LockExpiryOfLeader, AnOldReadOfTheLockIsNoRenewal) {
     respond(k_wall_seconds);
-    expiry_.on_failure(true, k_start + 1s);
+    expiry_.on_failure(StopSign::refused, k_start + 1s);
     expiry_.update(k_start + 20s);
     expiry_.on_lock_read(k_start + 40s);
     EXPECT_TRUE(expiry_.holds_writes());
     expiry_.on_lock_read(k_start + 41s);
+    EXPECT_FALSE(expiry_.holds_writes());
+}
+
+TEST_F(LockExpiryOfLeader, AHoldEndsOnlyWithAPoll) {
+    expiry_.on_failure(StopSign::refused, k_start);
+    expiry_.update(k_start);
+    expiry_.update(k_start + 1h);
+    EXPECT_TRUE(expiry_.holds_writes());
+    expiry_.on_poll(Successor::possible, false, k_start + 1h);
     EXPECT_FALSE(expiry_.holds_writes());
 }
 
