@@ -16,6 +16,7 @@ from lab import parts
 from plan import FOLLOWERS
 
 WRITERS = parts.REPOSITORY / "tests/chaos/writers"
+PYTHON_WRITER = f"PATCTL={PROGRAMS}/patctl /usr/bin/python3 -B {PROGRAMS}/python/writer.py"
 CONSOLE_PORT = 8010
 MOST_STARTS = 8  # of a writer; each start has its own table
 
@@ -146,12 +147,14 @@ class Writer(Client):
 
 
 class Router(Client):
-    def __init__(self, clients):
-        super().__init__(clients, "router", f"patroni-router -c {ROUTER_FILE}")
-        self._clients = clients.by_name
+    """`writer` is the name of its only client."""
+
+    def __init__(self, clients, name, arguments, writer):
+        super().__init__(clients, name, f"patroni-router {arguments}")
+        self._clients, self._writer = clients.by_name, writer
 
     def is_waiting(self, at):
-        return self._clients["routed"].is_waiting(at)
+        return self._clients[self._writer].is_waiting(at)
 
 
 class ExamplePool(Writer):
@@ -221,15 +224,14 @@ class Clients(Threads):
         self.statuses = History()  # at the end of each run
         self.commands = History()  # of the operator too; at the start of each run
         setup = lab.setup
-        python = f"PATCTL={PROGRAMS}/patctl /usr/bin/python3 -B {PROGRAMS}/python/writer.py"
         nodes = ",".join(f"{host}.{DOMAIN}:{DCS_PORT[setup.dcs]}" for host in DB_HOSTS)
         dcs = f"etcd3-tls://patroni:{PASSWORD['patroni']}@{nodes}" if setup.dcs == "etcd" else f"zookeeper://{nodes}"
         urls = f"--cacert {CA} --api " + ",".join(f"https://{host}.{DOMAIN}:{REST_PORT}" for host in DB_HOSTS)
-        self._add(Router(self))
+        self._add(Router(self, "router", f"-c {ROUTER_FILE}", "routed"))
         self.console = self._add(Console(self))
         self.writers = [
-            self._add(Writer(self, "routed", f"{python} 'host=127.0.0.1 port=5000 {{login}}'")),
-            self._add(Writer(self, "python", f"{python} '{{login}}' {PATRONICTL_FILE}")),
+            self._add(Writer(self, "routed", f"{PYTHON_WRITER} 'host=127.0.0.1 port=5000 {{login}}'")),
+            self._add(Writer(self, "python", f"{PYTHON_WRITER} '{{login}}' {PATRONICTL_FILE}")),
             self._add(Writer(self, "go", f"go-writer '{{login}}' {PATRONICTL_FILE}")),
             self._add(ExamplePool(self, "cpp", f"SSL_CERT_FILE={CA} 09_pool {dcs}{setup.namespace} {setup.scope} '{{login}}'"))]
         self.followers = [self._add(Follower(self, f"follow-{number}", urls if number <= plan.followers_with_urls else ""))

@@ -1,10 +1,10 @@
 """The invariants. Each yields (time, text) for its violations, judged by what the servers reported."""
 
-import bisect
 import collections
 import itertools
 import re
 
+import budget
 from faults import Cut
 from hosts.machines import ADDRESS, DB_HOSTS
 from hosts.observer import BLOCKED, WRITABLE, moments
@@ -17,7 +17,6 @@ QUIET = 15  # seconds until every alarm must have ended
 ALERT = 52  # docs/operations/load.md and status.md: 30 s until the next poll, an alert delay of 15 s, and two polls that confirm it
 CONFIRMATION = 7  # the two polls in ALERT
 FRAGILE = 120  # seconds without a DCS node until the warning store_fragile
-WINDOW = 20  # docs/operations/load.md: the budget is checked in each span of WINDOW seconds
 LOCK_GRACE = 2  # docs/library/topology.md: one second, and the delay of the observers
 UNNOTICED_DCS_NODE = 15  # docs/library/topology.md: so long a client can watch a node that has failed
 
@@ -68,27 +67,9 @@ def first_of_each_round(world, found):
 # ---- no harm
 
 
-def lock_changes(world, begin, end):
-    return len(list(itertools.groupby(holder for _, holder in world.dcs.reads(begin, end)))) - 1
-
-
 @invariant("no harm")
 def requests_within_budget(world):
-    sent = collections.defaultdict(list)
-    for host in DB_HOSTS:
-        for request in requests_to(world.lab, host):
-            sent[request.address].append(request.begin)
-    found = []
-    for client in world.clients.by_name.values():
-        times = sorted(sent[client.address])
-        for index, begin in enumerate(times):
-            count = bisect.bisect_right(times, begin + WINDOW) - index
-            if count <= 0.5 * WINDOW + client.burst:
-                continue
-            bursts = 1 + max(0, lock_changes(world, begin - WINDOW, begin + WINDOW)) + len(client.starts.between(begin - WINDOW, begin + WINDOW))
-            if count > (budget := client.budget(begin, begin + WINDOW) + client.burst * bursts):
-                found.append((begin, f"{client.name} sent {count} requests in {WINDOW} s; its budget is {budget:.0f}"))
-    return first_of_each_round(world, found)
+    return first_of_each_round(world, budget.excesses(world.lab, world.clients.by_name.values(), world.dcs))
 
 
 @invariant("no harm")

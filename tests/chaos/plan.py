@@ -7,6 +7,7 @@ from typing import NamedTuple
 import faults
 from hosts.layout import Setup
 from lab import parts
+from witnesses import REQUEST_LOG
 
 PATRONIS = ("3.3.11", parts.MODERN)
 FOLLOWERS = 20
@@ -74,7 +75,7 @@ class Plan:
             volume_megabytes=768,
             dynamic={"synchronous_mode": {"asynchronous": False, "synchronous": True, "quorum": "quorum"}[self.mode],
                      "failsafe_mode": self.has_failsafe, "postgresql": {"parameters": {"max_wal_size": "96MB", "min_wal_size": "32MB"}}},
-            local={"log": {"loggers": {"patroni.api": "DEBUG"}, "format": "%(created).3f %(levelname)s: %(message)s"}})
+            local=REQUEST_LOG)
 
     def __str__(self):
         setup = self.setup

@@ -13,6 +13,8 @@ from hosts.observer import History, Threads
 from lab import zookeeper
 
 NOBODY = ""
+# The part of Patroni's file that `requests_to` needs.
+REQUEST_LOG = {"log": {"loggers": {"patroni.api": "DEBUG"}, "format": "%(created).3f %(levelname)s: %(message)s"}}
 
 
 class EtcdNode:

@@ -1,4 +1,4 @@
-// Commits rows through pgxpool until it is killed:  writer LOGIN PATRONI_FILE
+// Commits rows through pgxpool until it is killed:  writer LOGIN SOURCE
 //
 // Prints the number and the server of each row whose commit was confirmed, as examples/09_pool.cpp does.
 // It is built in the module bindings/go/drivertest.

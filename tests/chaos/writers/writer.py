@@ -1,6 +1,6 @@
-"""Commits rows until it is killed:  writer.py LOGIN [PATRONI_FILE]
+"""Commits rows until it is killed:  writer.py LOGIN [SOURCE]
 
-With Patroni's file it uses the pool of libpatroni. Otherwise LOGIN has the address of the router.
+With a source, such as Patroni's file, it uses the pool of libpatroni. Otherwise LOGIN has the address of the router.
 Prints the number and the server of each row whose commit was confirmed, as examples/09_pool.cpp does.
 """
 
@@ -44,12 +44,12 @@ def through_pool(pool):
         write_row(connection)
 
 
-def main(login, patroni_file=None):
+def main(login, source=None):
     logging.basicConfig(level=logging.INFO, format="%(name)s: %(message)s")
     logging.getLogger("psycopg").setLevel(logging.WARNING)
-    if not patroni_file:
+    if not source:
         repeat(lambda: through_router(login))
-    with Monitor(patroni_file) as monitor, ConnectionPool(monitor, login, kwargs={"autocommit": True, **TCP}, min_size=2, open=True) as pool:
+    with Monitor(source) as monitor, ConnectionPool(monitor, login, kwargs={"autocommit": True, **TCP}, min_size=2, open=True) as pool:
         repeat(lambda: through_pool(pool))
 
 
