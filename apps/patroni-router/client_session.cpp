@@ -129,7 +129,7 @@ void ClientSession::enqueue_login() {
 
 void ClientSession::start_wait_timer() {
     login_->timer.start(login_->deadline, [this] {
-        if (login_->is_active) {
+        if (has_slot_) {
             return;  // The selection has the same deadline.
         }
         if (port_.route().is_held()) {  // The time of a hold does not count.
@@ -146,14 +146,14 @@ void ClientSession::start_wait_timer() {
 }
 
 bool ClientSession::start_login() {
-    if (phase_ != Phase::waiting || login_->is_active) {
+    if (phase_ != Phase::waiting || has_slot_) {
         return false;
     }
     if (port_.route().state().kind == PortState::Kind::refuse) {
         refuse("refused_here", port_.route().state().why);
         return false;
     }
-    login_->is_active = true;
+    has_slot_ = true;
     if (auto selected = port_.route().released_selection()) {
         on_selection(*std::move(selected));
         return true;
@@ -171,10 +171,10 @@ bool ClientSession::start_login() {
 }
 
 void ClientSession::restart_login() {
-    if (phase_ == Phase::waiting && login_->is_active && !server_) {
+    if (phase_ == Phase::waiting && has_slot_ && !server_) {
         ++login_->attempts;
         login_->selection.cancel();
-        end_login();
+        release_slot();
         enqueue_login();
     }
 }
@@ -192,7 +192,7 @@ void ClientSession::on_selection(Result<Selection> selected) {
         return refuse("no_member", source + why.message);
     }
     if (port_.route().is_held()) {
-        end_login();
+        release_slot();
         return enqueue_login();
     }
     server_ = port_.servers().server_for(*selected);
@@ -219,7 +219,7 @@ void ClientSession::retry(const std::string& why) {
     ++port_.counters().retries;
     const std::string member = server_ ? shown_word(server_->member) : "a member";
     drop_server();
-    end_login();
+    release_slot();
     if (steady_clock::now() >= login_->deadline && !port_.route().is_held()) {
         return refuse("no_answer", "no connection to " + member + ": " + why);
     }
@@ -238,8 +238,8 @@ void ClientSession::drop_server() {
     server_ = nullptr;
 }
 
-void ClientSession::end_login() {
-    if (login_ && std::exchange(login_->is_active, false)) {
+void ClientSession::release_slot() {
+    if (std::exchange(has_slot_, false)) {
         port_.logins().end();
     }
 }
@@ -255,7 +255,7 @@ void ClientSession::send_greeting() {
 
 void ClientSession::start_response_timer() {
     login_->timer.start(k_response_limit, [this] {
-        end_login();
+        release_slot();
         if (port_.servers().on_no_response(*server_)) {
             return retry("it does not respond");
         }
@@ -289,7 +289,7 @@ void ClientSession::on_server_data(std::string_view bytes) {
         case Greeting::Verdict::unencrypted:
             send_all(client_socket_, greeting.release_response());
             if (greeting.client_data().empty()) {  // A silent client must not delay others.
-                end_login();
+                release_slot();
                 wait_for_request();
             }
             break;
@@ -320,7 +320,7 @@ void ClientSession::start_relay() {
     ++port_.counters().sessions;
     port_.counters().waited.add(
         std::chrono::duration<double>(steady_clock::now() - login_->requested_at).count());
-    end_login();
+    release_slot();
     pair_ = port_.relay().start(std::move(client_socket_), std::move(server_socket_),
                                 port_.counters().bytes, login_->greeting.release_response(),
                                 [this](Relay::End end) { on_relay_end(end); });
@@ -370,7 +370,7 @@ bool ClientSession::terminate_if_idle(const std::string& why) {
 
 void ClientSession::refuse(const std::string& reason, const std::string& why) {
     port_.on_refusal(reason, why);
-    end_login();
+    release_slot();
     phase_ = Phase::refusing;
     login_->refusal = why;
     login_->timer.start(k_first_packet_limit, [this] { close(); });
@@ -402,7 +402,7 @@ void ClientSession::close() {
         return;
     }
     const auto self = shared_from_this();
-    end_login();
+    release_slot();
     if (login_) {
         login_->selection.cancel();
         login_->timer.stop();

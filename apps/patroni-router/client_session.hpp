@@ -81,7 +81,7 @@ private:
     void start_relay();
     void on_relay_end(Relay::End end);
     void send_refusal();
-    void end_login();
+    void release_slot();
 
     Port& port_;
     Phase phase_ = Phase::first_packet;
@@ -98,13 +98,13 @@ private:
         std::chrono::steady_clock::time_point requested_at;
         std::chrono::steady_clock::time_point deadline;
         Operation selection;
-        int attempts = 0;        ///< Results of earlier attempts are ignored.
-        bool is_active = false;  ///< Counted by the LoginQueue.
-        int closed_count = 0;    ///< Connections that servers closed without a response.
+        int attempts = 0;      ///< Results of earlier attempts are ignored.
+        int closed_count = 0;  ///< Connections that servers closed without a response.
         std::chrono::milliseconds retry_delay{0};
         std::string refusal;
     };
     std::unique_ptr<Login> login_;
+    bool has_slot_ = false;              ///< Counted by the LoginQueue.
     std::shared_ptr<Relay::Pair> pair_;  ///< Owns the sockets while relaying.
     StallDetector stall_detector_;
     std::unique_ptr<transport::LoopTimer> close_timer_;

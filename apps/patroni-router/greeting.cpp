@@ -17,14 +17,6 @@ constexpr char k_tls_handshake = 0x16;
 constexpr std::size_t k_error_head = 5;
 constexpr std::size_t k_max_error = 30'000;
 
-std::uint32_t number_at(std::string_view bytes, std::size_t at) {
-    std::uint32_t number = 0;
-    for (const char byte : bytes.substr(at, 4)) {
-        number = number << 8 | static_cast<unsigned char>(byte);
-    }
-    return number;
-}
-
 std::string_view sqlstate_of(std::string_view message) {
     std::size_t at = k_error_head;
     while (at < message.size() && message[at] != '\0') {
@@ -38,6 +30,14 @@ std::string_view sqlstate_of(std::string_view message) {
 }
 
 }  // namespace
+
+std::uint32_t number_at(std::string_view bytes, std::size_t at) {
+    std::uint32_t number = 0;
+    for (const char byte : bytes.substr(at, 4)) {
+        number = number << 8 | static_cast<unsigned char>(byte);
+    }
+    return number;
+}
 
 FirstPacket parse_first_packet(std::string_view bytes) {
     using Kind = FirstPacket::Kind;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,6 +24,9 @@ struct FirstPacket {
 
 /// PostgreSQL also refuses a longer StartupMessage.
 inline constexpr std::size_t k_max_first_packet = 10'000;
+
+/// Reads four bytes in network order, or fewer at the end of `bytes`.
+std::uint32_t number_at(std::string_view bytes, std::size_t at);
 
 FirstPacket parse_first_packet(std::string_view bytes);
 
