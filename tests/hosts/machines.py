@@ -210,14 +210,17 @@ class Machines:
 
     # ---- links
 
-    def cut(self, source, target, port=None, percent=100):
-        """Drops what `source` sends to `target`, or to one port of it. This direction only; both may be the same host."""
+    def cut(self, source, target, port=None, percent=100, verdict="drop"):
+        """Drops what `source` sends to `target`, or to one port of it. This direction only; both may be the same host.
+
+        With the `verdict` "reject with tcp reset", the port refuses connections instead.
+        """
         if not self.pid(target):
             return
         rule = f"ip saddr {{ {ADDRESS[source]}{', ' + ALIASES if source == 'admin' else ''} }}"
         rule += f" tcp dport {port}" if port else ""
         rule += f" numgen random mod 100 lt {percent}" if percent < 100 else ""
-        self.must(target, f"nft add rule inet lab input {shlex.quote(rule)} drop", "root")
+        self.must(target, f"nft add rule inet lab input {shlex.quote(rule)} {verdict}", "root")
 
     def isolate(self, host):
         for other in HOSTS:

@@ -1,15 +1,15 @@
 """A lab with Patroni 0.90: PostgreSQL 9.6, the v2 API of etcd, and no TLS."""
 
 import dataclasses
-import json
 
-from lab import http_client, parts
+from lab import parts
 from lab.waiting import wait_until
 
 from .layout import PASSWORD, POSTGRES_PORT, REST_PORT, merged
 from .machines import ADDRESS, DB_HOSTS, DOMAIN, LOGS, PROGRAMS
 from .observer import PostgresObserver
-from .single_etcd import ETCD, SingleEtcdLab, SingleEtcdSetup
+from .single_etcd import ETCD, SingleEtcdSetup
+from .without_tls import PlainLab
 
 # run.py starts Patroni with a current Python. The other files replace the client programs, which the lab's 9.6 does not have.
 WRAPPERS = parts.REPOSITORY / "tests/integration/lab/old_patroni"
@@ -48,7 +48,7 @@ class OldSetup(SingleEtcdSetup):
                 "parameters": parameters | settings["postgresql"]["parameters"]}}, self.local)
 
 
-class OldLab(SingleEtcdLab):
+class OldLab(PlainLab):
     """The user `monitor` is a superuser, because PostgreSQL 9.6 has no role pg_monitor."""
 
     def create(self, programs, path):
@@ -71,10 +71,6 @@ class OldLab(SingleEtcdLab):
 
     def patroni_log(self, host):
         return self.path(host, f"{LOGS}/patroni.log").read_text(errors="replace")
-
-    def request(self, host, method, path, body=None, seconds=10):
-        text = None if body is None else json.dumps(body)
-        return http_client.request(method, f"http://{ADDRESS[host]}:{REST_PORT}{path}", text, ("api", PASSWORD["api"]), timeout=seconds)
 
     def wait_healthy(self, seconds=240):
         query = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND application_name = 'walreceiver'"
