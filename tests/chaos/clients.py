@@ -54,6 +54,7 @@ class Client:
 
     def __init__(self, clients, name, command):
         self.lab, self.timeline, self.has_ended = clients.lab, clients.timeline, clients.has_ended
+        self._is_stopped = False
         self.name, self.command = name, command
         self.address, self.group = self.lab.add_alias(len(clients.by_name))
         self.starts = History()  # of the program or its Monitor
@@ -64,9 +65,14 @@ class Client:
     def start(self):
         threading.Thread(target=self._supervise, daemon=True).start()
 
+    def stop(self):
+        """Ends the program, which is not started again."""
+        self._is_stopped = True
+        self.lab.stop("admin", self.name, "KILL")
+
     def _supervise(self):
         with open(self.lab.path("admin", f"{LOGS}/{self.name}.log"), "a", buffering=1) as log:
-            while not self.has_ended.is_set():
+            while not (self.has_ended.is_set() or self._is_stopped):
                 self._start_number += 1
                 self._run(log)
                 self.has_ended.wait(1)
@@ -83,7 +89,7 @@ class Client:
                 self.last_line_at = time.time()
                 log.write(f"{self.last_line_at:.3f} {line}")
                 self.read(line)
-        if not (self._is_killed or self.has_ended.is_set() or self.may_end(process.returncode)):
+        if not (self._is_killed or self._is_stopped or self.has_ended.is_set() or self.may_end(process.returncode)):
             self.crashes.add(f"{self.name} ended with {process.returncode}: {line.strip()[:200]}")
         self._is_killed = False
 

@@ -125,9 +125,9 @@ class Request(NamedTuple):
 
 
 def requests_to(lab, host):
-    """Returns the requests that Patroni has logged."""
-    lines = re.findall(r'(?m)^([\d.]+) DEBUG: API thread: (\S+) - - "\w+ (\S+) .* latency: ([\d.]+) ms', lab.patroni_log(host))
-    return [Request(float(at) - float(latency) / 1000, float(at), address, path) for at, address, path, latency in lines]
+    """Returns the requests that Patroni has logged. Patroni 0.90 logs a date, but no latency."""
+    lines = re.findall(r'(?m)^([\d.]+) DEBUG: API thread: (\S+) - - (?:\[.*\] )?"\w+ (\S+) (?:.* latency: ([\d.]+) ms)?', lab.patroni_log(host))
+    return [Request(float(at) - float(latency or 0) / 1000, float(at), address, path) for at, address, path, latency in lines]
 
 
 class LivenessObserver(Threads):

@@ -1,0 +1,86 @@
+"""The writers on admin: the router and three pools with each source, and the control."""
+
+import contextlib
+import time
+import urllib.parse
+
+from clients import PYTHON_WRITER, ExamplePool, Router, Writer
+from hosts.layout import POSTGRES_PORT, REST_PORT
+from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN
+from hosts.observer import Threads
+from hosts.single_etcd import ETCD, ETCD_PORT
+from lab import http_client
+from lab.waiting import TimedOut, wait_until
+from servers import PATIENCE, TTL
+
+SERVICE = "postgres"  # of registrator
+SOURCES = {"urls": ",".join(f"http://{host}.{DOMAIN}:{REST_PORT}" for host in DB_HOSTS),
+           "registrator": f"registrator+etcd://{ETCD}/{SERVICE}-{REST_PORT}"}
+OVERDRAFT = 8  # docs/operations/load.md: the requests of a round with GET /cluster
+
+
+def register_members():
+    """Writes the keys that registrator writes for the two ports of each container."""
+    for number, host in enumerate(DB_HOSTS, 1):
+        for port in (REST_PORT, POSTGRES_PORT):
+            url = f"http://{ADDRESS['admin']}:{ETCD_PORT}/v2/keys/{SERVICE}-{port}/{host}.{DOMAIN}:container-{number}:{port}"
+            value = urllib.parse.urlencode({"value": f"{ADDRESS[host]}:{port}"})
+            status, text = http_client.request("PUT", url, value, content_type="application/x-www-form-urlencoded", timeout=TTL)
+            if status != 201:
+                raise RuntimeError(f"PUT {url}: {status} {text}")
+
+
+class AllWriters(Threads):
+    """`active` has the writers that are judged. `by_name` also has the routers."""
+
+    timeline = None
+
+    def __init__(self, lab):
+        super().__init__()
+        self.lab = lab
+        self.by_name = {}
+        self._by_source = {name: self._add_source(name, 5000 + 10 * number) for number, name in enumerate(SOURCES)}
+        setup = lab.setup
+        self.control = self._add(ExamplePool(self, "control", f"09_pool {setup.dcs_url}{setup.namespace} {setup.scope} '{{login}}'"))
+        self.active = []
+
+    def _add(self, client, overdraft=0):
+        client.overdraft = overdraft
+        self.by_name[client.name] = client
+        return client
+
+    def _add_source(self, name, port):
+        """Returns the four writers with this source."""
+        source, scope = SOURCES[name], self.lab.setup.scope
+        ports = f"--primary 127.0.0.1:{port} --replica 127.0.0.1:{port + 1} --control /run/lab/{name}.control"
+        self._add(Router(self, f"router_{name}", f"{source} {scope} {ports}", f"routed_{name}"), OVERDRAFT)
+        return [self._add(Writer(self, f"routed_{name}", f"{PYTHON_WRITER} 'host=127.0.0.1 port={port} {{login}}'")),
+                self._add(ExamplePool(self, f"cpp_{name}", f"09_pool {source} {scope} '{{login}}'"), OVERDRAFT),
+                self._add(Writer(self, f"python_{name}", f"{PYTHON_WRITER} '{{login}}' {source}"), OVERDRAFT),
+                self._add(Writer(self, f"go_{name}", f"go-writer '{{login}}' {source}"), OVERDRAFT)]
+
+    def start(self, optional_sources):
+        """Returns when the writers are writing. Returns those of `optional_sources` that cannot write; they are stopped."""
+        register_members()
+        for client in self.by_name.values():
+            client.start()
+        writers = [*(one for found in self._by_source.values() for one in found), self.control]
+        optional = [one for name in optional_sources for one in self._by_source[name]]
+        self.active = [one for one in writers if one not in optional]
+        if silent := self.wait_for_rows(0, PATIENCE):
+            raise TimedOut(f"these writers cannot write to the healthy cluster: {', '.join(one.name for one in silent)}")
+        self.active = writers
+        silent = self.wait_for_rows(0, TTL)
+        self.active = [one for one in writers if one not in silent]
+        for writer in silent:
+            writer.stop()
+        return silent
+
+    def wait_for_rows(self, since, seconds, host=None):
+        """Waits until each writer has confirmed a row after this time, on any host or on this one. Returns those that have not."""
+        def silent():
+            newest = {one: one.rows.last(time.time()) for one in self.active}
+            return [one for one, (at, row) in newest.items() if at <= since or host not in (None, row.host)]
+        with contextlib.suppress(TimedOut):
+            wait_until("each writer has a row", lambda: not silent(), seconds, 0.25)
+        return silent()
