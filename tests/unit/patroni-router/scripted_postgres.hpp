@@ -20,6 +20,7 @@ namespace patroni::testing {
 using namespace std::string_literals;
 
 inline const std::string k_ssl_request = "\0\0\0\x08\x04\xd2\x16\x2f"s;
+inline const std::string k_gss_encryption_request = "\0\0\0\x08\x04\xd2\x16\x30"s;
 inline const std::string k_startup_message = "\0\0\0\x13\0\3\0\0user\0app\0\0\0"s;
 inline const std::string k_cancel_request = "\0\0\0\x10\x04\xd2\x16\x2e\0\0\0\1\0\0\0\2"s;
 inline const std::string k_authentication_ok = "R\0\0\0\x08\0\0\0\0"s;
