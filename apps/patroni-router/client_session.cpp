@@ -72,6 +72,9 @@ void ClientSession::on_client_data(std::string_view bytes) {
     }
     if (phase_ == Phase::responding) {
         send_all(server_socket_, bytes);
+        if (watch_) {
+            watch_->on_client_data(bytes);
+        }
         start_response_timer();
     } else if (phase_ == Phase::refusing) {
         send_refusal();
@@ -93,9 +96,10 @@ void ClientSession::on_request() {
         case FirstPacket::Kind::encryption_request:
         case FirstPacket::Kind::startup:
         case FirstPacket::Kind::tls:
-            if (server_socket_.number() >= 0) {
+            if (server_socket_.number() >= 0 && take_free_slot()) {
                 return send_greeting();
             }
+            drop_server();
             login_->requested_at = steady_clock::now();
             login_->deadline = login_->requested_at + port_.settings().wait;
             enqueue_login();
@@ -118,7 +122,21 @@ void ClientSession::send_greeting() {
     phase_ = Phase::responding;
     login_->greeting.restart();
     send_all(server_socket_, login_->greeting.client_data());
+    watch_login();
     start_response_timer();
+}
+
+void ClientSession::watch_login() {
+    if (!has_slot_) {
+        return;
+    }
+    const auto on_end = [this](LoginWatch::End end) {
+        if (end == LoginWatch::End::finished) {
+            port_.logins().on_finished();
+        }
+        release_slot();
+    };
+    watch_ = std::make_unique<LoginWatch>(port_.context(), login_->greeting.client_data(), on_end);
 }
 
 void ClientSession::start_response_timer() {
@@ -147,6 +165,9 @@ void ClientSession::read_server() {
 }
 
 void ClientSession::on_server_data(std::string_view bytes) {
+    if (watch_) {
+        watch_->on_server_data(bytes);
+    }
     Greeting& greeting = login_->greeting;
     switch (greeting.on_server_data(bytes)) {
         case Greeting::Verdict::incomplete:
@@ -156,9 +177,10 @@ void ClientSession::on_server_data(std::string_view bytes) {
             return retry("it is starting up or shutting down");
         case Greeting::Verdict::unencrypted:
             send_all(client_socket_, greeting.release_response());
-            if (greeting.client_data().empty()) {  // A silent client must not delay others.
-                release_slot();
+            if (greeting.client_data().empty()) {
                 wait_for_request();
+            } else {
+                watch_login();  // The server already has the next request.
             }
             break;
         case Greeting::Verdict::decided:
@@ -188,10 +210,10 @@ void ClientSession::start_relay() {
     ++port_.counters().sessions;
     port_.counters().waited.add(
         std::chrono::duration<double>(steady_clock::now() - login_->requested_at).count());
-    release_slot();
     pair_ = port_.relay().start(std::move(client_socket_), std::move(server_socket_),
                                 port_.counters().bytes, login_->greeting.release_response(),
                                 [this](Relay::End end) { on_relay_end(end); });
+    pair_->set_tap(watch_.get());
     login_.reset();
 }
 
@@ -203,6 +225,7 @@ void ClientSession::on_relay_end(Relay::End end) {
         return close();
     }
     server_ = nullptr;
+    release_slot();
     close_timer_ = std::make_unique<transport::LoopTimer>(port_.context());
     close_timer_->start(k_close_limit, [this] { close(); });
 }

@@ -2,6 +2,7 @@
 
 #include "patroni-router/connect.hpp"
 #include "patroni-router/greeting.hpp"
+#include "patroni-router/login_watch.hpp"
 #include "patroni-router/port_state.hpp"
 #include "patroni-router/relay.hpp"
 #include "transport/loop_timer.hpp"
@@ -10,7 +11,9 @@
 #include <patroni/topology.hpp>
 
 #include <chrono>
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -69,9 +72,11 @@ private:
     void cancel_query();
     void enqueue_login();
     void start_wait_timer();
+    void on_wait_over();
     void on_selection(Result<Selection> selected);
     void on_connection(Result<Descriptor> connected);
     void send_greeting();
+    void watch_login();
     void start_response_timer();
     void read_server();
     void on_server_data(std::string_view bytes);
@@ -81,6 +86,7 @@ private:
     void start_relay();
     void on_relay_end(Relay::End end);
     void send_refusal();
+    bool take_free_slot();
     void release_slot();
 
     Port& port_;
@@ -101,10 +107,13 @@ private:
         int attempts = 0;      ///< Results of earlier attempts are ignored.
         int closed_count = 0;  ///< Connections that servers closed without a response.
         std::chrono::milliseconds retry_delay{0};
+        /// LoginQueue::finished() at the last look after the deadline.
+        std::optional<std::uint64_t> finished_logins;
         std::string refusal;
     };
     std::unique_ptr<Login> login_;
     bool has_slot_ = false;              ///< Counted by the LoginQueue.
+    std::unique_ptr<LoginWatch> watch_;  ///< Exists while a login on a server has the slot.
     std::shared_ptr<Relay::Pair> pair_;  ///< Owns the sockets while relaying.
     StallDetector stall_detector_;
     std::unique_ptr<transport::LoopTimer> close_timer_;

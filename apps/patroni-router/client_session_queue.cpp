@@ -28,21 +28,29 @@ void ClientSession::enqueue_login() {
 }
 
 void ClientSession::start_wait_timer() {
-    login_->timer.start(login_->deadline, [this] {
-        if (has_slot_) {
-            return;  // The selection has the same deadline.
-        }
-        if (port_.route().is_held()) {  // The time of a hold does not count.
-            login_->deadline = steady_clock::now() + port_.settings().wait;
-            return start_wait_timer();
-        }
-        // The queue was too long. One attempt gives a member or the reason.
-        LoginQueue& logins = port_.logins();  // The attempt can destroy this session.
-        logins.begin();
-        if (!start_login()) {
-            logins.end();
-        }
-    });
+    login_->timer.start(login_->deadline, [this] { on_wait_over(); });
+}
+
+void ClientSession::on_wait_over() {
+    if (has_slot_) {
+        return;  // The selection has the same deadline.
+    }
+    if (port_.route().is_held()) {  // The time of a hold does not count.
+        login_->deadline = steady_clock::now() + port_.settings().wait;
+        return start_wait_timer();
+    }
+    LoginQueue& logins = port_.logins();  // The attempt can destroy this session.
+    // While the queue moves, the client keeps its place. Otherwise all would log in together.
+    const bool is_moving =
+        std::exchange(login_->finished_logins, logins.finished()) != logins.finished();
+    if (is_moving && port_.route().state().kind == PortState::Kind::open) {
+        return login_->timer.start(k_login_limit, [this] { on_wait_over(); });
+    }
+    // One attempt gives a member or the reason.
+    logins.begin();
+    if (!start_login()) {
+        logins.end();
+    }
 }
 
 bool ClientSession::start_login() {
@@ -119,7 +127,6 @@ void ClientSession::retry(const std::string& why) {
     ++port_.counters().retries;
     const std::string member = server_ ? shown_word(server_->member) : "a member";
     drop_server();
-    release_slot();
     if (steady_clock::now() >= login_->deadline && !port_.route().is_held()) {
         return refuse("no_answer", "no connection to " + member + ": " + why);
     }
@@ -136,9 +143,23 @@ void ClientSession::retry(const std::string& why) {
 void ClientSession::drop_server() {
     server_socket_.close();
     server_ = nullptr;
+    release_slot();
+}
+
+/// Returns false if the login has no slot, and must wait for one.
+bool ClientSession::take_free_slot() {
+    if (!has_slot_ && port_.logins().has_free_slot()) {
+        port_.logins().begin();
+        has_slot_ = true;
+    }
+    return has_slot_;
 }
 
 void ClientSession::release_slot() {
+    if (pair_) {
+        pair_->set_tap(nullptr);
+    }
+    watch_ = nullptr;
     if (std::exchange(has_slot_, false)) {
         port_.logins().end();
     }

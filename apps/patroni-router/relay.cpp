@@ -115,11 +115,22 @@ bool Relay::Pair::forward(Flow& flow, bool may_have_ended) {
         return false;
     }
     flow.pending.assign(data.substr(*sent));
+    if (tap_ != nullptr) {
+        show_to_tap(flow, data);
+    }
     if (is_terminate && flow.pending.empty()) {
         end(End::both);
         return false;
     }
     return !flow.pending.empty() || flow.is_over || may_have_ended || data.size() == buffer.size();
+}
+
+void Relay::Pair::show_to_tap(const Flow& flow, std::string_view data) {
+    if (&flow == &up_) {
+        tap_->on_client_data(data);
+    } else {
+        tap_->on_server_data(data);
+    }
 }
 
 /// The callback can drop the pair, so it is called last.

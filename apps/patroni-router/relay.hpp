@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -28,6 +29,16 @@ public:
         both,
     };
 
+    /// Reads the data of a session while it passes.
+    class Tap {
+    public:
+        virtual void on_client_data(std::string_view bytes) = 0;
+        virtual void on_server_data(std::string_view bytes) = 0;
+
+    protected:
+        ~Tap() = default;
+    };
+
     /// The sockets of a session, which are closed with it.
     class Pair final : public Watcher, public std::enable_shared_from_this<Pair> {
     public:
@@ -43,6 +54,8 @@ public:
         /// Resets the connection to the server. The client still gets what the server has sent,
         /// which may be the response to a COMMIT.
         void terminate();
+        /// A tap may remove itself, but must not drop the pair.
+        void set_tap(Tap* tap) noexcept { tap_ = tap; }
         void on_event(int descriptor, std::uint32_t events) override;
 
     private:
@@ -63,6 +76,7 @@ public:
         bool send_pending(Flow& flow);
         void shut_down(Flow& flow);
         bool forward(Flow& flow, bool may_have_ended);
+        void show_to_tap(const Flow& flow, std::string_view data);
         void end(End end);
 
         Relay& relay_;
@@ -70,6 +84,7 @@ public:
         Descriptor server_;
         Flow up_;
         Flow down_;
+        Tap* tap_ = nullptr;
         bool is_outside_transaction_ = false;
         std::uint32_t received_count_ = 0;
         std::uint32_t seen_count_ = 0;
