@@ -99,11 +99,44 @@ void ClientSession::on_request() {
             if (server_socket_.number() >= 0 && take_free_slot()) {
                 return send_greeting();
             }
-            drop_server();
-            login_->requested_at = steady_clock::now();
-            login_->deadline = login_->requested_at + port_.settings().wait;
-            enqueue_login();
+            request_server();
     }
+}
+
+void ClientSession::request_server() {
+    drop_server();
+    login_->requested_at = steady_clock::now();
+    login_->deadline = login_->requested_at + port_.settings().wait;
+    const FirstPacket asked = login_->greeting.request();
+    if (asked.kind != FirstPacket::Kind::encryption_request || port_.logins().has_free_slot()) {
+        return enqueue_login();
+    }
+    const std::string request = login_->greeting.client_data().substr(0, asked.size);
+    if (!port_.encryption().may_be_refused(request)) {
+        return enqueue_login();
+    }
+    phase_ = Phase::waiting;
+    login_->timer.stop();
+    port_.encryption().ask(request, [weak = weak_from_this()](bool is_refused) {
+        if (const auto self = weak.lock(); self && self->phase_ == Phase::waiting) {
+            self->on_encryption_probed(is_refused);
+        }
+    });
+}
+
+void ClientSession::on_encryption_probed(bool is_refused) {
+    if (!is_refused) {
+        return enqueue_login();
+    }
+    refuse_encryption();
+    wait_for_request();
+    on_request();
+}
+
+void ClientSession::refuse_encryption() {
+    login_->greeting.restart();
+    login_->greeting.on_server_data("N");
+    send_all(client_socket_, login_->greeting.release_response());
 }
 
 /// The client's connection must not end before the servers have the request, or the client's next
@@ -275,10 +308,7 @@ void ClientSession::send_refusal() {
         return;
     }
     if (asked.kind == FirstPacket::Kind::encryption_request) {
-        login_->greeting.restart();
-        login_->greeting.on_server_data("N");
-        login_->greeting.restart();
-        send_all(client_socket_, "N");
+        refuse_encryption();
         return send_refusal();
     }
     const std::string& why = login_->refusal;

@@ -69,6 +69,9 @@ private:
     void read_client();
     void on_client_data(std::string_view bytes);
     void on_request();
+    void request_server();
+    void on_encryption_probed(bool is_refused);
+    void refuse_encryption();
     void cancel_query();
     void enqueue_login();
     void start_wait_timer();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "patroni-router/driver.hpp"
+#include "patroni-router/encryption_probe.hpp"
 #include "patroni-router/login_queue.hpp"
 #include "patroni-router/port_route.hpp"
 #include "patroni-router/port_servers.hpp"
@@ -58,6 +59,7 @@ public:
     PortRoute& route() noexcept { return route_; }
     PortServers& servers() noexcept { return servers_; }
     LoginQueue& logins() noexcept { return logins_; }
+    EncryptionProbe& encryption() noexcept { return encryption_; }
     PortCounters& counters() noexcept { return counters_; }
     void cancel_query(const std::string& packet, const std::shared_ptr<void>& done);
     void on_refusal(const std::string& reason, const std::string& why);
@@ -79,6 +81,7 @@ private:
     PortRoute route_{setup_};
     PortServers servers_;
     LoginQueue logins_{setup_, route_};
+    EncryptionProbe encryption_{context(), servers_, route_};
     PortCounters counters_;
     PortSessions sessions_;
     std::vector<std::shared_ptr<Driver>> drivers_;

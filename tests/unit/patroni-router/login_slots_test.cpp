@@ -1,5 +1,6 @@
 // The setting `connects`.
 #include "patroni-router/login_watch.hpp"
+#include "support/idle_clock.hpp"
 #include "unit/patroni-router/router_with_postgres.hpp"
 #include "unit/patroni-router/scripted_postgres.hpp"
 
@@ -150,6 +151,26 @@ TEST_F(RouterWithOneSlot, AClientKeepsItsPlaceAfterItsWait) {
     EXPECT_TRUE(status == std::future_status::timeout || !is_within(route::k_login_limit));
     server.send(k_logged_in);
     pass(accepted(next), second_, k_logged_in);
+}
+
+TEST_F(RouterWithOneSlot, ACancelRequestAfterRefusedEncryptionNeedsNoSlot) {
+    const IdleClock idle;
+    began_at_ = Clock::now();
+    const BlockingSocket server = connect(first_, k_startup_message);
+    connect(second_, k_ssl_request).send("N");
+    EXPECT_EQ(second_.receive(1), "N");
+    connect(second_, k_cancel_request);
+    EXPECT_TRUE(is_within(route::k_login_limit)) << "the request has waited for the slot";
+}
+
+TEST_F(RouterWithOneSlot, AWaitingClientKeepsItsEncryption) {
+    const IdleClock idle;
+    const BlockingSocket server = connect(first_, k_startup_message);
+    const BlockingSocket probe = connect(second_, k_ssl_request);
+    auto next = next_server(k_ssl_request);
+    probe.send("S");
+    server.send(k_logged_in);
+    pass(accepted(next), second_, "S");
 }
 
 }  // namespace
