@@ -1,0 +1,23 @@
+#pragma once
+
+#include <cstdint>
+
+namespace patroni {
+
+/// A request for encryption, which PostgreSQL answers before any login.
+enum class PortRequest : std::uint8_t {
+    gss,  ///< PostgreSQL before 12 logs it as an error.
+    tls,  ///< A server that accepts it logs that no handshake follows.
+};
+
+/// The result of a probe of PostgreSQL's port.
+enum class PortResponse : std::uint8_t {
+    responded,    ///< The server has responded, or has closed the connection.
+    logged,       ///< The server has responded, and has written the probe to its log.
+    refused,      ///< No server listens.
+    unanswered,   ///< The kernel has accepted the connection, but the server has not responded.
+    host_silent,  ///< The host is off, or a firewall drops the packets.
+    unknown,      ///< The probe has failed on this host, for example in DNS.
+};
+
+}  // namespace patroni
