@@ -360,6 +360,13 @@ void ClusterWatcher::report_lost_session(const Selector& pool, const HostPort& p
     });
 }
 
+void ClusterWatcher::report_hung(const Selector& pool, const HostPort& postgres, bool is_hung) {
+    if (const auto found = find_cluster(pool); found && *found != nullptr) {
+        (*found)->prober.set_hung(postgres, is_hung);
+        update_requests(**found);
+    }
+}
+
 template <class Function>
 void ClusterWatcher::report(const Selector& pool, const HostPort& postgres, Function function) {
     const auto found = find_cluster(pool);

@@ -253,8 +253,17 @@ void MemberProber::get_status(const TopologyMember& member, milliseconds connect
         });
 }
 
+void MemberProber::set_hung(const HostPort& postgres, bool is_hung) {
+    if (is_hung) {
+        hung_.insert(postgres);
+    } else {
+        hung_.erase(postgres);
+    }
+}
+
 void MemberProber::connect(const TopologyMember& member) {
-    if (!member.postgres || is_behind_proxy(member.api) || connections_.contains(member.name)) {
+    if (!member.postgres || is_behind_proxy(member.api) || connections_.contains(member.name) ||
+        hung_.contains(*member.postgres)) {
         return;
     }
     const auto started_at = steady_clock::now();

@@ -13,6 +13,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -48,6 +49,9 @@ public:
 
     /// Measures the round trip to the member.
     void measure(const TopologyMember& member);
+
+    /// A hung server gets no connections: its kernel would accept them, so it would look reachable.
+    void set_hung(const HostPort& postgres, bool is_hung);
 
 private:
     using Time = topology::LiveCluster::Time;
@@ -85,6 +89,7 @@ private:
     std::map<std::string, std::unique_ptr<transport::RawConnection>> connections_;
     std::map<std::string, Time> connected_at_;  ///< Start of the last connection.
     UncheckedMembers unchecked_;
+    std::set<HostPort> hung_;
     std::shared_ptr<char> alive_ = std::make_shared<char>();
 };
 
