@@ -17,8 +17,8 @@ struct PoolClear {
     HostPort endpoint;  ///< The server of the connections.
     /// Connections of this generation and of earlier ones are stale.
     std::uint64_t generation = 0;
-    /// If true, also close connections in use, because their writes can be lost. If false, close
-    /// idle connections now, and the others when they are returned.
+    /// If true, also close connections in use, because their writes can be lost or their server is
+    /// hung. If false, close idle connections now, and the others when they are returned.
     bool cut_in_use = false;
     std::string reason;  ///< For people.
 };
@@ -37,7 +37,8 @@ struct PoolGuardOptions {
 ///     const auto generation = guard.generation(endpoint);   // before connecting
 ///     ...
 ///     if (!guard.is_current(endpoint, generation)) { close(connection); }   // before reuse
-///     guard.report_error(endpoint, generation, sqlstate);   // after a failed statement
+///     guard.report_error(endpoint, generation, sqlstate);   // if an error has ended the
+///     connection
 ///
 /// Endpoints are those of `Selection::postgres`. All functions are thread-safe and fast. The
 /// Monitor must outlive the guard.
@@ -48,8 +49,14 @@ struct PoolGuardOptions {
 class PoolGuard {
 public:
     /// `selector` describes the members of the pool. With target `primary`, the guard protects
-    /// writes. For replicas it only uses reported errors, because read sessions stay valid after a
-    /// role change.
+    /// writes. With any other target, connections stay valid after a role change, and become stale
+    /// in these cases:
+    ///
+    /// - PostgreSQL has not responded for five seconds. `PoolClear::cut_in_use` is true, and the
+    ///   Monitor does not select the member until it responds again.
+    /// - The member has left the cluster, or its lag exceeds `max_lag_bytes`. Running statements
+    ///   continue.
+    /// - A reported error concerns them.
     PoolGuard(Monitor& monitor, Selector selector);
     /// Like the first constructor, with options.
     PoolGuard(Monitor& monitor, Selector selector, PoolGuardOptions options);
@@ -58,7 +65,7 @@ public:
     PoolGuard& operator=(const PoolGuard&) = delete;
 
     /// Call this before you open a connection, and store the result with it. 0: the server does not
-    /// accept writes, and the connection is never current.
+    /// accept writes, is about to stop or is hung, and the connection is never current.
     ///
     /// The result stays the same until the connections to this server become stale. For the
     /// primary, it equals `TopologyMember::generation` until a reported error or an announced stop
@@ -75,10 +82,17 @@ public:
     /// connections are stale anyway, and the call is not repeated.
     void on_clear(Callback<void(const PoolClear&)> clear);
 
-    /// Reports the SQLSTATE of a failed connection, or "" if the socket failed. After a failed
-    /// attempt to connect, pass `generation` 0. The SQLSTATE 08001 then means that the server did
-    /// not respond. Errors that do not affect the connection, such as a statement timeout, are
-    /// ignored.
+    /// Reports an error that has ended a connection: its SQLSTATE, or "" if the socket failed. Ask
+    /// the driver first whether the connection is still open, because the SQLSTATE does not show
+    /// that. A statement with too few parameters fails with 08P01, and an unreachable foreign
+    /// server with 08001. Such a report would make all connections to a healthy server stale.
+    ///
+    /// The one error to report on an open connection is 25006, if the session is read-only although
+    /// you have not made it so. SQLSTATEs that never end a connection are ignored.
+    ///
+    /// After a failed attempt to connect, pass `generation` 0. The SQLSTATE 08001 then means that
+    /// the server did not respond. Do not report a rejected login, such as a wrong password: new
+    /// writes would wait for all users of the Monitor.
     ///
     /// If PostgreSQL has ended a session (57P01, or a timeout of the session), this generation is
     /// stale. With `generation_per_connection`, that is one connection. A second 57P01 within 10
@@ -87,6 +101,8 @@ public:
                       std::string_view sqlstate);
 
 private:
+    friend struct PoolGuardAccess;
+
     class State;
     std::shared_ptr<State> state_;
 };

@@ -46,6 +46,7 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
         std::move(options.known),
         topology::LiveCluster::Options{{options.lock_grace, options.early_hold},
                                        {options.planned_hold, options.hold_limit}});
+    hang_watch_ = std::make_shared<HangWatch>(loop_.http(), watcher_, store_ != nullptr);
     if (options.log.is_enabled(LogLevel::warning)) {  // A trace is only about requests.
         watcher_->add(user_callback(
             runtime_, ClusterWatcher::Listener([log = options.log](const TopologyEvent& event) {
@@ -80,12 +81,21 @@ Monitor::Impl::~Impl() {
     if (own_) {
         own_->impl().on_discarded_exception = nullptr;  // It uses `loop_`, which ends first.
     }
+    hang_watch_->stop();
     watcher_->stop();
 }
 
 void Monitor::Impl::close() {
     closed_.request_stop();
     post([](ClusterWatcher& watcher) { watcher.refuse_selections(); });
+}
+
+void Monitor::Impl::watch_for_hangs(std::weak_ptr<ReadPool> pool) const {
+    runtime_.post([weak = std::weak_ptr(hang_watch_), pool = std::move(pool)] {
+        if (const auto watch = weak.lock()) {
+            watch->add(pool);
+        }
+    });
 }
 
 /// The watcher assigns the number on the loop, after the Operation was returned.

@@ -2,6 +2,7 @@
 
 #include "client/call_loop.hpp"
 #include "client/cluster_watcher.hpp"
+#include "client/hang_watch.hpp"
 
 #include <patroni/monitor.hpp>
 
@@ -41,6 +42,9 @@ public:
         });
     }
 
+    /// See `HangWatch::add`. Thread-safe.
+    void watch_for_hangs(std::weak_ptr<ReadPool> pool) const;
+
     /// Adds a listener or a selection, which the Operation removes. Thread-safe.
     template <class... Arguments>
     Operation add(Arguments... arguments) const;
@@ -51,6 +55,7 @@ private:
     CallLoop loop_;
     std::unique_ptr<dcs::Backend> store_;  ///< nullptr if the seeds name members.
     std::shared_ptr<ClusterWatcher> watcher_;
+    std::shared_ptr<HangWatch> hang_watch_;
     std::stop_source closed_;
     std::thread thread_;
 };

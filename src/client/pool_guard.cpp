@@ -1,4 +1,6 @@
 #include "client/monitor_impl.hpp"
+#include "client/pool_guard_access.hpp"
+#include "client/read_servers.hpp"
 
 #include <patroni/pool_guard.hpp>
 
@@ -8,6 +10,7 @@
 #include <optional>
 #include <set>
 #include <utility>
+#include <vector>
 
 namespace patroni {
 namespace {
@@ -39,9 +42,10 @@ Meaning meaning_of(std::uint64_t generation, std::string_view sqlstate, bool is_
     if (!is_connection && !is_shutdown) {
         return Meaning::nothing;
     }
-    return generation == 0       ? Meaning::cannot_connect
-           : sqlstate == "57P01" ? Meaning::terminated
-                                 : Meaning::lost;
+    if (generation == 0) {
+        return Meaning::cannot_connect;
+    }
+    return sqlstate == "57P01" ? Meaning::terminated : Meaning::lost;
 }
 
 /// A shutdown ends all sessions with 57P01, pg_terminate_backend only one. Two within this time
@@ -53,18 +57,24 @@ constexpr std::size_t k_max_ended = 1000;
 
 /// Shared by the guard and its callbacks. The generations of one server from `first` to `last` are
 /// current. Without `generation_per_connection`, that is always one generation.
-class PoolGuard::State {
+class PoolGuard::State final : public ReadPool, public std::enable_shared_from_this<State> {
 public:
     State(Monitor& monitor, Selector selector, PoolGuardOptions options)
         : monitor_(monitor), selector_(std::move(selector)), options_(options) {}
 
-    std::uint64_t generation(const HostPort& endpoint) {
+    std::uint64_t generation(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes) {
         const std::lock_guard lock(mutex_);
         const auto topology = monitor_.topology(selector_.scope, selector_.group);
         const TopologyMember* member = find(topology.get(), endpoint);
         const bool is_draining = member != nullptr && !member->draining.empty();
         if (is_draining || (is_for_writes() && (member == nullptr || !member->writable))) {
             return 0;
+        }
+        if (reads_.is_hung(endpoint)) {
+            return 0;
+        }
+        if (!is_for_writes() && member != nullptr) {
+            add_read_connection(endpoint, max_lag_bytes);
         }
         Connections& connections = connections_to(member, endpoint);
         return options_.generation_per_connection ? ++connections.last : connections.last;
@@ -73,7 +83,48 @@ public:
     bool is_current(const HostPort& endpoint, std::uint64_t generation) {
         const std::lock_guard lock(mutex_);
         const Connections* connections = find_connections(endpoint, generation);
-        return connections != nullptr && !connections->ended.contains(generation);
+        if (connections == nullptr || connections->ended.contains(generation)) {
+            return false;
+        }
+        if (is_for_writes()) {
+            return true;
+        }
+        reads_.on_used(endpoint, steady_clock::now());
+        const auto topology = monitor_.topology(selector_.scope, selector_.group);
+        return !topology || reads_.why_stale(endpoint, *topology).empty();
+    }
+
+    std::vector<ServerUse> review(const Topology& cluster) override {
+        std::vector<PoolClear> cleared;
+        std::vector<ServerUse> servers;
+        {
+            const std::lock_guard lock(mutex_);
+            for (auto& [endpoint, reason] : reads_.take_stale(cluster, steady_clock::now())) {
+                cleared.push_back({endpoint, clear_all(endpoint), false, std::move(reason)});
+            }
+            servers = reads_.servers();
+        }
+        for (const PoolClear& clear : cleared) {
+            notify(clear);
+        }
+        return servers;
+    }
+
+    void set_hung(const HostPort& endpoint, bool is_hung) override {
+        std::uint64_t stale = 0;
+        {
+            const std::lock_guard lock(mutex_);
+            if (!reads_.set_hung(endpoint, is_hung) || !is_hung) {
+                return;
+            }
+            stale = clear_all(endpoint);
+        }
+        notify({endpoint, stale, true, "PostgreSQL at " + endpoint.text() + " is not responding"});
+    }
+
+    void on_failure(const HostPort& endpoint) {
+        const std::lock_guard lock(mutex_);
+        reads_.on_failed(endpoint, steady_clock::now());
     }
 
     /// The previous callback is not running when this function returns.
@@ -153,7 +204,7 @@ public:
     bool is_for_writes() const { return selector_.target == Selector::Target::primary; }
     const OwningProcess& owner() const noexcept { return owner_; }
     Monitor& monitor() noexcept { return monitor_; }
-    const Selector& selector() const noexcept { return selector_; }
+    const Selector& selector() const noexcept override { return selector_; }
 
     Operation events;
     /// In a child process, the state owns itself so that it is never destroyed.
@@ -177,6 +228,19 @@ private:
         connections.first = stale + 1;
         connections.ended.erase(connections.ended.begin(), connections.ended.upper_bound(stale));
         connections.terminated.reset();
+    }
+
+    /// For reads. Returns the last stale generation.
+    std::uint64_t clear_all(const HostPort& endpoint) {
+        Connections& connections = connections_to(nullptr, endpoint);
+        clear(connections, connections.last);
+        return connections.last;
+    }
+
+    void add_read_connection(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes) {
+        if (reads_.on_opened(endpoint, max_lag_bytes, steady_clock::now())) {
+            monitor_.impl_->watch_for_hangs(weak_from_this());
+        }
     }
 
     /// All connections are stale if the member has a new generation.
@@ -240,6 +304,7 @@ private:
     const PoolGuardOptions options_;
     std::mutex mutex_;
     std::map<HostPort, Connections> connections_;
+    ReadServers reads_;   ///< Empty in a guard for writes.
     std::mutex calling_;  ///< Held while `clear_` is called.
     Callback<void(const PoolClear&)> clear_;
 };
@@ -268,7 +333,13 @@ PoolGuard::~PoolGuard() {
 }
 
 std::uint64_t PoolGuard::generation(const HostPort& endpoint) const {
-    return state_->owner().is_inherited() ? 0 : state_->generation(endpoint);
+    return PoolGuardAccess::generation(*this, endpoint, state_->selector().max_lag_bytes);
+}
+
+std::uint64_t PoolGuardAccess::generation(const PoolGuard& guard, const HostPort& endpoint,
+                                          std::optional<std::uint64_t> max_lag_bytes) {
+    PoolGuard::State& state = *guard.state_;
+    return state.owner().is_inherited() ? 0 : state.generation(endpoint, max_lag_bytes);
 }
 
 bool PoolGuard::is_current(const HostPort& endpoint, std::uint64_t generation) const {
@@ -286,6 +357,9 @@ void PoolGuard::report_error(const HostPort& endpoint, std::uint64_t generation,
     const Meaning meaning = meaning_of(generation, sqlstate, state_->is_for_writes());
     if (meaning == Meaning::nothing || state_->owner().is_inherited()) {
         return;
+    }
+    if (meaning != Meaning::session_ended) {
+        state_->on_failure(endpoint);
     }
     auto& monitor = *state_->monitor().impl_;
     if (meaning == Meaning::cannot_connect) {
