@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "client/pool_guard_access.hpp"
 #include "client/runtime_impl.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
@@ -117,6 +118,7 @@ void Follower::on_line(std::string_view line) {
 
 void Follower::handle(const Value& id, Select select) {
     const auto target = select.selector.target;
+    const auto max_lag = select.selector.max_lag_bytes;
     const std::string key = patroni::codec::to_json(id);
     if (selects_.contains(key)) {
         return answer(id, patctl::misuse("id: a question with this id is still open"));
@@ -127,13 +129,15 @@ void Follower::handle(const Value& id, Select select) {
     }
     selects_[key] = followed_.monitor.start_select(
         std::move(select.selector), select.wait,
-        while_alive([this, id, key, target](const Result<patroni::Selection>& selection) {
+        while_alive([this, id, key, target, max_lag](const Result<patroni::Selection>& selection) {
             selects_.erase(key);
             if (!selection) {
                 return answer(id, selection.error());
             }
             const auto& guard = pool_guard(*selection->topology, target);
-            answer(id, selection_value(*selection, guard.generation(selection->postgres)));
+            const auto generation =
+                patroni::PoolGuardAccess::generation(guard, selection->postgres, max_lag);
+            answer(id, selection_value(*selection, generation));
         }));
 }
 

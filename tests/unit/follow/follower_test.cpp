@@ -151,5 +151,15 @@ TEST_F(FollowerTest, KeepsPrintingWithoutRequests) {
     EXPECT_FALSE(has_ended);
 }
 
+TEST_F(FollowerTest, ClearsReadConnectionsThatExceedTheirLagLimit) {
+    const Value selection = object_field(
+        answer(R"({"id":1,"ask":"select","target":"async","max_lag_bytes":1000000})"), "answer");
+    sim_.lag(text_field(object_field(selection, "member"), "name"), 5'000'000);
+    const Value clear = object_field(next("clear"), "clear");
+    EXPECT_EQ(text_field(clear, "target"), "replica");
+    EXPECT_EQ(object_field(clear, "postgres"), object_field(selection, "postgres"));
+    EXPECT_FALSE(patroni::codec::flag_field(clear, "cut_in_use"));
+}
+
 }  // namespace
 }  // namespace follow
