@@ -1,5 +1,6 @@
 #include "client/hang_rules.hpp"
 
+#include "client/read_servers.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -26,8 +27,8 @@ constexpr std::chrono::seconds k_recheck_interval{2};
 }  // namespace
 
 KeyState key_state_of(const Topology& cluster, const HostPort& postgres, bool has_dcs) {
-    const auto member = std::ranges::find(cluster.members, postgres, &TopologyMember::postgres);
-    if (member == cluster.members.end() || member->role == Role::gone) {
+    const TopologyMember* member = listed_member(cluster, postgres);
+    if (member == nullptr) {
         return KeyState::missing;
     }
     if (!has_dcs || cluster.store_lost || member->unreachable) {

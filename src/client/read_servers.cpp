@@ -14,12 +14,14 @@ namespace {
 /// statements are assumed to have ended.
 constexpr std::chrono::minutes k_last_statement_time{5};
 
-const TopologyMember* listed_member(const Topology& cluster, const HostPort& endpoint) {
-    const auto member = std::ranges::find(cluster.members, endpoint, &TopologyMember::postgres);
-    return member == cluster.members.end() || member->role == Role::gone ? nullptr : &*member;
-}
-
 }  // namespace
+
+const TopologyMember* listed_member(const Topology& cluster, const HostPort& endpoint) {
+    const auto member = std::ranges::find_if(cluster.members, [&](const TopologyMember& one) {
+        return one.postgres == endpoint && one.role != Role::gone;
+    });
+    return member == cluster.members.end() ? nullptr : &*member;
+}
 
 bool ReadServers::on_opened(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes,
                             Time now) {

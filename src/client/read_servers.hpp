@@ -19,6 +19,9 @@ struct ServerUse {
     std::chrono::steady_clock::time_point failed_at{};  ///< The pool reported an error.
 };
 
+/// nullptr if no member has this PostgreSQL address, or only one that is gone.
+const TopologyMember* listed_member(const Topology& cluster, const HostPort& endpoint);
+
 /// The servers of one read pool. Decides which of them have stale connections. No I/O and no clock.
 class ReadServers {
 public:
