@@ -15,6 +15,9 @@ MESSAGES = {
     "53300": ("too many clients", "too many connections for", "connection slots are reserved", "no more connections allowed"),
     "57P01": ("terminating connection",),
     "57P03": ("the database system is",)}
+#: The server has responded, but its encryption or authentication does not fit the settings of the client. Messages of libpq, OpenSSL and asyncpg.
+MISMATCHES = ("SSL was required", "rejected SSL upgrade", "certificate", "channel binding", "authentication method requirement",
+              "GSSAPI encryption required", "alert handshake failure", "alert protocol version", "alert unknown ca", "unsupported protocol")
 #: PgBouncer reports most of its errors with this SQLSTATE.
 PROTOCOL_VIOLATION = "08P01"
 
@@ -30,6 +33,8 @@ def sqlstate_of_login(error: BaseException) -> str:
     for sqlstate, messages in MESSAGES.items():
         if any(message in text for message in messages):
             return sqlstate
+    if any(message in text for message in MISMATCHES):
+        return "28000"
     if reported or not FROM_SERVER.search(text):
         return reported
     # The message is unknown, or translated. Before the password, it is most likely about a full or starting server.
