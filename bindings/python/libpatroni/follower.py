@@ -178,7 +178,7 @@ class Follower:
         return selection.run == self.run and selection.generation > cleared and not self._has_other_primary(selection)
 
     def watch(self, watched: Watched) -> None:
-        """Closes this connection when its writes could be lost, even while it is in use."""
+        """Closes this connection when its writes could be lost or the server of its reads is hung, even while it is in use."""
         notice_fork()
         with self._lock:
             self._watched.add(watched)
@@ -203,10 +203,10 @@ class Follower:
 
     def _close_connections(self, is_stale: Callable[[Selection], bool]) -> None:
         closed = [one.selection for one in self._all(self._watched)
-                  if is_stale(one.selection) and one.cut(f"writes to {one.selection.member.name} could be lost. {UNKNOWN_COMMIT}")]
+                  if is_stale(one.selection) and one.cut(_why_cut(one.selection))]
         if closed:
-            log(logging.WARNING, "closed %d connections to %s (%s:%d), because their writes could be lost",
-                len(closed), closed[0].member.name, closed[0].host, closed[0].port)
+            log(logging.WARNING, "closed %d connections to %s (%s:%d), because %s", len(closed), closed[0].member.name, closed[0].host, closed[0].port,
+                "their writes could be lost" if closed[0].is_for_writes else "it is not responding")
 
     # ---- the thread
 
@@ -318,6 +318,12 @@ class Follower:
     def _all(self, objects: weakref.WeakSet[Any]) -> list[Any]:
         with self._lock:
             return list(objects)
+
+
+def _why_cut(selection: Selection) -> str:
+    if selection.is_for_writes:
+        return f"writes to {selection.member.name} could be lost. {UNKNOWN_COMMIT}"
+    return f"{selection.member.name} is not responding"
 
 
 def followers_of(name: str) -> list[Follower]:

@@ -1,6 +1,6 @@
-"""Closes read connections to a hung server.
+"""`hung_read_limit`: closes read connections to a hung server within a fixed time.
 
-`patctl follow` reports a hung replica only when its member key expires, and a stopped Patroni looks the same. So this module probes PostgreSQL.
+`patctl follow` does not see the sockets, so it may find a hung replica only when its member key expires.
 """
 
 from __future__ import annotations
