@@ -19,9 +19,10 @@ from typing import TYPE_CHECKING, Any, Callable
 
 import asyncpg
 
-from .errors import PatroniError, PatroniTimeout, sqlstate_of
+from .errors import PatroniError, PatroniTimeout
 from .guard import CONNECT_TIMEOUT, SELECT_WAIT, WAIT, Guard, check_arguments
 from .retry import is_retryable, mark
+from .statement_errors import handle_error
 
 if TYPE_CHECKING:
     from .async_monitor import AsyncMonitor
@@ -41,10 +42,8 @@ def _reporting(method: Callable[..., Awaitable[Any]]) -> Callable[..., Awaitable
         except (asyncpg.PostgresError, asyncpg.InterfaceError) as error:
             if self.guard and self.guard.is_cut:
                 raise asyncpg.ConnectionDoesNotExistError(self.guard.why_cut) from error
-            # After a FATAL error asyncpg raises 08003, which would make the other connections stale.
-            sqlstate = sqlstate_of(error.__cause__ or error) or sqlstate_of(error)
-            if self.guard and sqlstate:
-                self.guard.report_error(sqlstate)
+            if self.guard and isinstance(error, asyncpg.PostgresError):
+                handle_error(self.guard, error, self)
             raise
 
     return call
@@ -91,7 +90,9 @@ class Pool(asyncpg.Pool):
                     connection = await self._own_connect(*args, **{**kwargs, "host": guard.selection.host, "port": guard.selection.port})
             except Exception as error:
                 self._last_error = error
-                if not is_retryable(error) or self.is_closing() or time.monotonic() >= deadline:
+                if self.is_closing():
+                    raise PatroniError("the pool was closed while it waited for a connection", "cancelled") from error
+                if not is_retryable(error) or time.monotonic() >= deadline:
                     raise
                 if not isinstance(error, PatroniTimeout):
                     await asyncio.sleep(delay)

@@ -44,8 +44,8 @@ class BaseMonitor:
     The source `postgres://HOST:PORT` is one server without Patroni, for development. It needs no patctl. Every selection returns that server,
     and its status is `unknown`. `options` and `program` are ignored.
 
-    `hung_read_limit` closes the read connections of all pools to a server that has not responded for this many seconds. Long statements on a
-    healthy server continue. A read connection has any target but `primary`.
+    Read connections are closed when patctl finds that their server is hung. `hung_read_limit` closes them as soon as the server has not responded
+    for this many seconds. Long statements on a healthy server continue. A read connection has any target but `primary`.
 
     After a fork, the child starts its own process at the first use, and connections of the parent are not current there. Iterators of `events`
     from before the fork end in the child. The parent is not affected. A Monitor that is created while uWSGI loads the application also starts
@@ -98,10 +98,13 @@ class BaseMonitor:
         return self._follower.is_current(selection)
 
     def report_error(self, selection: Selection, sqlstate: str = "", *, is_connected: bool = True) -> None:
-        """Reports the SQLSTATE of a failed connection, or "" if its socket failed. Does not wait.
+        """Reports an error that has ended a connection: its SQLSTATE, or "" if its socket failed. Does not wait.
 
-        After a failed connection attempt, set `is_connected=False`; 08001 then means that the server did not respond. Errors that do not concern
-        the server, such as a statement timeout, are ignored.
+        Check first that the driver has closed the connection. A statement can fail with 08P01 or 08001 on a healthy server, and such a report
+        makes all connections to it stale. The one error to report on an open connection is 25006, unless you have made the session read-only.
+
+        After a failed connection attempt, set `is_connected=False`; 08001 then means that the server did not respond. Do not report a rejected
+        login, because new writes would wait.
         """
         self._follower.report(selection, sqlstate, selection.generation if is_connected else 0)
 

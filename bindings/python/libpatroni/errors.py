@@ -70,3 +70,8 @@ def change_error_from(fields: Mapping[str, Any]) -> PatroniError:
 def sqlstate_of(error: BaseException) -> str:
     """Returns the SQLSTATE from psycopg, psycopg2 or asyncpg, or ""."""
     return getattr(error, "sqlstate", None) or getattr(error, "pgcode", None) or ""
+
+
+def severity_of(error: BaseException) -> str:
+    """Returns the untranslated severity from psycopg, psycopg2 or asyncpg, such as FATAL, or "". After ERROR, the session continues."""
+    return getattr(error, "severity_en", None) or getattr(getattr(error, "diag", None), "severity_nonlocalized", None) or ""

@@ -39,7 +39,7 @@ class Guard:
         guard.watch(connection.fileno())
         ...
         if not guard.is_current: connection.close()         # before the pool hands it out
-        guard.report_error(sqlstate)                        # after a failed statement
+        guard.report_error(sqlstate)                        # if an error has ended the connection
     """
 
     def __init__(self, monitor: BaseMonitor, selection: Selection) -> None:
@@ -47,6 +47,7 @@ class Guard:
         self._monitor = monitor
         self._process = os.getpid()
         self._watched: Watched | None = None
+        self._is_retired = False
 
     @contextlib.contextmanager
     def connecting(self) -> Iterator[None]:
@@ -67,8 +68,8 @@ class Guard:
             raise
 
     def watch(self, socket: int) -> None:
-        """Closes the connection with this file descriptor when its writes could be lost, even in the middle of a statement. The Monitor's
-        `hung_read_limit` also needs this call. Keep the guard as long as the connection."""
+        """Closes the connection with this file descriptor when its writes could be lost or the server of its reads is hung, even in the middle
+        of a statement. Keep the guard as long as the connection."""
         self._watched = Watched(self.selection, socket)
         self._monitor._follower.watch(self._watched)
 
@@ -78,7 +79,7 @@ class Guard:
 
         After `watch`, it is also false if the server has closed the connection. PostgreSQL does so seconds before the leader lock changes.
         """
-        return self._monitor.is_current(self.selection) and not (self._watched and self._watched.has_ended)
+        return not self._is_retired and self._monitor.is_current(self.selection) and not (self._watched and self._watched.has_ended)
 
     @property
     def is_inherited(self) -> bool:
@@ -96,8 +97,13 @@ class Guard:
         return f"libpatroni closed the connection, because {self._watched.why_cut if self._watched else ''}."
 
     def report_error(self, sqlstate: str = "") -> None:
-        """Reports the SQLSTATE of an error, or "" if the socket failed."""
+        """Reports an error that has ended the connection: its SQLSTATE, or "" if the socket failed. See `Monitor.report_error`."""
         self._monitor.report_error(self.selection, sqlstate)
+
+    def _retire(self, sqlstate: str) -> None:
+        """Makes only this connection stale. With the generation 0, the Monitor queries the member and clears nothing."""
+        self._is_retired = True
+        self._monitor.report_error(self.selection, sqlstate, is_connected=False)
 
 
 def check_arguments(monitor: BaseMonitor, select: Mapping[str, Any], *, is_async: bool) -> None:

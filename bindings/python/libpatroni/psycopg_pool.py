@@ -26,12 +26,13 @@ import psycopg
 import psycopg_pool
 
 from .async_monitor import AsyncMonitor
-from .errors import ConfigurationError, PatroniError, PatroniTimeout, sqlstate_of
+from .errors import ConfigurationError, PatroniError, PatroniTimeout
 from .guard import CONNECT_TIMEOUT, SELECT_WAIT, Guard, check_arguments
 from .login import is_parameter_error
 from .monitor import Monitor
 from .options import SelectOptions
 from .retry import is_retryable, mark
+from .statement_errors import handle_error
 
 if TYPE_CHECKING:
     from typing_extensions import Self
@@ -42,6 +43,10 @@ SHORT_WAIT = 0.01
 Parameters = Mapping[str, Any]
 #: For connection parameters that change, such as a password that expires.
 GivenParameters = Union[Parameters, Callable[[], Parameters], Callable[[], Awaitable[Parameters]], None]
+
+
+class _MonitorClosed(psycopg_pool.PoolClosed, psycopg_pool.PoolTimeout):
+    """The pool gets no further connection. It is also a PoolTimeout, like every lasting error."""
 
 
 @dataclass
@@ -57,6 +62,8 @@ class Route:
     is_lasting: bool = False
     #: The next attempt can succeed without a change by an administrator.
     is_temporary: bool = True
+    #: The Monitor was closed.
+    is_cancelled: bool = False
     #: The time when the pool started to wait for a member.
     waiting_since: float | None = None
     #: The process that has opened the pool.
@@ -93,6 +100,7 @@ class Route:
         """Stores the error of a connection attempt."""
         self.last_error, self.is_temporary = str(error), is_retryable(error)
         self.is_lasting = error.is_lasting if isinstance(error, PatroniError) else is_parameter_error(error)
+        self.is_cancelled = isinstance(error, PatroniError) and error.kind == "cancelled"
 
     @contextlib.contextmanager
     def connecting(self, guard: Guard) -> Iterator[None]:
@@ -113,7 +121,8 @@ class Route:
         except psycopg_pool.PoolTimeout as error:
             if self.last_error:
                 what = "couldn't get a connection" if self.is_lasting else error
-                explained = psycopg_pool.PoolTimeout(f"{what}: {self.last_error}")
+                error_type = _MonitorClosed if self.is_cancelled else psycopg_pool.PoolTimeout
+                explained = error_type(f"{what}: {self.last_error}")
                 mark(explained, is_temporary=self.is_temporary)
                 raise explained from error
             raise
@@ -238,7 +247,7 @@ class ConnectionPool(psycopg_pool.ConnectionPool[Connection]):
     def getconn(self, timeout: float | None = None) -> Connection:
         """Returns a valid connection. Closes stale ones, which the pool replaces.
 
-        Raises PoolTimeout, immediately if waiting does not help.
+        Raises PoolTimeout, immediately if waiting does not help. Raises PoolClosed if the pool or the Monitor is closed.
         """
         self.route.check_process()
         deadline = time.monotonic() + (self.timeout if timeout is None else timeout)
@@ -365,8 +374,8 @@ def _is_current(connection: Connection | AsyncConnection) -> bool:
 
 
 def _explain(connection: Connection | AsyncConnection, error: psycopg.Error) -> None:
-    sqlstate, guard = sqlstate_of(error), connection.guard
+    guard = connection.guard
     if guard and guard.is_cut:
         raise psycopg.OperationalError(guard.why_cut) from error
-    if guard and (sqlstate or connection.closed):
-        guard.report_error(sqlstate)
+    if guard:
+        handle_error(guard, error, connection)

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import enum
 
-from .errors import PatroniError, sqlstate_of
+from .errors import PatroniError, severity_of, sqlstate_of
 
 #: The server has rejected the statement or rolled the transaction back: serialization_failure, deadlock_detected, read_only_sql_transaction,
 #: too_many_connections, cannot_connect_now.
 REJECTED = frozenset({"40001", "40P01", "25006", "53300", "57P03"})
-#: Like class 08, these can follow a successful commit: admin_shutdown, crash_shutdown, idle_session_timeout, statement_completion_unknown.
-INTERRUPTED = frozenset({"57P01", "57P02", "57P05", "40003"})
+#: Like class 08, these can follow a successful commit: admin_shutdown, crash_shutdown, idle_session_timeout.
+INTERRUPTED = frozenset({"57P01", "57P02", "57P05"})
+#: The outcome is unknown even if the connection is open: transaction_resolution_unknown, statement_completion_unknown.
+IN_DOUBT = frozenset({"08007", "40003"})
 #: The attribute of an error that `mark` sets.
 MARK = "_libpatroni_is_retryable"
 
@@ -47,6 +49,12 @@ def mark(error: BaseException, *, is_temporary: bool) -> None:
     setattr(error, MARK, is_temporary)
 
 
+def mark_connection_open(error: BaseException) -> None:
+    """Records that the connection has survived the error. psycopg uses the class of a lost connection for some errors of the caller."""
+    if not sqlstate_of(error) and _failure_of(error) is Failure.CONNECTION_LOST:
+        mark(error, is_temporary=False)
+
+
 def _failure_of(error: BaseException) -> Failure:
     if hasattr(error, MARK):
         return Failure.NOT_COMMITTED if getattr(error, MARK) else Failure.OTHER
@@ -64,6 +72,10 @@ def _failure_of(error: BaseException) -> Failure:
     sqlstate = sqlstate_of(error)
     if sqlstate in REJECTED:
         return Failure.NOT_COMMITTED
+    if sqlstate in IN_DOUBT:
+        return Failure.CONNECTION_LOST
+    if severity_of(error) == "ERROR":  # Class 08 then concerns a foreign server, or the parameters of the statement.
+        return Failure.OTHER
     if sqlstate:
         return Failure.CONNECTION_LOST if sqlstate in INTERRUPTED or sqlstate.startswith("08") else Failure.OTHER
     return Failure.CONNECTION_LOST if _is_lost_connection(error, classes) else Failure.OTHER

@@ -22,6 +22,7 @@ from sqlalchemy.util import await_only
 
 from .errors import sqlstate_of
 from .guard import CONNECT_TIMEOUT, WAIT, check_arguments, connect_to_member
+from .statement_errors import handle_error, is_in_transaction
 
 if TYPE_CHECKING:
     from sqlalchemy import Engine
@@ -82,15 +83,23 @@ def follow(engine: Engine | AsyncEngine, monitor: Monitor | AsyncMonitor, **sele
             record.dbapi_connection = lent.dbapi_connection = None
         raise exc.DisconnectionError("the connection is stale")
 
+    @event.listens_for(engine, "checkin")
+    def end_transaction(connection: Any, record: Any) -> None:
+        guard = record.info.get(KEY)
+        # In autocommit mode, the rollback of psycopg2 and asyncpg does not end a transaction that a statement has begun.
+        if connection is not None and guard and not guard.is_inherited and is_in_transaction(record.driver_connection):
+            record.invalidate()
+
     @event.listens_for(engine, "handle_error")
     def report(context: Any) -> None:
         if context.connection is None or context.connection.invalidated:
             return
-        error = context.original_exception
-        if is_asyncpg and error.__cause__:  # After a FATAL error asyncpg raises 08003, which would make the other connections stale.
-            error = error.__cause__.__cause__ or error.__cause__
-        guard, sqlstate = context.connection.info.get(KEY), sqlstate_of(error) or sqlstate_of(context.original_exception)
+        guard, error = context.connection.info.get(KEY), context.original_exception
         if guard and guard.is_cut and context.sqlalchemy_exception:
             context.sqlalchemy_exception.add_detail(guard.why_cut)
-        elif guard and (sqlstate or context.is_disconnect):
-            guard.report_error(sqlstate)
+        elif guard and isinstance(error, context.dialect.loaded_dbapi.Error):  # A cancellation shows nothing about the server.
+            if is_asyncpg and error.__cause__:
+                error = error.__cause__
+            has_ended = handle_error(guard, error, context.connection.connection.driver_connection)
+            if sqlstate_of(error) and not has_ended:
+                context.is_disconnect = False  # SQLAlchemy judges the message, which can be about a foreign server.

@@ -113,3 +113,15 @@ def test_wrong_arguments_are_reported(fake):
         create_pool(monitor, select={"targt": "replica"})
     with pytest.raises(TypeError, match="subclass"):
         create_pool(monitor, connection_class=asyncpg.Connection)
+
+
+def test_closing_the_pool_cancels_a_waiting_client(fake):
+    async def use(pool):
+        waiting = asyncio.ensure_future(pool.acquire())
+        await asyncio.sleep(0.1)
+        await pool.close()
+        with pytest.raises(PatroniError) as caught:
+            await waiting
+        assert (caught.value.kind, isinstance(caught.value, TimeoutError), is_retryable(caught.value)) == ("cancelled", False, False)
+
+    run(fake("finds_nothing", is_async=True), use, min_size=0)

@@ -396,7 +396,7 @@ def test_django(cluster, fake_cluster, monkeypatch):
         assert request()[1] == "pg3"
 
         reports = []
-        monkeypatch.setattr(monitor, "report_error", lambda selection, sqlstate: reports.append(sqlstate))
+        monkeypatch.setattr(monitor, "report_error", lambda selection, sqlstate, **_: reports.append(sqlstate))
         session("SELECT set_config('default_transaction_read_only', 'on', false)")
         with pytest.raises(InternalError) as caught:
             session("INSERT INTO visits DEFAULT VALUES")

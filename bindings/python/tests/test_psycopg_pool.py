@@ -170,3 +170,14 @@ def test_a_pool_without_a_member_calls_reconnect_failed(fake):
 def test_only_the_pool_limits_the_wait(fake):
     with pytest.raises(TypeError, match="wait"):
         ConnectionPool(fake("works"), select={"wait": 5}, open=False)
+
+
+@pytest.mark.parametrize("closed", ["pool", "monitor"])
+def test_closing_cancels_a_waiting_client(fake, closed):
+    monitor = fake("finds_nothing")
+    with ConnectionPool(monitor, LOGIN, min_size=1, open=True) as pool:
+        closing = threading.Timer(0.2, (pool if closed == "pool" else monitor).close)
+        closing.start()
+        with pytest.raises(psycopg_pool.PoolClosed):
+            pool.getconn(60)
+        closing.join()

@@ -15,10 +15,11 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db.backends.postgresql import base, client
 from django.db.utils import DatabaseErrorWrapper
 
-from ..errors import ConfigurationError, sqlstate_of
+from ..errors import ConfigurationError
 from ..guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
 from ..model import Selection
 from ..monitor import Monitor
+from ..statement_errors import handle_error, is_in_transaction
 
 #: By their arguments. Django has one DatabaseWrapper for each thread and database.
 _monitors: dict[str, Monitor] = {}
@@ -43,8 +44,8 @@ class ReportingErrorWrapper(DatabaseErrorWrapper):
                 explained = self.wrapper.Database.OperationalError(guard.why_cut)
                 explained.__cause__ = error
                 kind, error = type(explained), explained
-            elif sqlstate_of(error) or connection.closed:
-                guard.report_error(sqlstate_of(error))
+            else:
+                handle_error(guard, error, connection)
         super().__exit__(kind, error, trace)
 
 
@@ -107,7 +108,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
 
     def close_if_unusable_or_obsolete(self) -> None:
         """Django calls this before and after each request."""
-        if self._is_stale():
+        if self._is_stale() or self._has_forgotten_transaction():
             self.close()
         else:
             super().close_if_unusable_or_obsolete()
@@ -118,6 +119,10 @@ class DatabaseWrapper(base.DatabaseWrapper):
 
     def _is_stale(self) -> bool:
         return self.connection is not None and self.guard is not None and (bool(self.connection.closed) or not self.guard.is_current)
+
+    def _has_forgotten_transaction(self) -> bool:
+        """Django does not notice a BEGIN that was sent as a statement. The next request would write in that transaction."""
+        return self.connection is not None and self.autocommit and not self.in_atomic_block and is_in_transaction(self.connection)
 
     def _close(self) -> None:
         if not (self.guard and self.guard.is_inherited):  # After a fork, the session belongs to the parent.
