@@ -63,6 +63,9 @@ func (e *Error) Is(target error) bool {
 // CutError returns the error for a statement whose connection was closed by Watcher.OnCut. The driver's own error would be misleading.
 func CutError(selection Selection) error {
 	message := "the connection was closed, because writes to " + selection.Member.Name + " could be lost"
+	if !selection.pool.isForWrites {
+		message = "the connection was closed, because " + selection.Member.Name + " is not responding"
+	}
 	return &Error{Kind: ErrReset, Message: message, Delivery: MayHaveBeenSent}
 }
 

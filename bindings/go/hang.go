@@ -21,7 +21,7 @@ func MaxHang(limit time.Duration) SelectOption {
 	return selectOption(func(r *request) { r.maxHang = limit })
 }
 
-// HangGuard applies MaxHang to one connection of your own pool. patctl cannot do that: it notices a hung host only when the member key expires.
+// HangGuard applies MaxHang to one connection of your own pool. patctl does not see the socket, so it can need until the member key expires.
 // The methods of a nil HangGuard do nothing.
 type HangGuard struct {
 	interval time.Duration // Half of the limit.

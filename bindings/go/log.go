@@ -36,7 +36,11 @@ func (w *Watcher) logLost(lost []*session) {
 	}
 	for _, s := range lost {
 		if count := counts[s.selection.pool]; count > 0 {
-			w.logClosed(s.selection, "patroni: closed connections, because their writes could be lost", "count", count)
+			message := "patroni: closed connections, because their server is not responding"
+			if s.selection.pool.isForWrites {
+				message = "patroni: closed connections, because their writes could be lost"
+			}
+			w.logClosed(s.selection, message, "count", count)
 			delete(counts, s.selection.pool)
 		}
 	}
