@@ -6,6 +6,9 @@ import (
 	"database/sql/driver"
 	"errors"
 	"net"
+	"sync/atomic"
+
+	"libpatroni.internal/patroni/internal/readonly"
 )
 
 // conn wraps a connection of the driver and detects when it is stale. It has every optional interface. If the driver lacks one, conn behaves as
@@ -18,7 +21,9 @@ type conn struct {
 	guard     *HangGuard
 	forget    func()
 	dialer    *dialer
-	socket    net.Conn // nil if the driver hides it.
+	socket    net.Conn    // nil if the driver hides it.
+	pgx       pgxConn     // nil for another driver.
+	isRetired atomic.Bool // Only this connection is stale.
 }
 
 func newConn(watcher *Watcher, selection Selection) *conn {
@@ -45,8 +50,9 @@ func (c *conn) connect(ctx context.Context, connector driver.Connector) (err err
 	c.Conn, err = connector.Connect(ctx)
 	isInTime := stop()
 	if err == nil && isInTime {
-		if c.socket = c.dialer.opened(); c.socket == nil {
-			c.socket = socketOf(c.Conn)
+		c.pgx = pgxOf(c.Conn)
+		if c.socket = c.dialer.opened(); c.socket == nil && c.pgx != nil {
+			c.socket = c.pgx.Conn()
 		}
 		return nil
 	}
@@ -54,6 +60,8 @@ func (c *conn) connect(ctx context.Context, connector driver.Connector) (err err
 		c.Conn.Close()
 	}
 	switch {
+	case c.life.Err() != nil && !c.selection.pool.isForWrites:
+		return &Error{Kind: ErrReset, Message: "the connection attempt was cancelled, because " + c.selection.Member.Name + " is not responding", Delivery: NotSent}
 	case c.life.Err() != nil:
 		return &Error{Kind: ErrReset, Message: "the connection attempt was cancelled, because " + c.selection.Member.Name + " is no longer the primary", Delivery: NotSent}
 	case !isInTime && !errors.Is(err, ctx.Err()):
@@ -84,10 +92,36 @@ func (c *conn) begin(caller context.Context) (ctx context.Context, done func(err
 			return context.Cause(c.life)
 		}
 		if err != nil && caller.Err() == nil {
-			c.watcher.ReportError(c.selection, err)
+			c.report(err)
 		}
 		return err
 	}
+}
+
+// report passes on the errors that concern the server.
+func (c *conn) report(err error) {
+	if state, _ := stateOf(err, true); state != readonly.State {
+		if !c.isOpen() {
+			c.watcher.ReportError(c.selection, err)
+		}
+		return
+	}
+	switch readonly.CauseOf(c.parameter) {
+	case readonly.Standby:
+		c.watcher.ReportError(c.selection, err)
+	case readonly.Unknown:
+		if c.selection.pool.isForWrites {
+			c.isRetired.Store(true)
+			unconnected := c.selection
+			unconnected.Generation = 0 // patctl queries the member, and clears nothing.
+			c.watcher.ReportError(unconnected, err)
+		}
+	}
+}
+
+// isReusable is false for a stale connection, and within a transaction, which the next caller would continue.
+func (c *conn) isReusable() bool {
+	return c.life.Err() == nil && !c.isRetired.Load() && !c.isInTransaction() && c.watcher.IsCurrent(c.selection)
 }
 
 // beginStatement is begin for a statement that can write. lib/pq, and pgx 5.9 to 5.12, return driver.ErrBadConn even after they have
@@ -108,12 +142,12 @@ func (c *conn) beginStatement(caller context.Context) (context.Context, func(err
 // IsValid is called when the connection comes back to the pool.
 func (c *conn) IsValid() bool {
 	inner, isValidator := c.Conn.(driver.Validator)
-	return c.life.Err() == nil && c.watcher.IsCurrent(c.selection) && (!isValidator || inner.IsValid())
+	return c.isReusable() && (!isValidator || inner.IsValid())
 }
 
 // ResetSession is called before the connection is handed out again.
 func (c *conn) ResetSession(ctx context.Context) error {
-	if c.life.Err() != nil || !c.watcher.IsCurrent(c.selection) || c.socket != nil && HasEnded(c.socket) {
+	if !c.isReusable() || c.socket != nil && HasEnded(c.socket) {
 		return driver.ErrBadConn
 	}
 	inner, isResetter := c.Conn.(driver.SessionResetter)

@@ -5,6 +5,7 @@ import (
 	"database/sql/driver"
 	"errors"
 	"strings"
+	"sync"
 	"time"
 
 	"libpatroni.internal/patroni/internal/dsn"
@@ -33,6 +34,9 @@ type Connector struct {
 	dsn     string
 	target  Target
 	options []SelectOption
+
+	mu      sync.Mutex
+	waiting map[*context.CancelFunc]struct{} // The running calls of Connect.
 }
 
 // NewConnector returns a connector for sql.OpenDB. open is pq.NewConnector of lib/pq, new(stdlib.Driver).OpenConnector of pgx, or any function
@@ -40,7 +44,7 @@ type Connector struct {
 func NewConnector[C driver.Connector](
 	watcher *Watcher, open func(dsn string) (C, error), dsn string, target Target, options ...SelectOption,
 ) (*Connector, error) {
-	c := &Connector{watcher: watcher, dsn: dsn, target: target, options: options}
+	c := &Connector{watcher: watcher, dsn: dsn, target: target, options: options, waiting: map[*context.CancelFunc]struct{}{}}
 	c.open = func(dsn string) (driver.Connector, error) { return open(dsn) }
 	first, err := c.connectorFor("localhost", 5432)
 	if err != nil {
@@ -53,8 +57,36 @@ func NewConnector[C driver.Connector](
 // Driver returns the driver of the connections.
 func (c *Connector) Driver() driver.Driver { return c.driver }
 
+// Close ends the running calls of Connect with ErrCancelled. sql.DB.Close calls it. The Connector stays usable.
+func (c *Connector) Close() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for cancel := range c.waiting {
+		(*cancel)()
+	}
+	return nil
+}
+
 // Connect waits for a member, as Select does. If the connection fails, it tries the next one.
 func (c *Connector) Connect(ctx context.Context) (driver.Conn, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	c.mu.Lock()
+	c.waiting[&cancel] = struct{}{}
+	c.mu.Unlock()
+	defer func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		delete(c.waiting, &cancel)
+	}()
+	connection, err := c.connect(ctx)
+	if err != nil && errors.Is(ctx.Err(), context.Canceled) && !errors.Is(err, context.Canceled) {
+		return nil, contextError(ctx, NotSent, "the wait for a connection was cancelled. The last attempt failed: "+err.Error())
+	}
+	return connection, err
+}
+
+func (c *Connector) connect(ctx context.Context) (driver.Conn, error) {
 	if _, hasEnd := ctx.Deadline(); !hasEnd {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, defaultWait)

@@ -14,18 +14,86 @@ import (
 
 // This package imports no driver, and database/sql does not provide the socket of a connection. So the methods of pgx and lib/pq are called by name.
 
-// socketOf returns the socket of a connection of pgx, or nil.
-func socketOf(connection driver.Conn) net.Conn {
-	method := reflect.ValueOf(connection).MethodByName("Conn")
-	if pgx := result(method); pgx.IsValid() {
+// pgxConn has the methods of *pgconn.PgConn that this package uses.
+type pgxConn interface {
+	Conn() net.Conn
+	IsClosed() bool
+	TxStatus() byte
+	ParameterStatus(name string) string
+}
+
+// pgxOf returns nil for another driver.
+func pgxOf(connection driver.Conn) pgxConn {
+	if pgx := result(reflect.ValueOf(connection).MethodByName("Conn")); pgx.IsValid() {
 		if pgConn := result(pgx.MethodByName("PgConn")); pgConn.IsValid() {
-			if found := result(pgConn.MethodByName("Conn")); found.IsValid() {
-				connection, _ := found.Interface().(net.Conn)
-				return connection
-			}
+			found, _ := pgConn.Interface().(pgxConn)
+			return found
 		}
 	}
 	return nil
+}
+
+// field returns a field of nested structs, or the zero Value. lib/pq has no methods for the state of its session.
+func field(value any, names ...string) reflect.Value {
+	found := reflect.ValueOf(value)
+	for _, name := range names {
+		if found = reflect.Indirect(found); found.Kind() != reflect.Struct {
+			return reflect.Value{}
+		}
+		declared, exists := found.Type().FieldByName(name)
+		if !exists {
+			return reflect.Value{}
+		}
+		found, _ = found.FieldByIndexErr(declared.Index)
+	}
+	return found
+}
+
+// isInTransaction is true for an open or failed transaction, even one that a statement has begun. It is false for an unknown driver.
+func (c *conn) isInTransaction() bool {
+	if c.pgx != nil {
+		return c.pgx.TxStatus() != 'I'
+	}
+	status := field(c.Conn, "txnStatus")
+	return status.Kind() == reflect.Uint8 && (status.Uint() == 'T' || status.Uint() == 'E')
+}
+
+// isOpen is true if both the driver and its socket show that the session continues. It is false for a driver that hides its socket.
+func (c *conn) isOpen() bool {
+	if c.socket == nil || HasEnded(c.socket) {
+		return false
+	}
+	if c.pgx != nil {
+		return !c.pgx.IsClosed()
+	}
+	inner, isValidator := c.Conn.(driver.Validator)
+	return isValidator && inner.IsValid()
+}
+
+// parameter returns what the server has reported for one of the parameters of readonly.CauseOf, or "".
+func (c *conn) parameter(name string) string {
+	if c.pgx != nil {
+		return c.pgx.ParameterStatus(name)
+	}
+	inPq := map[string]string{"in_hot_standby": "inHotStandby", "default_transaction_read_only": "defaultTransactionReadOnly"}[name]
+	isKnown, isOn := field(c.Conn, "parameterStatus", inPq, "Valid"), field(c.Conn, "parameterStatus", inPq, "Bool")
+	switch {
+	case isKnown.Kind() != reflect.Bool || isOn.Kind() != reflect.Bool || !isKnown.Bool():
+		return ""
+	case isOn.Bool():
+		return "on"
+	}
+	return "off"
+}
+
+// isStatementError is true if the server has sent the error with the severity ERROR. The session then continues, whatever the SQLSTATE is.
+func isStatementError(server any) bool {
+	for _, name := range []string{"SeverityUnlocalized", "Severity"} {
+		if severity := field(server, name); severity.Kind() == reflect.String && severity.String() == "ERROR" {
+			return true
+		}
+	}
+	return false
 }
 
 // result calls a method that has no arguments and one result. It returns the zero Value if there is no such method.

@@ -66,10 +66,16 @@ func classify(err error, isLogin bool) errorClass {
 		}
 		return otherError
 	case interface{ SQLState() string }:
+		if !isLogin && isStatementError(typed) {
+			return classOfStatementError(typed.SQLState())
+		}
 		return classOfState(typed.SQLState(), lost)
 	case *net.OpError:
 		if typed.Op == "dial" {
 			return notCommitted
+		}
+		if isLogin && typed.Op == tlsAlert {
+			return otherError
 		}
 		return lost
 	case interface{ Unwrap() []error }:
@@ -87,6 +93,17 @@ func classify(err error, isLogin bool) errorClass {
 		return lost
 	}
 	return classify(errors.Unwrap(err), isLogin)
+}
+
+// classOfStatementError is for a session that continues. Class 08 then concerns a foreign server, or the parameters of the statement.
+func classOfStatementError(state string) errorClass {
+	switch state {
+	case "40003", "08007": // statement_completion_unknown, transaction_resolution_unknown
+		return mayBeCommitted
+	case "08001", "08004":
+		return otherError
+	}
+	return classOfState(state, otherError)
 }
 
 func classOfState(state string, lost errorClass) errorClass {

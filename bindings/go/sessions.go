@@ -7,6 +7,7 @@ import (
 	"io"
 	"net"
 
+	"libpatroni.internal/patroni/internal/readonly"
 	"libpatroni.internal/patroni/internal/socket"
 )
 
@@ -47,8 +48,9 @@ func (w *Watcher) isLostInUse(selection Selection) bool {
 // It never waits, and leaves notifications unread. It is always false outside Linux, and if the connection hides its TCP socket.
 func HasEnded(connection net.Conn) bool { return socket.HasEnded(connection) }
 
-// OnCut calls cut once, perhaps immediately, when a connection must be closed even in the middle of a statement, because its writes could be lost.
-// cut should close the socket. It must return soon, and must not call the Watcher. Call stop when the connection is closed.
+// OnCut calls cut once, perhaps immediately, when a connection must be closed even in the middle of a statement, because its writes could be lost
+// or the server of its reads is hung. cut should close the socket. It must return soon, and must not call the Watcher. Call stop when the
+// connection is closed.
 func (w *Watcher) OnCut(selection Selection, cut func()) (stop func()) {
 	s := &session{selection, cut}
 	w.mu.Lock()
@@ -93,8 +95,11 @@ func (w *Watcher) clear(received line) {
 	w.cleared[key] = all
 }
 
-// ReportError reports an error of a connection, without blocking. The SQLSTATE, which errors of lib/pq and pgx have, decides whether patctl queries
-// the member. Other connections to it can then become stale. After a failed connection attempt, set Generation of the Selection to 0.
+// ReportError reports an error that has ended a connection, without blocking. The SQLSTATE, which errors of lib/pq and pgx have, decides whether
+// patctl queries the member. Other connections to it can then become stale. After a failed connection attempt, set Generation of the Selection to 0.
+//
+// The one error to report on an open connection is 25006, unless you have made the session read-only. Other errors with the severity ERROR are
+// ignored, such as 08001 from a foreign server, and so is a rejected login.
 func (w *Watcher) ReportError(selection Selection, err error) {
 	state, isKnown := stateOf(err, selection.Generation != 0)
 	if !isKnown {
@@ -122,17 +127,24 @@ func (w *Watcher) ReportError(selection Selection, err error) {
 	}
 }
 
+// tlsAlert is the Op of the error that crypto/tls returns for an alert of the server.
+const tlsAlert = "remote error"
+
 // stateOf returns the SQLSTATE, or "" if the socket failed. It returns false if the error does not concern the server or the connection.
 func stateOf(err error, isConnected bool) (string, bool) {
 	var server interface{ SQLState() string }
 	if errors.As(err, &server) {
-		return server.SQLState(), true
+		state := server.SQLState()
+		return state, !isConnected || state == readonly.State || !isStatementError(server)
 	}
 	if errors.Is(err, context.Canceled) || isConnected && errors.Is(err, context.DeadlineExceeded) {
 		return "", false // A slow statement does not mean that the server has a problem.
 	}
 	if isConnected && errors.Is(err, driver.ErrBadConn) {
 		return "57P01", true // lib/pq hides the SQLSTATE when the server ends a session. patctl ignores a single one, because it may be pg_terminate_backend.
+	}
+	if alert := new(net.OpError); !isConnected && errors.As(err, &alert) && alert.Op == tlsAlert {
+		return "28000", true // The server has rejected the certificate or the TLS settings.
 	}
 	var network net.Error
 	isNetwork := errors.As(err, &network)

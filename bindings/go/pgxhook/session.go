@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"libpatroni.internal/patroni"
+	"libpatroni.internal/patroni/internal/readonly"
 	"libpatroni.internal/patroni/internal/socket"
 )
 
@@ -26,15 +27,17 @@ const (
 
 // session is one connection of the pool, from the first attempt to connect.
 type session struct {
-	watcher   *patroni.Watcher
-	selection patroni.Selection
-	slowLogin time.Duration
-	isOpen    atomic.Bool // The login has succeeded.
-	link      *link       // Set before isOpen. nil if the program's own hooks hide it.
+	watcher     *patroni.Watcher
+	selection   patroni.Selection
+	slowLogin   time.Duration
+	isOpen      atomic.Bool // The login has succeeded.
+	isForWrites bool
+	isRetired   atomic.Bool // Only this connection is stale.
+	link        *link       // Set before isOpen. nil if the program's own hooks hide it.
 }
 
 func newSession(watcher *patroni.Watcher, selection patroni.Selection, target patroni.Target) *session {
-	s := &session{watcher: watcher, selection: selection, slowLogin: connectTime}
+	s := &session{watcher: watcher, selection: selection, slowLogin: connectTime, isForWrites: target == patroni.Primary}
 	if target != patroni.Primary {
 		s.slowLogin = slowLogin
 		if roundTrip := selection.Member.RoundTrip; roundTrip != nil {
@@ -52,7 +55,7 @@ func sessionOf(conn *pgx.Conn) *session {
 // isUsable reports whether a connection can be handed out. Connections from before Follow are always usable.
 func isUsable(conn *pgx.Conn) bool {
 	s := sessionOf(conn)
-	return s == nil || s.watcher.IsCurrent(s.selection) && !patroni.HasEnded(conn.PgConn().Conn())
+	return s == nil || !s.isRetired.Load() && s.watcher.IsCurrent(s.selection) && !patroni.HasEnded(conn.PgConn().Conn())
 }
 
 // install sets the hooks in the config of this connection.
@@ -77,7 +80,11 @@ func (s *session) install(config *pgconn.Config) {
 		return nil
 	}
 	config.OnPgError = func(conn *pgconn.PgConn, err *pgconn.PgError) bool {
-		s.report(err)
+		if err.Code == readonly.State {
+			s.reportReadOnly(conn, err)
+		} else {
+			s.report(err)
+		}
 		return onError == nil || onError(conn, err)
 	}
 }
@@ -122,6 +129,18 @@ func (s *session) report(err error) {
 		s.watcher.ReportError(s.selection, err)
 	} else {
 		s.reportFailedLogin(err)
+	}
+}
+
+func (s *session) reportReadOnly(conn *pgconn.PgConn, err error) {
+	switch readonly.CauseOf(conn.ParameterStatus) {
+	case readonly.Standby:
+		s.report(err)
+	case readonly.Unknown:
+		if s.isForWrites {
+			s.isRetired.Store(true)
+			s.reportFailedLogin(err) // With this SQLSTATE, patctl only queries the member.
+		}
 	}
 }
 
