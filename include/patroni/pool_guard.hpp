@@ -37,8 +37,7 @@ struct PoolGuardOptions {
 ///     const auto generation = guard.generation(endpoint);   // before connecting
 ///     ...
 ///     if (!guard.is_current(endpoint, generation)) { close(connection); }   // before reuse
-///     guard.report_error(endpoint, generation, sqlstate);   // if an error has ended the
-///     connection
+///     guard.report_error(endpoint, generation, sqlstate);   // after a lost connection
 ///
 /// Endpoints are those of `Selection::postgres`. All functions are thread-safe and fast. The
 /// Monitor must outlive the guard.
