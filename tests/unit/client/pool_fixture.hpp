@@ -1,0 +1,128 @@
+#pragma once
+
+#include "base/descriptor.hpp"
+
+#include <patroni/pool.hpp>
+#include <patroni/simulator.hpp>
+
+#include <gmock/gmock.h>
+
+#include <array>
+#include <deque>
+#include <future>
+#include <mutex>
+#include <sys/socket.h>
+
+namespace patroni::testing::pool {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+struct SqlError : std::runtime_error {
+    explicit SqlError(const std::string& sqlstate) : std::runtime_error(sqlstate) {}
+};
+
+/// What the connections of a FakeDriver have done, and their next errors.
+struct Database {
+    std::mutex mutex;
+    std::deque<std::string> connect_errors;
+    std::deque<std::string> commit_errors;
+    std::vector<HostPort> commits;
+    std::atomic<int> thrown = 0;
+    std::atomic<int> opened = 0;
+    std::atomic<int> open = 0;
+
+    void throw_next(std::deque<std::string>& errors) {
+        const std::lock_guard lock(mutex);
+        if (!errors.empty()) {
+            const std::string sqlstate = errors.front();
+            errors.pop_front();
+            ++thrown;
+            thrown.notify_all();
+            throw SqlError(sqlstate);
+        }
+    }
+};
+
+struct FakeDriver {
+    /// It cannot be moved, like that of libpqxx 6.
+    struct Connection {
+        Connection(Database& database_in, HostPort endpoint_in)
+            : database(database_in), endpoint(std::move(endpoint_in)) {
+            std::array<int, 2> ends{};
+            EXPECT_EQ(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()), 0);
+            client = Descriptor(ends[0]);
+            server = Descriptor(ends[1]);
+            ++database.opened;
+            ++database.open;
+        }
+        Connection(Connection&&) = delete;
+        ~Connection() { --database.open; }
+
+        Database& database;
+        HostPort endpoint;
+        Descriptor client;
+        Descriptor server;
+    };
+    struct Transaction {
+        /// A statement to which the server never responds.
+        void hang() const {
+            char byte = 0;
+            EXPECT_EQ(::recv(connection.client.number(), &byte, 1, 0), 0);
+            throw SqlError("");
+        }
+        void commit() const {
+            connection.database.throw_next(connection.database.commit_errors);
+            const std::lock_guard lock(connection.database.mutex);
+            connection.database.commits.push_back(connection.endpoint);
+        }
+        Connection& connection;
+    };
+
+    Connection connect(const HostPort& endpoint) const {
+        database->throw_next(database->connect_errors);
+        return {*database, endpoint};
+    }
+    static int socket(const Connection& connection) { return connection.client.number(); }
+    static Transaction begin(Connection& connection) { return {connection}; }
+    static std::optional<std::string> sqlstate(const std::exception& exception) {
+        if (dynamic_cast<const SqlError*>(&exception) == nullptr) {
+            return std::nullopt;
+        }
+        return exception.what();
+    }
+
+    Database* database;
+};
+
+using Transaction = FakeDriver::Transaction;
+
+class PoolTest : public ::testing::Test {
+protected:
+    PoolTest() {
+        sim_.add_cluster({});
+        monitor_.emplace(Seeds::etcd3(sim_.etcd().text(), "batman").value());
+    }
+
+    Pool<FakeDriver> make_pool(PoolOptions options = {}) {
+        return {*monitor_, FakeDriver{&database_}, std::move(options)};
+    }
+    HostPort address_of(const std::string& member) {
+        return *monitor_->topology()->find(member)->postgres;
+    }
+    static Error error_of(const std::function<void()>& call) {
+        try {
+            call();
+        } catch (const Failure& failure) {
+            return failure.error();
+        }
+        ADD_FAILURE() << "it has not failed";
+        return {};
+    }
+
+    Simulator sim_;
+    std::optional<Monitor> monitor_;
+    Database database_;
+};
+
+}  // namespace patroni::testing::pool
