@@ -124,6 +124,7 @@ public:
     void close();
 
 private:
+    friend class PoolCore;
     friend class PoolGuard;
 
     class Impl;

@@ -1,12 +1,16 @@
 #pragma once
 
+#include <patroni/commit_position.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/pool_core.hpp>
 #include <patroni/pool_driver.hpp>
+#include <patroni/pool_options.hpp>
+#include <patroni/pool_statistics.hpp>
 #include <patroni/url.hpp>
 
 #include <concepts>
 #include <exception>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,7 +22,7 @@ namespace [[gnu::visibility("default")]] patroni {
 
 /// A connection pool that follows the primary through switchovers and failovers:
 ///
-///     patroni::Pool pool{monitor, Libpqxx{"dbname=app"}};
+///     patroni::Pool pool{monitor, patroni::Libpqxx{"dbname=app"}};
 ///     pool.transaction([](pqxx::work& work) { work.exec("insert into orders values (7)"); });
 ///
 /// It opens connections when they are needed. It closes idle ones when they become stale, so the
@@ -26,7 +30,8 @@ namespace [[gnu::visibility("default")]] patroni {
 /// shuts down the sockets that are in use, because their writes could be lost.
 ///
 /// All functions are thread-safe. Do not call them from a callback of the Monitor. The Monitor must
-/// outlive the pool, and the pool must outlive its leases and calls.
+/// outlive the pool, and the pool must outlive its leases and calls. The destructor waits for
+/// running calls of the driver's `connect`.
 ///
 /// After `fork`, the pool belongs to the parent. In the child, `transaction` and `acquire` throw
 /// Failure (config), and destructors leave the connections of the parent open.
@@ -37,8 +42,9 @@ public:
     /// The result of the driver's `begin`.
     using Transaction = decltype(std::declval<const Driver&>().begin(std::declval<Connection&>()));
 
-    /// A connection that is in use. The destructor returns it to the pool, so end its transaction
-    /// first. If an exception destroys the lease, the connection is closed instead.
+    /// A connection that is in use. The destructor returns it to the pool. An open transaction is
+    /// never committed: the pool closes the connection or rolls back. If an exception destroys the
+    /// lease, the connection is closed.
     class Lease {
     public:
         Lease(Lease&& other) noexcept
@@ -54,26 +60,29 @@ public:
         Connection* operator->() const noexcept { return std::addressof(**this); }
         /// The server of this connection.
         const HostPort& endpoint() const noexcept { return slot_->endpoint; }
-        /// Reports the SQLSTATE of a failed statement, or "" if the connection has failed. The pool
-        /// then closes the connections that the error affects.
+        /// Reports the SQLSTATE of a failed statement, or "" if it has none. The pool then closes
+        /// the connections that the error affects.
         void report_error(std::string_view sqlstate) { core_->report_error(*slot_, sqlstate); }
 
     private:
         friend Pool;
-        explicit Lease(PoolCore& core) : core_(&core), slot_(&core.acquire()) {}
+        Lease(PoolCore& core, const PoolCallOptions& options)
+            : core_(&core), slot_(&core.acquire(options)) {}
 
         PoolCore* core_;
         const PoolCore::Slot* slot_;
         int exceptions_ = std::uncaught_exceptions();
     };
 
-    /// Throws Failure (config) if `max_connections` or `max_attempts` is less than 1.
+    /// Throws Failure (config) if `max_connections` or `max_attempts` is less than 1, or if
+    /// `max_age` or `max_idle_time` is negative.
     Pool(Monitor& monitor, Driver driver, PoolOptions options = {})
         : driver_(std::move(driver)),
           core_(
               monitor, std::move(options),
               [this](const HostPort& endpoint) { return connect(endpoint); },
-              [this](const std::exception& exception) { return driver_.sqlstate(exception); }) {}
+              [this](const std::exception& exception) { return driver_.sqlstate(exception); },
+              session_functions()) {}
 
     /// Calls `work(transaction)`, commits, and returns the result of `work`. If the connection or
     /// the primary is lost before the commit, it repeats all of it on another connection. So `work`
@@ -84,19 +93,23 @@ public:
     /// - Failure with the delivery `not_sent`, as for `acquire`, or after `max_attempts`;
     /// - the exception of the driver for an error of a statement, or that of `work`.
     template <std::invocable<Transaction&> Work>
-    auto transaction(Work&& work) {
-        using Data = std::remove_cvref_t<std::invoke_result_t<Work&, Transaction&>>;
-        if constexpr (std::is_void_v<Data>) {
-            core_.run_transaction([&](const PoolCore::Slot& slot, bool& is_committing) {
-                Transaction started = driver_.begin(connection_of(slot));
-                work(started);
-                is_committing = true;
-                started.commit();
-            });
+    auto transaction(Work&& work, const PoolCallOptions& options = {}) {
+        return run(work, options, nullptr);
+    }
+
+    /// Like `transaction`, but returns the position of the commit for `PoolCallOptions::after`. If
+    /// `work` has a result, it returns a pair of the result and the position. This costs two round
+    /// trips, and needs PostgreSQL 10. Throws Failure (config) unless the pool selects the primary.
+    template <std::invocable<Transaction&> Work>
+        requires PoolDriverWithQuery<Driver>
+    auto transaction_with_position(Work&& work, const PoolCallOptions& options = {}) {
+        CommitPosition position;
+        if constexpr (std::is_void_v<std::invoke_result_t<Work&, Transaction&>>) {
+            run(work, options, &position);
+            return position;
         } else {
-            std::optional<Data> data;
-            transaction([&](Transaction& started) { data.emplace(work(started)); });
-            return *std::move(data);
+            auto data = run(work, options, &position);
+            return std::pair<decltype(data), CommitPosition>(std::move(data), position);
         }
     }
 
@@ -104,9 +117,16 @@ public:
     /// with the delivery `not_sent`:
     /// - `timeout` if no connection was free, or none could be opened. `server_text` then has the
     ///   last message of the driver;
-    /// - `cancelled` after `close`;
-    /// - the errors of `Monitor::select`.
-    Lease acquire() { return Lease(core_); }
+    /// - `cancelled` after `close` or a stop request;
+    /// - the errors of `Monitor::select` and of `PoolCallOptions::after`.
+    ///
+    /// If the server rejects the login, it throws the exception of the driver.
+    Lease acquire() { return Lease(core_, {}); }
+    /// Like `acquire()`, with limits or a position.
+    Lease acquire(const PoolCallOptions& options) { return Lease(core_, options); }
+
+    /// The current numbers. All are 0 in a child process.
+    PoolStatistics statistics() const { return core_.statistics(); }
 
     /// Ends all waiting and future calls with Failure (cancelled), and closes the idle connections.
     /// Running transactions continue. Their connections are closed afterwards.
@@ -121,6 +141,58 @@ private:
         // Not make_shared, because a connection need not be movable.
         const std::shared_ptr<Connection> connection(new Connection(driver_.connect(endpoint)));
         return {connection, driver_.socket(*connection), endpoint};
+    }
+
+    PoolCore::SessionFunctions session_functions() const {
+        using Slot = PoolCore::Slot;
+        PoolCore::SessionFunctions functions;
+        functions.socket = [this](const Slot& slot) { return driver_.socket(connection_of(slot)); };
+        functions.begin_and_roll_back = [this](const Slot& slot) {
+            [[maybe_unused]] const Transaction started = driver_.begin(connection_of(slot));
+        };
+        if constexpr (PoolDriverWithState<Driver>) {
+            functions.state = [this](const Slot& slot) {
+                return driver_.state(connection_of(slot));
+            };
+        } else if constexpr (requires(Connection& it) { PQtransactionStatus(it.get()); }) {
+            functions.state = [](const Slot& slot) { return libpq_state(connection_of(slot)); };
+        }
+        if constexpr (PoolDriverWithQuery<Driver>) {
+            functions.query_value = [this](const Slot& slot, const char* statement) {
+                return driver_.query_value(connection_of(slot), statement);
+            };
+        }
+        return functions;
+    }
+
+    /// For a smart pointer to a PGconn. The argument finds libpq's function without its header.
+    static PoolSessionState libpq_state(auto& connection) {
+        const auto status = PQtransactionStatus(connection.get());
+        using Status = std::remove_const_t<decltype(status)>;
+        if (status == Status::PQTRANS_UNKNOWN) {
+            return PoolSessionState::closed;
+        }
+        return status == Status::PQTRANS_IDLE ? PoolSessionState::idle : PoolSessionState::busy;
+    }
+
+    template <class Work>
+    auto run(Work& work, const PoolCallOptions& options, CommitPosition* position) {
+        using Data = std::remove_cvref_t<std::invoke_result_t<Work&, Transaction&>>;
+        if constexpr (std::is_void_v<Data>) {
+            const auto attempt = [&](const PoolCore::Slot& slot, bool& is_committing) {
+                Transaction started = driver_.begin(connection_of(slot));
+                work(started);
+                core_.prepare_commit(slot, position);
+                is_committing = true;
+                started.commit();
+            };
+            core_.run_transaction(std::cref(attempt), options, position);
+        } else {
+            std::optional<Data> data;
+            auto store = [&](Transaction& started) { data.emplace(work(started)); };
+            run(store, options, position);
+            return *std::move(data);
+        }
     }
 
     const Driver driver_;

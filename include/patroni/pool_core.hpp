@@ -4,8 +4,11 @@
 /// The part of Pool that does not depend on the driver. It is not for users, and can change in any
 /// release.
 
+#include <patroni/commit_position.hpp>
 #include <patroni/monitor.hpp>
+#include <patroni/pool_driver.hpp>
 #include <patroni/pool_options.hpp>
+#include <patroni/pool_statistics.hpp>
 #include <patroni/url.hpp>
 
 #include <exception>
@@ -27,18 +30,32 @@ public:
     };
     using Connect = std::function<Slot(const HostPort&)>;
     using ReadSqlstate = std::function<std::optional<std::string>(const std::exception&)>;
-    /// It sets its second argument to true just before it commits.
+    /// It calls `prepare_commit`, sets its second argument to true, and commits.
     using Attempt = std::function<void(const Slot&, bool& is_committing)>;
+    /// Further functions of the driver. Each can be empty.
+    struct SessionFunctions {
+        std::function<int(const Slot&)> socket = {};
+        std::function<void(const Slot&)> begin_and_roll_back = {};
+        std::function<PoolSessionState(const Slot&)> state = {};
+        std::function<std::string(const Slot&, const char*)> query_value = {};
+    };
 
     PoolCore(Monitor& monitor, PoolOptions options, Connect connect, ReadSqlstate sqlstate);
+    PoolCore(Monitor& monitor, PoolOptions options, Connect connect, ReadSqlstate sqlstate,
+             SessionFunctions session);
     ~PoolCore();
     PoolCore(const PoolCore&) = delete;
     PoolCore& operator=(const PoolCore&) = delete;
 
-    const Slot& acquire();
+    const Slot& acquire(const PoolCallOptions& options = {});
     void report_error(const Slot& slot, std::string_view sqlstate);
     void release(const Slot& slot, bool is_reusable) noexcept;
-    void run_transaction(const Attempt& attempt);
+    /// Stores the position of the commit unless `position` is nullptr.
+    void run_transaction(const Attempt& attempt, const PoolCallOptions& options = {},
+                         CommitPosition* position = nullptr);
+    /// Throws if the transaction must not be committed.
+    void prepare_commit(const Slot& slot, CommitPosition* position);
+    PoolStatistics statistics() const;
     void close();
 
 private:

@@ -10,15 +10,18 @@
 namespace [[gnu::visibility("default")]] patroni {
 
 /// Adapts a PostgreSQL client library to a Pool. Its functions are called from several threads.
-/// examples/08_always_write.cpp has a driver for libpq, and examples/09_pool.cpp one for libpqxx.
+/// patroni/drivers/ has Libpq and Libpqxx.
 ///
-/// - `connect` opens a connection, or throws. The connection must never reconnect on its own.
+/// - `connect` opens a connection, or throws. It runs on a thread of the pool. The connection must
+///   never reconnect on its own.
 /// - `socket` returns its file descriptor.
 /// - `begin` starts a transaction. The result has `commit()`, which throws unless the server has
 ///   confirmed the commit. Its destructor rolls back otherwise.
-/// - `sqlstate` returns the SQLSTATE of an exception, or "" if the connection has failed. It
+/// - `sqlstate` returns the SQLSTATE of an exception of the driver, or "" if it has none. It
 ///   returns nullopt for any other exception, such as one of your program. All exceptions of the
 ///   driver must derive from `std::exception`.
+///
+/// PoolDriverWithState and PoolDriverWithQuery describe two optional functions.
 template <class Driver>
 concept PoolDriver = requires(const Driver& driver, typename Driver::Connection& connection,
                               const HostPort& endpoint, const std::exception& exception) {
@@ -27,5 +30,30 @@ concept PoolDriver = requires(const Driver& driver, typename Driver::Connection&
     driver.begin(connection).commit();
     { driver.sqlstate(exception) } -> std::convertible_to<std::optional<std::string>>;
 };
+
+/// The state of a connection, as its client library knows it.
+enum class PoolSessionState {
+    idle,    ///< It is open, and has no transaction and no running statement.
+    busy,    ///< It is open, but not idle.
+    closed,  ///< It has failed, or was closed.
+};
+
+/// `state` returns the state of a connection, and sends nothing. Without it, the pool begins and
+/// rolls back a transaction whenever a lease returns, which costs two round trips.
+template <class Driver>
+concept PoolDriverWithState =
+    PoolDriver<Driver> && requires(const Driver& driver, typename Driver::Connection& connection) {
+        { driver.state(connection) } -> std::same_as<PoolSessionState>;
+    };
+
+/// `query_value` runs a statement, in the current transaction if there is one. It returns the only
+/// value of the result as text, or "" for NULL. A CommitPosition needs it. It also lets the pool
+/// distinguish a demoted primary from a read-only transaction.
+template <class Driver>
+concept PoolDriverWithQuery =
+    PoolDriverWithState<Driver> &&
+    requires(const Driver& driver, typename Driver::Connection& connection, const char* statement) {
+        { driver.query_value(connection, statement) } -> std::same_as<std::string>;
+    };
 
 }  // namespace patroni

@@ -36,7 +36,8 @@ void log_event(const Log& log, const TopologyEvent& event) {
 }  // namespace
 
 Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
-    : own_(runtime == nullptr ? std::make_unique<Runtime>() : nullptr),
+    : source_{seeds, options.member_tls},
+      own_(runtime == nullptr ? std::make_unique<Runtime>() : nullptr),
       runtime_(runtime == nullptr ? *own_ : *runtime),
       loop_(&runtime_, {.log = log_of(options)}) {
     store_ = store_of(loop_, seeds);

@@ -14,7 +14,7 @@
 namespace patroni {
 
 /// A ClusterWatcher with its event loop, and a thread for the loop if the user has no Runtime.
-/// PoolGuard also uses this class.
+/// PoolGuard and PoolCore also use this class.
 class [[gnu::visibility("hidden")]] Monitor::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, MonitorOptions options);
@@ -24,6 +24,13 @@ public:
     const OwningProcess& owner() const noexcept { return loop_.owner(); }
     ClusterWatcher& watcher() const noexcept { return *watcher_; }
     bool running_in_this_thread() const noexcept { return runtime_.running_in_this_thread(); }
+
+    /// For reads of the cluster that the watcher does not make.
+    struct Source {
+        Seeds seeds;
+        TlsSettings member_tls;
+    };
+    const Source& source() const noexcept { return source_; }
 
     /// Ends blocked selections, and waits for the thread if there is one.
     void stop_thread();
@@ -50,6 +57,7 @@ public:
     Operation add(Arguments... arguments) const;
 
 private:
+    const Source source_;
     std::unique_ptr<Runtime> own_;
     Runtime& runtime_;
     CallLoop loop_;

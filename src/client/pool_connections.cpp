@@ -1,63 +1,85 @@
 #include "client/pool_connections.hpp"
 
+#include "base/deadline_after.hpp"
+#include "base/earlier.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
 #include <cerrno>
 #include <fcntl.h>
-#include <iterator>
-#include <poll.h>
-#include <string>
-#include <sys/socket.h>
 #include <utility>
 
 namespace patroni {
 namespace {
 
-/// An idle session receives data when PostgreSQL ends it. A notification counts as that too.
-bool has_received(const Descriptor& socket) {
-    pollfd events{socket.number(), POLLIN, 0};
-    return ::poll(&events, 1, 0) > 0;
+using std::chrono::steady_clock;
+using ClosedCounts = PoolStatistics::Closed;
+
+/// nullopt for a limit of zero.
+std::optional<steady_clock::time_point> end_of_limit(steady_clock::time_point start,
+                                                     std::chrono::milliseconds limit) {
+    if (limit.count() == 0) {
+        return std::nullopt;
+    }
+    return start + std::min(limit, k_longest_timeout);
+}
+
+PoolCloseReason reason_of_cut(PoolEntry::Cut cut) {
+    switch (cut) {
+        case PoolEntry::Cut::stale:
+            return &ClosedCounts::stale;
+        case PoolEntry::Cut::cancelled:
+        case PoolEntry::Cut::overdue:
+            return &ClosedCounts::interrupted;
+        case PoolEntry::Cut::none:
+            break;
+    }
+    return nullptr;
 }
 
 }  // namespace
 
-PoolConnections::PoolConnections(Monitor& monitor, const PoolOptions& options)
-    : monitor_(monitor),
-      selector_(options.selector),
-      max_connections_(options.max_connections),
-      guard_(monitor, options.selector, {.generation_per_connection = true}) {
-    guard_.on_clear([this](const PoolClear& clear) { on_clear(clear); });
+Selector primary_of_cluster(const Selector& selector) {
+    if (selector.target == Selector::Target::primary) {
+        return selector;
+    }
+    return {.scope = selector.scope, .group = selector.group};
 }
 
-const PoolConnections::Slot* PoolConnections::take_or_reserve(
-    std::chrono::steady_clock::time_point deadline) {
-    Entries stale;
-    std::unique_lock lock(mutex_);
-    if (!changed_.wait_until(lock, deadline, [this] { return is_closed_ || !is_full(); })) {
-        throw Failure(Error{.kind = ErrorKind::timeout,
-                            .message = "all " + std::to_string(max_connections_) +
-                                       " connections of the pool are in use. Release them sooner, "
-                                       "or raise PoolOptions::max_connections"});
+PoolConnections::PoolConnections(Monitor& monitor, const PoolOptions& options,
+                                 const PoolGuard& guard)
+    : monitor_(monitor),
+      options_(options),
+      guard_(guard),
+      primary_(primary_of_cluster(options.selector)),
+      timer_([this] { return on_timer(); }) {
+    if (has_time_limits()) {
+        timer_.start();
     }
-    if (is_closed_) {
-        throw Failure(pool_closed());
-    }
-    while (!idle_.empty()) {
-        const auto newest = std::prev(idle_.end());
-        if (is_current(*newest) && is_selected(*newest) && !has_received(newest->socket)) {
-            in_use_.splice(in_use_.end(), idle_, newest);
-            return &newest->slot;
+}
+
+PoolEntry* PoolConnections::take(const Selector& wanted) {
+    Entries closing;
+    const std::lock_guard lock(mutex_);
+    for (auto next = idle_.begin(); next != idle_.end();) {
+        const auto entry = next++;
+        if (const PoolCloseReason reason = why_unusable(*entry)) {
+            discard(idle_, entry, reason, closing);
+        } else if (!matches(*entry, wanted)) {
+            continue;
+        } else if (entry->has_received()) {
+            discard(idle_, entry, &ClosedCounts::broken, closing);
+        } else {
+            in_use_.splice(in_use_.begin(), idle_, entry);
+            return &*entry;
         }
-        stale.splice(stale.end(), idle_, newest);
     }
-    ++reserved_;
     return nullptr;
 }
 
-const PoolConnections::Slot* PoolConnections::add(Slot slot, std::uint64_t generation) {
-    Descriptor socket(::fcntl(slot.socket, F_DUPFD_CLOEXEC, 0));
-    if (socket.number() < 0) {
+PoolEntry* PoolConnections::add(PoolCore::Slot slot, std::uint64_t generation) {
+    Descriptor duplicate(::fcntl(slot.socket, F_DUPFD_CLOEXEC, 0));
+    if (duplicate.number() < 0) {
         throw Failure(Error{.kind = ErrorKind::limit,
                             .code = std::error_code(errno, std::system_category()),
                             .message = "cannot duplicate the socket of a new connection. Check the "
@@ -65,85 +87,165 @@ const PoolConnections::Slot* PoolConnections::add(Slot slot, std::uint64_t gener
                             .endpoint = slot.endpoint.text()});
     }
     Entries opened;
-    const Entry& entry = opened.emplace_back(Entry{std::move(socket), std::move(slot), generation});
+    PoolEntry& entry = opened.emplace_back();
+    static_cast<PoolCore::Slot&>(entry) = std::move(slot);
+    entry.duplicate = std::move(duplicate);
+    entry.generation = generation;
+    entry.opened_at = steady_clock::now();
     // With the mutex, so that `on_clear` finds every connection that was current before it.
     const std::lock_guard lock(mutex_);
-    if (is_closed_ || !is_current(entry)) {
+    if (is_closed_) {
+        ++closed_.pool_closed;
         return nullptr;
     }
-    in_use_.splice(in_use_.end(), opened);
-    --reserved_;
-    return &entry.slot;
-}
-
-void PoolConnections::cancel_reservation() noexcept {
-    const std::lock_guard lock(mutex_);
-    --reserved_;
-    changed_.notify_one();
-}
-
-void PoolConnections::report_error(const Slot& slot, std::string_view sqlstate) {
-    const std::lock_guard lock(mutex_);
-    guard_.report_error(slot.endpoint, find_in_use(slot)->generation, sqlstate);
-}
-
-void PoolConnections::release(const Slot& slot, bool is_reusable) noexcept {
-    Entries stale;
-    const std::lock_guard lock(mutex_);
-    const auto entry = find_in_use(slot);
-    Entries& target = is_reusable && !is_closed_ && is_current(*entry) ? idle_ : stale;
-    target.splice(target.end(), in_use_, entry);
-    changed_.notify_one();
-}
-
-void PoolConnections::close() {
-    Entries stale;
-    const std::lock_guard lock(mutex_);
-    is_closed_ = true;
-    stale.swap(idle_);
-    changed_.notify_all();
-}
-
-bool PoolConnections::is_current(const Entry& entry) const {
-    return guard_.is_current(entry.slot.endpoint, entry.generation);
-}
-
-/// A replica can fall behind, or lose its role. For the primary, the guard decides alone.
-bool PoolConnections::is_selected(const Entry& entry) const {
-    if (selector_.target == Selector::Target::primary) {
-        return true;
+    if (!is_current(entry)) {
+        ++closed_.stale;
+        return nullptr;
     }
-    const auto now = monitor_.topology(selector_.scope, selector_.group);
-    return now &&
-           std::ranges::count(topology::matching_members(*now, selector_),
-                              std::optional(entry.slot.endpoint), &TopologyMember::postgres) > 0;
+    in_use_.splice(in_use_.begin(), opened);
+    return &entry;
 }
 
-/// Idle connections do not count: a new one is opened only if there is none.
-bool PoolConnections::is_full() const noexcept {
-    return in_use_.size() + reserved_ >= max_connections_;
+void PoolConnections::release(PoolEntry& entry, PoolCloseReason reason) noexcept {
+    // It ends last, so the next call finds this connection idle or closed.
+    const PoolQueue::Turn turn = std::move(entry.turn);
+    Entries closing;
+    const std::lock_guard lock(mutex_);
+    const auto place = std::ranges::find(in_use_, &entry, [](PoolEntry& one) { return &one; });
+    if (has_time_limits()) {
+        entry.idle_since = steady_clock::now();
+    }
+    if (const PoolCloseReason cut = reason_of_cut(entry.cut)) {
+        reason = cut;
+    } else if (reason == nullptr) {
+        reason = why_unusable(entry);
+    }
+    if (reason != nullptr) {
+        return discard(in_use_, place, reason, closing);
+    }
+    idle_.splice(idle_.begin(), in_use_, place);
+    if (const auto time = expiry(entry)) {
+        timer_.wake_at(*time);
+    }
 }
 
-PoolConnections::Entries::iterator PoolConnections::find_in_use(const Slot& slot) noexcept {
-    return std::ranges::find(in_use_, &slot, [](const Entry& entry) { return &entry.slot; });
+void PoolConnections::set_deadline(PoolEntry& entry, Time deadline) {
+    timer_.start();
+    const std::lock_guard lock(mutex_);
+    entry.deadline = deadline;
+    timer_.wake_at(deadline);
+}
+
+void PoolConnections::clear_deadline(PoolEntry& entry) noexcept {
+    const std::lock_guard lock(mutex_);
+    entry.deadline.reset();
+}
+
+bool PoolConnections::is_current(const PoolEntry& entry) const {
+    return guard_.is_current(entry.endpoint, entry.generation);
 }
 
 void PoolConnections::on_clear(const PoolClear& clear) {
-    const auto is_cleared = [&](const Entry& entry) {
-        return entry.slot.endpoint == clear.endpoint && entry.generation <= clear.generation;
+    const auto is_cleared = [&](const PoolEntry& entry) {
+        return entry.endpoint == clear.endpoint && entry.generation <= clear.generation;
     };
-    Entries stale;
+    Entries closing;
     const std::lock_guard lock(mutex_);
-    for (const Entry& entry : in_use_) {
+    for (PoolEntry& entry : in_use_) {
         if (clear.cut_in_use && is_cleared(entry)) {
-            ::shutdown(entry.socket.number(), SHUT_RDWR);
+            entry.shut_down(PoolEntry::Cut::stale);
         }
     }
     for (auto next = idle_.begin(); next != idle_.end();) {
         if (const auto entry = next++; is_cleared(*entry)) {
-            stale.splice(stale.end(), idle_, entry);
+            discard(idle_, entry, &ClosedCounts::stale, closing);
         }
     }
+}
+
+void PoolConnections::close() {
+    Entries closing;
+    const std::lock_guard lock(mutex_);
+    is_closed_ = true;
+    closed_.pool_closed += idle_.size();
+    closing.swap(idle_);
+}
+
+PoolStatistics PoolConnections::statistics() const {
+    const std::lock_guard lock(mutex_);
+    return {.in_use = in_use_.size(), .idle = idle_.size(), .closed = closed_};
+}
+
+/// A replica can fall behind, or lose its role. In a pool for writes, the guard decides alone.
+bool PoolConnections::matches(const PoolEntry& entry, const Selector& selector) const {
+    if (options_.selector.target == Selector::Target::primary) {
+        return true;
+    }
+    const auto now = monitor_.topology(selector.scope, selector.group);
+    const auto is_its_server = [&](const TopologyMember* member) {
+        return member->postgres == entry.endpoint;
+    };
+    return now && std::ranges::any_of(topology::matching_members(*now, selector), is_its_server);
+}
+
+PoolCloseReason PoolConnections::why_unusable(const PoolEntry& entry) const {
+    if (is_closed_) {
+        return &ClosedCounts::pool_closed;
+    }
+    const bool is_selected = matches(entry, options_.selector) ||
+                             (entry.is_primary_for_reads && matches(entry, primary_));
+    if (!is_selected || !is_current(entry)) {
+        return &ClosedCounts::stale;
+    }
+    return has_time_limits() ? why_expired(entry, steady_clock::now()) : nullptr;
+}
+
+bool PoolConnections::has_time_limits() const noexcept {
+    return options_.max_age.count() != 0 || options_.max_idle_time.count() != 0;
+}
+
+PoolCloseReason PoolConnections::why_expired(const PoolEntry& entry, Time now) const {
+    const auto time = expiry(entry);
+    if (!time || now < *time) {
+        return nullptr;
+    }
+    const bool is_too_old = time == end_of_limit(entry.opened_at, options_.max_age);
+    return is_too_old ? &ClosedCounts::max_age : &ClosedCounts::max_idle_time;
+}
+
+std::optional<PoolConnections::Time> PoolConnections::expiry(const PoolEntry& entry) const {
+    return earlier(end_of_limit(entry.opened_at, options_.max_age),
+                   end_of_limit(entry.idle_since, options_.max_idle_time));
+}
+
+/// The caller destroys `closing` after it has released the mutex.
+void PoolConnections::discard(Entries& from, Entries::iterator entry, PoolCloseReason reason,
+                              Entries& closing) {
+    ++(closed_.*reason);
+    closing.splice(closing.end(), from, entry);
+}
+
+std::optional<PoolConnections::Time> PoolConnections::on_timer() {
+    Entries closing;
+    const std::lock_guard lock(mutex_);
+    const Time now = steady_clock::now();
+    std::optional<Time> due;
+    for (PoolEntry& entry : in_use_) {
+        if (entry.deadline && *entry.deadline <= now) {
+            entry.shut_down(PoolEntry::Cut::overdue);
+        } else {
+            due = earlier(due, entry.deadline);
+        }
+    }
+    for (auto next = idle_.begin(); next != idle_.end();) {
+        const auto entry = next++;
+        if (const PoolCloseReason reason = why_expired(*entry, now)) {
+            discard(idle_, entry, reason, closing);
+        } else {
+            due = earlier(due, expiry(*entry));
+        }
+    }
+    return due;
 }
 
 }  // namespace patroni

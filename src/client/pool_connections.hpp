@@ -1,17 +1,16 @@
 #pragma once
 
-#include "base/descriptor.hpp"
+#include "client/pool_entry.hpp"
+#include "client/pool_timer.hpp"
 
 #include <patroni/pool_core.hpp>
 #include <patroni/pool_guard.hpp>
 
 #include <chrono>
-#include <condition_variable>
-#include <cstddef>
 #include <cstdint>
 #include <list>
 #include <mutex>
-#include <string_view>
+#include <optional>
 
 namespace patroni {
 
@@ -19,53 +18,53 @@ namespace patroni {
 /// held, because that runs code of the driver.
 class PoolConnections {
 public:
-    using Slot = PoolCore::Slot;
+    using Time = std::chrono::steady_clock::time_point;
 
-    PoolConnections(Monitor& monitor, const PoolOptions& options);
+    /// All arguments must outlive this object.
+    PoolConnections(Monitor& monitor, const PoolOptions& options, const PoolGuard& guard);
 
-    PoolGuard& guard() noexcept { return guard_; }
+    /// Returns an idle connection to a member that matches `wanted`, or nullptr.
+    PoolEntry* take(const Selector& wanted);
+    /// The new connection is in use. Returns nullptr if it has become stale, or the pool was
+    /// closed, while it was opened. Throws Failure (limit).
+    PoolEntry* add(PoolCore::Slot slot, std::uint64_t generation);
+    /// Closes the connection if there is a reason, or if it cannot be used again. Ends its turn.
+    void release(PoolEntry& entry, PoolCloseReason reason = nullptr) noexcept;
 
-    /// Returns an idle connection. If it returns nullptr, the caller may open one, and must then
-    /// call `add` or `cancel_reservation`. Throws Failure (timeout or cancelled).
-    const Slot* take_or_reserve(std::chrono::steady_clock::time_point deadline);
-    /// Returns nullptr and keeps the reservation if the connection has become stale, or the
-    /// pool was closed, while it was opened. Throws Failure (limit).
-    const Slot* add(Slot slot, std::uint64_t generation);
-    void cancel_reservation() noexcept;
+    /// The socket of this connection in use is shut down at the deadline. Throws Failure (limit).
+    void set_deadline(PoolEntry& entry, Time deadline);
+    void clear_deadline(PoolEntry& entry) noexcept;
 
-    void report_error(const Slot& slot, std::string_view sqlstate);
-    void release(const Slot& slot, bool is_reusable) noexcept;
+    bool is_current(const PoolEntry& entry) const;
+    void on_clear(const PoolClear& clear);
     void close();
+    /// Has no numbers about waiting calls.
+    PoolStatistics statistics() const;
 
 private:
-    struct Entry {
-        /// A duplicate. A driver closes its socket after an error, and the number can be reused.
-        Descriptor socket;
-        Slot slot;
-        std::uint64_t generation = 0;
-    };
-    using Entries = std::list<Entry>;
+    using Entries = std::list<PoolEntry>;
 
-    bool is_current(const Entry& entry) const;
-    bool is_selected(const Entry& entry) const;
-    bool is_full() const noexcept;
-    Entries::iterator find_in_use(const Slot& slot) noexcept;
-    void on_clear(const PoolClear& clear);
+    bool matches(const PoolEntry& entry, const Selector& selector) const;
+    PoolCloseReason why_unusable(const PoolEntry& entry) const;
+    bool has_time_limits() const noexcept;
+    PoolCloseReason why_expired(const PoolEntry& entry, Time now) const;
+    std::optional<Time> expiry(const PoolEntry& entry) const;
+    void discard(Entries& from, Entries::iterator entry, PoolCloseReason reason, Entries& closing);
+    std::optional<Time> on_timer();
 
     Monitor& monitor_;
-    const Selector selector_;
-    const std::size_t max_connections_;
-    std::mutex mutex_;
-    std::condition_variable changed_;
-    Entries idle_;  ///< The most recently used one is the last.
+    const PoolOptions& options_;
+    const PoolGuard& guard_;
+    const Selector primary_;
+    mutable std::mutex mutex_;
+    Entries idle_;  ///< The most recently used one is the first.
     Entries in_use_;
-    std::size_t reserved_ = 0;
+    PoolStatistics::Closed closed_;
     bool is_closed_ = false;
-    PoolGuard guard_;  ///< The last member, so that `on_clear` ends before the others.
+    PoolTimer timer_;  ///< The last member, so that its thread ends before the others.
 };
 
-inline Error pool_closed() {
-    return Error{.kind = ErrorKind::cancelled, .message = "the pool was closed"};
-}
+/// Selects the primary of the same cluster.
+Selector primary_of_cluster(const Selector& selector);
 
 }  // namespace patroni

@@ -12,6 +12,7 @@
 #include <future>
 #include <mutex>
 #include <sys/socket.h>
+#include <thread>
 
 namespace patroni::testing::pool {
 
@@ -31,6 +32,8 @@ struct Database {
     std::atomic<int> thrown = 0;
     std::atomic<int> opened = 0;
     std::atomic<int> open = 0;
+    /// Runs at the start of each attempt to connect.
+    std::function<void()> on_connect = [] {};
 
     void throw_next(std::deque<std::string>& errors) {
         const std::lock_guard lock(mutex);
@@ -63,8 +66,20 @@ struct FakeDriver {
         HostPort endpoint;
         Descriptor client;
         Descriptor server;
+        bool is_in_transaction = false;
     };
     struct Transaction {
+        explicit Transaction(Connection& connection_in) : connection(connection_in) {
+            connection.is_in_transaction = true;
+        }
+        Transaction(Transaction&&) = delete;
+        ~Transaction() { connection.is_in_transaction = false; }
+
+        /// The server ends the session with this error.
+        void lose(const char* sqlstate) const {
+            connection.server.close();
+            throw SqlError(sqlstate);
+        }
         /// A statement to which the server never responds.
         void hang() const {
             char byte = 0;
@@ -80,11 +95,12 @@ struct FakeDriver {
     };
 
     Connection connect(const HostPort& endpoint) const {
+        database->on_connect();
         database->throw_next(database->connect_errors);
         return {*database, endpoint};
     }
     static int socket(const Connection& connection) { return connection.client.number(); }
-    static Transaction begin(Connection& connection) { return {connection}; }
+    static Transaction begin(Connection& connection) { return Transaction(connection); }
     static std::optional<std::string> sqlstate(const std::exception& exception) {
         if (dynamic_cast<const SqlError*>(&exception) == nullptr) {
             return std::nullopt;
@@ -118,6 +134,21 @@ protected:
         }
         ADD_FAILURE() << "it has not failed";
         return {};
+    }
+
+    /// Has no limit, so that the speed of the machine does not matter.
+    static void wait_until(const std::function<bool()>& condition) {
+        while (!condition()) {
+            std::this_thread::sleep_for(std::chrono::milliseconds(1));
+        }
+    }
+    /// Leaves this many idle connections in the pool.
+    template <class Driver>
+    static void fill(Pool<Driver>& pool, int count) {
+        std::vector<typename Pool<Driver>::Lease> leases;
+        for (int i = 0; i < count; ++i) {
+            leases.push_back(pool.acquire());
+        }
     }
 
     Simulator sim_;

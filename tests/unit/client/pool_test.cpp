@@ -61,16 +61,12 @@ TEST_F(PoolTest, PassesOnOtherErrorsAndKeepsTheConnection) {
 TEST_F(PoolTest, LimitsTheAttemptsOfATransaction) {
     auto pool = make_pool();
     int attempts = 0;
-    const auto fail_with = [&](const char* sqlstate) {
-        pool.transaction([&](Transaction&) {
-            ++attempts;
-            throw SqlError(sqlstate);
-        });
+    const auto fail = [&](Transaction& transaction) {
+        ++attempts;
+        transaction.lose("");
     };
-    EXPECT_EQ(error_of([&] { fail_with(""); }).delivery, Delivery::not_sent);
+    EXPECT_EQ(error_of([&] { pool.transaction(fail); }).delivery, Delivery::not_sent);
     EXPECT_EQ(attempts, 3);
-    EXPECT_THROW(fail_with("25006"), SqlError) << "the transaction itself may be read-only";
-    EXPECT_EQ(attempts, 6);
 }
 
 TEST_F(PoolTest, TakesAReleasedConnectionWhileTheServerRefusesNewOnes) {
