@@ -1,72 +1,23 @@
 // Four threads write to the primary with a pool for libpqxx, through switchovers and failovers:
 //   09_pool etcd3://10.0.0.1 SCOPE "dbname=app user=app"             (create table written (n int))
-#include <patroni/pool.hpp>
+#include <patroni/drivers/libpqxx.hpp>
 
 #include <atomic>
 #include <chrono>
 #include <iostream>
-#include <optional>
 #include <pqxx/pqxx>
 #include <string>
 #include <syncstream>
 #include <thread>
 #include <vector>
 
-struct Libpqxx {
-    // libpqxx 6 would reconnect on its own, even to a former primary.
-    struct Connection : pqxx::connection {
-        explicit Connection(const std::string& text) : pqxx::connection(text) {
-#if PQXX_VERSION_MAJOR < 7
-#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
-            inhibit_reactivation(true);
-#endif
-        }
-    };
-    struct Transaction {
-        // If the program has caught an error, COMMIT would roll back and report success.
-        void commit() {
-            work.exec("SELECT");
-            work.commit();
-        }
-        operator pqxx::work&() { return work; }
-
-        pqxx::work work;
-    };
-
-    Connection connect(const patroni::HostPort& server) const {
-        // Without the TCP settings, a statement waits for up to two minutes after a network outage.
-        return Connection("host=" + server.host + " port=" + std::to_string(server.port) +
-                          " connect_timeout=2 tcp_user_timeout=10000 keepalives_idle=5"
-                          " keepalives_interval=1 " +
-                          options);
-    }
-    static int socket(const Connection& connection) { return connection.sock(); }
-    static Transaction begin(Connection& connection) { return {pqxx::work(connection)}; }
-    static std::optional<std::string> sqlstate(const std::exception& exception) {
-        if (const auto* error = dynamic_cast<const pqxx::sql_error*>(&exception)) {
-            return error->sqlstate();
-        }
-        // In libpqxx 6, these two have no SQLSTATE.
-        if (dynamic_cast<const pqxx::statement_completion_unknown*>(&exception) != nullptr) {
-            return "40003";
-        }
-        if (dynamic_cast<const pqxx::transaction_rollback*>(&exception) != nullptr) {
-            return "40000";
-        }
-        if (dynamic_cast<const pqxx::broken_connection*>(&exception) != nullptr) {
-            return "";
-        }
-        return std::nullopt;
-    }
-
-    std::string options;
-};
+using patroni::Libpqxx;
 
 void write_row(patroni::Pool<Libpqxx>& pool, int n) {
     try {
-        const std::string server = pool.transaction([n](pqxx::work& work) {
-            work.exec("insert into written values (" + std::to_string(n) + ")");
-            return std::string(work.conn().hostname()) + ":" + work.conn().port();
+        const std::string server = pool.transaction([n](Libpqxx::Transaction& transaction) {
+            transaction.work.exec("insert into written values (" + std::to_string(n) + ")");
+            return transaction.server();
         });
         std::osyncstream(std::cout) << n << ' ' << server << std::endl;
     } catch (const std::exception& error) {

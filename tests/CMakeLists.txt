@@ -171,3 +171,8 @@ foreach(source IN ITEMS examples/08_always_write examples/09_pool examples/10_ne
     target_link_libraries(${program} PRIVATE patroni_whole patroni_compiler PkgConfig::libpq PkgConfig::libpqxx)
     set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" UNITY_BUILD OFF)
 endforeach()
+
+# The pool and its drivers, for tests/integration/test_pool.py.
+add_executable(pool_tour integration/pool_tour/main.cpp)
+target_link_libraries(pool_tour PRIVATE patroni_whole patroni_compiler PkgConfig::libpq PkgConfig::libpqxx)
+set_target_properties(pool_tour PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" UNITY_BUILD OFF)

@@ -1,0 +1,93 @@
+#pragma once
+
+/// @file
+/// The driver of a Pool for libpq. Link your program with libpq.
+
+#include <patroni/drivers/libpq_detail.hpp>
+#include <patroni/pool.hpp>
+
+#include <exception>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace [[gnu::visibility("default")]] patroni {
+
+/// The PoolDriver for libpq:
+///
+///     patroni::Pool pool{monitor, patroni::Libpq{"dbname=app user=app"}};
+///     pool.transaction([](patroni::Libpq::Transaction& transaction) {
+///         transaction.execute("insert into orders values ($1)", {"7"});
+///     });
+///
+/// Its exception is LibpqError.
+struct Libpq {
+    using Connection = libpq_detail::Connection;  ///< A `std::unique_ptr` to a `PGconn`.
+    using Rows = libpq_detail::Rows;              ///< A `std::unique_ptr` to a `PGresult`.
+
+    /// A transaction that is rolled back unless `commit` succeeds.
+    class Transaction {
+    public:
+        explicit Transaction(PGconn* connection) : connection_(connection) { execute("BEGIN"); }
+        ~Transaction() {
+            if (libpq_detail::state(connection_) == PoolSessionState::busy) {
+                PQclear(PQexec(connection_, "ROLLBACK"));
+            }
+        }
+        Transaction(const Transaction&) = delete;
+        Transaction& operator=(const Transaction&) = delete;
+
+        /// Runs one or more statements, and returns the result of the last one.
+        Rows execute(const std::string& statement) {
+            return libpq_detail::checked(connection_, PQexec(connection_, statement.c_str()));
+        }
+        /// Runs one statement with text for `$1`, `$2` and so on. nullptr is NULL.
+        Rows execute(const std::string& statement, const std::vector<const char*>& parameters) {
+            const int count = static_cast<int>(parameters.size());
+            return libpq_detail::checked(
+                connection_, PQexecParams(connection_, statement.c_str(), count, nullptr,
+                                          parameters.data(), nullptr, nullptr, 0));
+        }
+        /// The pool calls this.
+        void commit() {
+            // After an error, COMMIT would roll back and report success. Any other statement fails.
+            execute(PQtransactionStatus(connection_) == PQTRANS_INERROR ? "SELECT" : "COMMIT");
+        }
+        /// For other functions of libpq. The pool repeats a transaction only after a LibpqError.
+        PGconn* connection() const noexcept { return connection_; }
+        /// "host:port"
+        std::string server() const { return libpq_detail::server_of(connection_); }
+
+    private:
+        PGconn* connection_;
+    };
+
+    Connection connect(const HostPort& server) const {
+        const std::string text = libpq_detail::connection_text(server, options);
+        Connection connection = libpq_detail::owned(PQconnectdb(text.c_str()));
+        if (PQstatus(connection.get()) != CONNECTION_OK) {
+            const std::string message = PQerrorMessage(connection.get());
+            throw LibpqError(message, libpq_detail::login_sqlstate(text, message));
+        }
+        return connection;
+    }
+    static int socket(const Connection& connection) { return PQsocket(connection.get()); }
+    static Transaction begin(Connection& connection) { return Transaction(connection.get()); }
+    static PoolSessionState state(const Connection& connection) {
+        return libpq_detail::state(connection.get());
+    }
+    static std::string query_value(Connection& connection, const char* statement) {
+        return libpq_detail::query_value(connection.get(), statement);
+    }
+    static std::optional<std::string> sqlstate(const std::exception& exception) {
+        const auto* error = dynamic_cast<const LibpqError*>(&exception);
+        return error != nullptr ? std::optional(error->sqlstate) : std::nullopt;
+    }
+
+    /// libpq's keywords or a URI, without a host or port: those would replace the member's. The
+    /// driver adds `connect_timeout=2 tcp_user_timeout=10000 keepalives_idle=5
+    /// keepalives_interval=1`, each unless it is set here, in a service file or in the environment.
+    std::string options;
+};
+
+}  // namespace patroni

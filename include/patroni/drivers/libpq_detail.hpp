@@ -1,0 +1,185 @@
+#pragma once
+
+/// @file
+/// What the drivers for libpq and libpqxx share. It is not for users, and can change in any
+/// release.
+
+#include <patroni/error.hpp>
+#include <patroni/pool_driver.hpp>
+#include <patroni/url.hpp>
+
+#include <algorithm>
+#include <memory>
+#include <new>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#if __has_include(<libpq-fe.h>) || !__has_include(<postgresql/libpq-fe.h>)
+#include <libpq-fe.h>
+#else  // Debian, without the flags of pkg-config
+#include <postgresql/libpq-fe.h>
+#endif
+
+namespace [[gnu::visibility("default")]] patroni {
+
+/// An error of the driver Libpq.
+struct LibpqError : std::runtime_error {
+    LibpqError(const std::string& message, std::string state)
+        : std::runtime_error(message), sqlstate(std::move(state)) {}
+
+    std::string sqlstate;  ///< It is empty for an error of libpq itself, such as a lost connection.
+};
+
+namespace libpq_detail {
+
+using Connection = std::unique_ptr<PGconn, decltype(&PQfinish)>;
+using Rows = std::unique_ptr<PGresult, decltype(&PQclear)>;
+using Settings = std::unique_ptr<PQconninfoOption, decltype(&PQconninfoFree)>;
+
+inline Connection owned(PGconn* connection) {
+    if (connection == nullptr) {
+        throw std::bad_alloc();
+    }
+    return {connection, &PQfinish};
+}
+
+inline std::string setting(std::string_view name, std::string_view value) {
+    std::string text = std::string(name) + "='";
+    for (const char letter : value) {
+        if (letter == '\'' || letter == '\\') {
+            text += '\\';
+        }
+        text += letter;
+    }
+    return text + "' ";
+}
+
+/// Converts keywords or a URI to keywords.
+inline std::string as_keywords(const std::string& options) {
+    // libpq's message can contain the password.
+    const Settings parsed(PQconninfoParse(options.c_str(), nullptr), &PQconninfoFree);
+    if (!parsed) {
+        throw Failure(Error{.kind = ErrorKind::config,
+                            .message = "libpq rejects the options of the driver. Use its keywords "
+                                       "(dbname=app user=app) or a URI (postgresql://app@/app)"});
+    }
+    std::string text;
+    for (const PQconninfoOption* one = parsed.get(); one->keyword != nullptr; ++one) {
+        if (one->val != nullptr) {
+            text += setting(one->keyword, one->val);
+        }
+    }
+    return text;
+}
+
+/// Returns the recommended limits that this libpq supports, unless they are set by `keywords`, a
+/// service file or the environment. Without them, a statement waits for minutes after a network
+/// outage.
+inline std::string missing_limits(const std::string& keywords) {
+    constexpr std::pair<std::string_view, std::string_view> limits[] = {
+        {"connect_timeout", "2"},
+        {"tcp_user_timeout", "10000"},
+        {"keepalives_idle", "5"},
+        {"keepalives_interval", "1"}};
+    // libpq merges its sources only for a connection. The invalid mode ends it before it connects.
+    const Connection unused = owned(PQconnectStart((keywords + "sslmode=invalid").c_str()));
+    const Settings merged(PQconninfo(unused.get()), &PQconninfoFree);
+    if (!merged) {
+        throw std::bad_alloc();
+    }
+    std::string text;
+    for (const PQconninfoOption* one = merged.get(); one->keyword != nullptr; ++one) {
+        for (const auto& [name, value] : limits) {
+            if (name == one->keyword && one->val == nullptr) {
+                text += setting(name, value);
+            }
+        }
+    }
+    return text;
+}
+
+/// libpq uses the last value of a keyword, so `options` take precedence.
+inline std::string connection_text(const HostPort& server, const std::string& options) {
+    const std::string keywords = setting("host", server.host) +
+                                 setting("port", std::to_string(server.port)) +
+                                 as_keywords(options);
+    return missing_limits(keywords) + keywords;
+}
+
+/// libpq puts this after the severity of a server's message, in every language: "FATAL:  ".
+constexpr std::string_view k_after_severity = ":  ";
+
+/// Returns the last SQLSTATE in a verbose message, as in "FATAL:  28P01: password ...", or "".
+inline std::string last_sqlstate(std::string_view message) {
+    const auto is_of_code = [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z'); };
+    std::string found;
+    for (auto at = message.find(k_after_severity); at != std::string_view::npos;
+         at = message.find(k_after_severity, at + 1)) {
+        const std::string_view rest = message.substr(at + k_after_severity.size());
+        const std::string_view code = rest.substr(0, 5);
+        if (rest.substr(code.size()).starts_with(": ") && std::ranges::all_of(code, is_of_code)) {
+            found = code;
+        }
+    }
+    return found;
+}
+
+/// Returns the SQLSTATE of a failed attempt to connect, or "". libpq shows it only in a verbose
+/// message, which cannot be requested for the first attempt. So this makes a second one, if the
+/// server has responded.
+inline std::string login_sqlstate(const std::string& text, std::string_view message) {
+    if (message.find("fe_sendauth: no password supplied") != std::string_view::npos) {
+        return "28P01";
+    }
+    if (message.find(k_after_severity) == std::string_view::npos) {
+        return "";
+    }
+    const Connection again = owned(PQconnectStart(text.c_str()));
+    PQsetErrorVerbosity(again.get(), PQERRORS_VERBOSE);
+    PQreset(again.get());
+    return PQstatus(again.get()) == CONNECTION_OK ? "" : last_sqlstate(PQerrorMessage(again.get()));
+}
+
+inline std::string server_of(const PGconn* connection) {
+    if (connection == nullptr) {
+        return "";
+    }
+    return std::string(PQhost(connection)) + ":" + PQport(connection);
+}
+
+inline PoolSessionState state(const PGconn* connection) {
+    switch (PQtransactionStatus(connection)) {
+        case PQTRANS_IDLE:
+            return PoolSessionState::idle;
+        case PQTRANS_UNKNOWN:
+            return PoolSessionState::closed;
+        default:
+            return PoolSessionState::busy;
+    }
+}
+
+/// Takes the result of a statement. Throws LibpqError unless it has succeeded.
+inline Rows checked(const PGconn* connection, PGresult* result) {
+    Rows rows(result, &PQclear);
+    const ExecStatusType status = PQresultStatus(result);
+    if (status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK) {
+        return rows;
+    }
+    std::string message = PQerrorMessage(connection);
+    if (message.empty()) {  // An empty statement, or COPY.
+        message = std::string("the statement has the unexpected result ") + PQresStatus(status);
+    }
+    const char* sqlstate = PQresultErrorField(result, PG_DIAG_SQLSTATE);
+    throw LibpqError(message, sqlstate != nullptr ? sqlstate : "");
+}
+
+inline std::string query_value(PGconn* connection, const char* statement) {
+    const Rows rows = checked(connection, PQexec(connection, statement));
+    const bool has_value = PQntuples(rows.get()) > 0 && PQnfields(rows.get()) > 0;
+    return has_value ? PQgetvalue(rows.get(), 0, 0) : "";
+}
+
+}  // namespace libpq_detail
+}  // namespace patroni

@@ -1,0 +1,139 @@
+#pragma once
+
+/// @file
+/// The driver of a Pool for libpqxx 6.4, 7 and 8. Link your program with libpqxx and libpq.
+
+#include <patroni/drivers/libpq_detail.hpp>
+#include <patroni/pool.hpp>
+
+#include <exception>
+#include <optional>
+#include <pqxx/pqxx>
+#include <string>
+#include <type_traits>
+#include <utility>
+
+namespace [[gnu::visibility("default")]] patroni {
+namespace libpq_detail {
+
+/// libpq's error for a connection, as an exception of libpqxx.
+struct PqxxConnectError : pqxx::broken_connection {
+    PqxxConnectError(const std::string& message, std::string state)
+        : pqxx::broken_connection(message), login_sqlstate(std::move(state)) {}
+
+    std::string login_sqlstate;
+};
+
+/// `pqxx::connection`, or in libpqxx 6 its base class.
+using PqxxBase = std::remove_reference_t<decltype(std::declval<pqxx::work&>().conn())>;
+
+// libpqxx does not report whether a session is in a transaction, so the driver needs its PGconn.
+// The function for that is private, but an explicit instantiation may name it.
+PGconn* handle_of(const PqxxBase& connection);
+template <auto raw_connection>
+struct PqxxHandle {
+    friend PGconn* handle_of(const PqxxBase& connection) {
+        return static_cast<PGconn*>((connection.*raw_connection)());
+    }
+};
+template struct PqxxHandle<&pqxx::connection::raw_connection>;
+
+#if PQXX_VERSION_MAJOR >= 7
+using PqxxConnection = pqxx::connection;
+#else
+/// libpqxx 6 would reconnect on its own, even to a former primary.
+struct PqxxConnection : pqxx::connection {
+    explicit PqxxConnection(const std::string& text) : pqxx::connection(text) {
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+        inhibit_reactivation(true);
+#pragma GCC diagnostic pop
+    }
+};
+#endif
+
+}  // namespace libpq_detail
+
+/// The PoolDriver for libpqxx:
+///
+///     patroni::Pool pool{monitor, patroni::Libpqxx{"dbname=app user=app"}};
+///     pool.transaction([](pqxx::work& work) { work.exec("insert into orders values (7)"); });
+///
+/// Its exceptions are those of libpqxx. A rejected login is a `pqxx::broken_connection`.
+struct Libpqxx {
+    using Connection = libpq_detail::PqxxConnection;  ///< A `pqxx::connection`.
+
+    /// It converts to `pqxx::work&`.
+    struct Transaction {
+        explicit Transaction(Connection& connection) : work(connection) {}
+
+        /// The pool calls this.
+        void commit() {
+            // After an error, COMMIT would roll back and report success. Any other statement fails.
+            if (PQtransactionStatus(libpq_detail::handle_of(work.conn())) == PQTRANS_INERROR) {
+                work.exec("SELECT");
+            }
+            try {
+                work.commit();
+            } catch (const pqxx::usage_error& error) {  // libpqxx has rolled back already.
+                throw pqxx::sql_error(error.what(), "COMMIT", "25P02");
+            }
+        }
+        operator pqxx::work&() { return work; }
+        /// "host:port"
+        std::string server() const {
+            return libpq_detail::server_of(libpq_detail::handle_of(work.conn()));
+        }
+
+        pqxx::work work;
+    };
+
+    Connection connect(const HostPort& server) const {
+        const std::string text = libpq_detail::connection_text(server, options);
+        try {
+            return Connection(text);
+        } catch (const pqxx::broken_connection& error) {
+            throw libpq_detail::PqxxConnectError(error.what(),
+                                                 libpq_detail::login_sqlstate(text, error.what()));
+        }
+    }
+    static int socket(const Connection& connection) { return connection.sock(); }
+    static Transaction begin(Connection& connection) { return Transaction(connection); }
+    static PoolSessionState state(const Connection& connection) {
+        return libpq_detail::state(libpq_detail::handle_of(connection));
+    }
+    static std::string query_value(Connection& connection, const char* statement) {
+        try {
+            return libpq_detail::query_value(libpq_detail::handle_of(connection), statement);
+        } catch (const LibpqError& error) {
+            throw pqxx::sql_error(error.what(), statement, error.sqlstate.c_str());
+        }
+    }
+    static std::optional<std::string> sqlstate(const std::exception& exception) {
+        if (const auto* error = dynamic_cast<const libpq_detail::PqxxConnectError*>(&exception)) {
+            return error->login_sqlstate;
+        }
+        // Some versions leave out the SQLSTATE of these three.
+        if (dynamic_cast<const pqxx::statement_completion_unknown*>(&exception) != nullptr) {
+            return "40003";
+        }
+        if (dynamic_cast<const pqxx::transaction_rollback*>(&exception) != nullptr) {
+            return "40000";
+        }
+        if (dynamic_cast<const pqxx::insufficient_privilege*>(&exception) != nullptr) {
+            return "42501";
+        }
+        if (const auto* error = dynamic_cast<const pqxx::sql_error*>(&exception)) {
+            return std::string(error->sqlstate());
+        }
+        if (dynamic_cast<const pqxx::failure*>(&exception) != nullptr) {
+            return "";
+        }
+        return std::nullopt;
+    }
+
+    /// As `Libpq::options`.
+    std::string options;
+};
+
+}  // namespace patroni

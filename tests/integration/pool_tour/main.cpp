@@ -1,0 +1,210 @@
+// Uses a pool for the primary and one for replicas as test_pool.py requests:
+//   pool_tour DRIVER SOURCE SCOPE "LIBPQ OPTIONS"
+// Each line of the input is a command. Each response is a line of NAME=VALUE, separated by tabs.
+#include <patroni/drivers/libpq.hpp>
+#include <patroni/drivers/libpqxx.hpp>
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <iostream>
+#include <sstream>
+#include <string>
+#include <syncstream>
+#include <thread>
+#include <vector>
+
+// The drivers that users have copied from a release. Their `main` is an ordinary function here.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wreturn-type"
+namespace copied {
+namespace libpq {
+#include "../../compat/v0.2.0/examples/08_always_write.cpp"
+}
+#if PQXX_VERSION_MAJOR < 8  // It has never compiled with a later one.
+namespace libpqxx {
+#include "../../compat/v0.2.0/examples/09_pool.cpp"
+}
+#else
+namespace libpqxx {
+using Libpqxx = libpq::Libpq;
+}
+#endif
+}  // namespace copied
+#pragma GCC diagnostic pop
+
+namespace {
+
+using patroni::CommitPosition;
+
+void execute(pqxx::work& work, const std::string& statement) {
+    work.exec(statement);
+}
+void execute(pqxx::connection& connection, const std::string& statement) {
+    pqxx::nontransaction(connection).exec(statement);
+}
+void execute(patroni::Libpq::Connection& connection, const std::string& statement) {
+    patroni::libpq_detail::checked(connection.get(), PQexec(connection.get(), statement.c_str()));
+}
+template <class Transaction>
+    requires requires(Transaction& transaction) { transaction.execute(""); }
+void execute(Transaction& transaction, const std::string& statement) {
+    transaction.execute(statement);
+}
+
+std::string text_of(const std::optional<patroni::Lsn>& lsn) {
+    return lsn ? lsn->text() : "-";
+}
+
+std::string rest_of(std::istream& words) {
+    std::string rest;
+    std::getline(words >> std::ws, rest);
+    return rest;
+}
+
+template <class Driver>
+class Tour {
+public:
+    Tour(const patroni::Seeds& seeds, const std::string& options)
+        : monitor_(seeds),
+          writes_(monitor_, Driver{options}, {.timeout = std::chrono::seconds(90)}),
+          reads_(monitor_, Driver{options},
+                 {.selector = {.target = patroni::Selector::Target::replica},
+                  .timeout = std::chrono::seconds(90)}) {
+        monitor_.select();
+        monitor_.start_events([this](const patroni::TopologyEvent& event) {
+            withdrawn_ += event.kind == patroni::TopologyEvent::Kind::not_writable ? 1 : 0;
+        });
+    }
+
+    void respond(const std::string& line) {
+        runs_ = 0;
+        try {
+            std::istringstream words(line);
+            run(words);
+            std::cout << "result=ok";
+        } catch (const patroni::DiscardedWrite& failure) {
+            std::cout << "result=discarded" << message_of(failure);
+        } catch (const patroni::Failure& failure) {
+            std::cout << "result=" << failure.error().kind
+                      << "\tdelivery=" << failure.error().delivery << message_of(failure);
+        } catch (const std::exception& error) {
+            std::cout << "result=driver\tsqlstate=" << Driver::sqlstate(error).value_or("none")
+                      << message_of(error);
+        }
+        std::cout << "\truns=" << runs_ << "\tidle=" << writes_.statistics().idle
+                  << "\twithdrawn=" << withdrawn_ << std::endl;
+    }
+
+private:
+    static std::string message_of(const std::exception& error) {
+        std::string message = error.what();
+        std::ranges::replace_if(message, [](char c) { return c == '\n' || c == '\t'; }, ' ');
+        return "\tmessage=" + message;
+    }
+
+    void run(std::istream& words) {
+        std::string command;
+        int milliseconds = 0;
+        words >> command >> milliseconds;
+        const patroni::PoolCallOptions call{.timeout = std::chrono::milliseconds(milliseconds)};
+        if (command == "fill") {
+            [[maybe_unused]] const auto leases = {writes_.acquire(), writes_.acquire(),
+                                                  writes_.acquire()};
+        } else if (command == "lease") {
+            execute(*writes_.acquire(call), rest_of(words));
+        } else if (command == "transaction") {
+            writes_.transaction(work(rest_of(words)), call);
+        } else if (command == "ignore") {
+            writes_.transaction([&](auto& transaction) {
+                try {
+                    execute(transaction, rest_of(words));
+                } catch (const std::exception&) {
+                    ++runs_;
+                }
+            });
+        } else if constexpr (patroni::PoolDriverWithQuery<Driver>) {
+            run_with_query(command, words, call);
+        }
+    }
+
+    void run_with_query(const std::string& command, std::istream& words,
+                        patroni::PoolCallOptions call) {
+        if (command == "write") {
+            const CommitPosition at = writes_.transaction_with_position(work(rest_of(words)));
+            std::cout << "position=" << at.timeline << ' ' << text_of(at.lower) << ' '
+                      << text_of(at.upper) << '\t';
+        } else if (command == "read") {
+            std::string lower;
+            std::string upper;
+            words >> call.after.timeline >> lower >> upper;
+            call.after.lower = patroni::Lsn::parse(lower);
+            call.after.upper = patroni::Lsn::parse(upper);
+            const auto lease = reads_.acquire(call);
+            const std::string value = Driver::query_value(*lease, rest_of(words).c_str());
+            std::cout << "server=" << lease.endpoint() << "\tvalue=" << value << '\t';
+        } else if (command == "settings") {
+            print_settings(*writes_.acquire());
+        }
+    }
+
+    static void print_settings(typename Driver::Connection& connection) {
+        PGconn* handle = nullptr;
+        if constexpr (std::is_same_v<Driver, patroni::Libpqxx>) {
+            handle = patroni::libpq_detail::handle_of(connection);
+        } else {
+            handle = connection.get();
+        }
+        const patroni::libpq_detail::Settings settings(PQconninfo(handle), &PQconninfoFree);
+        for (const PQconninfoOption* one = settings.get(); one->keyword != nullptr; ++one) {
+            std::cout << one->keyword << '=' << (one->val != nullptr ? one->val : "") << '\t';
+        }
+    }
+
+    auto work(const std::string& statement) {
+        return [this, statement](auto& transaction) {
+            ++runs_;
+            execute(transaction, statement);
+        };
+    }
+
+    std::atomic<int> withdrawn_ = 0;
+    int runs_ = 0;
+    patroni::Monitor monitor_;
+    patroni::Pool<Driver> writes_;
+    patroni::Pool<Driver> reads_;
+};
+
+template <class Driver>
+int serve(const patroni::Seeds& seeds, const std::string& options) {
+    Tour<Driver> tour(seeds, options);
+    for (std::string line; std::getline(std::cin, line);) {
+        tour.respond(line);
+    }
+    return 0;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) try {
+    if (argc != 5) {
+        std::cerr << "usage: see the head of the source\n";
+        return 2;
+    }
+    auto seeds = patroni::Seeds::from_url(argv[2]).value();
+    seeds.scope = argv[3];
+    const std::string driver = argv[1];
+    if (driver == "libpq") {
+        return serve<patroni::Libpq>(seeds, argv[4]);
+    }
+    if (driver == "libpqxx") {
+        return serve<patroni::Libpqxx>(seeds, argv[4]);
+    }
+    if (driver == "copied-libpq") {
+        return serve<copied::libpq::Libpq>(seeds, argv[4]);
+    }
+    return serve<copied::libpqxx::Libpqxx>(seeds, argv[4]);
+} catch (const std::exception& error) {
+    std::cerr << error.what() << '\n';
+    return 1;
+}

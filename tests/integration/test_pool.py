@@ -1,0 +1,233 @@
+"""The C++ pool and its drivers on a real cluster, as a user without special rights.
+
+$POOL_TOUR names another build of pool_tour, such as one with another libpqxx. $POOL_POSTGRES names the directory of another PostgreSQL.
+"""
+
+import contextlib
+import os
+import pathlib
+import subprocess
+
+from lab import cluster, parts
+from lab.etcd import Etcd
+from lab.testcase import LabTestCase
+from lab.waiting import wait_until
+
+LOGIN = "dbname=postgres user=app password=app-pass"
+INSTALLED = ("libpq", "libpqxx")
+COPIED = ("copied-libpq", "copied-libpqxx")
+SCHEMA = """
+    CREATE ROLE app LOGIN PASSWORD 'app-pass';
+    CREATE ROLE limited LOGIN PASSWORD 'app-pass' CONNECTION LIMIT 0;
+    CREATE TABLE written (n int);
+    CREATE TABLE secret (n int);
+    CREATE TABLE deferred (n int);
+    CREATE FUNCTION fail(state text) RETURNS void LANGUAGE plpgsql AS $$ BEGIN RAISE USING errcode = state; END $$;
+    CREATE FUNCTION fail_late() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+        IF new.n = 0 THEN PERFORM pg_sleep(600); END IF;
+        RAISE USING errcode = '08006';
+    END $$;
+    CREATE CONSTRAINT TRIGGER late AFTER INSERT ON deferred INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION fail_late();
+    CREATE EXTENSION postgres_fdw;
+    CREATE SERVER gone FOREIGN DATA WRAPPER postgres_fdw OPTIONS (host '127.0.0.1', port '1');
+    CREATE USER MAPPING FOR app SERVER gone OPTIONS (password 'unused');
+    CREATE FOREIGN TABLE remote (n int) SERVER gone;
+    GRANT ALL ON written, deferred, remote TO app
+"""
+
+
+class PoolTour:
+    """A running pool_tour. A timeout of 0 is that of the pool."""
+
+    def __init__(self, driver, source, login=LOGIN, environment=None):
+        program = os.environ.get("POOL_TOUR") or parts.built("pool_tour")
+        self.process = subprocess.Popen([program, driver, source, "demo", login], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                        stderr=subprocess.DEVNULL, text=True, env=os.environ | (environment or {}))
+
+    def __call__(self, command, text="", timeout_ms=0):
+        print(command, timeout_ms, text, file=self.process.stdin, flush=True)
+        line = self.process.stdout.readline().rstrip("\n")
+        if not line:
+            raise AssertionError(f"pool_tour has ended with {self.process.wait()}")
+        return dict(field.split("=", 1) for field in line.split("\t"))
+
+    def write(self, n):
+        return self("write", f"INSERT INTO written VALUES ({n})")["position"]
+
+    def read(self, position, n, timeout_ms=0):
+        return self("read", f"{position} SELECT count(*) FROM written WHERE n = {n}", timeout_ms)
+
+    def close(self):
+        self.process.kill()
+        self.process.communicate()
+
+
+class PoolTestCase(LabTestCase):
+    SIZE = 1
+
+    @classmethod
+    def prepare(cls):
+        cls.etcd = cls.started(Etcd(cls.workspace))
+        programs = pathlib.Path(os.environ["POOL_POSTGRES"]) if os.environ.get("POOL_POSTGRES") else None
+        # Patroni must promote a replica that lacks a write.
+        members = cluster.modern_cluster(cls.workspace, cls.etcd, size=cls.SIZE, programs=programs, dcs_extra="    maximum_lag_on_failover: 1000000000")
+        cls.cluster = cls.started_cluster(members)
+        cls.cluster.primary().sql(SCHEMA)
+        cls.source = "etcd3://" + cls.etcd.address
+
+    def tour(self, driver, source=None, **options):
+        tour = PoolTour(driver, source or self.source, **options)
+        self.addCleanup(tour.close)
+        return tour
+
+    def each(self, drivers, check, **options):
+        for driver in drivers:
+            with self.subTest(driver), contextlib.closing(PoolTour(driver, self.source, **options)) as tour:
+                check(tour)
+
+    def assert_has(self, response, **expected):
+        self.assertEqual({name: response.get(name) for name in expected}, {name: str(value) for name, value in expected.items()}, response)
+
+
+class Drivers(PoolTestCase):
+
+    def rows(self):
+        return self.cluster.primary().sql("WITH gone AS (DELETE FROM written RETURNING n) SELECT n FROM gone ORDER BY n").split()
+
+    def test_a_lease_that_returns_in_a_transaction(self):
+        def check(tour):
+            for left_open in ("BEGIN; INSERT INTO written VALUES (0)", "BEGIN; SELECT 1 / 0"):
+                tour("lease", left_open)
+                self.assert_has(tour("lease", "INSERT INTO written VALUES (1)"), result="ok")
+                self.assert_has(tour("transaction", "SELECT 1 / 0"), result="driver", runs=1)
+                tour("lease", left_open)
+                self.assert_has(tour("transaction", "INSERT INTO written VALUES (2)"), result="ok", runs=1)
+                self.assertEqual(self.rows(), ["1", "2"])
+        self.each(INSTALLED + COPIED, check)
+
+    def test_errors_of_statements_leave_the_pool_alone(self):
+        def check(tour):
+            tour("fill")
+            for statement in ("SELECT * FROM secret", "SELECT * FROM remote", *(f"SELECT fail('{state}')" for state in ("08P01", "57P01", "53300"))):
+                self.assert_has(tour("transaction", statement), result="driver", runs=1, idle=3, withdrawn=0)
+        self.each(INSTALLED + COPIED, check)
+
+    def test_a_read_only_transaction(self):
+        def check(tour, idle):
+            tour("fill")
+            self.assert_has(tour("transaction", "SET TRANSACTION READ ONLY; INSERT INTO written VALUES (1)"), result="driver", runs=1, idle=idle)
+        self.each(INSTALLED, lambda tour: check(tour, 3))
+        self.each(COPIED, lambda tour: check(tour, 2))
+
+    def test_a_transaction_with_an_ignored_error_is_not_confirmed(self):
+        self.each(INSTALLED, lambda tour: self.assert_has(tour("ignore", "SELECT 1 / 0"), result="driver", sqlstate="25P02", idle=1))
+
+    def test_a_rejected_commit(self):
+        self.each(["libpq"], lambda tour: self.assert_has(tour("transaction", "INSERT INTO deferred VALUES (1)"), sqlstate="08006", runs=1, idle=1))
+
+    def test_a_terminated_session(self):
+        statement = "SELECT pg_terminate_backend(pg_backend_pid()), pg_sleep(60)"
+        self.each(INSTALLED + COPIED, lambda tour: self.assert_has(tour("transaction", statement), result="reset", delivery="not_sent", runs=3))
+
+    def test_the_timeout_of_a_call(self):
+        def check(tour):
+            tour("fill")
+            self.assert_has(tour("transaction", "SELECT pg_sleep(600)", 300), result="timeout", delivery="not_sent", withdrawn=0)
+            late = wait_until("a commit begins in time", lambda: (one := tour("transaction", "INSERT INTO deferred VALUES (0)", 1000))["delivery"]
+                              == "may_have_been_sent" and one)
+            self.assert_has(late, result="timeout", runs=1)
+            self.cluster.primary().sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
+        self.each(INSTALLED + COPIED, check)
+
+    def test_a_rejected_login(self):
+        for login, sqlstate in (("password=wrong", "28P01"), ("password=''", "28P01"), ("dbname=none", "3D000"), ("user=limited", "53300")):
+            login = f"{LOGIN} {login}"
+            self.each(INSTALLED, lambda tour, state=sqlstate: self.assert_has(tour("lease"), result="driver", sqlstate=state, withdrawn=0), login=login)
+            self.each(COPIED, lambda tour: self.assert_has(tour("lease", "", 500), result="timeout", withdrawn=0), login=login)
+
+    def test_invalid_options_are_not_shown(self):
+        def check(tour):
+            response = tour("lease")
+            self.assert_has(response, result="config", withdrawn=0)
+            self.assertNotIn("hidden", response["message"])
+        self.each(INSTALLED, check, login="postgresql://app:hidden%zz@/postgres")
+
+    def test_tcp_limits(self):
+        services = self.workspace.write("services", "[app]\nkeepalives_idle=7\n")
+        usual = {"connect_timeout": 2, "tcp_user_timeout": 10000, "keepalives_idle": 5, "keepalives_interval": 1}
+        for login, environment, own in (
+                (LOGIN, {}, {}),
+                (LOGIN + r" tcp_user_timeout = '0' application_name='it\'s \\'", {}, {"tcp_user_timeout": 0, "application_name": "it's \\"}),
+                ("postgresql://app:app-pass@/postgres", {}, {}),
+                ("postgres://app:app-pass@/postgres?keepalives_interval=3", {}, {"keepalives_interval": 3}),
+                (LOGIN + " service=app", {"PGSERVICEFILE": str(services), "PGCONNECT_TIMEOUT": "9"}, {"keepalives_idle": 7, "connect_timeout": 9})):
+            expected = usual | own | {"port": self.cluster.primary().postgres_port}
+            self.each(INSTALLED, lambda tour, expected=expected: self.assert_has(tour("settings"), **expected), login=login, environment=environment)
+
+
+class OwnWrites(PoolTestCase):
+    SIZE = 3
+
+    def read_from_replica(self, tour, position, n):
+        """Reads until a replica responds. Each read must see the row."""
+        primary = self.cluster.primary().postgres_address
+
+        def server():
+            response = tour.read(position, n)
+            self.assert_has(response, result="ok", value=1)
+            return response["server"] != primary and response["server"]
+        return wait_until("a replica has the row", server)
+
+    def test_1_no_read_misses_the_last_write(self):
+        for number, driver in enumerate(INSTALLED):
+            tour = self.tour(driver, login=LOGIN + " options=-csynchronous_commit=" + ("on", "off")[number])
+            for n in range(number * 1000, number * 1000 + 300):
+                position = tour.write(n)
+                self.assert_has(tour.read(position, n), result="ok", value=1)
+            self.read_from_replica(tour, position, n)
+
+    def test_2_a_replica_that_lacks_the_write_is_passed_over(self):
+        tour, (first, second) = self.tour("libpq"), self.cluster.replicas()
+        with first.replay_held_back():
+            with second.replay_held_back():
+                position = tour.write(-1)
+                self.assert_has(tour.read(position, -1), value=1, server=self.cluster.primary().postgres_address)
+            self.assertEqual(self.read_from_replica(tour, position, -1), second.postgres_address)
+
+    def test_3_a_switchover_keeps_the_write(self):
+        tour, old, new = self.tour("libpqxx"), self.cluster.primary(), self.cluster.replicas()[0]
+        position = tour.write(-2)
+        self.read_from_replica(tour, position, -2)
+        old.request("POST", "/switchover", f'{{"leader": "{old.name}", "candidate": "{new.name}"}}')
+        wait_until("the new primary", new.is_primary)
+        self.read_from_replica(tour, position, -2)
+        self.cluster.wait_until_healthy()
+
+    def test_4_a_failover_discards_the_write(self):
+        self.slow()
+        old, replicas = self.cluster.primary(), self.cluster.replicas()
+        tours = [self.tour("libpq"), self.tour("libpqxx", replicas[0].api_url)]
+        kept = tours[0].write(-3)
+        for tour in tours:
+            self.read_from_replica(tour, kept, -3)
+        for replica in replicas:
+            wait_until("the first row has arrived", lambda one=replica: one.sql("SELECT count(*) FROM written WHERE n = -3") == "1")
+        # A stopped receiver would still get the WAL from its socket, so the senders end and cannot log in again.
+        old.sql("ALTER ROLE replicator NOLOGIN")
+        old.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_replication")
+        lost = tours[0].write(-4)
+        self.assert_has(tours[0].read(lost, -4), value=1, server=old.postgres_address)
+        old.kill()
+        new = wait_until("a new primary", lambda: next((one for one in replicas if one.is_primary()), None), 120)
+        new.sql("ALTER ROLE replicator LOGIN")
+        self.cluster.write_wal()
+        timeline, _, upper = lost.split()
+        follower = next(one for one in replicas if one is not new)
+        wait_until("the replica is past the position, on the new timeline", lambda: follower.sql(f"SELECT pg_last_wal_replay_lsn() > '{upper}'") == "t")
+        self.assertEqual(follower.sql("SELECT count(*) FROM written WHERE n = -4"), "0")
+        for tour in tours:
+            self.assert_has(tour.read(lost, -4), result="discarded")
+            self.assert_has(tour.read(f"{timeline} {kept.split()[1]} {upper}", -4), result="conflict")
+            self.assertEqual(self.read_from_replica(tour, kept, -3), follower.postgres_address)
+            self.assert_has(tour.read(f"{int(timeline) + 5} 0/1 0/2", -4, 500), result="timeout")
+        self.read_from_replica(tours[1], tours[0].write(-5), -5)
