@@ -89,6 +89,9 @@ PoolCloseReason PoolSessions::check_after_transaction(const PoolEntry& entry) co
 
 PoolCloseReason PoolSessions::check_after_lease(const PoolEntry& entry) const noexcept {
     try {
+        if (!functions_.state && !guard_.is_current(entry.endpoint, entry.generation)) {
+            return &PoolStatistics::Closed::stale;  // A rollback could wait for a failed server.
+        }
         if (!entry.reported) {
             return reason_of_state(find_state(entry));
         }

@@ -192,7 +192,11 @@ class OwnWrites(PoolTestCase):
             with second.replay_held_back():
                 position = tour.write(-1)
                 self.assert_has(tour.read(position, -1), value=1, server=self.cluster.primary().postgres_address)
+                self.assert_has(tour("replica", f"{position} SELECT 1", 500), result="timeout")
+            self.assert_has(tour("replica", f"{position} SELECT count(*) FROM written WHERE n = -1"), value=1, server=second.postgres_address)
             self.assertEqual(self.read_from_replica(tour, position, -1), second.postgres_address)
+        without_upper = position.rpartition(" ")[0] + " -"
+        self.assert_has(tour.read(without_upper, -1), value=1, server=self.cluster.primary().postgres_address)
 
     def test_3_a_switchover_keeps_the_write(self):
         tour, old, new = self.tour("libpqxx"), self.cluster.primary(), self.cluster.replicas()[0]

@@ -1,4 +1,4 @@
-// Uses a pool for the primary and one for replicas as test_pool.py requests:
+// Uses pools for the primary and for replicas as test_pool.py requests:
 //   pool_tour DRIVER SOURCE SCOPE "LIBPQ OPTIONS"
 // Each line of the input is a command. Each response is a line of NAME=VALUE, separated by tabs.
 #include <patroni/drivers/libpq.hpp>
@@ -70,7 +70,10 @@ public:
           writes_(monitor_, Driver{options}, {.timeout = std::chrono::seconds(90)}),
           reads_(monitor_, Driver{options},
                  {.selector = {.target = patroni::Selector::Target::replica},
-                  .timeout = std::chrono::seconds(90)}) {
+                  .timeout = std::chrono::seconds(90)}),
+          replicas_(
+              monitor_, Driver{options},
+              {.selector = {.target = patroni::Selector::Target::replica, .or_primary = false}}) {
         monitor_.select();
         monitor_.start_events([this](const patroni::TopologyEvent& event) {
             withdrawn_ += event.kind == patroni::TopologyEvent::Kind::not_writable ? 1 : 0;
@@ -134,13 +137,13 @@ private:
             const CommitPosition at = writes_.transaction_with_position(work(rest_of(words)));
             std::cout << "position=" << at.timeline << ' ' << text_of(at.lower) << ' '
                       << text_of(at.upper) << '\t';
-        } else if (command == "read") {
+        } else if (command == "read" || command == "replica") {
             std::string lower;
             std::string upper;
             words >> call.after.timeline >> lower >> upper;
             call.after.lower = patroni::Lsn::parse(lower);
             call.after.upper = patroni::Lsn::parse(upper);
-            const auto lease = reads_.acquire(call);
+            const auto lease = (command == "read" ? reads_ : replicas_).acquire(call);
             const std::string value = Driver::query_value(*lease, rest_of(words).c_str());
             std::cout << "server=" << lease.endpoint() << "\tvalue=" << value << '\t';
         } else if (command == "settings") {
@@ -173,6 +176,7 @@ private:
     patroni::Monitor monitor_;
     patroni::Pool<Driver> writes_;
     patroni::Pool<Driver> reads_;
+    patroni::Pool<Driver> replicas_;  ///< Never uses the primary for a read.
 };
 
 template <class Driver>

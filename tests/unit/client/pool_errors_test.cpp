@@ -1,4 +1,5 @@
 // What a pool concludes from an error, with a driver that has only the required functions.
+#include "support/idle_clock.hpp"
 #include "unit/client/pool_fixture.hpp"
 
 namespace patroni::testing::pool {
@@ -55,7 +56,22 @@ TEST_F(PoolTest, BelievesTheErrorOfALeaseOnlyIfItsConnectionIsClosed) {
     EXPECT_EQ(database_.opened, 9);
 }
 
+TEST_F(PoolTest, SendsNoRollbackOnAStaleConnection) {
+    auto pool = make_pool();
+    std::optional lease(pool.acquire());
+    {
+        auto other = pool.acquire();
+        other->server.close();
+        other.report_error("");
+    }
+    const int begun = database_.begun;
+    lease.reset();
+    EXPECT_EQ(database_.begun, begun);
+    EXPECT_EQ(database_.open, 0);
+}
+
 TEST_F(PoolTest, KeepsThePrimaryAfterARejectedLogin) {
+    const IdleClock clock;
     monitor_->select();
     std::atomic<int> withdrawn = 0;
     auto events = monitor_->start_events([&](const TopologyEvent& event) {

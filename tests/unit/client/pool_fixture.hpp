@@ -30,6 +30,7 @@ struct Database {
     std::deque<std::string> commit_errors;
     std::vector<HostPort> commits;
     std::atomic<int> thrown = 0;
+    std::atomic<int> begun = 0;
     std::atomic<int> opened = 0;
     std::atomic<int> open = 0;
     /// Runs at the start of each attempt to connect.
@@ -70,6 +71,7 @@ struct FakeDriver {
     };
     struct Transaction {
         explicit Transaction(Connection& connection_in) : connection(connection_in) {
+            ++connection.database.begun;
             connection.is_in_transaction = true;
         }
         Transaction(Transaction&&) = delete;

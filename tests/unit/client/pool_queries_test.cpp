@@ -1,0 +1,71 @@
+// A driver with the optional functions. tests/integration/test_pool.py has real responses.
+#include "client/pool_position.hpp"
+#include "unit/client/pool_fixture.hpp"
+
+namespace patroni::testing::pool {
+namespace {
+
+struct QueryDriver : FakeDriver {
+    static PoolSessionState state(const Connection& connection) {
+        if (connection.server.number() < 0) {
+            return PoolSessionState::closed;
+        }
+        return connection.is_in_transaction ? PoolSessionState::busy : PoolSessionState::idle;
+    }
+    std::string query_value(Connection& /*connection*/, const char* statement) const {
+        return respond(statement);
+    }
+
+    std::function<std::string(std::string_view)> respond = {};
+};
+
+TEST_F(PoolTest, SendsNothingOfItsOwnWithoutAPosition) {
+    Pool pool(*monitor_, QueryDriver{{&database_}});
+    pool.acquire();
+    pool.acquire()->is_in_transaction = true;
+    pool.transaction([](Transaction&) {});
+    EXPECT_EQ(database_.begun, 1);
+    EXPECT_EQ(pool.statistics().closed.unclean, 1U);
+}
+
+TEST_F(PoolTest, RepeatsAReadOnlyErrorOnlyIfTheServerIsInRecovery) {
+    std::string is_in_recovery = "f";
+    Pool pool(*monitor_, QueryDriver{{&database_}, [&](auto) { return is_in_recovery; }});
+    int attempts = 0;
+    const auto fail = [&](Transaction&) {
+        ++attempts;
+        throw SqlError("25006");
+    };
+    EXPECT_THROW(pool.transaction(fail), SqlError);
+    EXPECT_EQ(attempts, 1);
+    is_in_recovery = "t";
+    EXPECT_THROW(pool.transaction(fail), SqlError);
+    EXPECT_EQ(attempts, 4);
+}
+
+TEST_F(PoolTest, ConfirmsACommitWhosePositionCannotBeRead) {
+    const auto respond = [](std::string_view statement) -> std::string {
+        if (statement == k_query_after_commit) {
+            throw SqlError("");
+        }
+        return "000000020000000000000003 0/3000100";
+    };
+    Pool pool(*monitor_, QueryDriver{{&database_}, respond});
+    const auto [result, position] = pool.transaction_with_position([](Transaction&) { return 7; });
+    EXPECT_EQ(result, 7);
+    EXPECT_EQ(position, (CommitPosition{.timeline = 2, .lower = Lsn(0x3000100)}));
+    EXPECT_EQ(database_.commits.size(), 1U);
+}
+
+TEST_F(PoolTest, RefusesAPositionThatItCannotHandle) {
+    auto without_query = make_pool();
+    EXPECT_EQ(error_of([&] { without_query.acquire({.after = {.timeline = 1}}); }).kind,
+              ErrorKind::config);
+    Pool replicas(*monitor_, QueryDriver{{&database_}},
+                  {.selector = {.target = Selector::Target::replica}});
+    EXPECT_EQ(error_of([&] { replicas.transaction_with_position([](Transaction&) {}); }).kind,
+              ErrorKind::config);
+}
+
+}  // namespace
+}  // namespace patroni::testing::pool
