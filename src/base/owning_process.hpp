@@ -1,6 +1,6 @@
 #pragma once
 
-#include <unistd.h>
+#include "base/system.hpp"
 
 namespace patroni {
 
@@ -8,10 +8,10 @@ namespace patroni {
 class OwningProcess {
 public:
     /// True in a child process, which has only a copy of the object.
-    bool is_inherited() const noexcept { return ::getpid() != id_; }
+    bool is_inherited() const noexcept { return process_id() != id_; }
 
 private:
-    pid_t id_ = ::getpid();
+    pid_t id_ = process_id();
 };
 
 }  // namespace patroni

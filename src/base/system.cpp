@@ -8,12 +8,50 @@
 
 #if defined(__linux__) && !defined(PATRONI_POSIX_ONLY)
 
+#include <atomic>
 #include <cstring>
 #include <linux/tcp.h>
+#include <new>
 #include <sys/auxv.h>
 #include <sys/mman.h>
 
 namespace patroni {
+namespace {
+
+/// Returns memory that is zero in each child process, or nullptr. It is never freed.
+std::atomic<pid_t>* map_wiped_on_fork() noexcept {
+    constexpr std::size_t k_size = sizeof(std::atomic<pid_t>);
+    void* page =
+        ::mmap(nullptr, k_size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    if (page == MAP_FAILED) {
+        return nullptr;
+    }
+    // An emulator that ignores all advice accepts an invalid one too.
+    if (::madvise(page, k_size, -1) == 0 || ::madvise(page, k_size, MADV_WIPEONFORK) != 0) {
+        ::munmap(page, k_size);
+        return nullptr;
+    }
+    return new (page) std::atomic<pid_t>(0);
+}
+
+}  // namespace
+
+pid_t process_id() noexcept {
+    // Not a static with a guard, which another thread could hold during `fork`.
+    static constinit std::atomic<bool> is_requested = false;
+    static constinit std::atomic<std::atomic<pid_t>*> cache = nullptr;
+    std::atomic<pid_t>* const known = cache;
+    if (known == nullptr) {
+        if (!is_requested.exchange(true)) {
+            cache = map_wiped_on_fork();
+        }
+        return ::getpid();
+    }
+    if (*known == 0) {
+        *known = ::getpid();
+    }
+    return *known;
+}
 
 Descriptor open_stream_socket(int family) {
     return Descriptor(::socket(family, SOCK_STREAM | SOCK_CLOEXEC, 0));
@@ -154,6 +192,10 @@ void wipe_memory(void* memory, std::size_t size) noexcept {
     for (std::size_t i = 0; i < size; ++i) {
         bytes[i] = 0;
     }
+}
+
+pid_t process_id() noexcept {
+    return ::getpid();
 }
 
 bool is_static_program() {

@@ -51,6 +51,9 @@ std::optional<std::uint64_t> received_bytes(int socket);
 /// Sets memory to zero, even if it is never read again.
 void wipe_memory(void* memory, std::size_t size) noexcept;
 
+/// Like `getpid`, but on Linux without a system call.
+pid_t process_id() noexcept;
+
 /// True if the program is known to have no dynamic linker.
 bool is_static_program();
 

@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <fstream>
 #include <netinet/in.h>
+#include <sys/wait.h>
 
 namespace patroni {
 namespace {
@@ -37,6 +38,18 @@ TEST(System, AProgramInheritsNoOtherDescriptor) {
     const auto result = run_program({"sh", "-c", script}, {}, std::chrono::minutes(1), is_cancelled,
                                     ProgramErrors::returned);
     EXPECT_EQ(result.value().output, "closed\n");
+}
+
+TEST(System, AChildProcessHasItsOwnId) {
+    EXPECT_EQ(process_id(), ::getpid());
+    EXPECT_EQ(process_id(), ::getpid()) << "from the cache";
+    const pid_t child = ::fork();
+    if (child == 0) {
+        ::_exit(process_id() == ::getpid() ? 0 : 1);
+    }
+    int status = -1;
+    ASSERT_EQ(::waitpid(child, &status, 0), child);
+    EXPECT_EQ(status, 0);
 }
 
 TEST(System, WipesMemory) {
