@@ -20,8 +20,10 @@ class PoolConnections {
 public:
     using Time = std::chrono::steady_clock::time_point;
 
-    /// All arguments must outlive this object.
-    PoolConnections(Monitor& monitor, const PoolOptions& options, const PoolGuard& guard);
+    /// The references must outlive this object. `trusts_recent_checks`: the driver reports each
+    /// connection that has failed in use, so the socket need not be checked before every use.
+    PoolConnections(Monitor& monitor, const PoolOptions& options, const PoolGuard& guard,
+                    bool trusts_recent_checks);
 
     /// Returns an idle connection to a member that matches `wanted`, or nullptr.
     PoolEntry* take(const Selector& wanted);
@@ -46,6 +48,7 @@ private:
 
     bool matches(const PoolEntry& entry, const Selector& selector) const;
     PoolCloseReason why_unusable(const PoolEntry& entry) const;
+    PoolCloseReason check(PoolEntry& entry) const;
     bool has_time_limits() const noexcept;
     PoolCloseReason why_expired(const PoolEntry& entry, Time now) const;
     std::optional<Time> expiry(const PoolEntry& entry) const;
@@ -55,6 +58,7 @@ private:
     Monitor& monitor_;
     const PoolOptions& options_;
     const PoolGuard& guard_;
+    const bool trusts_recent_checks_;
     const Selector primary_;
     mutable std::mutex mutex_;
     Entries idle_;  ///< The most recently used one is the first.

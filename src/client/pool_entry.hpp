@@ -36,6 +36,9 @@ struct PoolEntry : PoolCore::Slot {
     std::uint64_t generation = 0;
     Time opened_at;
     Time idle_since;  ///< Only if the pool has a limit for it.
+    Time checked_at;  ///< When it was last found current, with a quiet socket.
+    /// The guard has cleared it while it was in use. Only with the mutex of PoolConnections.
+    bool is_cleared = false;
     std::atomic<Cut> cut = Cut::none;
 
     // While it is in use

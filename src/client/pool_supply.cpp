@@ -32,7 +32,7 @@ PoolSupply::PoolSupply(Monitor& monitor, const PoolOptions& options, PoolCore::C
       queue_(options.max_connections),
       sessions_(std::move(sqlstate), std::move(functions), guard_,
                 options.selector.target == Selector::Target::primary),
-      connections_(monitor, options, guard_),
+      connections_(monitor, options, guard_, sessions_.knows_state()),
       opener_(std::move(connect), sessions_, connections_, guard_) {
     guard_.on_clear([this](const PoolClear& clear) {
         connections_.on_clear(clear);

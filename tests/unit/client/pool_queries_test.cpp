@@ -28,6 +28,30 @@ TEST_F(PoolTest, SendsNothingOfItsOwnWithoutAPosition) {
     EXPECT_EQ(pool.statistics().closed.unclean, 1U);
 }
 
+TEST_F(PoolTest, ChecksAnIdleConnectionAgainAfterAMillisecond) {
+    Pool pool(*monitor_, QueryDriver{{&database_}});
+    fill(pool, 1);
+    const int server = pool.acquire()->server.number();
+    ::shutdown(server, SHUT_RDWR);
+    std::this_thread::sleep_for(std::chrono::milliseconds(2));
+    pool.acquire();
+    EXPECT_EQ(pool.statistics().closed.broken, 1U);
+}
+
+TEST_F(PoolTest, ClosesAConnectionThatWasClearedWhileInUse) {
+    Pool pool(*monitor_, QueryDriver{{&database_}});
+    std::optional lease(pool.acquire());
+    fill(pool, 2);
+    {
+        auto other = pool.acquire();
+        other->server.close();
+        other.report_error("");
+    }
+    wait_until([&] { return database_.open == 1; });
+    lease.reset();
+    EXPECT_EQ(database_.open, 0);
+}
+
 TEST_F(PoolTest, RepeatsAReadOnlyErrorOnlyIfTheServerIsInRecovery) {
     std::string is_in_recovery = "f";
     Pool pool(*monitor_, QueryDriver{{&database_}, [&](auto) { return is_in_recovery; }});
