@@ -27,9 +27,10 @@ public:
     /// `call.last_error` has the reason. Throws Failure (conflict) if Patroni has no history.
     std::shared_ptr<const History> find(PoolCall& call, const Topology& cluster,
                                         std::int64_t timeline);
+    /// Like `find`, but never reads.
+    std::shared_ptr<const History> known(std::int64_t timeline);
 
 private:
-    std::shared_ptr<const History> known(std::int64_t timeline);
     Result<History> read(PoolCall& call, const Topology& cluster) const;
 
     const Seeds& seeds_;

@@ -35,10 +35,36 @@ PoolEntry* PoolReads::find(PoolCall& call, PoolQueue::Turn& turn) {
                             .message = "PoolCallOptions::after needs a driver with `state` and "
                                        "`query_value`. Use one of patroni/drivers"});
     }
+    if (!current_term()) {
+        turn.reset();
+        supply_.wait_for_member(call, primary_selector_);
+    }
+    regain(call, turn);
+    PoolEntry* entry = find_with_turn(call, turn);
+    if (entry == nullptr) {
+        turn.reset();
+    }
+    return entry;
+}
+
+void PoolReads::regain(PoolCall& call, PoolQueue::Turn& turn) {
+    if (!turn) {
+        turn = supply_.wait_for_turn(call);
+    }
+}
+
+PoolEntry* PoolReads::find_with_turn(PoolCall& call, PoolQueue::Turn& turn) {
     const std::optional<Primary> primary = identify_primary(call, turn);
-    if (!primary || !is_kept(call, *primary)) {
+    if (!primary) {
         return nullptr;
     }
+    if (call.options().after.timeline != primary->timeline && !history_.known(primary->timeline)) {
+        turn.reset();
+    }
+    if (!is_kept(call, *primary)) {
+        return nullptr;
+    }
+    regain(call, turn);
     PoolEntry* entry = find_replica(call, turn, *primary);
     if (entry == nullptr && !may_read_from(*primary)) {
         call.last_error = Error{.kind = ErrorKind::timeout,
@@ -72,7 +98,7 @@ std::optional<PoolReads::Term> PoolReads::current_term() const {
     if (member == nullptr) {
         return std::nullopt;
     }
-    return Term{member->name, member->generation, member->timeline};
+    return Term{member->name, member->postgres, member->generation, member->timeline};
 }
 
 /// Queries the primary once for each term.
@@ -93,13 +119,12 @@ std::optional<PoolReads::Primary> PoolReads::identify_primary(PoolCall& call,
     const HostPort endpoint = entry->endpoint;
     supply_.connections().release(*entry);
 
-    const auto now = cluster();
-    const TopologyMember* member = now->writable ? now->find(*now->writable) : nullptr;
-    if (member == nullptr || member->postgres != endpoint) {
+    const std::optional<Term> term = current_term();
+    if (!term || term->postgres != endpoint) {
         return std::nullopt;
     }
     const std::lock_guard lock(mutex_);
-    primary_ = {{member->name, member->generation, member->timeline}, timeline};
+    primary_ = {*term, timeline};
     return primary_;
 }
 

@@ -28,12 +28,14 @@ public:
     PoolReads(Monitor& monitor, const Selector& selector, PoolSupply& supply, PoolHistory& history);
 
     /// Like `PoolSupply::find`. Also throws DiscardedWrite, and Failure (conflict or config).
+    /// It gives up `turn` while it waits for the cluster, so that other reads can use the replicas.
     PoolEntry* find(PoolCall& call, PoolQueue::Turn& turn);
 
 private:
     /// The primary, as the Monitor sees it. A promotion changes at least one field.
     struct Term {
         std::string member;
+        std::optional<HostPort> postgres;
         std::uint64_t generation = 0;
         std::optional<std::int64_t> published_timeline;
 
@@ -46,6 +48,8 @@ private:
 
     std::shared_ptr<const Topology> cluster() const;
     std::optional<Term> current_term() const;
+    void regain(PoolCall& call, PoolQueue::Turn& turn);
+    PoolEntry* find_with_turn(PoolCall& call, PoolQueue::Turn& turn);
     std::optional<Primary> identify_primary(PoolCall& call, PoolQueue::Turn& turn);
     bool is_kept(PoolCall& call, const Primary& primary);
     PoolEntry* find_replica(PoolCall& call, PoolQueue::Turn& turn, const Primary& primary);

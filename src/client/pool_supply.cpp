@@ -79,6 +79,11 @@ PoolEntry* PoolSupply::find_within(PoolCall& call, PoolQueue::Turn& turn, const 
     return endpoint ? take_or_open(call, turn, selector, *endpoint) : nullptr;
 }
 
+void PoolSupply::wait_for_member(PoolCall& call, const Selector& selector) {
+    const Waiting waiting(*this);
+    select(call, selector, call.wait_left()).value();
+}
+
 void PoolSupply::pause(PoolCall& call, std::chrono::milliseconds time) {
     const Waiting waiting(*this);
     call.pause(time);

@@ -34,6 +34,8 @@ public:
     /// Like `find`, but returns nullptr if no member matches within `wait`.
     PoolEntry* find_within(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector,
                            std::chrono::milliseconds wait);
+    /// Throws like `Monitor::select`.
+    void wait_for_member(PoolCall& call, const Selector& selector);
     /// Like `PoolCall::pause`, and counts the call as waiting.
     void pause(PoolCall& call, std::chrono::milliseconds time);
 

@@ -81,6 +81,23 @@ TEST_F(PoolTest, ConfirmsACommitWhosePositionCannotBeRead) {
     EXPECT_EQ(database_.commits.size(), 1U);
 }
 
+TEST_F(PoolTest, ServesPlainReadsWhileAReadWithAPositionWaitsForThePrimary) {
+    Pool replicas(*monitor_, QueryDriver{{&database_}},
+                  {.selector = {.target = Selector::Target::replica},
+                   .max_connections = 1,
+                   .timeout = std::chrono::minutes(2)});
+    fill(replicas, 1);
+    sim_.kill("pg1");
+    sim_.expire();
+    wait_until([&] { return !monitor_->topology()->writable; });
+    const std::jthread waiting([&](const std::stop_token& stop) {
+        const auto read = [&] { replicas.acquire({.stop = stop, .after = {.timeline = 1}}); };
+        EXPECT_EQ(error_of(read).kind, ErrorKind::cancelled);
+    });
+    wait_until([&] { return replicas.statistics().waiting == 1; });
+    EXPECT_NO_THROW(replicas.acquire({.timeout = std::chrono::seconds(30)}));
+}
+
 TEST_F(PoolTest, RefusesAPositionThatItCannotHandle) {
     auto without_query = make_pool();
     EXPECT_EQ(error_of([&] { without_query.acquire({.after = {.timeline = 1}}); }).kind,
