@@ -138,6 +138,8 @@ PoolSessions::Verdict PoolSessions::judge_read_only(const PoolEntry& entry) cons
         return Verdict::demoted;
     }
     if (!can_query()) {
+        // Without a generation, the Monitor only queries the member, and no connection is closed.
+        guard_.report_error(entry.endpoint, 0, k_read_only_transaction);
         return Verdict::suspect;
     }
     try {
