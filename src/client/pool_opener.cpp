@@ -1,27 +1,28 @@
 #include "client/pool_opener.hpp"
 
+#include "base/deadline_after.hpp"
 #include "base/start_thread.hpp"
 #include "client/call_loop.hpp"
+#include "client/hang_check.hpp"
 #include "client/pool_sqlstate.hpp"
-#include "client/postgres_port.hpp"
 
 #include <utility>
 
 namespace patroni {
 namespace {
 
-/// Longer than `k_port_timeout`, because a server without a response is withdrawn from all callers.
+/// Generous, because a server without a response is withdrawn from all callers.
 constexpr std::chrono::milliseconds k_port_timeout_after_failure{1000};
 /// For `PoolGuard::report_error`.
 constexpr std::string_view k_server_not_responding = "08001";
 
-/// Like `PostgresPort::listens`.
-std::optional<bool> postgres_listens(const HostPort& endpoint) {
+PortResponse probe_after_failure(const HostPort& endpoint) {
     CallLoop loop(nullptr, {});
-    const auto start = [&](Callback<void(Result<PostgresPort>)> done) {
-        check_postgres_port(loop.http(), endpoint, k_port_timeout_after_failure, std::move(done));
+    const auto start = [&](Callback<void(Result<PortResponse>)> done) {
+        probe_port(loop.http(), endpoint, PortRequest::gss, k_port_timeout_after_failure,
+                   deadline_after(2 * k_port_timeout_after_failure), std::move(done));
     };
-    return loop.block<PostgresPort>(start).listens;
+    return loop.block<PortResponse>(start);
 }
 
 }  // namespace
@@ -155,10 +156,10 @@ void PoolOpener::report_failure(const HostPort& endpoint, std::string_view sqlst
     if (sqlstate.starts_with("57P")) {  // The server is starting or stopping.
         return guard_.report_error(endpoint, 0, sqlstate);
     }
-    const std::optional<bool> listens = postgres_listens(endpoint);
-    if (!listens) {
+    const PortResponse response = probe_after_failure(endpoint);
+    if (response == PortResponse::unanswered || response == PortResponse::host_silent) {
         guard_.report_error(endpoint, 0, k_server_not_responding);
-    } else if (!*listens) {
+    } else if (response == PortResponse::refused) {
         guard_.report_error(endpoint, 0, "");
     }
 }
