@@ -53,13 +53,18 @@ public:
     const OwningProcess& owner() const noexcept { return owner_; }
     PoolSupply& supply() noexcept { return supply_; }
 
-    PoolEntry& lend(const PoolCallOptions& options) {
+    [[gnu::hot]] PoolEntry& lend(const PoolCallOptions& options) {
         refuse_if_inherited(owner_);
+        const bool is_plain = options.timeout.count() == 0 && !options.stop.stop_possible() &&
+                              options.after.timeline == 0;
+        if (PoolEntry* idle = is_plain ? supply_.take_without_wait() : nullptr) {
+            return *idle;
+        }
         PoolCall call(options, options_.timeout, is_closed_);
         return acquire(call);
     }
 
-    void take_back(PoolEntry& entry, bool is_reusable) noexcept {
+    [[gnu::hot]] void take_back(PoolEntry& entry, bool is_reusable) noexcept {
         PoolCloseReason reason = &PoolStatistics::Closed::unclean;
         if (is_closed_.stop_requested()) {
             reason = &PoolStatistics::Closed::pool_closed;
@@ -162,7 +167,7 @@ PoolCore::~PoolCore() {
     abandon_if_inherited(impl_);
 }
 
-const PoolCore::Slot& PoolCore::acquire(const PoolCallOptions& options) {
+[[gnu::hot]] const PoolCore::Slot& PoolCore::acquire(const PoolCallOptions& options) {
     return impl_->lend(options);
 }
 
@@ -172,7 +177,7 @@ void PoolCore::report_error(const Slot& slot, std::string_view sqlstate) {
     }
 }
 
-void PoolCore::release(const Slot& slot, bool is_reusable) noexcept {
+[[gnu::hot]] void PoolCore::release(const Slot& slot, bool is_reusable) noexcept {
     if (!impl_->owner().is_inherited()) {
         impl_->take_back(entry_of(slot), is_reusable);
     }

@@ -2,7 +2,7 @@
 
 namespace patroni {
 
-PoolQueue::Turn PoolQueue::try_enter() {
+[[gnu::hot]] PoolQueue::Turn PoolQueue::try_enter() {
     const std::lock_guard lock(mutex_);
     if (free_ == 0) {
         return nullptr;
@@ -32,7 +32,7 @@ std::size_t PoolQueue::length() const {
     return waiters_.size();
 }
 
-void PoolQueue::leave() noexcept {
+[[gnu::hot]] void PoolQueue::leave() noexcept {
     const std::lock_guard lock(mutex_);
     if (waiters_.empty()) {
         ++free_;
