@@ -28,7 +28,7 @@ struct PoolStatistics {
     /// Calls that wait for their turn, for a member, or for a new connection.
     std::size_t waiting = 0;
     std::chrono::nanoseconds time_waited{0};  ///< The sum of all such waits that have ended.
-    Closed closed = {};
+    Closed closed = {};                       ///< Connections that the pool has closed.
 };
 
 /// One line for people: "4 in use, 0 idle, 2 waiting, waited 1.5 s in total, closed 3 (stale 3)".

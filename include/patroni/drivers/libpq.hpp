@@ -28,6 +28,7 @@ struct Libpq {
     /// A transaction that is rolled back unless `commit` succeeds.
     class Transaction {
     public:
+        /// Sends BEGIN.
         explicit Transaction(PGconn* connection) : connection_(connection) { execute("BEGIN"); }
         ~Transaction() {
             if (libpq_detail::state(connection_) == PoolSessionState::busy) {
@@ -62,6 +63,7 @@ struct Libpq {
         PGconn* connection_;
     };
 
+    /// Throws Failure (config) if libpq cannot read `options`.
     Connection connect(const HostPort& server) const {
         const std::string text = libpq_detail::connection_text(server, options);
         Connection connection = libpq_detail::owned(PQconnectdb(text.c_str()));
@@ -71,14 +73,19 @@ struct Libpq {
         }
         return connection;
     }
+    /// See PoolDriver.
     static int socket(const Connection& connection) { return PQsocket(connection.get()); }
+    /// See PoolDriver.
     static Transaction begin(Connection& connection) { return Transaction(connection.get()); }
+    /// See PoolDriverWithState.
     static PoolSessionState state(const Connection& connection) {
         return libpq_detail::state(connection.get());
     }
+    /// See PoolDriverWithQuery.
     static std::string query_value(Connection& connection, const char* statement) {
         return libpq_detail::query_value(connection.get(), statement);
     }
+    /// See PoolDriver.
     static std::optional<std::string> sqlstate(const std::exception& exception) {
         const auto* error = dynamic_cast<const LibpqError*>(&exception);
         return error != nullptr ? std::optional(error->sqlstate) : std::nullopt;

@@ -65,6 +65,7 @@ struct Libpqxx {
 
     /// It converts to `pqxx::work&`.
     struct Transaction {
+        /// Sends BEGIN.
         explicit Transaction(Connection& connection) : work(connection) {}
 
         /// The pool calls this.
@@ -85,9 +86,10 @@ struct Libpqxx {
             return libpq_detail::server_of(libpq_detail::handle_of(work.conn()));
         }
 
-        pqxx::work work;
+        pqxx::work work;  ///< Do not commit it yourself.
     };
 
+    /// Throws Failure (config) if libpq cannot read `options`.
     Connection connect(const HostPort& server) const {
         const std::string text = libpq_detail::connection_text(server, options);
         try {
@@ -97,11 +99,15 @@ struct Libpqxx {
                                                  libpq_detail::login_sqlstate(text, error.what()));
         }
     }
+    /// See PoolDriver.
     static int socket(const Connection& connection) { return connection.sock(); }
+    /// See PoolDriver.
     static Transaction begin(Connection& connection) { return Transaction(connection); }
+    /// See PoolDriverWithState.
     static PoolSessionState state(const Connection& connection) {
         return libpq_detail::state(libpq_detail::handle_of(connection));
     }
+    /// See PoolDriverWithQuery.
     static std::string query_value(Connection& connection, const char* statement) {
         try {
             return libpq_detail::query_value(libpq_detail::handle_of(connection), statement);
@@ -109,6 +115,7 @@ struct Libpqxx {
             throw pqxx::sql_error(error.what(), statement, error.sqlstate.c_str());
         }
     }
+    /// See PoolDriver.
     static std::optional<std::string> sqlstate(const std::exception& exception) {
         if (const auto* error = dynamic_cast<const libpq_detail::PqxxConnectError*>(&exception)) {
             return error->login_sqlstate;
