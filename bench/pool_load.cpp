@@ -1,0 +1,129 @@
+// Measures patroni::Pool for bench/pool.py:  pool_load PART SOURCE "LIBPQ OPTIONS"
+// Prints the figures of one round. bench/pool_pgx does the same for `wait` and `acquire`.
+#include <patroni/drivers/libpq.hpp>
+
+#include <algorithm>
+#include <chrono>
+#include <iostream>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <vector>
+
+namespace {
+
+using std::chrono::steady_clock;
+using Pool = patroni::Pool<patroni::Libpq>;
+
+constexpr int k_connections = 4;
+constexpr int k_threads = 8;
+constexpr std::chrono::seconds k_round{1};
+
+double microseconds_since(steady_clock::time_point start) {
+    return std::chrono::duration<double, std::micro>(steady_clock::now() - start).count();
+}
+
+double quantile(std::vector<double> values, double part) {
+    std::ranges::sort(values);
+    return values.at(static_cast<std::size_t>(part * static_cast<double>(values.size() - 1)));
+}
+
+double microseconds_each(int count, const auto& function) {
+    const auto start = steady_clock::now();
+    for (int i = 0; i < count; ++i) {
+        function();
+    }
+    return microseconds_since(start) / count;
+}
+
+/// Prints the longest wait for a connection, and the 99th percentile.
+void measure_wait(Pool& pool) {
+    std::mutex mutex;
+    std::vector<double> waits;
+    const auto end = steady_clock::now() + k_round;
+    const auto run = [&] {
+        std::vector<double> own;
+        for (auto start = steady_clock::now(); start < end; start = steady_clock::now()) {
+            const auto lease = pool.acquire();
+            own.push_back(microseconds_since(start));
+            patroni::Libpq::query_value(*lease, "SELECT pg_sleep(0.001)");
+        }
+        const std::lock_guard lock(mutex);
+        waits.insert(waits.end(), own.begin(), own.end());
+    };
+    std::vector<std::jthread> threads(k_threads);
+    std::ranges::generate(threads, [&] { return std::jthread(run); });
+    threads.clear();
+    std::cout << quantile(waits, 1) << ' ' << quantile(waits, 0.99) << '\n';
+}
+
+/// Prints the time of `pooled`, the time of `bare`, and their ratio. They take turns in short
+/// batches, so that other load affects both alike.
+void compare(const auto& pooled, const auto& bare) {
+    constexpr int batch = 20;
+    std::vector<double> pooled_times;
+    std::vector<double> bare_times;
+    std::vector<double> ratios;
+    for (const auto end = steady_clock::now() + k_round; steady_clock::now() < end;) {
+        pooled_times.push_back(microseconds_each(batch, pooled));
+        bare_times.push_back(microseconds_each(batch, bare));
+        ratios.push_back(pooled_times.back() / bare_times.back());
+    }
+    std::cout << quantile(pooled_times, 0.5) << ' ' << quantile(bare_times, 0.5) << ' '
+              << quantile(ratios, 0.5) << '\n';
+}
+
+/// The bare connection is that of the pool, because some server processes are faster than others.
+void measure_query(Pool& pool, const std::string& part) {
+    PGconn* const bare = pool.acquire()->get();
+    const auto query = [](PGconn* connection) {
+        patroni::libpq_detail::query_value(connection, "SELECT 1");
+    };
+    if (part == "query") {
+        compare([&] { query(pool.acquire()->get()); }, [&] { query(bare); });
+    } else if (part == "control") {
+        compare([&] { query(bare); }, [&] { query(bare); });
+    } else {
+        compare([&] { pool.transaction([&](auto& started) { query(started.connection()); }); },
+                [&] {
+                    PQclear(PQexec(bare, "BEGIN"));
+                    query(bare);
+                    PQclear(PQexec(bare, "COMMIT"));
+                });
+    }
+}
+
+/// Prints the time to acquire and to release an idle connection.
+void measure_acquire(Pool& pool) {
+    std::vector<double> times(200);
+    std::ranges::generate(times, [&] { return microseconds_each(1000, [&] { pool.acquire(); }); });
+    std::cout << quantile(times, 0.5) << '\n';
+}
+
+}  // namespace
+
+int main(int argc, char** argv) try {
+    if (argc != 4) {
+        std::cerr << "usage: see the head of the source\n";
+        return 2;
+    }
+    const std::string part = argv[1];
+    patroni::Monitor monitor{argv[2]};
+    Pool pool{monitor, patroni::Libpq{argv[3]}, {.max_connections = k_connections}};
+    {
+        std::vector<Pool::Lease> leases;  // No round measures a login.
+        for (int i = 0; i < k_connections; ++i) {
+            patroni::Libpq::query_value(*leases.emplace_back(pool.acquire()), "SELECT pg_sleep(0)");
+        }
+    }
+    if (part == "wait") {
+        measure_wait(pool);
+    } else if (part == "acquire") {
+        measure_acquire(pool);
+    } else {
+        measure_query(pool, part);
+    }
+} catch (const std::exception& error) {
+    std::cerr << error.what() << '\n';
+    return 1;
+}
