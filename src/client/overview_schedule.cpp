@@ -54,6 +54,10 @@ std::string state_of(const OverviewSchedule::Responses& responses) {
     return joined(states, "\n");
 }
 
+std::ptrdiff_t count_silent(const OverviewSchedule::Responses& responses) {
+    return std::ranges::count(responses, nullptr, &Response::status);
+}
+
 bool has_overview(const Response& response) {
     return response.status != nullptr && codec::has_cluster_route(*response.status);
 }
@@ -100,6 +104,7 @@ void OverviewSchedule::on_read(OverviewRead read, const Responses& responses, Ti
             ? max_interval()
             : std::clamp<milliseconds>(2 * interval_, k_min_overview_interval, max_interval());
     read_at_ = now;
+    silent_at_read_ = count_silent(responses);
     if (!keeps_details_) {
         details_read_at_ = now;
     }
@@ -135,17 +140,11 @@ milliseconds OverviewSchedule::max_interval() const {
                                       : milliseconds(k_status_overview_interval);
 }
 
-/// While a member does not respond, the configuration decides when its leader lock can expire.
+/// When a member stops responding, the configuration decides when its leader lock can expire.
 bool OverviewSchedule::may_keep_details(const Responses& responses, Time now) const {
-    if (reader_ != Reader::monitor || !last_ || last_->config_error) {
-        return false;
-    }
-    const bool has_silent_member =
-        std::ranges::any_of(responses, [](const Response& one) { return one.status == nullptr; });
-    if (has_silent_member) {
-        return now - details_read_at_ < k_status_overview_interval;
-    }
-    return now - details_read_at_ < k_monitor_overview_interval;
+    return reader_ == Reader::monitor && last_ && !last_->config_error &&
+           count_silent(responses) <= silent_at_read_ &&
+           now - details_read_at_ < k_monitor_overview_interval;
 }
 
 bool OverviewSchedule::has_changed(const Responses& responses) const {

@@ -69,6 +69,7 @@ private:
     std::string state_;  ///< What the members reported at the last read.
     std::chrono::milliseconds interval_{0};
     Time read_at_{};
+    std::ptrdiff_t silent_at_read_ = 0;  ///< Members without a response.
     Time details_read_at_{};
     bool keeps_details_ = false;  ///< Of the last decision.
     Time due_at_{};

@@ -88,8 +88,8 @@ TEST_F(OverviewReads, KeepTheConfigurationOnlyForAWhile) {
     EXPECT_TRUE(change_after(200s));
     EXPECT_FALSE(change_after(200s));
     responses_[1].status = nullptr;
+    EXPECT_FALSE(change_after(1s)) << "it decides when the lock of a silent leader expires";
     EXPECT_TRUE(change_after(20s));
-    EXPECT_FALSE(change_after(20s)) << "it decides when the lock of a silent leader expires";
 }
 
 TEST_F(OverviewReads, AreRareWithoutAChange) {
