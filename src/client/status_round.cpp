@@ -253,7 +253,10 @@ void StatusRound::on_read(const std::string& key, const Indices& members,
     if (!read) {
         schedule(key).on_failure(read.error(), steady_clock::now());
     }
-    if (skips_seeds_) {
+    // A seed that was too slow for the list may fail before the next poll of a Monitor.
+    const bool completes_list = read && seeds_.kind == Seeds::Kind::api &&
+                                memory_->reader == OverviewSchedule::Reader::monitor;
+    if (skips_seeds_ || completes_list) {
         return list_again(std::move(read));
     }
     if (!read) {

@@ -50,12 +50,11 @@ TopologyMember make_member(const MemberHealth& health) {
     return member;
 }
 
-template <class Source>
-std::vector<TopologyMember> make_members(const std::vector<Source>& sources) {
+std::vector<TopologyMember> make_members(const std::vector<PublishedMember>& published) {
     std::vector<TopologyMember> members;
-    members.reserve(sources.size());
-    for (const Source& source : sources) {
-        members.push_back(make_member(source));
+    members.reserve(published.size());
+    for (const PublishedMember& one : published) {
+        members.push_back(make_member(one));
     }
     return members;
 }
@@ -116,6 +115,22 @@ std::optional<RouteRules::Lock> lock_of(const Cluster& cluster) {
     const PublishedMember* leader = cluster.find(*cluster.leader);
     return RouteRules::Lock{*cluster.leader, revision_of(cluster, "leader"),
                             leader != nullptr ? leader->timeline : std::nullopt};
+}
+
+/// A seed with a wrong scheme has a row of its own, with the name of its member.
+std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& status) {
+    const auto rank = [](const MemberHealth& row) {
+        return std::pair(row.observed_at.has_value(), row.discovered.name.has_value());
+    };
+    std::vector<const MemberHealth*> rows;
+    for (const MemberHealth& row : status.members) {
+        if (rows.empty() || rows.back()->name != row.name) {
+            rows.push_back(&row);
+        } else if (rank(row) > rank(*rows.back())) {
+            rows.back() = &row;
+        }
+    }
+    return rows;
 }
 
 MemberStatus member_status(const MemberHealth& member, const ClusterStatus& cluster) {
@@ -343,20 +358,26 @@ void LiveCluster::set_members(std::vector<TopologyMember> members) {
 }
 
 void LiveCluster::set_members(const ClusterStatus& status) {
-    std::vector<TopologyMember> members = make_members(status.members);
     std::erase_if(other_names_, [&](const std::string& name) {
         return name != rules_.last_leader();  // It is still probed if the status has no row for it.
     });
-    for (std::size_t i = 0; i < members.size(); ++i) {
-        if (!patroni_name(status.members[i].discovered)) {
-            other_names_.insert(members[i].name);
+    std::vector<TopologyMember> members;
+    for (const MemberHealth* row : one_row_for_each_name(status)) {
+        TopologyMember& member = members.emplace_back(make_member(*row));
+        if (!patroni_name(row->discovered)) {
+            other_names_.insert(member.name);
         }
-        if (const TopologyMember* before = find(members[i].name)) {
-            members[i].pooler = before->pooler;
-            if (status.members[i].role_source == FactSource::none) {
-                members[i].role = before->role;
-                members[i].state = before->state;
-            }
+        const TopologyMember* before = find(member.name);
+        if (before == nullptr) {
+            continue;
+        }
+        member.pooler = before->pooler;
+        if (!member.postgres) {  // In failsafe mode, a primary outlives its member key.
+            member.postgres = before->postgres;
+        }
+        if (row->role_source == FactSource::none) {
+            member.role = before->role;
+            member.state = before->state;
         }
     }
     set_members(std::move(members));

@@ -147,8 +147,9 @@ std::string no_match_reason(const Topology& topology, const Selector& selector) 
     }
     if (selector.target == Target::primary && writable != nullptr && !writable->postgres) {
         return "the primary " + shown_word(writable->name) +
-               " has no known PostgreSQL address. Patroni's REST API reports it only since 1.6.1. "
-               "Use the DCS as the source, or registrator with an entry for port 5432";
+               " has no known PostgreSQL address. Its member key may have expired: run patctl "
+               "status. With Patroni before 1.6.1, use the DCS as the source, or registrator with "
+               "an entry for port 5432";
     }
     std::string text =
         lacks_primary

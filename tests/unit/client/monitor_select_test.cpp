@@ -43,7 +43,7 @@ TEST_P(EveryVersion, FindsThePrimaryFromEachSource) {
         if (seeds.kind == Seeds::Kind::members && GetParam() == "0.90") {
             const auto error = failure_of([&] { Monitor(seeds).select({}, seconds(1)); });
             EXPECT_THAT(error.message, HasSubstr("has no known PostgreSQL address"));
-            EXPECT_THAT(error.message, HasSubstr("Use the DCS"));
+            EXPECT_THAT(error.message, HasSubstr("use the DCS"));
             continue;
         }
         EXPECT_EQ(Monitor(seeds).select({}, seconds(5)).postgres, sim.postgres("pg1"));

@@ -1,5 +1,7 @@
 // A Monitor without a DCS, when only Patroni fails on the primary. conformance/lock_expiry has the
 // times; these tests cover the way from each source to that rule.
+#include "support/idle_clock.hpp"
+#include "topology/live_cluster.hpp"
 #include "unit/client/listed.hpp"
 
 #include <patroni/monitor.hpp>
@@ -111,6 +113,38 @@ INSTANTIATE_TEST_SUITE_P(
         std::erase(name, '.');
         return name;
     });
+
+TEST(MembersOfASeed, AreKnownAlthoughItsFirstResponseFailed) {
+    const IdleClock idle_clock;
+    Simulator sim;
+    sim.add_cluster({});
+    sim.fault("pg1", Fault::reset_after_request().on("/patroni").once());
+    Monitor monitor{"http://" + sim.api("pg1").text()};
+    EXPECT_EQ(monitor.select({}, 60s).topology->members.size(), 3U);
+}
+
+TEST(MembersOfASeed, AreListedOnceBesideASeedWithAWrongScheme) {
+    const IdleClock idle_clock;
+    Simulator sim;
+    sim.add_cluster({});
+    Monitor monitor{"http://" + sim.api("pg1").text() + ",https://" + sim.api("pg2").text()};
+    const auto topology = monitor.select({}, 60s).topology;
+    EXPECT_EQ(topology->members.size(), 3U);
+    EXPECT_FALSE(topology->find("pg2")->api.value().tls);
+}
+
+TEST(MembersOfASeed, KeepTheirPostgresAddressWithoutAMemberKey) {
+    topology::LiveCluster live("demo", std::nullopt);
+    live.set_source(topology::RouteRules::Source::members, {});
+    ClusterStatus status;
+    MemberHealth& row = status.members.emplace_back();
+    row.name = "pg1";
+    row.postgres = HostPort{"127.0.0.1", 5432};
+    live.on_status(status, {}, {}, {});
+    row.postgres.reset();
+    live.on_status(status, {}, {}, {});
+    EXPECT_TRUE(live.topology()->find("pg1")->postgres);
+}
 
 }  // namespace
 }  // namespace patroni::testing
