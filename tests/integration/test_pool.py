@@ -122,6 +122,13 @@ class Drivers(PoolTestCase):
     def test_a_transaction_with_an_ignored_error_is_not_confirmed(self):
         self.each(INSTALLED, lambda tour: self.assert_has(tour("ignore", "SELECT 1 / 0"), result="driver", sqlstate="25P02", idle=1))
 
+    def test_a_transaction_that_its_function_has_ended_is_not_confirmed(self):
+        statements = "INSERT INTO written VALUES (1); ROLLBACK"
+        self.each(INSTALLED, lambda tour: self.assert_has(tour("transaction", statements), result="reset", delivery="may_have_been_sent", runs=1))
+
+    def test_a_transaction_with_an_unfinished_copy_is_not_confirmed(self):
+        self.each(["libpq"], lambda tour: self.assert_has(tour("ignore", "COPY written FROM STDIN"), result="driver", sqlstate="25000", idle=0))
+
     def test_a_rejected_commit(self):
         self.each(["libpq"], lambda tour: self.assert_has(tour("transaction", "INSERT INTO deferred VALUES (1)"), sqlstate="08006", runs=1, idle=1))
 

@@ -29,9 +29,13 @@ struct Libpq {
     class Transaction {
     public:
         /// Sends BEGIN.
-        explicit Transaction(PGconn* connection) : connection_(connection) { execute("BEGIN"); }
+        explicit Transaction(PGconn* connection) : connection_(connection) {
+            libpq_detail::checked(connection_, PQexec(connection_, "BEGIN"));
+        }
         ~Transaction() {
-            if (libpq_detail::state(connection_) == PoolSessionState::busy) {
+            // ROLLBACK would wait for an unfinished statement. The pool closes that connection.
+            const PGTransactionStatusType status = PQtransactionStatus(connection_);
+            if (status == PQTRANS_INTRANS || status == PQTRANS_INERROR) {
                 PQclear(PQexec(connection_, "ROLLBACK"));
             }
         }
@@ -40,19 +44,21 @@ struct Libpq {
 
         /// Runs one or more statements, and returns the result of the last one.
         Rows execute(const std::string& statement) {
+            libpq_detail::check_not_ended(connection_);
             return libpq_detail::checked(connection_, PQexec(connection_, statement.c_str()));
         }
         /// Runs one statement with text for `$1`, `$2` and so on. nullptr is NULL.
         Rows execute(const std::string& statement, const std::vector<const char*>& parameters) {
+            libpq_detail::check_not_ended(connection_);
             const int count = static_cast<int>(parameters.size());
             return libpq_detail::checked(
                 connection_, PQexecParams(connection_, statement.c_str(), count, nullptr,
                                           parameters.data(), nullptr, nullptr, 0));
         }
-        /// The pool calls this.
+        /// The pool calls this. Do not call it yourself.
         void commit() {
-            // After an error, COMMIT would roll back and report success. Any other statement fails.
-            execute(PQtransactionStatus(connection_) == PQTRANS_INERROR ? "SELECT" : "COMMIT");
+            libpq_detail::check_before_commit(connection_);
+            execute("COMMIT");
         }
         /// For other functions of libpq. The pool repeats a transaction only after a LibpqError.
         PGconn* connection() const noexcept { return connection_; }

@@ -160,6 +160,33 @@ inline PoolSessionState state(const PGconn* connection) {
     }
 }
 
+/// Throws no LibpqError, so that the pool does not repeat what may have been committed.
+inline void check_not_ended(const PGconn* connection) {
+    if (PQtransactionStatus(connection) == PQTRANS_IDLE) {
+        throw std::logic_error(
+            "the transaction has already ended. Leave COMMIT and ROLLBACK to the pool");
+    }
+}
+
+/// Throws unless COMMIT would commit the transaction of the pool. In the other states it would roll
+/// back or do nothing, and still report success.
+inline void check_before_commit(const PGconn* connection) {
+    switch (PQtransactionStatus(connection)) {
+        case PQTRANS_INERROR:
+            throw LibpqError(
+                "the transaction was rolled back, because one of its statements has "
+                "failed. Do not ignore that error, or use a savepoint",
+                "25P02");
+        case PQTRANS_ACTIVE:
+            throw LibpqError(
+                "the transaction was rolled back, because a statement is unfinished. "
+                "End each COPY, and read each result",
+                "25000");
+        default:
+            check_not_ended(connection);
+    }
+}
+
 /// Takes the result of a statement. Throws LibpqError unless it has succeeded.
 inline Rows checked(const PGconn* connection, PGresult* result) {
     Rows rows(result, &PQclear);

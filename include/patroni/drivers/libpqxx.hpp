@@ -70,12 +70,11 @@ struct Libpqxx {
 
         /// The pool calls this.
         void commit() {
-            // After an error, COMMIT would roll back and report success. Any other statement fails.
-            if (PQtransactionStatus(libpq_detail::handle_of(work.conn())) == PQTRANS_INERROR) {
-                work.exec("SELECT");
-            }
             try {
+                libpq_detail::check_before_commit(libpq_detail::handle_of(work.conn()));
                 work.commit();
+            } catch (const LibpqError& error) {
+                throw pqxx::sql_error(error.what(), "COMMIT", error.sqlstate.c_str());
             } catch (const pqxx::usage_error& error) {  // libpqxx has rolled back already.
                 throw pqxx::sql_error(error.what(), "COMMIT", "25P02");
             }
