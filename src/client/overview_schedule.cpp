@@ -54,8 +54,14 @@ std::string state_of(const OverviewSchedule::Responses& responses) {
     return joined(states, "\n");
 }
 
-std::ptrdiff_t count_silent(const OverviewSchedule::Responses& responses) {
-    return std::ranges::count(responses, nullptr, &Response::status);
+std::set<Origin> silent_members(const OverviewSchedule::Responses& responses) {
+    std::set<Origin> silent;
+    for (const Response& response : responses) {
+        if (response.status == nullptr) {
+            silent.insert(response.api);
+        }
+    }
+    return silent;
 }
 
 bool has_overview(const Response& response) {
@@ -104,7 +110,7 @@ void OverviewSchedule::on_read(OverviewRead read, const Responses& responses, Ti
             ? max_interval()
             : std::clamp<milliseconds>(2 * interval_, k_min_overview_interval, max_interval());
     read_at_ = now;
-    silent_at_read_ = count_silent(responses);
+    silent_at_read_ = silent_members(responses);
     if (!keeps_details_) {
         details_read_at_ = now;
     }
@@ -143,7 +149,7 @@ milliseconds OverviewSchedule::max_interval() const {
 /// When a member stops responding, the configuration decides when its leader lock can expire.
 bool OverviewSchedule::may_keep_details(const Responses& responses, Time now) const {
     return reader_ == Reader::monitor && last_ && !last_->config_error &&
-           count_silent(responses) <= silent_at_read_ &&
+           std::ranges::includes(silent_at_read_, silent_members(responses)) &&
            now - details_read_at_ < k_monitor_overview_interval;
 }
 

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -69,7 +70,7 @@ private:
     std::string state_;  ///< What the members reported at the last read.
     std::chrono::milliseconds interval_{0};
     Time read_at_{};
-    std::ptrdiff_t silent_at_read_ = 0;  ///< Members without a response.
+    std::set<Origin> silent_at_read_;  ///< Members without a response.
     Time details_read_at_{};
     bool keeps_details_ = false;  ///< Of the last decision.
     Time due_at_{};

@@ -90,6 +90,9 @@ TEST_F(OverviewReads, KeepTheConfigurationOnlyForAWhile) {
     responses_[1].status = nullptr;
     EXPECT_FALSE(change_after(1s)) << "it decides when the lock of a silent leader expires";
     EXPECT_TRUE(change_after(20s));
+    responses_[1].status = &members_[1];
+    responses_[2].status = nullptr;
+    EXPECT_FALSE(change_after(1s));
 }
 
 TEST_F(OverviewReads, AreRareWithoutAChange) {
