@@ -24,6 +24,13 @@ using std::chrono::steady_clock;
 /// `GET /patroni` and `GET /cluster`.
 constexpr std::size_t k_seed_requests = 2;
 
+bool has_new_member(const ClusterOverview& overview, const Discovery& discovery) {
+    return std::ranges::any_of(overview.members, [&](const PublishedMember& member) {
+        return member.api &&
+               std::ranges::count(discovery.members, member.api, &DiscoveredMember::api) == 0;
+    });
+}
+
 }  // namespace
 
 std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
@@ -255,7 +262,8 @@ void StatusRound::on_read(const std::string& key, const Indices& members,
     }
     // A seed that was too slow for the list may fail before the next poll of a Monitor.
     const bool completes_list = read && seeds_.kind == Seeds::Kind::api &&
-                                memory_->reader == OverviewSchedule::Reader::monitor;
+                                memory_->reader == OverviewSchedule::Reader::monitor &&
+                                has_new_member(read->overview, members_.discovery());
     if (skips_seeds_ || completes_list) {
         return list_again(std::move(read));
     }
