@@ -70,13 +70,20 @@ struct Libpqxx {
 
         /// The pool calls this.
         void commit() {
+            const PGconn* handle = libpq_detail::handle_of(work.conn());
+            const bool has_ended = PQtransactionStatus(handle) == PQTRANS_IDLE;
             try {
-                libpq_detail::check_before_commit(libpq_detail::handle_of(work.conn()));
+                if (!has_ended) {
+                    libpq_detail::check_before_commit(handle);
+                }
                 work.commit();
             } catch (const LibpqError& error) {
                 throw pqxx::sql_error(error.what(), "COMMIT", error.sqlstate.c_str());
-            } catch (const pqxx::usage_error& error) {  // libpqxx has rolled back already.
+            } catch (const pqxx::usage_error& error) {  // libpqxx 6 rolls back after an error.
                 throw pqxx::sql_error(error.what(), "COMMIT", "25P02");
+            }
+            if (has_ended) {  // By a statement, of which libpqxx knows nothing.
+                libpq_detail::check_not_ended(handle);
             }
         }
         operator pqxx::work&() { return work; }
