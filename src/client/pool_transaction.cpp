@@ -76,7 +76,7 @@ void PoolTransaction::prepare_commit(const PoolSessions& sessions, const PoolEnt
 /// if another one is.
 bool PoolTransaction::may_repeat(const std::exception& exception, bool is_committing,
                                  bool is_last) {
-    using Verdict = PoolSessions::Verdict;
+    using SessionVerdict = PoolSessions::Verdict;
     const bool is_cut = dynamic_cast<const CutBeforeCommit*>(&exception) != nullptr;
     const std::optional<std::string> sqlstate = is_cut ? "" : sessions_.sqlstate(exception);
     // An unknown exception of `commit` does not show that the server has rejected it.
@@ -85,13 +85,13 @@ bool PoolTransaction::may_repeat(const std::exception& exception, bool is_commit
     if ((is_committing && !is_rejected) || sqlstate == k_statement_completion_unknown) {
         unknown = unknown_commit(entry_, exception);
     }
-    Verdict verdict = Verdict::statement;
+    SessionVerdict verdict = SessionVerdict::statement;
     if (is_cut) {
-        verdict = Verdict::lost;
+        verdict = SessionVerdict::lost;
     } else if (sqlstate) {
         verdict = sessions_.judge(entry_, *sqlstate);
     } else if (is_committing) {
-        verdict = Verdict::suspect;
+        verdict = SessionVerdict::suspect;
     }
     const HostPort endpoint = entry_.endpoint;
     const PoolCloseReason reason = close_reason_of(verdict);
@@ -100,7 +100,7 @@ bool PoolTransaction::may_repeat(const std::exception& exception, bool is_commit
     if (unknown) {
         throw Failure(*std::move(unknown));
     }
-    if (verdict == Verdict::statement || verdict == Verdict::suspect) {
+    if (verdict == SessionVerdict::statement || verdict == SessionVerdict::suspect) {
         return false;
     }
     call_.throw_if_cancelled();
@@ -111,7 +111,7 @@ bool PoolTransaction::may_repeat(const std::exception& exception, bool is_commit
                              "committed. Check the server, or raise the timeout",
                   .endpoint = endpoint.text()}));
     }
-    if (is_last && verdict == Verdict::lost) {
+    if (is_last && verdict == SessionVerdict::lost) {
         throw Failure(pool_driver_error(ErrorKind::reset,
                                         "the transaction was rolled back in each attempt. Check "
                                         "the log of PostgreSQL",
