@@ -102,11 +102,9 @@ void LockExpiry::on_failure(StopSign sign, Time now) {
 void LockExpiry::on_poll(Successor successor, std::optional<bool> is_paused, Time polled_at) {
     is_paused_ = is_paused.value_or(is_paused_);
     // One poll can miss a candidate whose REST API is busy.
-    if (successor == Successor::unknown && successor_ != Successor::possible) {
-        successor_ = Successor::none;
-    } else {
-        successor_ = successor;
-    }
+    const bool was_missed = successor == Successor::unknown && successor_ == Successor::possible;
+    has_candidate_ = successor == Successor::possible || was_missed;
+    successor_ = successor;
     if (holds_writes() && polled_at >= end_of_hold()) {
         leader_.state = State::overdue;
     }
@@ -164,7 +162,7 @@ std::optional<LockExpiry::Time> LockExpiry::lock_read_due() const {
 }
 
 bool LockExpiry::may_fail_over() const noexcept {
-    return !is_paused_ && successor_ != Successor::none;
+    return !is_paused_ && has_candidate_;
 }
 
 /// Each HA loop reads the DCS, and then renews the lock. Patroni can stop between the two, so only

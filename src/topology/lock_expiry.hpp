@@ -55,7 +55,8 @@ public:
 
     /// True while writes must wait, and the sessions of the leader must be closed.
     bool holds_writes() const noexcept { return leader_.state == State::expiring; }
-    /// True if the leader's Patroni does not respond, and no other member can be promoted.
+    /// True if the leader's Patroni does not respond, and the last poll shows that no other member
+    /// can be promoted.
     bool lacks_successor() const noexcept;
 
     /// When `update` must be called.
@@ -93,7 +94,8 @@ private:
     } clock_{};
     LockTiming timing_;
     Leader leader_;
-    Successor successor_ = Successor::none;
+    Successor successor_ = Successor::unknown;  ///< Of the last poll.
+    bool has_candidate_ = false;                ///< One has responded recently.
     bool is_paused_ = false;
 };
 

@@ -2,6 +2,8 @@
 
 #include "codec/setting_value.hpp"
 
+#include <patroni/problem_kind.hpp>
+
 namespace patroni::topology {
 namespace {
 
@@ -30,6 +32,9 @@ bool stays_ineligible(const MemberHealth& member, const ClusterStatus& cluster,
 Successor find_successor(const ClusterStatus& cluster, std::string_view leader,
                          const Value& config) {
     Successor found = Successor::none;
+    if (cluster.has_problem(problem_kind::unlisted_member)) {
+        found = Successor::unknown;
+    }
     for (const MemberHealth& member : cluster.members) {
         if (member.name == leader || member.role == Role::gone) {
             continue;
