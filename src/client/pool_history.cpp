@@ -1,7 +1,7 @@
 #include "client/pool_history.hpp"
 
+#include "base/random_engine.hpp"
 #include "client/pool_position.hpp"
-#include "client/record_reader.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -11,9 +11,10 @@
 namespace patroni {
 namespace {
 
-/// The delay between reads doubles, so that a history that never comes costs few requests.
-constexpr std::chrono::milliseconds k_first_history_delay{250};
-constexpr std::chrono::milliseconds k_max_history_delay{8000};
+/// The delay between reads doubles. Without a DCS, a read queries all members, which must stay
+/// within the request budget.
+constexpr std::chrono::milliseconds k_first_history_delay{2500};
+constexpr std::chrono::milliseconds k_max_history_delay{20'000};
 
 Error history_missing(std::int64_t timeline, const std::string& why) {
     return {.kind = ErrorKind::timeout,
@@ -44,6 +45,7 @@ std::shared_ptr<const History> PoolHistory::find(PoolCall& call, const Topology&
     if (std::chrono::steady_clock::now() >= next_read_) {
         Result<History> history = read(call, cluster);
         if (history && is_history_of(*history, timeline)) {
+            source_.reset();
             const std::lock_guard lock(mutex_);
             known_ = std::make_shared<const History>(*std::move(history));
             return known_;
@@ -58,7 +60,7 @@ std::shared_ptr<const History> PoolHistory::find(PoolCall& call, const Topology&
                 last_error_.kind = ErrorKind::conflict;
             }
         }
-        next_read_ = std::chrono::steady_clock::now() + delay_;
+        next_read_ = std::chrono::steady_clock::now() + with_jitter(delay_);
         delay_ = std::min(2 * delay_, k_max_history_delay);
     }
     if (last_error_.kind == ErrorKind::conflict) {  // Waiting cannot help.
@@ -73,18 +75,29 @@ std::shared_ptr<const History> PoolHistory::known(std::int64_t timeline) {
     return known_ && is_history_of(*known_, timeline) ? known_ : nullptr;
 }
 
-Result<History> PoolHistory::read(PoolCall& call, const Topology& cluster) const {
-    Result<History> result = Error{.kind = ErrorKind::timeout, .message = "no response in time"};
-    Runtime runtime;
-    RecordReader reader(runtime, seeds_, {.member_tls = member_tls_});
-    reader.history({cluster.scope, cluster.group}, [&](Result<History> history) {
+Result<History> PoolHistory::read(PoolCall& call, const Topology& cluster) {
+    if (!source_) {
+        source_.emplace(seeds_, member_tls_);
+    }
+    Runtime& runtime = source_->runtime;
+    std::optional<Result<History>> result;
+    source_->records.history({cluster.scope, cluster.group}, [&](Result<History> history) {
         result = std::move(history);
         runtime.stop();
     });
-    const std::stop_callback on_cancel(call.cancellation(), [&] { runtime.stop(); });
-    runtime.run_for(call.wait_left());
+    try {
+        const std::stop_callback on_cancel(call.cancellation(), [&] { runtime.stop(); });
+        runtime.run_for(call.wait_left());
+    } catch (...) {
+        source_.reset();
+        throw;
+    }
+    if (result) {
+        return *std::move(result);
+    }
+    source_.reset();  // A connection without its request would block a thread of Patroni.
     call.throw_if_cancelled();
-    return result;
+    return Error{.kind = ErrorKind::timeout, .message = "no response in time"};
 }
 
 }  // namespace patroni

@@ -2,8 +2,10 @@
 
 #include "client/pool_call.hpp"
 #include "client/pool_queue.hpp"
+#include "client/record_reader.hpp"
 
 #include <patroni/history.hpp>
+#include <patroni/runtime.hpp>
 #include <patroni/seeds.hpp>
 #include <patroni/tls_settings.hpp>
 #include <patroni/topology.hpp>
@@ -12,6 +14,7 @@
 #include <cstdint>
 #include <memory>
 #include <mutex>
+#include <optional>
 
 namespace patroni {
 
@@ -31,7 +34,17 @@ public:
     std::shared_ptr<const History> known(std::int64_t timeline);
 
 private:
-    Result<History> read(PoolCall& call, const Topology& cluster) const;
+    /// It is kept between tries, so that they need no further login to the DCS and no further
+    /// `GET /cluster`.
+    struct Source {
+        Source(const Seeds& seeds, const TlsSettings& member_tls)
+            : records(runtime, seeds, {.member_tls = member_tls}) {}
+
+        Runtime runtime;
+        RecordReader records;
+    };
+
+    Result<History> read(PoolCall& call, const Topology& cluster);
 
     const Seeds& seeds_;
     const TlsSettings& member_tls_;
@@ -39,6 +52,7 @@ private:
     std::shared_ptr<const History> known_;
 
     PoolQueue reader_{1};  ///< Only the call with its turn uses the members below.
+    std::optional<Source> source_;
     std::int64_t wanted_timeline_ = 0;
     std::chrono::milliseconds delay_{0};
     std::chrono::steady_clock::time_point next_read_;

@@ -98,6 +98,22 @@ TEST_F(PoolTest, ServesPlainReadsWhileAReadWithAPositionWaitsForThePrimary) {
     EXPECT_NO_THROW(replicas.acquire({.timeout = std::chrono::seconds(30)}));
 }
 
+TEST_F(PoolTest, WaitsForALateHistoryWithinTheRequestBudget) {
+    Monitor monitor{"http://" + sim_.api("pg1").text()};
+    Pool pool(monitor, QueryDriver{{&database_}, [](auto) { return "000000020000000000000003"; }});
+    fill(pool, 1);
+    const auto requests = [&] {
+        return sim_.traffic("pg1").requests + sim_.traffic("pg2").requests +
+               sim_.traffic("pg3").requests;
+    };
+    const std::size_t before = requests();
+    const auto start = std::chrono::steady_clock::now();
+    const PoolCallOptions call{.timeout = std::chrono::seconds(5), .after = {.timeline = 1}};
+    EXPECT_EQ(error_of([&] { pool.acquire(call); }).kind, ErrorKind::timeout);
+    const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - start;
+    EXPECT_LE(static_cast<double>(requests() - before), 8 + 2 * elapsed.count());
+}
+
 TEST_F(PoolTest, RefusesAPositionThatItCannotHandle) {
     auto without_query = make_pool();
     EXPECT_EQ(error_of([&] { without_query.acquire({.after = {.timeline = 1}}); }).kind,
