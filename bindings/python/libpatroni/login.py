@@ -16,7 +16,9 @@ MESSAGES = {
     "57P01": ("terminating connection",),
     "57P03": ("the database system is",)}
 #: The server has responded, but its encryption or authentication does not fit the settings of the client. Messages of libpq, OpenSSL and asyncpg.
-MISMATCHES = ("SSL was required", "rejected SSL upgrade", "certificate", "channel binding", "authentication method requirement",
+#: Each has a blank, so that it cannot match a host name.
+MISMATCHES = ("SSL was required", "rejected SSL upgrade", "channel binding", "authentication method requirement", "certificate verify failed",
+              "server certificate", "client certificate", "certificate file", "private key file", "alert certificate", "bad certificate",
               "GSSAPI encryption required", "alert handshake failure", "alert protocol version", "alert unknown ca", "unsupported protocol")
 #: PgBouncer reports most of its errors with this SQLSTATE.
 PROTOCOL_VIOLATION = "08P01"

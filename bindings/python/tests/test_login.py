@@ -16,6 +16,11 @@ BEGIN = 'connection to server at "10.0.0.1", port 5432 failed: '
     ("FATAL:  remaining connection slots are reserved for roles with the SUPERUSER attribute", "53300"),
     ("FATAL:  the database system is shutting down", "57P03"),
     ("FATAL:  das Datenbanksystem fährt herunter", "53000"),
+    ("SSL error: certificate verify failed", "28000"),
+    ("SSL error: tlsv13 alert certificate required", "28000"),
+    ('server certificate for "db1" does not match host name "db2"', "28000"),
+    ("FATAL:  connection requires a valid client certificate", "28000"),
+    ('connection to server at "certificates-db1", port 5432 failed: Connection refused', ""),
     ("timeout expired", "08001"),
     ("Connection refused\n\tIs the server running on that host and accepting TCP/IP connections?", ""),
     ("server closed the connection unexpectedly", "")])
