@@ -9,7 +9,7 @@ namespace patroni {
 namespace {
 
 /// A pool whose connections all wait for a server no longer checks any of them. A busy pool on a
-/// healthy server never pauses for so long, and causes no probe.
+/// healthy server checks one more often than this, and causes no probe.
 constexpr std::chrono::seconds k_unused_time{3};
 /// Limits the probes for a pool that pauses after each statement.
 constexpr std::chrono::seconds k_unused_interval{10};

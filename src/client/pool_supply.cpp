@@ -1,7 +1,5 @@
 #include "client/pool_supply.hpp"
 
-#include "base/text.hpp"
-
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -97,9 +95,7 @@ PoolStatistics PoolSupply::statistics() const {
 }
 
 Error PoolSupply::with_statistics(Error timeout) const {
-    // The error of a selection ends with a line for each member.
-    timeout.message += contains(timeout.message, "\n") ? "\n" : ". ";
-    timeout.message += "Pool: " + to_line(statistics());
+    timeout.message += "\nPool: " + to_line(statistics());
     return timeout;
 }
 
