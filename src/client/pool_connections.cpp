@@ -64,7 +64,7 @@ PoolConnections::PoolConnections(Monitor& monitor, const PoolOptions& options,
     }
 }
 
-[[gnu::hot]] PoolEntry* PoolConnections::take(const Selector& wanted) {
+PoolEntry* PoolConnections::take(const Selector& wanted) {
     Entries closing;
     const std::lock_guard lock(mutex_);
     for (auto next = idle_.begin(); next != idle_.end();) {
@@ -114,7 +114,7 @@ PoolEntry* PoolConnections::add(PoolCore::Slot slot, std::uint64_t generation) {
     return &entry;
 }
 
-[[gnu::hot]] void PoolConnections::release(PoolEntry& entry, PoolCloseReason reason) noexcept {
+void PoolConnections::release(PoolEntry& entry, PoolCloseReason reason) noexcept {
     // It ends last, so the next call finds this connection idle or closed.
     const PoolQueue::Turn turn = std::move(entry.turn);
     Entries closing;
@@ -189,7 +189,7 @@ PoolStatistics PoolConnections::statistics() const {
 }
 
 /// A replica can fall behind, or lose its role. In a pool for writes, the guard decides alone.
-[[gnu::hot]] bool PoolConnections::matches(const PoolEntry& entry, const Selector& selector) const {
+bool PoolConnections::matches(const PoolEntry& entry, const Selector& selector) const {
     if (options_.selector.target == Selector::Target::primary) {
         return true;
     }
@@ -201,7 +201,7 @@ PoolStatistics PoolConnections::statistics() const {
 }
 
 /// Asks the guard and the socket about an idle connection.
-[[gnu::hot]] PoolCloseReason PoolConnections::check(PoolEntry& entry) const {
+PoolCloseReason PoolConnections::check(PoolEntry& entry) const {
     if (trusts_recent_checks_) {
         const Time now = steady_clock::now();
         if (now - entry.checked_at < k_check_interval) {
@@ -215,7 +215,7 @@ PoolStatistics PoolConnections::statistics() const {
     return entry.has_received() ? &ClosedCounts::broken : nullptr;
 }
 
-[[gnu::hot]] PoolCloseReason PoolConnections::why_unusable(const PoolEntry& entry) const {
+PoolCloseReason PoolConnections::why_unusable(const PoolEntry& entry) const {
     if (is_closed_) {
         return &ClosedCounts::pool_closed;
     }
@@ -240,8 +240,7 @@ PoolCloseReason PoolConnections::why_expired(const PoolEntry& entry, Time now) c
     return is_too_old ? &ClosedCounts::max_age : &ClosedCounts::max_idle_time;
 }
 
-[[gnu::hot]] std::optional<PoolConnections::Time> PoolConnections::expiry(
-    const PoolEntry& entry) const {
+std::optional<PoolConnections::Time> PoolConnections::expiry(const PoolEntry& entry) const {
     return earlier(end_of_limit(entry.opened_at, options_.max_age),
                    end_of_limit(entry.idle_since, options_.max_idle_time));
 }

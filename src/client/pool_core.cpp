@@ -53,18 +53,13 @@ public:
     const OwningProcess& owner() const noexcept { return owner_; }
     PoolSupply& supply() noexcept { return supply_; }
 
-    [[gnu::hot]] PoolEntry& lend(const PoolCallOptions& options) {
+    PoolEntry& lend(const PoolCallOptions& options) {
         refuse_if_inherited(owner_);
-        const bool is_plain = options.timeout.count() == 0 && !options.stop.stop_possible() &&
-                              options.after.timeline == 0;
-        if (PoolEntry* idle = is_plain ? supply_.take_without_wait() : nullptr) {
-            return *idle;
-        }
         PoolCall call(options, options_.timeout, is_closed_);
         return acquire(call);
     }
 
-    [[gnu::hot]] void take_back(PoolEntry& entry, bool is_reusable) noexcept {
+    void take_back(PoolEntry& entry, bool is_reusable) noexcept {
         PoolCloseReason reason = &PoolStatistics::Closed::unclean;
         if (is_closed_.stop_requested()) {
             reason = &PoolStatistics::Closed::pool_closed;
@@ -167,7 +162,7 @@ PoolCore::~PoolCore() {
     abandon_if_inherited(impl_);
 }
 
-[[gnu::hot]] const PoolCore::Slot& PoolCore::acquire(const PoolCallOptions& options) {
+const PoolCore::Slot& PoolCore::acquire(const PoolCallOptions& options) {
     return impl_->lend(options);
 }
 
@@ -177,7 +172,7 @@ void PoolCore::report_error(const Slot& slot, std::string_view sqlstate) {
     }
 }
 
-[[gnu::hot]] void PoolCore::release(const Slot& slot, bool is_reusable) noexcept {
+void PoolCore::release(const Slot& slot, bool is_reusable) noexcept {
     if (!impl_->owner().is_inherited()) {
         impl_->take_back(entry_of(slot), is_reusable);
     }

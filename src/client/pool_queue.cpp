@@ -2,7 +2,7 @@
 
 namespace patroni {
 
-[[gnu::hot]] PoolQueue::Turn PoolQueue::try_enter() {
+PoolQueue::Turn PoolQueue::try_enter() {
     const std::lock_guard lock(mutex_);
     if (free_ == 0) {
         return nullptr;
@@ -32,7 +32,7 @@ std::size_t PoolQueue::length() const {
     return waiters_.size();
 }
 
-[[gnu::hot]] void PoolQueue::leave() noexcept {
+void PoolQueue::leave() noexcept {
     const std::lock_guard lock(mutex_);
     if (waiters_.empty()) {
         ++free_;

@@ -87,8 +87,7 @@ PoolCloseReason PoolSessions::check_after_transaction(const PoolEntry& entry) co
     }
 }
 
-[[gnu::hot]] PoolCloseReason PoolSessions::check_after_lease(
-    const PoolEntry& entry) const noexcept {
+PoolCloseReason PoolSessions::check_after_lease(const PoolEntry& entry) const noexcept {
     try {
         if (!functions_.state && !guard_.is_current(entry.endpoint, entry.generation)) {
             return &PoolStatistics::Closed::stale;  // A rollback could wait for a failed server.
@@ -118,7 +117,7 @@ bool PoolSessions::is_closed(const PoolEntry& entry) const {
 
 /// PostgreSQL ignores a BEGIN within a transaction, so the rollback ends that transaction too. In
 /// a failed transaction, BEGIN fails.
-[[gnu::hot]] PoolSessionState PoolSessions::find_state(const PoolEntry& entry) const {
+PoolSessionState PoolSessions::find_state(const PoolEntry& entry) const {
     if (functions_.state) {
         return functions_.state(entry);
     }

@@ -12,7 +12,6 @@
 #include <atomic>
 #include <chrono>
 #include <cstddef>
-#include <utility>
 
 namespace patroni {
 
@@ -27,17 +26,6 @@ public:
     PoolConnections& connections() noexcept { return connections_; }
     const PoolSessions& sessions() const noexcept { return sessions_; }
 
-    /// The short way for most calls: returns an idle connection with its turn, or nullptr. Its
-    /// functions and those of `release` are `hot`, so that they share few pages of memory. After
-    /// each query those pages are cold, and `bench/pool.py` shows the difference.
-    PoolEntry* take_without_wait() {
-        PoolQueue::Turn turn = queue_.try_enter();
-        PoolEntry* idle = turn ? connections_.take(options_.selector) : nullptr;
-        if (idle != nullptr) {
-            idle->turn = std::move(turn);
-        }
-        return idle;
-    }
     /// Throws Failure (timeout), also if the call was cancelled.
     PoolQueue::Turn wait_for_turn(PoolCall& call);
     /// Returns an idle or a new connection, or nullptr if a later try may succeed. Throws like
