@@ -57,6 +57,119 @@
 namespace patroni::uses {
 namespace {
 
+namespace of_UntrustedText {
+using Self = UntrustedText;
+[[maybe_unused]] void call_1() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_2(const Self& self) { static_cast<void>(self.empty()); }
+[[maybe_unused]] void call_3(Self& self) { static_cast<void>(self.clear()); }
+[[maybe_unused]] void call_4(const Self& self, std::size_t a0) { static_cast<void>(self.escaped()); static_cast<void>(self.escaped(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_5(const Self& self) { static_cast<void>(self.raw()); }
+[[maybe_unused]] void call_6(const Self& self) { static_cast<void>(self.size()); }
+[[maybe_unused]] void call_7(const Self& self, std::string_view a0, std::size_t a1) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_8(const Self& self, std::string_view a0) { static_cast<void>(self.starts_with(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_9(const Self& self, std::string_view a0) { static_cast<void>(self.ends_with(static_cast<decltype(a0)&&>(a0))); }
+}
+namespace of_Version {
+using Self = Version;
+[[maybe_unused]] void make() { static_cast<void>(Self{.major = {}, .minor = {}, .patch = {}}); }
+[[maybe_unused]] void read_major(Self& self) { static_cast<void>(self.major); }
+[[maybe_unused]] void read_minor(Self& self) { static_cast<void>(self.minor); }
+[[maybe_unused]] void read_patch(Self& self) { static_cast<void>(self.patch); }
+[[maybe_unused]] void call_10(std::string_view a0) { static_cast<void>(Self::parse(static_cast<decltype(a0)&&>(a0))); }
+}
+[[maybe_unused]] void call_11(const Version & a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Access {
+[[maybe_unused]] constexpr auto anyone_ = Access::anyone;
+[[maybe_unused]] constexpr auto authorized_ = Access::authorized;
+}
+namespace of_Risk {
+[[maybe_unused]] constexpr auto none_ = Risk::none;
+[[maybe_unused]] constexpr auto settings_ = Risk::settings;
+[[maybe_unused]] constexpr auto interrupts_ = Risk::interrupts;
+[[maybe_unused]] constexpr auto destructive_ = Risk::destructive;
+[[maybe_unused]] constexpr auto internal_ = Risk::internal;
+}
+namespace of_Parameter {
+using Self = Parameter;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .in_query = {}, .required = {}, .since = {}, .type = {}, .meaning = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_in_query(Self& self) { static_cast<void>(self.in_query); }
+[[maybe_unused]] void read_required(Self& self) { static_cast<void>(self.required); }
+[[maybe_unused]] void read_since(Self& self) { static_cast<void>(self.since); }
+[[maybe_unused]] void read_type(Self& self) { static_cast<void>(self.type); }
+[[maybe_unused]] void read_meaning(Self& self) { static_cast<void>(self.meaning); }
+}
+namespace of_Capability {
+using Self = Capability;
+[[maybe_unused]] void make() { static_cast<void>(Self{.method = {}, .path = {}, .aliases = {}, .since = {}, .until = {}, .access = {}, .risk = {}, .idempotent = {}, .typical = {}, .timeout = {}, .answers = {}, .meaning = {}, .parameters = {}}); }
+[[maybe_unused]] void read_method(Self& self) { static_cast<void>(self.method); }
+[[maybe_unused]] void read_path(Self& self) { static_cast<void>(self.path); }
+[[maybe_unused]] void read_aliases(Self& self) { static_cast<void>(self.aliases); }
+[[maybe_unused]] void read_since(Self& self) { static_cast<void>(self.since); }
+[[maybe_unused]] void read_until(Self& self) { static_cast<void>(self.until); }
+[[maybe_unused]] void read_access(Self& self) { static_cast<void>(self.access); }
+[[maybe_unused]] void read_risk(Self& self) { static_cast<void>(self.risk); }
+[[maybe_unused]] void read_idempotent(Self& self) { static_cast<void>(self.idempotent); }
+[[maybe_unused]] void read_typical(Self& self) { static_cast<void>(self.typical); }
+[[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
+[[maybe_unused]] void read_answers(Self& self) { static_cast<void>(self.answers); }
+[[maybe_unused]] void read_meaning(Self& self) { static_cast<void>(self.meaning); }
+[[maybe_unused]] void read_parameters(Self& self) { static_cast<void>(self.parameters); }
+[[maybe_unused]] void call_12(const Self& self) { static_cast<void>(self.is_health_check()); }
+[[maybe_unused]] void call_13(const Self& self, const Version & a0) { static_cast<void>(self.works_in(static_cast<decltype(a0)&&>(a0))); }
+}
+[[maybe_unused]] void call_14() { static_cast<void>(capabilities()); }
+[[maybe_unused]] void call_15(std::string_view a0, std::string_view a1) { static_cast<void>(find_capability(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_16(Access a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_17(Risk a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Lsn {
+using Self = Lsn;
+[[maybe_unused]] void call_18() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_19(std::uint64_t a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_20(const Self& self) { static_cast<void>(self.bytes()); }
+[[maybe_unused]] void call_21(const Self& self) { static_cast<void>(self.text()); }
+[[maybe_unused]] void call_22(std::string_view a0) { static_cast<void>(Self::parse(static_cast<decltype(a0)&&>(a0))); }
+}
+[[maybe_unused]] void call_23(Lsn a0, Lsn a1) { static_cast<void>(lag_bytes(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+namespace of_ValidityPeriod {
+using Self = ValidityPeriod;
+[[maybe_unused]] void make() { static_cast<void>(Self{.begins = {}, .ends = {}}); }
+[[maybe_unused]] void read_begins(Self& self) { static_cast<void>(self.begins); }
+[[maybe_unused]] void read_ends(Self& self) { static_cast<void>(self.ends); }
+}
+namespace of_Timestamp {
+using Self = Timestamp;
+[[maybe_unused]] void make() { static_cast<void>(Self{.text = {}, .time = {}}); }
+[[maybe_unused]] void read_text(Self& self) { static_cast<void>(self.text); }
+[[maybe_unused]] void read_time(Self& self) { static_cast<void>(self.time); }
+[[maybe_unused]] void call_24(const Self& self) { static_cast<void>(self.iso()); }
+[[maybe_unused]] void call_25(std::string_view a0) { static_cast<void>(Self::parse(static_cast<decltype(a0)&&>(a0))); }
+}
+[[maybe_unused]] void call_26(WallTime a0) { static_cast<void>(to_iso(static_cast<decltype(a0)&&>(a0))); }
+namespace of_ErrorKind {
+[[maybe_unused]] constexpr auto resolve_ = ErrorKind::resolve;
+[[maybe_unused]] constexpr auto connect_refused_ = ErrorKind::connect_refused;
+[[maybe_unused]] constexpr auto unreachable_ = ErrorKind::unreachable;
+[[maybe_unused]] constexpr auto timeout_ = ErrorKind::timeout;
+[[maybe_unused]] constexpr auto reset_ = ErrorKind::reset;
+[[maybe_unused]] constexpr auto tls_ = ErrorKind::tls;
+[[maybe_unused]] constexpr auto protocol_ = ErrorKind::protocol;
+[[maybe_unused]] constexpr auto decode_ = ErrorKind::decode;
+[[maybe_unused]] constexpr auto http_status_ = ErrorKind::http_status;
+[[maybe_unused]] constexpr auto unauthorized_ = ErrorKind::unauthorized;
+[[maybe_unused]] constexpr auto not_found_ = ErrorKind::not_found;
+[[maybe_unused]] constexpr auto conflict_ = ErrorKind::conflict;
+[[maybe_unused]] constexpr auto cancelled_ = ErrorKind::cancelled;
+[[maybe_unused]] constexpr auto config_ = ErrorKind::config;
+[[maybe_unused]] constexpr auto unsupported_ = ErrorKind::unsupported;
+[[maybe_unused]] constexpr auto limit_ = ErrorKind::limit;
+[[maybe_unused]] constexpr auto internal_ = ErrorKind::internal;
+}
+namespace of_Delivery {
+[[maybe_unused]] constexpr auto not_sent_ = Delivery::not_sent;
+[[maybe_unused]] constexpr auto may_have_been_sent_ = Delivery::may_have_been_sent;
+[[maybe_unused]] constexpr auto answered_ = Delivery::answered;
+}
 namespace of_ErrorStep {
 [[maybe_unused]] constexpr auto unknown_ = ErrorStep::unknown;
 [[maybe_unused]] constexpr auto name_ = ErrorStep::name;
@@ -75,6 +188,8 @@ namespace of_TlsCause {
 [[maybe_unused]] constexpr auto other_name_ = TlsCause::other_name;
 [[maybe_unused]] constexpr auto other_ = TlsCause::other;
 }
+[[maybe_unused]] void call_27(ErrorKind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_28(Delivery a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 [[maybe_unused]] void call_29(ErrorStep a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 [[maybe_unused]] void call_30(TlsCause a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_Error {
@@ -89,6 +204,12 @@ using Self = Error;
 [[maybe_unused]] void read_delivery(Self& self) { static_cast<void>(self.delivery); }
 [[maybe_unused]] void read_step(Self& self) { static_cast<void>(self.step); }
 [[maybe_unused]] void read_tls_cause(Self& self) { static_cast<void>(self.tls_cause); }
+}
+[[maybe_unused]] void call_31(const Error & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Failure {
+using Self = Failure;
+[[maybe_unused]] void call_32(Error a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_33(const Self& self) { static_cast<void>(self.error()); }
 }
 namespace of_Value {
 using Self = Value;
@@ -138,6 +259,127 @@ using Self = Value::Number;
 [[maybe_unused]] void call_66(Self& self, std::string_view a0, Value a1) { static_cast<void>(self.set(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 [[maybe_unused]] void call_67(Self& self, Value a0) { static_cast<void>(self.push_back(static_cast<decltype(a0)&&>(a0))); }
 }
+namespace of_Role {
+[[maybe_unused]] constexpr auto unknown_ = Role::unknown;
+[[maybe_unused]] constexpr auto primary_ = Role::primary;
+[[maybe_unused]] constexpr auto standby_leader_ = Role::standby_leader;
+[[maybe_unused]] constexpr auto sync_standby_ = Role::sync_standby;
+[[maybe_unused]] constexpr auto quorum_standby_ = Role::quorum_standby;
+[[maybe_unused]] constexpr auto replica_ = Role::replica;
+[[maybe_unused]] constexpr auto demoted_ = Role::demoted;
+[[maybe_unused]] constexpr auto promoted_ = Role::promoted;
+[[maybe_unused]] constexpr auto uninitialized_ = Role::uninitialized;
+[[maybe_unused]] constexpr auto gone_ = Role::gone;
+}
+[[maybe_unused]] void call_68(Role a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_69(std::string_view a0) { static_cast<void>(parse_role(static_cast<decltype(a0)&&>(a0))); }
+namespace of_ReplicationConnection {
+using Self = ReplicationConnection;
+[[maybe_unused]] void make() { static_cast<void>(Self{.application_name = {}, .user = {}, .client_address = {}, .state = {}, .sync_state = {}, .sync_priority = {}}); }
+[[maybe_unused]] void read_application_name(Self& self) { static_cast<void>(self.application_name); }
+[[maybe_unused]] void read_user(Self& self) { static_cast<void>(self.user); }
+[[maybe_unused]] void read_client_address(Self& self) { static_cast<void>(self.client_address); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+[[maybe_unused]] void read_sync_state(Self& self) { static_cast<void>(self.sync_state); }
+[[maybe_unused]] void read_sync_priority(Self& self) { static_cast<void>(self.sync_priority); }
+}
+namespace of_MemberStatus {
+using Self = MemberStatus;
+[[maybe_unused]] void make() { static_cast<void>(Self{.state = {}, .role = {}, .role_reported = {}, .patroni_version = {}, .version = {}, .scope = {}, .name = {}, .system_identifier = {}, .server_version = {}, .postmaster_start_time = {}, .location = {}, .received_location = {}, .replayed_location = {}, .replayed_timestamp = {}, .replay_paused = {}, .timeline = {}, .replication_state = {}, .replication = {}, .sync_standby = {}, .quorum_standby = {}, .paused = {}, .cluster_unlocked = {}, .failsafe_mode_is_active = {}, .pending_restart = {}, .watchdog_failed = {}, .dcs_last_seen = {}, .clock_lag = {}, .tags = {}, .scheduled_restart = {}, .pending_restart_reason = {}, .document = {}, .certificate = {}}); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+[[maybe_unused]] void read_role(Self& self) { static_cast<void>(self.role); }
+[[maybe_unused]] void read_role_reported(Self& self) { static_cast<void>(self.role_reported); }
+[[maybe_unused]] void read_patroni_version(Self& self) { static_cast<void>(self.patroni_version); }
+[[maybe_unused]] void read_version(Self& self) { static_cast<void>(self.version); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_system_identifier(Self& self) { static_cast<void>(self.system_identifier); }
+[[maybe_unused]] void read_server_version(Self& self) { static_cast<void>(self.server_version); }
+[[maybe_unused]] void read_postmaster_start_time(Self& self) { static_cast<void>(self.postmaster_start_time); }
+[[maybe_unused]] void read_location(Self& self) { static_cast<void>(self.location); }
+[[maybe_unused]] void read_received_location(Self& self) { static_cast<void>(self.received_location); }
+[[maybe_unused]] void read_replayed_location(Self& self) { static_cast<void>(self.replayed_location); }
+[[maybe_unused]] void read_replayed_timestamp(Self& self) { static_cast<void>(self.replayed_timestamp); }
+[[maybe_unused]] void read_replay_paused(Self& self) { static_cast<void>(self.replay_paused); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_replication_state(Self& self) { static_cast<void>(self.replication_state); }
+[[maybe_unused]] void read_replication(Self& self) { static_cast<void>(self.replication); }
+[[maybe_unused]] void read_sync_standby(Self& self) { static_cast<void>(self.sync_standby); }
+[[maybe_unused]] void read_quorum_standby(Self& self) { static_cast<void>(self.quorum_standby); }
+[[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
+[[maybe_unused]] void read_cluster_unlocked(Self& self) { static_cast<void>(self.cluster_unlocked); }
+[[maybe_unused]] void read_failsafe_mode_is_active(Self& self) { static_cast<void>(self.failsafe_mode_is_active); }
+[[maybe_unused]] void read_pending_restart(Self& self) { static_cast<void>(self.pending_restart); }
+[[maybe_unused]] void read_watchdog_failed(Self& self) { static_cast<void>(self.watchdog_failed); }
+[[maybe_unused]] void read_dcs_last_seen(Self& self) { static_cast<void>(self.dcs_last_seen); }
+[[maybe_unused]] void read_clock_lag(Self& self) { static_cast<void>(self.clock_lag); }
+[[maybe_unused]] void read_tags(Self& self) { static_cast<void>(self.tags); }
+[[maybe_unused]] void read_scheduled_restart(Self& self) { static_cast<void>(self.scheduled_restart); }
+[[maybe_unused]] void read_pending_restart_reason(Self& self) { static_cast<void>(self.pending_restart_reason); }
+[[maybe_unused]] void read_document(Self& self) { static_cast<void>(self.document); }
+[[maybe_unused]] void read_certificate(Self& self) { static_cast<void>(self.certificate); }
+[[maybe_unused]] void call_70(const Self& self) { static_cast<void>(self.standby_position()); }
+}
+namespace of_Secret {
+using Self = Secret;
+[[maybe_unused]] void call_71() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_72(std::string a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_73(const Secret & a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_74(Secret && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_75(const Self& self) { static_cast<void>(self.empty()); }
+[[maybe_unused]] void call_76(const Self& self) { static_cast<void>(self.reveal()); }
+}
+namespace of_HostPort {
+using Self = HostPort;
+[[maybe_unused]] void make() { static_cast<void>(Self{.host = {}, .port = {}}); }
+[[maybe_unused]] void read_host(Self& self) { static_cast<void>(self.host); }
+[[maybe_unused]] void read_port(Self& self) { static_cast<void>(self.port); }
+[[maybe_unused]] void call_77(const Self& self) { static_cast<void>(self.text()); }
+}
+[[maybe_unused]] void call_78(std::string_view a0, std::uint16_t a1) { static_cast<void>(parse_host_port(static_cast<decltype(a0)&&>(a0))); static_cast<void>(parse_host_port(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+namespace of_Origin {
+using Self = Origin;
+[[maybe_unused]] void make() { static_cast<void>(Self{.tls = {}, .address = {}, .proxy = {}, .way = {}, .ip = {}}); }
+[[maybe_unused]] void read_tls(Self& self) { static_cast<void>(self.tls); }
+[[maybe_unused]] void read_address(Self& self) { static_cast<void>(self.address); }
+[[maybe_unused]] void read_proxy(Self& self) { static_cast<void>(self.proxy); }
+[[maybe_unused]] void read_way(Self& self) { static_cast<void>(self.way); }
+[[maybe_unused]] void read_ip(Self& self) { static_cast<void>(self.ip); }
+[[maybe_unused]] void call_79(const Self& self) { static_cast<void>(self.text()); }
+}
+namespace of_Url {
+using Self = Url;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scheme = {}, .user = {}, .password = {}, .address = {}, .path = {}, .query = {}}); }
+[[maybe_unused]] void read_scheme(Self& self) { static_cast<void>(self.scheme); }
+[[maybe_unused]] void read_user(Self& self) { static_cast<void>(self.user); }
+[[maybe_unused]] void read_password(Self& self) { static_cast<void>(self.password); }
+[[maybe_unused]] void read_address(Self& self) { static_cast<void>(self.address); }
+[[maybe_unused]] void read_path(Self& self) { static_cast<void>(self.path); }
+[[maybe_unused]] void read_query(Self& self) { static_cast<void>(self.query); }
+[[maybe_unused]] void call_80(const Self& self) { static_cast<void>(self.text()); }
+}
+[[maybe_unused]] void call_81(std::string_view a0) { static_cast<void>(parse_url(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_82(std::string_view a0, std::uint16_t a1) { static_cast<void>(parse_origin(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+namespace of_Problem {
+using Self = Problem;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .where = {}, .message = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_where(Self& self) { static_cast<void>(self.where); }
+[[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
+}
+namespace of_StoredKey {
+using Self = StoredKey;
+[[maybe_unused]] void make() { static_cast<void>(Self{.value = {}, .revision = {}}); }
+[[maybe_unused]] void read_value(Self& self) { static_cast<void>(self.value); }
+[[maybe_unused]] void read_revision(Self& self) { static_cast<void>(self.revision); }
+}
+namespace of_ScheduledSwitchover {
+using Self = ScheduledSwitchover;
+[[maybe_unused]] void make() { static_cast<void>(Self{.at = {}, .from = {}, .to = {}}); }
+[[maybe_unused]] void read_at(Self& self) { static_cast<void>(self.at); }
+[[maybe_unused]] void read_from(Self& self) { static_cast<void>(self.from); }
+[[maybe_unused]] void read_to(Self& self) { static_cast<void>(self.to); }
+}
 namespace of_Pod {
 using Self = Pod;
 [[maybe_unused]] void make() { static_cast<void>(Self{.ip = {}, .node = {}, .state = {}, .ready = {}, .restarts = {}, .container = {}, .fault = {}, .detail = {}, .last_end = {}, .last_ended_at = {}, .is_running = {}}); }
@@ -181,6 +423,17 @@ using Self = PublishedMember;
 [[maybe_unused]] void read_pod(Self& self) { static_cast<void>(self.pod); }
 [[maybe_unused]] void read_alias(Self& self) { static_cast<void>(self.alias); }
 }
+namespace of_GoneMember {
+using Self = GoneMember;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .named_by = {}, .api = {}, .postgres = {}, .may_have_led = {}, .postgres_listens = {}, .postgres_addresses = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_named_by(Self& self) { static_cast<void>(self.named_by); }
+[[maybe_unused]] void read_api(Self& self) { static_cast<void>(self.api); }
+[[maybe_unused]] void read_postgres(Self& self) { static_cast<void>(self.postgres); }
+[[maybe_unused]] void read_may_have_led(Self& self) { static_cast<void>(self.may_have_led); }
+[[maybe_unused]] void read_postgres_listens(Self& self) { static_cast<void>(self.postgres_listens); }
+[[maybe_unused]] void read_postgres_addresses(Self& self) { static_cast<void>(self.postgres_addresses); }
+}
 namespace of_ClusterOverview {
 using Self = ClusterOverview;
 [[maybe_unused]] void make() { static_cast<void>(Self{.members = {}, .scope = {}, .paused = {}, .scheduled_switchover = {}, .gone = {}, .config = {}, .promoted_at = {}}); }
@@ -192,6 +445,14 @@ using Self = ClusterOverview;
 [[maybe_unused]] void read_config(Self& self) { static_cast<void>(self.config); }
 [[maybe_unused]] void read_promoted_at(Self& self) { static_cast<void>(self.promoted_at); }
 [[maybe_unused]] void call_83(const Self& self) { static_cast<void>(self.leader()); }
+}
+namespace of_SyncState {
+using Self = SyncState;
+[[maybe_unused]] void make() { static_cast<void>(Self{.leader = {}, .standbys = {}, .quorum = {}}); }
+[[maybe_unused]] void read_leader(Self& self) { static_cast<void>(self.leader); }
+[[maybe_unused]] void read_standbys(Self& self) { static_cast<void>(self.standbys); }
+[[maybe_unused]] void read_quorum(Self& self) { static_cast<void>(self.quorum); }
+[[maybe_unused]] void call_84(const Self& self, std::string_view a0) { static_cast<void>(self.contains(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_Cluster {
 using Self = Cluster;
@@ -225,6 +486,13 @@ using Self = Cluster;
 [[maybe_unused]] void read_lock_renewed_at(Self& self) { static_cast<void>(self.lock_renewed_at); }
 [[maybe_unused]] void call_85(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
 }
+namespace of_RegistratorIdentity {
+using Self = RegistratorIdentity;
+[[maybe_unused]] void make() { static_cast<void>(Self{.host = {}, .container = {}, .container_port = {}}); }
+[[maybe_unused]] void read_host(Self& self) { static_cast<void>(self.host); }
+[[maybe_unused]] void read_container(Self& self) { static_cast<void>(self.container); }
+[[maybe_unused]] void read_container_port(Self& self) { static_cast<void>(self.container_port); }
+}
 namespace of_DiscoveredMember {
 using Self = DiscoveredMember;
 [[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .scope = {}, .api = {}, .postgres = {}, .registrator = {}, .seen_at = {}, .led_by = {}, .silent_since = {}, .system_identifier = {}, .is_forgotten = {}, .alias = {}}); }
@@ -240,6 +508,12 @@ using Self = DiscoveredMember;
 [[maybe_unused]] void read_is_forgotten(Self& self) { static_cast<void>(self.is_forgotten); }
 [[maybe_unused]] void read_alias(Self& self) { static_cast<void>(self.alias); }
 [[maybe_unused]] void call_86(const Self& self) { static_cast<void>(self.display_name()); }
+}
+namespace of_KnownStore {
+using Self = KnownStore;
+[[maybe_unused]] void make() { static_cast<void>(Self{.id = {}, .nodes = {}}); }
+[[maybe_unused]] void read_id(Self& self) { static_cast<void>(self.id); }
+[[maybe_unused]] void read_nodes(Self& self) { static_cast<void>(self.nodes); }
 }
 namespace of_Discovery {
 using Self = Discovery;
@@ -289,6 +563,12 @@ using Self = Log;
 [[maybe_unused]] void read_write(Self& self) { static_cast<void>(self.write); }
 [[maybe_unused]] void call_90(const Self& self, LogLevel a0) { static_cast<void>(self.is_enabled(static_cast<decltype(a0)&&>(a0))); }
 }
+namespace of_Operation {
+using Self = Operation;
+[[maybe_unused]] void call_91() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_92(std::function<void ()> a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_93(Self& self) { static_cast<void>(self.cancel()); }
+}
 namespace of_Runtime {
 using Self = Runtime;
 using Impl [[maybe_unused]] = Self::Impl;
@@ -303,6 +583,20 @@ using Impl [[maybe_unused]] = Self::Impl;
 namespace in_Impl {
 }
 [[maybe_unused]] void call_102(Self& self) { static_cast<void>(self.impl()); }
+}
+namespace of_TlsSettings {
+using Self = TlsSettings;
+[[maybe_unused]] void make() { static_cast<void>(Self{.ca_file = {}, .ca_directory = {}, .certificate_file = {}, .key_file = {}, .key_password = {}, .server_name = {}, .verify = {}, .verify_name = {}, .named_at = {}, .adds_system_authorities = {}}); }
+[[maybe_unused]] void read_ca_file(Self& self) { static_cast<void>(self.ca_file); }
+[[maybe_unused]] void read_ca_directory(Self& self) { static_cast<void>(self.ca_directory); }
+[[maybe_unused]] void read_certificate_file(Self& self) { static_cast<void>(self.certificate_file); }
+[[maybe_unused]] void read_key_file(Self& self) { static_cast<void>(self.key_file); }
+[[maybe_unused]] void read_key_password(Self& self) { static_cast<void>(self.key_password); }
+[[maybe_unused]] void read_server_name(Self& self) { static_cast<void>(self.server_name); }
+[[maybe_unused]] void read_verify(Self& self) { static_cast<void>(self.verify); }
+[[maybe_unused]] void read_verify_name(Self& self) { static_cast<void>(self.verify_name); }
+[[maybe_unused]] void read_named_at(Self& self) { static_cast<void>(self.named_at); }
+[[maybe_unused]] void read_adds_system_authorities(Self& self) { static_cast<void>(self.adds_system_authorities); }
 }
 namespace of_Seeds {
 using Self = Seeds;
@@ -379,6 +673,23 @@ using Self = Seeds::KubernetesAccess;
 [[maybe_unused]] void call_110(std::string_view a0) { static_cast<void>(Self::members(static_cast<decltype(a0)&&>(a0))); }
 }
 [[maybe_unused]] void call_111(Seeds::Registry a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_112(Seeds::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_113(Seeds::Kind a0) { static_cast<void>(is_store(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Verdict {
+[[maybe_unused]] constexpr auto ok_ = Verdict::ok;
+[[maybe_unused]] constexpr auto degraded_ = Verdict::degraded;
+[[maybe_unused]] constexpr auto no_leader_ = Verdict::no_leader;
+[[maybe_unused]] constexpr auto split_ = Verdict::split;
+[[maybe_unused]] constexpr auto unknown_ = Verdict::unknown;
+}
+[[maybe_unused]] void call_114(Verdict a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_FactSource {
+[[maybe_unused]] constexpr auto none_ = FactSource::none;
+[[maybe_unused]] constexpr auto live_ = FactSource::live;
+[[maybe_unused]] constexpr auto cluster_ = FactSource::cluster;
+[[maybe_unused]] constexpr auto dcs_ = FactSource::dcs;
+}
+[[maybe_unused]] void call_115(FactSource a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_MemberHealth {
 using Self = MemberHealth;
 [[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .discovered = {}, .postgres = {}, .role = {}, .role_reported = {}, .role_source = {}, .holds_lock = {}, .state = {}, .healthy = {}, .reasons = {}, .can_take_over = {}, .obstacle = {}, .takes_over = {}, .takes_switchover = {}, .timeline = {}, .lsn = {}, .received_lsn = {}, .replayed_lsn = {}, .lag_bytes = {}, .receive_lag_bytes = {}, .replay_lag_bytes = {}, .lag_source = {}, .replayed_at = {}, .replay_paused = {}, .replication_state = {}, .replication = {}, .pending_restart = {}, .pending_restart_reason = {}, .scheduled_restart = {}, .watchdog_failed = {}, .tags = {}, .postmaster_start_time = {}, .store_seen_at = {}, .clock_lag = {}, .server_version = {}, .patroni_version = {}, .observed_at = {}, .round_trip = {}, .error = {}, .postgres_listens = {}, .silent_for = {}, .named_by = {}, .may_have_led = {}, .postgres_addresses = {}, .certificate = {}, .pod = {}, .takes_over_without_loss = {}, .is_stalled = {}, .is_postgres_hung = {}}); }
@@ -435,6 +746,22 @@ using Self = MemberHealth;
 [[maybe_unused]] void call_117(const Self& self) { static_cast<void>(self.bytes_to_replay()); }
 [[maybe_unused]] void call_118(const Self& self) { static_cast<void>(self.replays_late()); }
 }
+namespace of_Severity {
+[[maybe_unused]] constexpr auto warning_ = Severity::warning;
+[[maybe_unused]] constexpr auto critical_ = Severity::critical;
+}
+[[maybe_unused]] void call_119(Severity a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_ClusterProblem {
+using Self = ClusterProblem;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .member = {}, .message = {}, .severity = {}, .hold = {}, .lasted = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
+[[maybe_unused]] void read_severity(Self& self) { static_cast<void>(self.severity); }
+[[maybe_unused]] void read_hold(Self& self) { static_cast<void>(self.hold); }
+[[maybe_unused]] void read_lasted(Self& self) { static_cast<void>(self.lasted); }
+[[maybe_unused]] void call_120(const Self& self) { static_cast<void>(self.is_pending()); }
+}
 namespace of_SyncSummary {
 using Self = SyncSummary;
 [[maybe_unused]] void make() { static_cast<void>(Self{.quorum_mode = {}, .leader = {}, .standbys = {}, .quorum = {}, .strict = {}, .commits_wait = {}, .may_block_commits = {}}); }
@@ -479,6 +806,29 @@ using Self = ClusterStatus;
 [[maybe_unused]] void call_127(const Self& self) { static_cast<void>(self.heir()); }
 }
 [[maybe_unused]] void call_128(const ClusterStatus & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
+namespace of_StatusReport {
+using Self = StatusReport;
+[[maybe_unused]] void make() { static_cast<void>(Self{.clusters = {}, .problems = {}, .source = {}, .is_remembered = {}, .observed_at = {}, .elapsed = {}, .store = {}}); }
+[[maybe_unused]] void read_clusters(Self& self) { static_cast<void>(self.clusters); }
+[[maybe_unused]] void read_problems(Self& self) { static_cast<void>(self.problems); }
+[[maybe_unused]] void read_source(Self& self) { static_cast<void>(self.source); }
+[[maybe_unused]] void read_is_remembered(Self& self) { static_cast<void>(self.is_remembered); }
+[[maybe_unused]] void read_observed_at(Self& self) { static_cast<void>(self.observed_at); }
+[[maybe_unused]] void read_elapsed(Self& self) { static_cast<void>(self.elapsed); }
+[[maybe_unused]] void read_store(Self& self) { static_cast<void>(self.store); }
+}
+namespace of_WritablePrimary {
+using Self = WritablePrimary;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .member = {}, .api = {}, .postgres = {}, .timeline = {}, .lock_source = {}, .other_primaries = {}, .observed_at = {}}); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_api(Self& self) { static_cast<void>(self.api); }
+[[maybe_unused]] void read_postgres(Self& self) { static_cast<void>(self.postgres); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_lock_source(Self& self) { static_cast<void>(self.lock_source); }
+[[maybe_unused]] void read_other_primaries(Self& self) { static_cast<void>(self.other_primaries); }
+[[maybe_unused]] void read_observed_at(Self& self) { static_cast<void>(self.observed_at); }
+}
 namespace of_ClientOptions {
 using Self = ClientOptions;
 [[maybe_unused]] void make() { static_cast<void>(Self{.member_tls = {}, .max_connections = {}, .trace = {}, .on_waiting = {}, .waiting_after = {}, .known = {}, .uses_member_names = {}, .log = {}, .accepts_published = {}}); }
@@ -507,6 +857,30 @@ using Self = Client;
 [[maybe_unused]] void call_139(Self& self, const Cluster & a0, std::chrono::milliseconds a1, Callback<void (Result<StatusReport>)> a2) { static_cast<void>(self.start_status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 [[maybe_unused]] void call_140(Self& self, std::chrono::milliseconds a0, std::string_view a1, Callback<void (Result<WritablePrimary>)> a2) { static_cast<void>(self.start_writable_primary(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 }
+namespace of_DiagnosisStep {
+using Self = DiagnosisStep;
+using State [[maybe_unused]] = Self::State;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .state = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+namespace in_State {
+[[maybe_unused]] constexpr auto ok_ = DiagnosisStep::State::ok;
+[[maybe_unused]] constexpr auto failed_ = DiagnosisStep::State::failed;
+[[maybe_unused]] constexpr auto skipped_ = DiagnosisStep::State::skipped;
+}
+}
+[[maybe_unused]] void call_141(DiagnosisStep::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_EndpointDiagnosis {
+using Self = EndpointDiagnosis;
+[[maybe_unused]] void make() { static_cast<void>(Self{.endpoint = {}, .steps = {}, .error = {}, .product = {}, .version = {}, .store_id = {}, .keys = {}}); }
+[[maybe_unused]] void read_endpoint(Self& self) { static_cast<void>(self.endpoint); }
+[[maybe_unused]] void read_steps(Self& self) { static_cast<void>(self.steps); }
+[[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+[[maybe_unused]] void read_product(Self& self) { static_cast<void>(self.product); }
+[[maybe_unused]] void read_version(Self& self) { static_cast<void>(self.version); }
+[[maybe_unused]] void read_store_id(Self& self) { static_cast<void>(self.store_id); }
+[[maybe_unused]] void read_keys(Self& self) { static_cast<void>(self.keys); }
+}
 namespace of_DiagnosisOptions {
 using Self = DiagnosisOptions;
 [[maybe_unused]] void make() { static_cast<void>(Self{.timeout = {}, .trace = {}, .log = {}}); }
@@ -514,6 +888,8 @@ using Self = DiagnosisOptions;
 [[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
 [[maybe_unused]] void read_log(Self& self) { static_cast<void>(self.log); }
 }
+[[maybe_unused]] void call_142(const Seeds & a0) { static_cast<void>(is_consul(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_143(const Seeds & a0, DiagnosisOptions a1) { static_cast<void>(diagnose_endpoints(static_cast<decltype(a0)&&>(a0))); static_cast<void>(diagnose_endpoints(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 namespace of_QuorumForecast {
 using Self = QuorumForecast;
 using State [[maybe_unused]] = Self::State;
@@ -679,6 +1055,84 @@ namespace in_Severity {
 [[maybe_unused]] void call_149(Finding::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 [[maybe_unused]] void call_150(Finding::Severity a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 [[maybe_unused]] void call_151(const std::vector<Finding> & a0) { static_cast<void>(find_refusal(static_cast<decltype(a0)&&>(a0))); }
+namespace of_FleetCluster {
+using Self = FleetCluster;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .group = {}, .verdict = {}, .reasons = {}, .leader = {}, .members = {}, .running = {}, .lag_bytes = {}, .timeline = {}, .paused = {}, .standby_cluster = {}}); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
+[[maybe_unused]] void read_verdict(Self& self) { static_cast<void>(self.verdict); }
+[[maybe_unused]] void read_reasons(Self& self) { static_cast<void>(self.reasons); }
+[[maybe_unused]] void read_leader(Self& self) { static_cast<void>(self.leader); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void read_running(Self& self) { static_cast<void>(self.running); }
+[[maybe_unused]] void read_lag_bytes(Self& self) { static_cast<void>(self.lag_bytes); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
+[[maybe_unused]] void read_standby_cluster(Self& self) { static_cast<void>(self.standby_cluster); }
+[[maybe_unused]] void call_152(const Self& self) { static_cast<void>(self.name()); }
+}
+namespace of_Fleet {
+using Self = Fleet;
+[[maybe_unused]] void make() { static_cast<void>(Self{.clusters = {}, .revision = {}}); }
+[[maybe_unused]] void read_clusters(Self& self) { static_cast<void>(self.clusters); }
+[[maybe_unused]] void read_revision(Self& self) { static_cast<void>(self.revision); }
+}
+namespace of_HealthFacts {
+using Self = HealthFacts;
+[[maybe_unused]] void make() { static_cast<void>(Self{.status = {}, .name = {}, .cluster = {}, .dcs_lost = {}, .config = {}, .leader_position = {}}); }
+[[maybe_unused]] void read_status(Self& self) { static_cast<void>(self.status); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+[[maybe_unused]] void read_dcs_lost(Self& self) { static_cast<void>(self.dcs_lost); }
+[[maybe_unused]] void read_config(Self& self) { static_cast<void>(self.config); }
+[[maybe_unused]] void read_leader_position(Self& self) { static_cast<void>(self.leader_position); }
+}
+namespace of_HealthCondition {
+using Self = HealthCondition;
+[[maybe_unused]] void make() { static_cast<void>(Self{.what = {}, .holds = {}, .evidence = {}}); }
+[[maybe_unused]] void read_what(Self& self) { static_cast<void>(self.what); }
+[[maybe_unused]] void read_holds(Self& self) { static_cast<void>(self.holds); }
+[[maybe_unused]] void read_evidence(Self& self) { static_cast<void>(self.evidence); }
+}
+namespace of_HealthAlternative {
+using Self = HealthAlternative;
+[[maybe_unused]] void make() { static_cast<void>(Self{.as = {}, .conditions = {}}); }
+[[maybe_unused]] void read_as(Self& self) { static_cast<void>(self.as); }
+[[maybe_unused]] void read_conditions(Self& self) { static_cast<void>(self.conditions); }
+[[maybe_unused]] void call_153(const Self& self) { static_cast<void>(self.holds()); }
+}
+namespace of_HealthExplanation {
+using Self = HealthExplanation;
+[[maybe_unused]] void make() { static_cast<void>(Self{.asks = {}, .any_of = {}, .all_of = {}, .remarks = {}}); }
+[[maybe_unused]] void read_asks(Self& self) { static_cast<void>(self.asks); }
+[[maybe_unused]] void read_any_of(Self& self) { static_cast<void>(self.any_of); }
+[[maybe_unused]] void read_all_of(Self& self) { static_cast<void>(self.all_of); }
+[[maybe_unused]] void read_remarks(Self& self) { static_cast<void>(self.remarks); }
+[[maybe_unused]] void call_154(const Self& self) { static_cast<void>(self.expected()); }
+}
+[[maybe_unused]] void call_155(std::string_view a0, const HealthFacts & a1) { static_cast<void>(explain_health_check(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+namespace of_HistoryEntry {
+using Self = HistoryEntry;
+[[maybe_unused]] void make() { static_cast<void>(Self{.timeline = {}, .lsn = {}, .reason = {}, .timestamp = {}, .new_leader = {}}); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_lsn(Self& self) { static_cast<void>(self.lsn); }
+[[maybe_unused]] void read_reason(Self& self) { static_cast<void>(self.reason); }
+[[maybe_unused]] void read_timestamp(Self& self) { static_cast<void>(self.timestamp); }
+[[maybe_unused]] void read_new_leader(Self& self) { static_cast<void>(self.new_leader); }
+}
+namespace of_History {
+using Self = History;
+[[maybe_unused]] void make() { static_cast<void>(Self{.entries = {}, .unreadable = {}}); }
+[[maybe_unused]] void read_entries(Self& self) { static_cast<void>(self.entries); }
+[[maybe_unused]] void read_unreadable(Self& self) { static_cast<void>(self.unreadable); }
+}
+namespace of_OutcomeKind {
+[[maybe_unused]] constexpr auto done_ = OutcomeKind::done;
+[[maybe_unused]] constexpr auto scheduled_ = OutcomeKind::scheduled;
+[[maybe_unused]] constexpr auto rejected_ = OutcomeKind::rejected;
+[[maybe_unused]] constexpr auto unsupported_ = OutcomeKind::unsupported;
+[[maybe_unused]] constexpr auto unknown_ = OutcomeKind::unknown;
+}
 namespace of_Reason {
 [[maybe_unused]] constexpr auto none_ = Reason::none;
 [[maybe_unused]] constexpr auto unrecognized_ = Reason::unrecognized;
@@ -723,9 +1177,178 @@ namespace of_Reason {
 [[maybe_unused]] constexpr auto data_lost_ = Reason::data_lost;
 [[maybe_unused]] constexpr auto check_failed_ = Reason::check_failed;
 }
+[[maybe_unused]] void call_156(OutcomeKind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_157(Reason a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Outcome {
+using Self = Outcome;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .reason = {}, .message = {}, .server_text = {}, .http_status = {}, .new_leader = {}, .config = {}, .error = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_reason(Self& self) { static_cast<void>(self.reason); }
+[[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
+[[maybe_unused]] void read_server_text(Self& self) { static_cast<void>(self.server_text); }
+[[maybe_unused]] void read_http_status(Self& self) { static_cast<void>(self.http_status); }
+[[maybe_unused]] void read_new_leader(Self& self) { static_cast<void>(self.new_leader); }
+[[maybe_unused]] void read_config(Self& self) { static_cast<void>(self.config); }
+[[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+[[maybe_unused]] void call_158(const Self& self) { static_cast<void>(self.as_asked()); }
+}
+[[maybe_unused]] void call_159(const Outcome & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
+namespace of_StoreWrite {
+using Self = StoreWrite;
+using Kind [[maybe_unused]] = Self::Kind;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .key = {}, .value = {}, .expected = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_key(Self& self) { static_cast<void>(self.key); }
+[[maybe_unused]] void read_value(Self& self) { static_cast<void>(self.value); }
+[[maybe_unused]] void read_expected(Self& self) { static_cast<void>(self.expected); }
+namespace in_Kind {
+[[maybe_unused]] constexpr auto put_ = StoreWrite::Kind::put;
+[[maybe_unused]] constexpr auto remove_ = StoreWrite::Kind::remove;
+[[maybe_unused]] constexpr auto remove_prefix_ = StoreWrite::Kind::remove_prefix;
+}
+[[maybe_unused]] void call_160(std::string a0, std::string a1) { static_cast<void>(Self::put(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_161(std::string a0, std::string a1, std::uint64_t a2) { static_cast<void>(Self::put_if(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_162(std::string a0, std::string a1) { static_cast<void>(Self::create(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_163(std::string a0) { static_cast<void>(Self::remove(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_164(std::string a0, std::uint64_t a1) { static_cast<void>(Self::remove_if(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+}
 [[maybe_unused]] void call_165(StoreWrite::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_StoreOutcome {
+using Self = StoreOutcome;
+[[maybe_unused]] void make() { static_cast<void>(Self{.revision = {}, .removed = {}, .current_known = {}, .current = {}}); }
+[[maybe_unused]] void read_revision(Self& self) { static_cast<void>(self.revision); }
+[[maybe_unused]] void read_removed(Self& self) { static_cast<void>(self.removed); }
+[[maybe_unused]] void read_current_known(Self& self) { static_cast<void>(self.current_known); }
+[[maybe_unused]] void read_current(Self& self) { static_cast<void>(self.current); }
+[[maybe_unused]] void call_166(const Self& self) { static_cast<void>(self.conflict()); }
+}
+namespace of_LeaderRequest {
+using Self = LeaderRequest;
+using Kind [[maybe_unused]] = Self::Kind;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .scope = {}, .group = {}, .leader = {}, .replaces = {}, .candidate = {}, .scheduled_at = {}, .api = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
+[[maybe_unused]] void read_leader(Self& self) { static_cast<void>(self.leader); }
+[[maybe_unused]] void read_replaces(Self& self) { static_cast<void>(self.replaces); }
+[[maybe_unused]] void read_candidate(Self& self) { static_cast<void>(self.candidate); }
+[[maybe_unused]] void read_scheduled_at(Self& self) { static_cast<void>(self.scheduled_at); }
+[[maybe_unused]] void read_api(Self& self) { static_cast<void>(self.api); }
+namespace in_Kind {
+[[maybe_unused]] constexpr auto switchover_ = LeaderRequest::Kind::switchover;
+[[maybe_unused]] constexpr auto failover_ = LeaderRequest::Kind::failover;
+}
+}
+namespace of_LeaderResult {
+using Self = LeaderResult;
+[[maybe_unused]] void make() { static_cast<void>(Self{.body = {}, .through_store = {}, .member_error = {}, .store = {}, .seen = {}}); }
+[[maybe_unused]] void read_body(Self& self) { static_cast<void>(self.body); }
+[[maybe_unused]] void read_through_store(Self& self) { static_cast<void>(self.through_store); }
+[[maybe_unused]] void read_member_error(Self& self) { static_cast<void>(self.member_error); }
+[[maybe_unused]] void read_store(Self& self) { static_cast<void>(self.store); }
+[[maybe_unused]] void read_seen(Self& self) { static_cast<void>(self.seen); }
+}
+[[maybe_unused]] void call_167(LeaderRequest::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_PatchConfig {
+using Self = PatchConfig;
+using Data [[maybe_unused]] = Self::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.patch = {}}); }
+[[maybe_unused]] void read_patch(Self& self) { static_cast<void>(self.patch); }
+}
+namespace of_PutConfig {
+using Self = PutConfig;
+using Data [[maybe_unused]] = Self::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.config = {}}); }
+[[maybe_unused]] void read_config(Self& self) { static_cast<void>(self.config); }
+}
+namespace of_Reload {
+using Self = Reload;
+using Data [[maybe_unused]] = Self::Data;
+}
+namespace of_Restart {
+using Self = Restart;
+using Data [[maybe_unused]] = Self::Data;
+using Role [[maybe_unused]] = Self::Role;
+[[maybe_unused]] void make() { static_cast<void>(Self{.schedule = {}, .role = {}, .postgres_version = {}, .only_if_pending = {}, .timeout = {}}); }
+[[maybe_unused]] void read_schedule(Self& self) { static_cast<void>(self.schedule); }
+[[maybe_unused]] void read_role(Self& self) { static_cast<void>(self.role); }
+[[maybe_unused]] void read_postgres_version(Self& self) { static_cast<void>(self.postgres_version); }
+[[maybe_unused]] void read_only_if_pending(Self& self) { static_cast<void>(self.only_if_pending); }
+[[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
+namespace in_Role {
+[[maybe_unused]] constexpr auto primary_ = Restart::Role::primary;
+[[maybe_unused]] constexpr auto standby_leader_ = Restart::Role::standby_leader;
+[[maybe_unused]] constexpr auto replica_ = Restart::Role::replica;
+}
+}
 [[maybe_unused]] void call_168(Restart::Role a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_CancelRestart {
+using Self = CancelRestart;
+using Data [[maybe_unused]] = Self::Data;
+}
+namespace of_Reinitialize {
+using Self = Reinitialize;
+using Data [[maybe_unused]] = Self::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.force = {}, .from_leader = {}}); }
+[[maybe_unused]] void read_force(Self& self) { static_cast<void>(self.force); }
+[[maybe_unused]] void read_from_leader(Self& self) { static_cast<void>(self.from_leader); }
+}
+namespace of_Switchover {
+using Self = Switchover;
+using Data [[maybe_unused]] = Self::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.leader = {}, .candidate = {}, .schedule = {}}); }
+[[maybe_unused]] void read_leader(Self& self) { static_cast<void>(self.leader); }
+[[maybe_unused]] void read_candidate(Self& self) { static_cast<void>(self.candidate); }
+[[maybe_unused]] void read_schedule(Self& self) { static_cast<void>(self.schedule); }
+}
+namespace of_CancelSwitchover {
+using Self = CancelSwitchover;
+using Data [[maybe_unused]] = Self::Data;
+}
+namespace of_Failover {
+using Self = Failover;
+using Data [[maybe_unused]] = Self::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.candidate = {}}); }
+[[maybe_unused]] void read_candidate(Self& self) { static_cast<void>(self.candidate); }
+}
+namespace of_AnnounceFailsafe {
+using Self = AnnounceFailsafe;
+using Data [[maybe_unused]] = Self::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .postgres_url = {}, .api_url = {}, .slots = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_postgres_url(Self& self) { static_cast<void>(self.postgres_url); }
+[[maybe_unused]] void read_api_url(Self& self) { static_cast<void>(self.api_url); }
+[[maybe_unused]] void read_slots(Self& self) { static_cast<void>(self.slots); }
+}
+namespace of_NotifyCoordinator {
+using Self = NotifyCoordinator;
+using Data [[maybe_unused]] = Self::Data;
+using Event [[maybe_unused]] = Self::Event;
+[[maybe_unused]] void make() { static_cast<void>(Self{.event = {}, .group = {}, .leader = {}, .timeout = {}, .cooldown = {}, .mpp = {}}); }
+[[maybe_unused]] void read_event(Self& self) { static_cast<void>(self.event); }
+[[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
+[[maybe_unused]] void read_leader(Self& self) { static_cast<void>(self.leader); }
+[[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
+[[maybe_unused]] void read_cooldown(Self& self) { static_cast<void>(self.cooldown); }
+[[maybe_unused]] void read_mpp(Self& self) { static_cast<void>(self.mpp); }
+namespace in_Event {
+[[maybe_unused]] constexpr auto before_demote_ = NotifyCoordinator::Event::before_demote;
+[[maybe_unused]] constexpr auto before_promote_ = NotifyCoordinator::Event::before_promote;
+[[maybe_unused]] constexpr auto after_promote_ = NotifyCoordinator::Event::after_promote;
+}
+}
 [[maybe_unused]] void call_169(NotifyCoordinator::Event a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_RequestSigterm {
+using Self = RequestSigterm;
+using Data [[maybe_unused]] = Self::Data;
+}
+namespace of_SwitchLeader {
+using Self = SwitchLeader;
+[[maybe_unused]] void make() { static_cast<void>(Self{.leader = {}, .candidate = {}, .at = {}}); }
+[[maybe_unused]] void read_leader(Self& self) { static_cast<void>(self.leader); }
+[[maybe_unused]] void read_candidate(Self& self) { static_cast<void>(self.candidate); }
+[[maybe_unused]] void read_at(Self& self) { static_cast<void>(self.at); }
+}
 namespace of_FailOver {
 using Self = FailOver;
 [[maybe_unused]] void make() { static_cast<void>(Self{.candidate = {}, .accept_asynchronous = {}, .accept_data_loss = {}, .requires_catch_up = {}}); }
@@ -734,6 +1357,26 @@ using Self = FailOver;
 [[maybe_unused]] void read_accept_data_loss(Self& self) { static_cast<void>(self.accept_data_loss); }
 [[maybe_unused]] void read_requires_catch_up(Self& self) { static_cast<void>(self.requires_catch_up); }
 }
+namespace of_CancelScheduledSwitchover {
+using Self = CancelScheduledSwitchover;
+}
+namespace of_WhichMembers {
+using Self = WhichMembers;
+[[maybe_unused]] void make() { static_cast<void>(Self{.names = {}, .role = {}}); }
+[[maybe_unused]] void read_names(Self& self) { static_cast<void>(self.names); }
+[[maybe_unused]] void read_role(Self& self) { static_cast<void>(self.role); }
+}
+namespace of_RestartMembers {
+using Self = RestartMembers;
+[[maybe_unused]] void make() { static_cast<void>(Self{.which = {}, .how = {}}); }
+[[maybe_unused]] void read_which(Self& self) { static_cast<void>(self.which); }
+[[maybe_unused]] void read_how(Self& self) { static_cast<void>(self.how); }
+}
+namespace of_CancelRestarts {
+using Self = CancelRestarts;
+[[maybe_unused]] void make() { static_cast<void>(Self{.which = {}}); }
+[[maybe_unused]] void read_which(Self& self) { static_cast<void>(self.which); }
+}
 namespace of_ReinitializeMembers {
 using Self = ReinitializeMembers;
 [[maybe_unused]] void make() { static_cast<void>(Self{.which = {}, .how = {}, .accept_data_loss = {}}); }
@@ -741,11 +1384,52 @@ using Self = ReinitializeMembers;
 [[maybe_unused]] void read_how(Self& self) { static_cast<void>(self.how); }
 [[maybe_unused]] void read_accept_data_loss(Self& self) { static_cast<void>(self.accept_data_loss); }
 }
+namespace of_ReloadMembers {
+using Self = ReloadMembers;
+[[maybe_unused]] void make() { static_cast<void>(Self{.which = {}}); }
+[[maybe_unused]] void read_which(Self& self) { static_cast<void>(self.which); }
+}
 namespace of_SetPause {
 using Self = SetPause;
 [[maybe_unused]] void make() { static_cast<void>(Self{.on = {}, .accept_data_loss = {}}); }
 [[maybe_unused]] void read_on(Self& self) { static_cast<void>(self.on); }
 [[maybe_unused]] void read_accept_data_loss(Self& self) { static_cast<void>(self.accept_data_loss); }
+}
+namespace of_ChangeConfig {
+using Self = ChangeConfig;
+[[maybe_unused]] void make() { static_cast<void>(Self{.patch = {}, .anyway = {}, .places = {}, .replaces = {}}); }
+[[maybe_unused]] void read_patch(Self& self) { static_cast<void>(self.patch); }
+[[maybe_unused]] void read_anyway(Self& self) { static_cast<void>(self.anyway); }
+[[maybe_unused]] void read_places(Self& self) { static_cast<void>(self.places); }
+[[maybe_unused]] void read_replaces(Self& self) { static_cast<void>(self.replaces); }
+}
+namespace of_StandbySource {
+using Self = StandbySource;
+[[maybe_unused]] void make() { static_cast<void>(Self{.host = {}, .port = {}, .restore_command = {}, .primary_slot_name = {}}); }
+[[maybe_unused]] void read_host(Self& self) { static_cast<void>(self.host); }
+[[maybe_unused]] void read_port(Self& self) { static_cast<void>(self.port); }
+[[maybe_unused]] void read_restore_command(Self& self) { static_cast<void>(self.restore_command); }
+[[maybe_unused]] void read_primary_slot_name(Self& self) { static_cast<void>(self.primary_slot_name); }
+}
+namespace of_DemoteCluster {
+using Self = DemoteCluster;
+[[maybe_unused]] void make() { static_cast<void>(Self{.source = {}}); }
+[[maybe_unused]] void read_source(Self& self) { static_cast<void>(self.source); }
+}
+namespace of_PromoteCluster {
+using Self = PromoteCluster;
+}
+namespace of_RemoveCluster {
+using Self = RemoveCluster;
+[[maybe_unused]] void make() { static_cast<void>(Self{.anyway = {}}); }
+[[maybe_unused]] void read_anyway(Self& self) { static_cast<void>(self.anyway); }
+}
+namespace of_PlannedRequest {
+using Self = PlannedRequest;
+[[maybe_unused]] void make() { static_cast<void>(Self{.member = {}, .api = {}, .call = {}}); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_api(Self& self) { static_cast<void>(self.api); }
+[[maybe_unused]] void read_call(Self& self) { static_cast<void>(self.call); }
 }
 namespace of_OperationPlan {
 using Self = OperationPlan;
@@ -881,9 +1565,168 @@ using Report [[maybe_unused]] = Self::Report;
 [[maybe_unused]] void read_filter(Self& self) { static_cast<void>(self.filter); }
 [[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
 }
+namespace of_MetricSample {
+using Self = MetricSample;
+using Label [[maybe_unused]] = Self::Label;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .labels = {}, .value = {}, .text = {}, .timestamp_ms = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_labels(Self& self) { static_cast<void>(self.labels); }
+[[maybe_unused]] void read_value(Self& self) { static_cast<void>(self.value); }
+[[maybe_unused]] void read_text(Self& self) { static_cast<void>(self.text); }
+[[maybe_unused]] void read_timestamp_ms(Self& self) { static_cast<void>(self.timestamp_ms); }
+[[maybe_unused]] void call_173(const Self& self, std::string_view a0) { static_cast<void>(self.label(static_cast<decltype(a0)&&>(a0))); }
+}
+namespace of_MetricFamily {
+using Self = MetricFamily;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .type = {}, .help = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_type(Self& self) { static_cast<void>(self.type); }
+[[maybe_unused]] void read_help(Self& self) { static_cast<void>(self.help); }
+}
+namespace of_MemberMetrics {
+using Self = MemberMetrics;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .name = {}, .version = {}, .postgres_running = {}, .postmaster_start_time = {}, .primary = {}, .standby_leader = {}, .replica = {}, .sync_standby = {}, .quorum_standby = {}, .location = {}, .received_location = {}, .replayed_location = {}, .replayed_timestamp = {}, .replay_paused = {}, .streaming = {}, .in_archive_recovery = {}, .server_version = {}, .cluster_unlocked = {}, .failsafe_mode_is_active = {}, .timeline = {}, .dcs_last_seen = {}, .pending_restart = {}, .paused = {}, .postgres_state = {}}); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_version(Self& self) { static_cast<void>(self.version); }
+[[maybe_unused]] void read_postgres_running(Self& self) { static_cast<void>(self.postgres_running); }
+[[maybe_unused]] void read_postmaster_start_time(Self& self) { static_cast<void>(self.postmaster_start_time); }
+[[maybe_unused]] void read_primary(Self& self) { static_cast<void>(self.primary); }
+[[maybe_unused]] void read_standby_leader(Self& self) { static_cast<void>(self.standby_leader); }
+[[maybe_unused]] void read_replica(Self& self) { static_cast<void>(self.replica); }
+[[maybe_unused]] void read_sync_standby(Self& self) { static_cast<void>(self.sync_standby); }
+[[maybe_unused]] void read_quorum_standby(Self& self) { static_cast<void>(self.quorum_standby); }
+[[maybe_unused]] void read_location(Self& self) { static_cast<void>(self.location); }
+[[maybe_unused]] void read_received_location(Self& self) { static_cast<void>(self.received_location); }
+[[maybe_unused]] void read_replayed_location(Self& self) { static_cast<void>(self.replayed_location); }
+[[maybe_unused]] void read_replayed_timestamp(Self& self) { static_cast<void>(self.replayed_timestamp); }
+[[maybe_unused]] void read_replay_paused(Self& self) { static_cast<void>(self.replay_paused); }
+[[maybe_unused]] void read_streaming(Self& self) { static_cast<void>(self.streaming); }
+[[maybe_unused]] void read_in_archive_recovery(Self& self) { static_cast<void>(self.in_archive_recovery); }
+[[maybe_unused]] void read_server_version(Self& self) { static_cast<void>(self.server_version); }
+[[maybe_unused]] void read_cluster_unlocked(Self& self) { static_cast<void>(self.cluster_unlocked); }
+[[maybe_unused]] void read_failsafe_mode_is_active(Self& self) { static_cast<void>(self.failsafe_mode_is_active); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_dcs_last_seen(Self& self) { static_cast<void>(self.dcs_last_seen); }
+[[maybe_unused]] void read_pending_restart(Self& self) { static_cast<void>(self.pending_restart); }
+[[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
+[[maybe_unused]] void read_postgres_state(Self& self) { static_cast<void>(self.postgres_state); }
+}
+[[maybe_unused]] void call_174(std::int64_t a0) { static_cast<void>(postgres_state_name(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Metrics {
+using Self = Metrics;
+[[maybe_unused]] void make() { static_cast<void>(Self{.samples = {}, .families = {}}); }
+[[maybe_unused]] void read_samples(Self& self) { static_cast<void>(self.samples); }
+[[maybe_unused]] void read_families(Self& self) { static_cast<void>(self.families); }
+[[maybe_unused]] void call_175(const Self& self, std::string_view a0, const std::vector<MetricSample::Label> & a1) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_176(const Self& self, std::string_view a0) { static_cast<void>(self.family(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_177(const Self& self) { static_cast<void>(self.member()); }
+}
+namespace of_GetStatus {
+using Self = GetStatus;
+using Data [[maybe_unused]] = Self::Data;
+}
+namespace of_GetCluster {
+using Self = GetCluster;
+using Data [[maybe_unused]] = Self::Data;
+}
+namespace of_GetHistory {
+using Self = GetHistory;
+using Data [[maybe_unused]] = Self::Data;
+}
+namespace of_GetConfig {
+using Self = GetConfig;
+using Data [[maybe_unused]] = Self::Data;
+}
+namespace of_GetMetrics {
+using Self = GetMetrics;
+using Data [[maybe_unused]] = Self::Data;
+}
+namespace of_GetFailsafe {
+using Self = GetFailsafe;
+using Data [[maybe_unused]] = Self::Data;
+}
+namespace of_HealthCheck {
+[[maybe_unused]] constexpr auto primary_ = HealthCheck::primary;
+[[maybe_unused]] constexpr auto leader_ = HealthCheck::leader;
+[[maybe_unused]] constexpr auto standby_leader_ = HealthCheck::standby_leader;
+[[maybe_unused]] constexpr auto replica_ = HealthCheck::replica;
+[[maybe_unused]] constexpr auto read_write_ = HealthCheck::read_write;
+[[maybe_unused]] constexpr auto read_only_ = HealthCheck::read_only;
+[[maybe_unused]] constexpr auto read_only_sync_ = HealthCheck::read_only_sync;
+[[maybe_unused]] constexpr auto read_only_quorum_ = HealthCheck::read_only_quorum;
+[[maybe_unused]] constexpr auto sync_ = HealthCheck::sync;
+[[maybe_unused]] constexpr auto async_ = HealthCheck::async;
+[[maybe_unused]] constexpr auto quorum_ = HealthCheck::quorum;
+[[maybe_unused]] constexpr auto health_ = HealthCheck::health;
+}
 [[maybe_unused]] void call_178(HealthCheck a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_179(HealthCheck a0) { static_cast<void>(path_of(static_cast<decltype(a0)&&>(a0))); }
+namespace of_CheckHealth {
+using Self = CheckHealth;
+using Method [[maybe_unused]] = Self::Method;
+using Data [[maybe_unused]] = Self::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.check = {}, .max_lag_bytes = {}, .tags = {}, .method = {}}); }
+[[maybe_unused]] void read_check(Self& self) { static_cast<void>(self.check); }
+[[maybe_unused]] void read_max_lag_bytes(Self& self) { static_cast<void>(self.max_lag_bytes); }
+[[maybe_unused]] void read_tags(Self& self) { static_cast<void>(self.tags); }
+[[maybe_unused]] void read_method(Self& self) { static_cast<void>(self.method); }
+namespace in_Method {
+[[maybe_unused]] constexpr auto get_ = CheckHealth::Method::get;
+[[maybe_unused]] constexpr auto head_ = CheckHealth::Method::head;
+[[maybe_unused]] constexpr auto options_ = CheckHealth::Method::options;
+}
+namespace in_Data {
+namespace of_CheckHealth_Data {
+using Self = CheckHealth::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.healthy = {}, .status = {}}); }
+[[maybe_unused]] void read_healthy(Self& self) { static_cast<void>(self.healthy); }
+[[maybe_unused]] void read_status(Self& self) { static_cast<void>(self.status); }
+}
+}
+}
 [[maybe_unused]] void call_180(CheckHealth::Method a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_CheckLiveness {
+using Self = CheckLiveness;
+using Data [[maybe_unused]] = Self::Data;
+namespace in_Data {
+namespace of_CheckLiveness_Data {
+using Self = CheckLiveness::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.healthy = {}}); }
+[[maybe_unused]] void read_healthy(Self& self) { static_cast<void>(self.healthy); }
+}
+}
+}
+namespace of_CheckReadiness {
+using Self = CheckReadiness;
+using Mode [[maybe_unused]] = Self::Mode;
+using Data [[maybe_unused]] = Self::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.max_lag_bytes = {}, .mode = {}}); }
+[[maybe_unused]] void read_max_lag_bytes(Self& self) { static_cast<void>(self.max_lag_bytes); }
+[[maybe_unused]] void read_mode(Self& self) { static_cast<void>(self.mode); }
+namespace in_Mode {
+[[maybe_unused]] constexpr auto apply_ = CheckReadiness::Mode::apply;
+[[maybe_unused]] constexpr auto write_ = CheckReadiness::Mode::write;
+}
+}
 [[maybe_unused]] void call_181(CheckReadiness::Mode a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_RawRequest {
+using Self = RawRequest;
+using Data [[maybe_unused]] = Self::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.method = {}, .target = {}, .body = {}, .headers = {}}); }
+[[maybe_unused]] void read_method(Self& self) { static_cast<void>(self.method); }
+[[maybe_unused]] void read_target(Self& self) { static_cast<void>(self.target); }
+[[maybe_unused]] void read_body(Self& self) { static_cast<void>(self.body); }
+[[maybe_unused]] void read_headers(Self& self) { static_cast<void>(self.headers); }
+[[maybe_unused]] void call_182(const Self& self) { static_cast<void>(self.is_read()); }
+namespace in_Data {
+namespace of_RawRequest_Data {
+using Self = RawRequest::Data;
+[[maybe_unused]] void make() { static_cast<void>(Self{.outcome = {}}); }
+[[maybe_unused]] void read_outcome(Self& self) { static_cast<void>(self.outcome); }
+}
+}
+}
 namespace of_MemberOptions {
 using Self = MemberOptions;
 [[maybe_unused]] void make() { static_cast<void>(Self{.user = {}, .password = {}, .authenticate_reads = {}, .tls = {}, .trace = {}, .log = {}}); }
@@ -893,6 +1736,21 @@ using Self = MemberOptions;
 [[maybe_unused]] void read_tls(Self& self) { static_cast<void>(self.tls); }
 [[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
 [[maybe_unused]] void read_log(Self& self) { static_cast<void>(self.log); }
+}
+namespace of_CallOptions {
+using Self = CallOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.timeout = {}, .attempts = {}}); }
+[[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
+[[maybe_unused]] void read_attempts(Self& self) { static_cast<void>(self.attempts); }
+}
+namespace of_Member {
+using Self = Member;
+[[maybe_unused]] void call_183(std::string_view a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_184(Origin a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_185(Runtime & a0, Origin a1, MemberOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_186(Member && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_187(const Self& self) { static_cast<void>(self.origin()); }
+[[maybe_unused]] void call_188(const Self& self) { static_cast<void>(self.version()); }
 }
 namespace of_MaintenanceOptions {
 using Self = MaintenanceOptions;
@@ -937,6 +1795,126 @@ using Self = Maintenance;
 [[maybe_unused]] void call_191(Runtime & a0, Seeds a1, MaintenanceOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 [[maybe_unused]] void call_192(Maintenance && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
 }
+namespace of_GroupOptions {
+using Self = GroupOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.timeout = {}, .hedge_after = {}}); }
+[[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
+[[maybe_unused]] void read_hedge_after(Self& self) { static_cast<void>(self.hedge_after); }
+}
+namespace of_MemberGroup {
+using Self = MemberGroup;
+[[maybe_unused]] void call_193(std::vector<Origin> a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_194(Runtime & a0, std::vector<Origin> a1, MemberOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_195(MemberGroup && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+}
+namespace of_TopologyMember {
+using Self = TopologyMember;
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .role = {}, .state = {}, .postgres = {}, .api = {}, .holds_lock = {}, .writable = {}, .timeline = {}, .lag = {}, .tags = {}, .round_trip = {}, .unreachable = {}, .generation = {}, .pooler = {}, .draining = {}}); }
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_role(Self& self) { static_cast<void>(self.role); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+[[maybe_unused]] void read_postgres(Self& self) { static_cast<void>(self.postgres); }
+[[maybe_unused]] void read_api(Self& self) { static_cast<void>(self.api); }
+[[maybe_unused]] void read_holds_lock(Self& self) { static_cast<void>(self.holds_lock); }
+[[maybe_unused]] void read_writable(Self& self) { static_cast<void>(self.writable); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_lag(Self& self) { static_cast<void>(self.lag); }
+[[maybe_unused]] void read_tags(Self& self) { static_cast<void>(self.tags); }
+[[maybe_unused]] void read_round_trip(Self& self) { static_cast<void>(self.round_trip); }
+[[maybe_unused]] void read_unreachable(Self& self) { static_cast<void>(self.unreachable); }
+[[maybe_unused]] void read_generation(Self& self) { static_cast<void>(self.generation); }
+[[maybe_unused]] void read_pooler(Self& self) { static_cast<void>(self.pooler); }
+[[maybe_unused]] void read_draining(Self& self) { static_cast<void>(self.draining); }
+}
+namespace of_Topology {
+using Self = Topology;
+using Kind [[maybe_unused]] = Self::Kind;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .version = {}, .scope = {}, .group = {}, .standby_cluster = {}, .paused = {}, .failsafe = {}, .store_lost = {}, .split = {}, .writable = {}, .why_not_writable = {}, .scheduled_switchover = {}, .members = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_version(Self& self) { static_cast<void>(self.version); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
+[[maybe_unused]] void read_standby_cluster(Self& self) { static_cast<void>(self.standby_cluster); }
+[[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
+[[maybe_unused]] void read_failsafe(Self& self) { static_cast<void>(self.failsafe); }
+[[maybe_unused]] void read_store_lost(Self& self) { static_cast<void>(self.store_lost); }
+[[maybe_unused]] void read_split(Self& self) { static_cast<void>(self.split); }
+[[maybe_unused]] void read_writable(Self& self) { static_cast<void>(self.writable); }
+[[maybe_unused]] void read_why_not_writable(Self& self) { static_cast<void>(self.why_not_writable); }
+[[maybe_unused]] void read_scheduled_switchover(Self& self) { static_cast<void>(self.scheduled_switchover); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+namespace in_Kind {
+[[maybe_unused]] constexpr auto unknown_ = Topology::Kind::unknown;
+[[maybe_unused]] constexpr auto no_leader_ = Topology::Kind::no_leader;
+[[maybe_unused]] constexpr auto with_leader_ = Topology::Kind::with_leader;
+[[maybe_unused]] constexpr auto with_standby_leader_ = Topology::Kind::with_standby_leader;
+}
+[[maybe_unused]] void call_196(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_197(const Self& self) { static_cast<void>(self.lock_holder()); }
+}
+[[maybe_unused]] void call_198(Topology::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_TopologyEvent {
+using Self = TopologyEvent;
+using Kind [[maybe_unused]] = Self::Kind;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .before = {}, .now = {}, .member = {}, .why = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_before(Self& self) { static_cast<void>(self.before); }
+[[maybe_unused]] void read_now(Self& self) { static_cast<void>(self.now); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_why(Self& self) { static_cast<void>(self.why); }
+namespace in_Kind {
+[[maybe_unused]] constexpr auto current_ = TopologyEvent::Kind::current;
+[[maybe_unused]] constexpr auto lock_moved_ = TopologyEvent::Kind::lock_moved;
+[[maybe_unused]] constexpr auto lock_lost_ = TopologyEvent::Kind::lock_lost;
+[[maybe_unused]] constexpr auto split_ = TopologyEvent::Kind::split;
+[[maybe_unused]] constexpr auto cut_ = TopologyEvent::Kind::cut;
+[[maybe_unused]] constexpr auto not_writable_ = TopologyEvent::Kind::not_writable;
+[[maybe_unused]] constexpr auto writable_ = TopologyEvent::Kind::writable;
+[[maybe_unused]] constexpr auto member_joined_ = TopologyEvent::Kind::member_joined;
+[[maybe_unused]] constexpr auto member_left_ = TopologyEvent::Kind::member_left;
+[[maybe_unused]] constexpr auto role_ = TopologyEvent::Kind::role;
+[[maybe_unused]] constexpr auto state_ = TopologyEvent::Kind::state;
+[[maybe_unused]] constexpr auto tags_ = TopologyEvent::Kind::tags;
+[[maybe_unused]] constexpr auto timeline_ = TopologyEvent::Kind::timeline;
+[[maybe_unused]] constexpr auto paused_ = TopologyEvent::Kind::paused;
+[[maybe_unused]] constexpr auto resumed_ = TopologyEvent::Kind::resumed;
+[[maybe_unused]] constexpr auto failsafe_ = TopologyEvent::Kind::failsafe;
+[[maybe_unused]] constexpr auto switchover_scheduled_ = TopologyEvent::Kind::switchover_scheduled;
+[[maybe_unused]] constexpr auto store_lost_ = TopologyEvent::Kind::store_lost;
+[[maybe_unused]] constexpr auto store_back_ = TopologyEvent::Kind::store_back;
+[[maybe_unused]] constexpr auto ended_ = TopologyEvent::Kind::ended;
+[[maybe_unused]] constexpr auto draining_ = TopologyEvent::Kind::draining;
+}
+}
+[[maybe_unused]] void call_199(TopologyEvent::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Selector {
+using Self = Selector;
+using Target [[maybe_unused]] = Self::Target;
+[[maybe_unused]] void make() { static_cast<void>(Self{.target = {}, .max_lag_bytes = {}, .tags = {}, .names = {}, .or_primary = {}, .scope = {}, .group = {}}); }
+[[maybe_unused]] void read_target(Self& self) { static_cast<void>(self.target); }
+[[maybe_unused]] void read_max_lag_bytes(Self& self) { static_cast<void>(self.max_lag_bytes); }
+[[maybe_unused]] void read_tags(Self& self) { static_cast<void>(self.tags); }
+[[maybe_unused]] void read_names(Self& self) { static_cast<void>(self.names); }
+[[maybe_unused]] void read_or_primary(Self& self) { static_cast<void>(self.or_primary); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
+namespace in_Target {
+[[maybe_unused]] constexpr auto primary_ = Selector::Target::primary;
+[[maybe_unused]] constexpr auto replica_ = Selector::Target::replica;
+[[maybe_unused]] constexpr auto sync_ = Selector::Target::sync;
+[[maybe_unused]] constexpr auto async_ = Selector::Target::async;
+[[maybe_unused]] constexpr auto standby_leader_ = Selector::Target::standby_leader;
+[[maybe_unused]] constexpr auto any_ = Selector::Target::any;
+}
+}
+[[maybe_unused]] void call_200(Selector::Target a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_Selection {
+using Self = Selection;
+[[maybe_unused]] void make() { static_cast<void>(Self{.member = {}, .postgres = {}, .topology = {}}); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_postgres(Self& self) { static_cast<void>(self.postgres); }
+[[maybe_unused]] void read_topology(Self& self) { static_cast<void>(self.topology); }
+}
 namespace of_MonitorOptions {
 using Self = MonitorOptions;
 [[maybe_unused]] void make() { static_cast<void>(Self{.member_tls = {}, .known = {}, .lock_grace = {}, .early_hold = {}, .trace = {}, .planned_hold = {}, .hold_limit = {}, .log = {}}); }
@@ -960,6 +1938,42 @@ using Self = Monitor;
 [[maybe_unused]] void call_207(Self& self, Selector a0, std::chrono::milliseconds a1, Callback<void (Result<Selection>)> a2) { static_cast<void>(self.start_select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 [[maybe_unused]] void call_208(Self& self, Callback<void (const TopologyEvent &)> a0) { static_cast<void>(self.start_events(static_cast<decltype(a0)&&>(a0))); }
 [[maybe_unused]] void call_209(Self& self) { static_cast<void>(self.close()); }
+}
+namespace of_OperationsOptions {
+using Self = OperationsOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.member = {}, .store_timeout = {}, .member_timeout = {}, .connect_timeout = {}, .more_attempts = {}, .follow_redirects = {}, .user_agent = {}}); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_store_timeout(Self& self) { static_cast<void>(self.store_timeout); }
+[[maybe_unused]] void read_member_timeout(Self& self) { static_cast<void>(self.member_timeout); }
+[[maybe_unused]] void read_connect_timeout(Self& self) { static_cast<void>(self.connect_timeout); }
+[[maybe_unused]] void read_more_attempts(Self& self) { static_cast<void>(self.more_attempts); }
+[[maybe_unused]] void read_follow_redirects(Self& self) { static_cast<void>(self.follow_redirects); }
+[[maybe_unused]] void read_user_agent(Self& self) { static_cast<void>(self.user_agent); }
+}
+namespace of_Operations {
+using Self = Operations;
+[[maybe_unused]] void call_210(Seeds a0, OperationsOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_211(Runtime & a0, Seeds a1, OperationsOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_212(Operations && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_213(Self& self, std::string_view a0, Action a1, std::optional<int> a2) { static_cast<void>(self.prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_214(const Cluster & a0, Action a1) { static_cast<void>(Self::plan(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_215(Self& self, const OperationPlan & a0) { static_cast<void>(self.execute(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_216(Self& self, const OperationPlan & a0, const OperationResult & a1, std::chrono::milliseconds a2) { static_cast<void>(self.verify(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_217(Self& self, LeaderRequest a0, std::chrono::milliseconds a1) { static_cast<void>(self.change_leader(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.change_leader(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_218(Self& self, const Origin & a0, const RawRequest & a1, std::chrono::milliseconds a2) { static_cast<void>(self.ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_219(Self& self, std::string_view a0, Action a1, std::optional<int> a2, Callback<void (Result<OperationPlan>)> a3) { static_cast<void>(self.start_prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_220(Self& self, const OperationPlan & a0, Callback<void (Result<OperationResult>)> a1) { static_cast<void>(self.start_execute(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_221(Self& self, const OperationPlan & a0, const OperationResult & a1, std::chrono::milliseconds a2, Callback<void (Result<Outcome>)> a3) { static_cast<void>(self.start_verify(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_222(Self& self, const OperationPlan & a0, Callback<void (std::shared_ptr<const Cluster>)> a1) { static_cast<void>(self.start_watch(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_223(Self& self, LeaderRequest a0, Callback<void (Result<LeaderResult>)> a1) { static_cast<void>(self.start_change_leader(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_224(Self& self, const Origin & a0, const RawRequest & a1, Callback<void (Result<Reply<RawRequest::Data>>)> a2) { static_cast<void>(self.start_ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+}
+namespace of_PatroniFile {
+using Self = PatroniFile;
+[[maybe_unused]] void make() { static_cast<void>(Self{.seeds = {}, .members = {}}); }
+[[maybe_unused]] void read_seeds(Self& self) { static_cast<void>(self.seeds); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void call_225(std::string_view a0) { static_cast<void>(Self::read()); static_cast<void>(Self::read(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_PoolOptions {
 using Self = PoolOptions;
@@ -990,6 +2004,14 @@ using Self = PoolCore::Slot;
 [[maybe_unused]] void call_229(Self& self, const Slot & a0, bool a1) { static_cast<void>(self.release(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 [[maybe_unused]] void call_230(Self& self, const Attempt & a0) { static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0))); }
 [[maybe_unused]] void call_231(Self& self) { static_cast<void>(self.close()); }
+}
+namespace of_PoolClear {
+using Self = PoolClear;
+[[maybe_unused]] void make() { static_cast<void>(Self{.endpoint = {}, .generation = {}, .cut_in_use = {}, .reason = {}}); }
+[[maybe_unused]] void read_endpoint(Self& self) { static_cast<void>(self.endpoint); }
+[[maybe_unused]] void read_generation(Self& self) { static_cast<void>(self.generation); }
+[[maybe_unused]] void read_cut_in_use(Self& self) { static_cast<void>(self.cut_in_use); }
+[[maybe_unused]] void read_reason(Self& self) { static_cast<void>(self.reason); }
 }
 namespace of_PoolGuardOptions {
 using Self = PoolGuardOptions;
@@ -1055,6 +2077,111 @@ using Self = PostmortemOptions;
 [[maybe_unused]] void read_until(Self& self) { static_cast<void>(self.until); }
 }
 [[maybe_unused]] void call_238(const PostmortemOptions & a0) { static_cast<void>(run_postmortem(static_cast<decltype(a0)&&>(a0))); }
+namespace of_SimulatedStore {
+[[maybe_unused]] constexpr auto etcd2_ = SimulatedStore::etcd2;
+[[maybe_unused]] constexpr auto etcd3_ = SimulatedStore::etcd3;
+}
+namespace of_SimulatedSync {
+[[maybe_unused]] constexpr auto off_ = SimulatedSync::off;
+[[maybe_unused]] constexpr auto sync_ = SimulatedSync::sync;
+[[maybe_unused]] constexpr auto quorum_ = SimulatedSync::quorum;
+}
+namespace of_SimulatedMember {
+using Self = SimulatedMember;
+[[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
+[[maybe_unused]] void read_tags(Self& self) { static_cast<void>(self.tags); }
+[[maybe_unused]] void call_239(const char * a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_240(std::string a0, Value a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+}
+namespace of_SimulatedTimings {
+using Self = SimulatedTimings;
+[[maybe_unused]] void make() { static_cast<void>(Self{.stop = {}, .start = {}, .promotion = {}, .connect = {}, .copy = {}}); }
+[[maybe_unused]] void read_stop(Self& self) { static_cast<void>(self.stop); }
+[[maybe_unused]] void read_start(Self& self) { static_cast<void>(self.start); }
+[[maybe_unused]] void read_promotion(Self& self) { static_cast<void>(self.promotion); }
+[[maybe_unused]] void read_connect(Self& self) { static_cast<void>(self.connect); }
+[[maybe_unused]] void read_copy(Self& self) { static_cast<void>(self.copy); }
+}
+namespace of_SimulatedCluster {
+using Self = SimulatedCluster;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .patroni_version = {}, .members = {}, .store = {}, .standby_of = {}, .name_space = {}, .ttl = {}, .loop_wait = {}, .retry_timeout = {}, .automatic_failover = {}, .rest_user = {}, .rest_password = {}, .timings = {}}); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_patroni_version(Self& self) { static_cast<void>(self.patroni_version); }
+[[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
+[[maybe_unused]] void read_store(Self& self) { static_cast<void>(self.store); }
+[[maybe_unused]] void read_standby_of(Self& self) { static_cast<void>(self.standby_of); }
+[[maybe_unused]] void read_name_space(Self& self) { static_cast<void>(self.name_space); }
+[[maybe_unused]] void read_ttl(Self& self) { static_cast<void>(self.ttl); }
+[[maybe_unused]] void read_loop_wait(Self& self) { static_cast<void>(self.loop_wait); }
+[[maybe_unused]] void read_retry_timeout(Self& self) { static_cast<void>(self.retry_timeout); }
+[[maybe_unused]] void read_automatic_failover(Self& self) { static_cast<void>(self.automatic_failover); }
+[[maybe_unused]] void read_rest_user(Self& self) { static_cast<void>(self.rest_user); }
+[[maybe_unused]] void read_rest_password(Self& self) { static_cast<void>(self.rest_password); }
+[[maybe_unused]] void read_timings(Self& self) { static_cast<void>(self.timings); }
+}
+namespace of_SimulatedTime {
+[[maybe_unused]] constexpr auto manual_ = SimulatedTime::manual;
+[[maybe_unused]] constexpr auto real_ = SimulatedTime::real;
+}
+namespace of_SimulatedTraffic {
+using Self = SimulatedTraffic;
+[[maybe_unused]] void make() { static_cast<void>(Self{.connections = {}, .open = {}, .open_at_most = {}, .requests = {}, .unused = {}}); }
+[[maybe_unused]] void read_connections(Self& self) { static_cast<void>(self.connections); }
+[[maybe_unused]] void read_open(Self& self) { static_cast<void>(self.open); }
+[[maybe_unused]] void read_open_at_most(Self& self) { static_cast<void>(self.open_at_most); }
+[[maybe_unused]] void read_requests(Self& self) { static_cast<void>(self.requests); }
+[[maybe_unused]] void read_unused(Self& self) { static_cast<void>(self.unused); }
+}
+namespace of_Fault {
+using Self = Fault;
+using Kind [[maybe_unused]] = Self::Kind;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .bytes = {}, .interval = {}, .path = {}, .times = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_bytes(Self& self) { static_cast<void>(self.bytes); }
+[[maybe_unused]] void read_interval(Self& self) { static_cast<void>(self.interval); }
+[[maybe_unused]] void read_path(Self& self) { static_cast<void>(self.path); }
+[[maybe_unused]] void read_times(Self& self) { static_cast<void>(self.times); }
+namespace in_Kind {
+[[maybe_unused]] constexpr auto refuse_ = Fault::Kind::refuse;
+[[maybe_unused]] constexpr auto silent_ = Fault::Kind::silent;
+[[maybe_unused]] constexpr auto reset_on_accept_ = Fault::Kind::reset_on_accept;
+[[maybe_unused]] constexpr auto reset_after_request_ = Fault::Kind::reset_after_request;
+[[maybe_unused]] constexpr auto empty_reply_ = Fault::Kind::empty_reply;
+[[maybe_unused]] constexpr auto slow_ = Fault::Kind::slow;
+[[maybe_unused]] constexpr auto stall_ = Fault::Kind::stall;
+[[maybe_unused]] constexpr auto truncate_ = Fault::Kind::truncate;
+[[maybe_unused]] constexpr auto reset_within_ = Fault::Kind::reset_within;
+[[maybe_unused]] constexpr auto garbage_ = Fault::Kind::garbage;
+[[maybe_unused]] constexpr auto double_response_ = Fault::Kind::double_response;
+[[maybe_unused]] constexpr auto endless_head_ = Fault::Kind::endless_head;
+[[maybe_unused]] constexpr auto endless_body_ = Fault::Kind::endless_body;
+[[maybe_unused]] constexpr auto many_headers_ = Fault::Kind::many_headers;
+}
+[[maybe_unused]] void call_241() { static_cast<void>(Self::refuse()); }
+[[maybe_unused]] void call_242() { static_cast<void>(Self::silent()); }
+[[maybe_unused]] void call_243() { static_cast<void>(Self::reset_on_accept()); }
+[[maybe_unused]] void call_244() { static_cast<void>(Self::reset_after_request()); }
+[[maybe_unused]] void call_245() { static_cast<void>(Self::empty_reply()); }
+[[maybe_unused]] void call_246(std::size_t a0, std::chrono::milliseconds a1) { static_cast<void>(Self::slow(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_247(std::size_t a0) { static_cast<void>(Self::stall(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_248(std::size_t a0) { static_cast<void>(Self::truncate(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_249(std::size_t a0) { static_cast<void>(Self::reset_within(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_250() { static_cast<void>(Self::garbage()); }
+[[maybe_unused]] void call_251() { static_cast<void>(Self::double_response()); }
+[[maybe_unused]] void call_252() { static_cast<void>(Self::endless_head()); }
+[[maybe_unused]] void call_253() { static_cast<void>(Self::endless_body()); }
+[[maybe_unused]] void call_254(std::size_t a0) { static_cast<void>(Self::many_headers()); static_cast<void>(Self::many_headers(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_255(const Self& self, std::string_view a0) { static_cast<void>(self.on(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_256(const Self& self) { static_cast<void>(self.once()); }
+}
+namespace of_SimulatedTls {
+[[maybe_unused]] constexpr auto off_ = SimulatedTls::off;
+[[maybe_unused]] constexpr auto valid_ = SimulatedTls::valid;
+[[maybe_unused]] constexpr auto expired_ = SimulatedTls::expired;
+[[maybe_unused]] constexpr auto wrong_name_ = SimulatedTls::wrong_name;
+[[maybe_unused]] constexpr auto unknown_ca_ = SimulatedTls::unknown_ca;
+[[maybe_unused]] constexpr auto expires_soon_ = SimulatedTls::expires_soon;
+}
 namespace of_Simulator {
 using Self = Simulator;
 using Options [[maybe_unused]] = Self::Options;
@@ -1123,12 +2250,65 @@ using Self = Simulator::Options;
 [[maybe_unused]] void call_311(Self& self, SimulatedStore a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.put(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 [[maybe_unused]] void call_312(Self& self, SimulatedStore a0, std::string_view a1) { static_cast<void>(self.remove(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 }
+namespace of_KeyChange {
+using Self = KeyChange;
+[[maybe_unused]] void make() { static_cast<void>(Self{.key = {}, .before = {}, .now = {}}); }
+[[maybe_unused]] void read_key(Self& self) { static_cast<void>(self.key); }
+[[maybe_unused]] void read_before(Self& self) { static_cast<void>(self.before); }
+[[maybe_unused]] void read_now(Self& self) { static_cast<void>(self.now); }
+}
+namespace of_StoreEvent {
+using Self = StoreEvent;
+using Kind [[maybe_unused]] = Self::Kind;
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .scope = {}, .group = {}, .cluster = {}, .changes = {}, .revision = {}, .endpoint = {}, .error = {}}); }
+[[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
+[[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+[[maybe_unused]] void read_changes(Self& self) { static_cast<void>(self.changes); }
+[[maybe_unused]] void read_revision(Self& self) { static_cast<void>(self.revision); }
+[[maybe_unused]] void read_endpoint(Self& self) { static_cast<void>(self.endpoint); }
+[[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+namespace in_Kind {
+[[maybe_unused]] constexpr auto connected_ = StoreEvent::Kind::connected;
+[[maybe_unused]] constexpr auto lost_ = StoreEvent::Kind::lost;
+[[maybe_unused]] constexpr auto gap_ = StoreEvent::Kind::gap;
+[[maybe_unused]] constexpr auto cluster_ = StoreEvent::Kind::cluster;
+[[maybe_unused]] constexpr auto keys_ = StoreEvent::Kind::keys;
+[[maybe_unused]] constexpr auto current_ = StoreEvent::Kind::current;
+[[maybe_unused]] constexpr auto ended_ = StoreEvent::Kind::ended;
+}
+}
+[[maybe_unused]] void call_313(StoreEvent::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+namespace of_WatchOptions {
+using Self = WatchOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.raw = {}, .silence = {}}); }
+[[maybe_unused]] void read_raw(Self& self) { static_cast<void>(self.raw); }
+[[maybe_unused]] void read_silence(Self& self) { static_cast<void>(self.silence); }
+}
 namespace of_StoreOptions {
 using Self = StoreOptions;
 [[maybe_unused]] void make() { static_cast<void>(Self{.writable = {}, .trace = {}, .log = {}}); }
 [[maybe_unused]] void read_writable(Self& self) { static_cast<void>(self.writable); }
 [[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
 [[maybe_unused]] void read_log(Self& self) { static_cast<void>(self.log); }
+}
+namespace of_Store {
+using Self = Store;
+[[maybe_unused]] void call_314(Seeds a0, StoreOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_315(Runtime & a0, Seeds a1, StoreOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_316(Store && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_317(const Self& self, std::string_view a0, std::optional<int> a1) { static_cast<void>(self.path(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.path(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_318(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.clusters(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.clusters(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_319(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.snapshot(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.snapshot(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_320(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.fleet()); static_cast<void>(self.fleet(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_321(Self& self, StoreWrite a0, std::chrono::milliseconds a1) { static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_322(Self& self, std::string_view a0, std::optional<int> a1, std::chrono::milliseconds a2) { static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_323(Self& self, std::string_view a0, std::chrono::milliseconds a1, Callback<void (Result<std::vector<Cluster>>)> a2) { static_cast<void>(self.start_clusters(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_324(Self& self, std::chrono::milliseconds a0, Callback<void (Result<Fleet>)> a1) { static_cast<void>(self.start_fleet(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_325(Self& self, StoreWrite a0, std::chrono::milliseconds a1, Callback<void (Result<StoreOutcome>)> a2) { static_cast<void>(self.start_write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_326(Self& self, std::string_view a0, std::optional<int> a1, std::chrono::milliseconds a2, Callback<void (Result<StoreOutcome>)> a3) { static_cast<void>(self.start_remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_327(Self& self, std::string_view a0, WatchOptions a1, Callback<void (const StoreEvent &)> a2) { static_cast<void>(self.start_watch(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 }
 
 }  // namespace
