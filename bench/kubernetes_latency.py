@@ -13,42 +13,40 @@ import subprocess
 import sys
 import threading
 import time
+from collections.abc import Iterator
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/integration"))
 from lab import operators, parts, workspace  # type: ignore[import-not-found]
-from lab.listening import Listening  # type: ignore[import-not-found]
+from lab.relay import Relay, copy, pieces  # type: ignore[import-not-found]
 
 
-class LongLine(Listening):  # type: ignore[misc]
+class LongLine(Relay):  # type: ignore[misc]
     """Delays each byte by half a round trip. The handshake of TCP takes another one."""
 
     def __init__(self, port: int, round_trip: float) -> None:
-        self.target, self.round_trip = port, round_trip
-        super().__init__()
+        self.round_trip = round_trip
+        super().__init__(port)
 
-    def accepted(self, client: socket.socket) -> None:
-        server = socket.create_connection(("127.0.0.1", self.target))
-        for source, sink, wait in ((client, server, self.round_trip), (server, client, 0.0)):
-            line: queue.Queue[tuple[float, bytes]] = queue.Queue()
-            threading.Thread(target=self.receive, args=(source, line, wait), daemon=True).start()
-            threading.Thread(target=self.deliver, args=(sink, line), daemon=True).start()
+    def carry(self, client: socket.socket, server: socket.socket) -> None:
+        for side in (client, server):
+            side.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        time.sleep(self.round_trip)
+        copy(client, self.delayed(client), server, self.delayed(server))
 
-    def receive(self, source: socket.socket, line: queue.Queue[tuple[float, bytes]], wait: float) -> None:
-        time.sleep(wait)
-        with contextlib.suppress(OSError):
-            while data := source.recv(65536):
-                line.put((time.monotonic() + self.round_trip / 2, data))
-        line.put((0, b""))
+    def delayed(self, source: socket.socket) -> Iterator[bytes]:
+        line: queue.Queue[tuple[float, bytes] | None] = queue.Queue()
 
-    @staticmethod
-    def deliver(sink: socket.socket, line: queue.Queue[tuple[float, bytes]]) -> None:
-        sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        with contextlib.suppress(OSError):
-            while (item := line.get())[1]:
-                time.sleep(max(0, item[0] - time.monotonic()))
-                sink.sendall(item[1])
-            sink.shutdown(socket.SHUT_WR)
+        def receive() -> None:
+            with contextlib.suppress(OSError):
+                for data in pieces(source):
+                    line.put((time.monotonic() + self.round_trip / 2, data))
+            line.put(None)
+
+        threading.Thread(target=receive, daemon=True).start()
+        for due, data in iter(line.get, None):
+            time.sleep(max(0, due - time.monotonic()))
+            yield data
 
 
 def seconds_of(command: list[str], variables: dict[str, str]) -> float:

@@ -4,7 +4,7 @@ import os
 
 from lab import parts
 from lab.etcd import Etcd
-from lab.relay import Relay
+from lab.losing_relay import LosingRelay
 from lab.store_calls import CONFIG, StoreCalls, StoreTour
 from lab.testcase import LabTestCase
 
@@ -28,12 +28,12 @@ class EtcdCalls(StoreCalls):
         other.start()
         self.assertEqual(self.call("put", CONFIG, "of another etcd", address=other.address)["kind"], "done")
         other_key, before = self.key(address=other.address), self.fresh()
-        with Relay(self.store.port, "request") as relay:
+        with LosingRelay(self.store.port, "request") as relay:
             both = f"{relay.address},{other.address}"
             done = self.call("put_if", CONFIG, '{"ttl":46}', before["revision"], address=both, timeout_ms=25000)
         self.assertEqual((done["kind"], relay.lost), ("done", 1), done)
         self.assertEqual(self.key(), {"value": '{"ttl":46}', "revision": done["revision"]})
-        with Relay(self.store.port, "request") as relay:
+        with LosingRelay(self.store.port, "request") as relay:
             both = f"{relay.address},{other.address}"
             put = self.call("put", CONFIG, '{"ttl":47}', address=both, timeout_ms=25000)
         self.assertEqual(put.get("kind"), "unknown", put)
@@ -92,7 +92,7 @@ class StoreV3ShortTokens(StoreTour, LabTestCase):
 
     def test_a_token_expires_before_its_write_arrives(self):
         before = self.fresh()
-        with Relay(self.store.port, hold=3) as relay:
+        with LosingRelay(self.store.port, hold=3) as relay:
             done = self.call("put_if", CONFIG, '{"ttl":48}', before["revision"], address=relay.address, timeout_ms=20000)
         self.assertEqual((done["kind"], relay.lost), ("done", 1), done)
         self.assertEqual(self.key(), {"value": '{"ttl":48}', "revision": done["revision"]})

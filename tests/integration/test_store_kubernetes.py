@@ -4,7 +4,7 @@ import os
 import unittest
 
 from lab.kubernetes import LABELS, Kubernetes
-from lab.relay import Relay
+from lab.losing_relay import LosingRelay
 from lab.store_calls import CONFIG, StoreCalls
 from lab.testcase import LabTestCase
 
@@ -29,7 +29,7 @@ class StoreKubernetes(StoreCalls, LabTestCase):
         cls.addClassCleanup(os.environ.pop, "SSL_CERT_FILE")
 
     def relay(self, *arguments, **options):
-        return Relay(*arguments, **options, tls=self.store.relay_tls())
+        return LosingRelay(*arguments, **options, tls=self.store.relay_tls())
 
     def assert_frozen(self, result):
         self.assertEqual((result["error"], result["delivery"]), ("timeout", "not_sent"), "without a TLS handshake nothing is sent")

@@ -4,7 +4,7 @@ import socket
 import threading
 
 from lab.certificates import Authority
-from lab.relay import ZookeeperRelay
+from lab.losing_relay import ZookeeperRelay
 from lab.store_calls import CONFIG, StoreCalls, StoreTour
 from lab.testcase import LabTestCase
 from lab.waiting import wait_until

@@ -86,7 +86,7 @@ class Kubernetes(processes.Server):
         self.kill()
 
     def relay_tls(self):
-        """Returns the TLS contexts for a Relay in front of it."""
+        """Returns the TLS contexts for a LosingRelay in front of it."""
         before = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         before.load_cert_chain(self._certificate, self._key)
         return before, self._tls

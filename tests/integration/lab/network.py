@@ -7,7 +7,7 @@ import subprocess
 import threading
 
 from . import parts
-from .cutting_proxy import CuttingProxy
+from .relay import Relay
 
 _libc = ctypes.CDLL(None, use_errno=True)
 _NETWORK = 0x40000000  # CLONE_NEWNET
@@ -51,7 +51,7 @@ class Network:
         os.close(self._outside)
 
 
-class PortForward(CuttingProxy):
+class PortForward(Relay):
     """A port outside the namespace that forwards to one inside."""
 
     def __init__(self, network, port):

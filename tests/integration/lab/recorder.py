@@ -7,6 +7,7 @@ import time
 
 from . import raw_http
 from .listening import Listening
+from .relay import pieces
 
 
 class Recorder(Listening):
@@ -32,7 +33,7 @@ class Recorder(Listening):
             with socket.create_connection(("127.0.0.1", self.member.rest_port), timeout=5) as server:
                 server.settimeout(180)
                 server.sendall(request)
-                while chunk := server.recv(65536):
+                for chunk in pieces(server):
                     answer += chunk
                     client.sendall(chunk)
         except OSError as failure:

@@ -1,91 +1,91 @@
-"""Relays in front of a DCS that lose the first write, or the response to it."""
+"""A TCP relay to a loopback port. Subclasses change what it carries."""
 
+import contextlib
 import socket
 import struct
 import threading
-import time
 
-from . import raw_http
 from .listening import Listening
-
-SET_DATA = 5  # the request type in ZooKeeper's protocol
 
 
 class Relay(Listening):
-    """For DCS with HTTP. `lose`: "answer" or "request". `hold`: delays the first write by this many seconds, without losing it. `tls`: the
-    contexts for the client and for the server."""
+    """A context manager. Each connection has a thread, and is closed on both sides when `carry` returns."""
 
-    def __init__(self, port, lose=None, hold=0.0, tls=None):
-        self.port, self.lose, self.hold, self.tls, self.lost = port, lose, hold, tls, 0
+    def __init__(self, port):
+        self.port = port
+        self.attempts = 0  # connections, including refused ones
+        self._is_shut = False
+        self._clients = set()
+        self._lock = threading.Lock()
         super().__init__()
 
+    def connect(self):
+        return socket.create_connection(("127.0.0.1", self.port))
+
+    def carry(self, client, server):
+        copy(client, pieces(client), server, pieces(server))
+
+    def cut_all(self):
+        """Resets all connections."""
+        with self._lock:
+            for client in self._clients:
+                cut(client, reset=True)
+
+    def shut(self):
+        """Resets all connections and refuses new ones."""
+        self._is_shut = True
+        self.cut_all()
+
+    def reopen(self):
+        self._is_shut = False
+
+    def stop(self):
+        super().stop()
+        self.shut()
+
     def accepted(self, client):
-        threading.Thread(target=self._carry, args=(client,), daemon=True).start()
+        self.attempts += 1
+        threading.Thread(target=self._relay, args=(client,), daemon=True).start()
 
-    def _carry(self, client):
-        server = socket.create_connection(("127.0.0.1", self.port))
-        if self.tls:
-            before, behind = self.tls
-            client, server = before.wrap_socket(client, server_side=True), behind.wrap_socket(server, server_hostname="127.0.0.1")
-        with client, server:
-            while request := raw_http.read_message(client):
-                mine = not self.lost and _is_write(request)
-                self.lost += mine
-                if mine and self.lose == "request":
-                    return
-                time.sleep(self.hold if mine else 0)
-                server.sendall(request)
-                answer = raw_http.read_message(server)
-                if mine and self.lose == "answer":
-                    return
-                client.sendall(answer)
+    def _relay(self, client):
+        with self._lock:
+            self._clients.add(client)
+        try:
+            if self._is_shut:
+                cut(client, reset=True)
+                return
+            with contextlib.suppress(OSError), self.connect() as server:
+                self.carry(client, server)
+        finally:
+            with self._lock:
+                self._clients.remove(client)
+            client.close()
 
 
-class ZookeeperRelay(Relay):
-    """The same for a ZooKeeper session. Writes are its setData requests."""
-
-    def _carry(self, client):
-        mute = threading.Event()
-        with client, socket.create_connection(("127.0.0.1", self.port)) as server:
-            threading.Thread(target=_pass_back, args=(client, server, mute), daemon=True).start()
-            while frame := _frame(client):
-                is_write = len(frame) > 12 and struct.unpack(">i", frame[8:12])[0] == SET_DATA
-                if is_write and not self.lost:
-                    self.lost += 1
-                    if self.lose == "answer":
-                        mute.set()
-                        server.sendall(frame)
-                        time.sleep(0.2)  # The server executes it.
-                    client.shutdown(socket.SHUT_RDWR)
-                    return
-                server.sendall(frame)
+def pieces(source):
+    """Yields what a socket receives."""
+    while data := source.recv(65536):
+        yield data
 
 
-def _is_write(request):
-    return request.startswith((b"PUT", b"DELETE", b"PATCH", b"POST /api/")) or any(
-        request.startswith(b"POST /v3/kv/" + name) for name in (b"txn", b"put", b"deleterange"))
+def copy(client, requests, server, responses):
+    """Sends the pieces of `requests` to the server and those of `responses` to the client, until either of them ends."""
+    def send(what, sink):
+        with contextlib.suppress(OSError):
+            for data in what:
+                sink.sendall(data)
+        cut(client)
+        cut(server)
+
+    back = threading.Thread(target=send, args=(responses, client), daemon=True)
+    back.start()
+    send(requests, server)
+    back.join()
 
 
-def _pass_back(client, server, mute):
-    try:
-        while data := server.recv(65536):
-            if not mute.is_set():
-                client.sendall(data)
-    except OSError:
-        pass
-
-
-def _frame(link):
-    head = b""
-    while len(head) < 4:
-        more = link.recv(4 - len(head))
-        if not more:
-            return None
-        head += more
-    body = b""
-    while len(body) < struct.unpack(">i", head)[0]:
-        more = link.recv(65536)
-        if not more:
-            return None
-        body += more
-    return head + body
+def cut(connection, reset=False):
+    """Ends a connection, and wakes the threads that use it."""
+    with contextlib.suppress(OSError):
+        if reset:
+            connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        connection.shutdown(socket.SHUT_RDWR)

@@ -5,8 +5,8 @@ import os
 import subprocess
 
 from . import parts
+from .losing_relay import LosingRelay
 from .ports import free_port
-from .relay import Relay
 
 CONFIG = "/service/demo/config"
 
@@ -49,7 +49,7 @@ class StoreCalls(StoreTour):
     """The tests for every DCS."""
 
     counts = True  # the DCS reports the number of removed keys
-    relay = Relay
+    relay = LosingRelay
 
     def test_compare_and_set(self):
         before = self.fresh()

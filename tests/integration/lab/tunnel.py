@@ -1,26 +1,20 @@
 """A proxy for HTTP CONNECT and SOCKS 5 that forwards to one port, regardless of the requested host."""
 
 import socket
-import threading
 
-from .listening import Listening
+from .relay import Relay
 
 
-class Tunnel(Listening):
+class Tunnel(Relay):
     """`hosts`: the requested ones. `refusal`: the response line to each CONNECT, or None."""
 
     def __init__(self, port):
-        self.port, self.refusal, self.hosts = port, None, []
-        super().__init__()
+        self.refusal, self.hosts = None, []
+        super().__init__(port)
 
-    def accepted(self, client):
-        threading.Thread(target=self._forward, args=(client,), daemon=True).start()
-
-    def _forward(self, client):
-        with client, socket.create_connection(("127.0.0.1", self.port)) as server:
-            if self._handshake(client):
-                threading.Thread(target=_copy, args=(server, client), daemon=True).start()
-                _copy(client, server)
+    def carry(self, client, server):
+        if self._handshake(client):
+            super().carry(client, server)
 
     def _handshake(self, client):
         first = client.recv(1)
@@ -41,12 +35,3 @@ class Tunnel(Listening):
         self.hosts.append(head.split()[1].decode())
         client.sendall((self.refusal or "HTTP/1.1 200 OK").encode() + b"\r\n\r\n")
         return not self.refusal
-
-
-def _copy(one, other):
-    try:
-        while data := one.recv(65536):
-            other.sendall(data)
-        other.shutdown(socket.SHUT_WR)
-    except OSError:
-        pass
