@@ -1,23 +1,22 @@
 """Simulates thousands of clusters in an etcd, with members that respond and update their keys. For bench/stores.py and bench/console.py."""
 
 import asyncio
-import base64
 import contextlib
 import http.client
 import json
 import multiprocessing
-import socket
-import subprocess
+import pathlib
+import sys
 import time
 from collections.abc import Callable, Iterator
 from multiprocessing.connection import Connection
 from typing import Any
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/integration"))
+from lab.etcd import Etcd, code  # type: ignore[import-not-found]
+from lab.workspace import Workspace  # type: ignore[import-not-found]
+
 POSITION = 67393700
-
-
-def code(text: str) -> str:
-    return base64.b64encode(text.encode()).decode()
 
 
 def member_value(number: int, member: int, position: int = POSITION, port: int = 8008) -> str:
@@ -38,22 +37,13 @@ def keys_of(number: int, port: int) -> dict[str, str]:
     return {scope + name: value for name, value in keys.items()}
 
 
-class Etcd:
-    def __init__(self, folder: str) -> None:
-        with socket.create_server(("127.0.0.1", 0)) as one, socket.create_server(("127.0.0.1", 0)) as other:
-            self.port, peer = one.getsockname()[1], other.getsockname()[1]
-        url, peer_url = f"http://127.0.0.1:{self.port}", f"http://127.0.0.1:{peer}"
-        self.process = subprocess.Popen(
-            ["etcd", "--data-dir", folder, "--listen-client-urls", url, "--advertise-client-urls", url, "--listen-peer-urls", peer_url,
-             "--initial-advertise-peer-urls", peer_url, "--initial-cluster", f"default={peer_url}", "--logger", "zap", "--log-level", "error"])
-        for _ in range(300):
-            try:
-                self.connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
-                self.call("/kv/range", {"key": code("/")})
-                return
-            except OSError:
-                time.sleep(0.1)
-        raise RuntimeError("etcd does not start")
+class FleetEtcd(Etcd):  # type: ignore[misc]
+    """A running etcd of the lab, with one connection for all writes."""
+
+    def __init__(self) -> None:
+        super().__init__(Workspace("bench"), election_ms=1000)
+        self.start()
+        self.connection = http.client.HTTPConnection(self.address, timeout=60)
 
     def call(self, path: str, body: dict[str, Any]) -> Any:
         self.connection.request("POST", "/v3" + path, json.dumps(body))
@@ -72,7 +62,7 @@ class Etcd:
         return sorted(names)
 
 
-def write_changes(etcd: Etcd, clusters: int, seconds: float, should_continue: Callable[[], bool], port: int, rate: int = 2000,
+def write_changes(etcd: FleetEtcd, clusters: int, seconds: float, should_continue: Callable[[], bool], port: int, rate: int = 2000,
                   most: int = 10**9) -> tuple[int, float]:
     """Updates member keys, twenty in one transaction. Returns (changes, seconds)."""
     per_transaction = 20

@@ -15,16 +15,15 @@ import multiprocessing
 import os
 import pathlib
 import resource
-import socket
 import statistics
 import subprocess
-import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from multiprocessing.connection import Connection
 
-from clusters import ALTERNATING, Etcd, responding_members, write_changes
+from clusters import ALTERNATING, FleetEtcd, responding_members, write_changes
+from lab.ports import free_port  # type: ignore[import-not-found]
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 
@@ -51,9 +50,8 @@ def verdict(is_met: bool) -> str:
 class Console:
     """A `patctl serve` that watches all clusters."""
 
-    def __init__(self, patctl: pathlib.Path, etcd: Etcd) -> None:
-        with socket.create_server(("127.0.0.1", 0)) as free:
-            self.port = free.getsockname()[1]
+    def __init__(self, patctl: pathlib.Path, etcd: FleetEtcd) -> None:
+        self.port = free_port()
         self.process = subprocess.Popen([str(patctl), "serve", "--etcd3", f"127.0.0.1:{etcd.port}", "--listen", f"127.0.0.1:{self.port}"],
                                         stderr=subprocess.DEVNULL)
         self.pid, begin = self.process.pid, time.perf_counter()
@@ -76,7 +74,7 @@ class Console:
 
 
 @contextmanager
-def console(patctl: pathlib.Path, etcd: Etcd) -> Iterator[Console]:
+def console(patctl: pathlib.Path, etcd: FleetEtcd) -> Iterator[Console]:
     one = Console(patctl, etcd)
     try:
         yield one
@@ -85,7 +83,7 @@ def console(patctl: pathlib.Path, etcd: Etcd) -> Iterator[Console]:
         one.process.wait()
 
 
-def fleet(patctl: pathlib.Path, etcd: Etcd, port: int) -> None:
+def fleet(patctl: pathlib.Path, etcd: FleetEtcd, port: int) -> None:
     clusters, seconds = 5000, 40
     pages: list[tuple[float, int, bytes]] = []
     etcd.fill(clusters, port)
@@ -143,7 +141,7 @@ def open_pages(port: int, count: int, seconds: int, pipe: Connection) -> None:
     asyncio.run(run())
 
 
-def pages(patctl: pathlib.Path, etcd: Etcd, port: int) -> None:
+def pages(patctl: pathlib.Path, etcd: FleetEtcd, port: int) -> None:
     clusters, count, seconds = 1000, 1000, 30
     etcd.fill(clusters, port)
     ALTERNATING.value = 1
@@ -161,14 +159,16 @@ def pages(patctl: pathlib.Path, etcd: Etcd, port: int) -> None:
               f" {len(times) / wall:.0f} pages a second, after {median:.0f} ms (99 of 100 within {late:.0f}) | | | |")
 
 
-def day(patctl: pathlib.Path, etcd: Etcd, port: int) -> None:
+def day(patctl: pathlib.Path, etcd: FleetEtcd, port: int) -> None:
     """Each member writes its key once in each HA loop, that is every ten seconds."""
     clusters, changes = 20, 20 * 3 * 8640
     etcd.fill(clusters, port)
-    with tempfile.TemporaryDirectory(prefix="bench-day-") as folder, console(patctl, etcd) as one:
+    folder = etcd.workspace.path / "day"
+    folder.mkdir()
+    with console(patctl, etcd) as one:
         for number in range(clusters):
-            (pathlib.Path(folder) / str(number)).mkdir()
-        config = pathlib.Path(folder) / "router.yml"
+            (folder / str(number)).mkdir()
+        config = folder / "router.yml"
         config.write_text("clusters:\n" + "".join(
             f"  cluster{number:05d}:\n    etcd3: {{hosts: ['127.0.0.1:{etcd.port}']}}\n"
             f"    ports: {{primary: {{listen: 'unix:{folder}/{number}', role: primary}}}}\n" for number in range(clusters))
@@ -196,16 +196,11 @@ def main() -> None:
     options = parser.parse_args()
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
-    memory = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
-    with tempfile.TemporaryDirectory(prefix="bench-console-", dir=memory) as name, responding_members() as port:
-        etcd = Etcd(name)
-        try:
-            for part, measure in parts.items():
-                if options.only in (None, part):
-                    measure(options.patctl, etcd, port)
-        finally:
-            etcd.process.kill()
-            etcd.process.wait()
+    with responding_members() as port:
+        etcd = FleetEtcd()
+        for part, measure in parts.items():
+            if options.only in (None, part):
+                measure(options.patctl, etcd, port)
 
 
 if __name__ == "__main__":

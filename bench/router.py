@@ -23,7 +23,7 @@ import time
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT / "tests/integration"))
-from lab import cluster, parts, processes
+from lab import cluster, parts, processes, psql
 from lab.etcd import Etcd
 from lab.ports import free_port
 from lab.waiting import wait_until
@@ -83,8 +83,9 @@ control: {self.workspace.path}/control
         self.proxies["patroni-router"] = (port, process.pid)
         self.idle["patroni-router"] = (idle, process.pid)
         self.run("-i", "-s", "1", port=self.member.postgres_port)
-        wait_until("the router connects to the primary", lambda: self.sql(port, "SELECT 1").returncode == 0, 30)
-        self.sql(self.member.postgres_port, f"CREATE UNLOGGED TABLE big AS SELECT repeat('x', 999) AS text FROM generate_series(1, {ROWS})")
+        wait_until("the router connects to the primary", lambda: psql.ask(port, "SELECT 1").returncode == 0, 30)
+        psql.ask(self.member.postgres_port, f"CREATE UNLOGGED TABLE big AS SELECT repeat('x', 999) AS text FROM generate_series(1, {ROWS})",
+                 timeout=600).check_returncode()
 
     def control(self, *words):
         subprocess.run([self.router, *words, "--control", f"{self.workspace.path}/control"], check=True, stdout=subprocess.DEVNULL)
@@ -96,10 +97,6 @@ control: {self.workspace.path}/control
     def run(self, *options, port):
         done = subprocess.run(["pgbench", *options], env=self.environment(port), capture_output=True, text=True, check=False)
         return done.stdout if done.returncode == 0 else sys.exit(done.stderr)
-
-    def sql(self, port, text):
-        return subprocess.run([parts.postgres_15() / "psql", "-X", "-q", "-o", "/dev/null", "-c", text], env=self.environment(port),
-                              capture_output=True, check=False)
 
 
 def cpu(pid):

@@ -7,7 +7,6 @@ of Python inherits Python's peak.
 """
 
 import argparse
-import base64
 import json
 import os
 import pathlib
@@ -20,7 +19,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/integration"))
 
 from lab import cluster, parts, workspace
-from lab.etcd import Etcd
+from lab.etcd import Etcd, code
 
 MEMORY_RUNS = 5
 WITH_OPENSSL = ["-fPIE", "-pie", "-Wl,-u,TLS_client_method", "-l:libssl.a", "-l:libcrypto.a"]
@@ -61,14 +60,10 @@ class Program:
         self.memory.append(int(done.stderr.split()[-1]) * 1024)
 
 
-def encoded(text):
-    return base64.b64encode(text.encode()).decode()
-
-
 def minimal_list(etcd, program, link_options):
     """Builds the C program and returns its command line."""
     subprocess.run([parts.program("cc"), "-O2", pathlib.Path(__file__).with_name("minimal_list.c"), *link_options, "-o", program], check=True)
-    body = json.dumps({"key": encoded("/service/demo/"), "range_end": encoded("/service/demo0"), "limit": "1000"})
+    body = json.dumps({"key": code("/service/demo/"), "range_end": code("/service/demo0"), "limit": "1000"})
     return [program, etcd.address.split(":")[1], body]
 
 
@@ -142,7 +137,7 @@ def main():
     time.sleep(3)  # every member has published its key
     compared = programs(members, etcd, patctl, space.folder("home"))
     for program in compared:
-        expected = [encoded(f"/service/demo/members/{name}") for name in members.names] if program in compared[-2:] else members.names
+        expected = [code(f"/service/demo/members/{name}") for name in members.names] if program in compared[-2:] else members.names
         program.check(expected)
         program.check(expected)  # the second run has its files in the page cache
     print(f"{environment(patctl)}; {options.n} runs of each, alternately")

@@ -19,10 +19,12 @@ import shutil
 import statistics
 import subprocess
 import sys
-import tempfile
 import time
 
-from clusters import Etcd, code, keys_of, responding_members, write_changes
+from clusters import FleetEtcd, keys_of, responding_members, write_changes
+from lab.etcd import code
+from lab.kubernetes import LABELS, Kubernetes
+from lab.workspace import Workspace
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 PAGE = 1000
@@ -70,18 +72,15 @@ def compare(options, commands, clusters, title, target):
     print(f"| the same: peak memory | {memory:.0f} MB | | | < 300 MB: {'met' if memory < 300 else 'MISSED'} |")
 
 
-def fleet(options, etcd, folder):
+def fleet(options, etcd):
     names = etcd.fill(options.clusters)
-    commands = {"curl": curl_pages(folder, etcd, names),
+    commands = {"curl": curl_pages(etcd.workspace.path, etcd, names),
                 "patctl": [str(options.patctl), "status", "--etcd3", f"127.0.0.1:{etcd.port}", "--all", "-f", "tsv", "--timeout", "120"]}
     compare(options, commands, options.clusters, f"{options.clusters} clusters, {len(names)} keys", 1.2)
 
 
 def kubernetes(options):
     """The same with 1,000 clusters in the ConfigMaps and pods of a real API server. curl requests the same pages in the same format."""
-    sys.path.insert(0, str(ROOT / "tests/integration"))
-    from lab.kubernetes import LABELS, Kubernetes
-    from lab.workspace import Workspace
     clusters, workspace = 1000, Workspace("bench")
     server = Kubernetes(workspace)
     try:
@@ -165,23 +164,18 @@ def main():
     for tool in ("etcd", "curl"):
         if not shutil.which(tool):
             sys.exit(f"no {tool} on PATH")
-    memory = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
-    with tempfile.TemporaryDirectory(prefix="bench-stores-", dir=memory) as name, responding_members() as port:
-        etcd = Etcd(str(pathlib.Path(name) / "etcd"))
-        try:
-            print(f"load before: {os.getloadavg()[0]:.1f}")
-            print("| measured | figure | compared with | ratio | target |\n|---|---|---|---|---|")
-            parts = {"fleet": lambda: options.clusters and fleet(options, etcd, pathlib.Path(name)),
-                     "kubernetes": lambda: kubernetes(options),
-                     "watch": lambda: options.watch.exists() and watch(options, etcd),
-                     "monitor": lambda: options.monitor.exists() and monitor(options, etcd, port)}
-            for part, measure in parts.items():
-                if options.only in (None, part):
-                    measure()
-            print(f"load after: {os.getloadavg()[0]:.1f}")
-        finally:
-            etcd.process.kill()
-            etcd.process.wait()
+    with responding_members() as port:
+        etcd = FleetEtcd()
+        print(f"load before: {os.getloadavg()[0]:.1f}")
+        print("| measured | figure | compared with | ratio | target |\n|---|---|---|---|---|")
+        parts = {"fleet": lambda: options.clusters and fleet(options, etcd),
+                 "kubernetes": lambda: kubernetes(options),
+                 "watch": lambda: options.watch.exists() and watch(options, etcd),
+                 "monitor": lambda: options.monitor.exists() and monitor(options, etcd, port)}
+        for part, measure in parts.items():
+            if options.only in (None, part):
+                measure()
+        print(f"load after: {os.getloadavg()[0]:.1f}")
 
 
 if __name__ == "__main__":
