@@ -12,11 +12,13 @@ hosts        with libpq's host list
 haproxy      through HAProxy, configured as in Patroni's documentation
 
 Each scenario runs N times. Prints the figures for docs/reference/performance.md. Fails if one of the first five programs lost a row that PostgreSQL had
-acknowledged. Needs haproxy, pgbouncer, nft (as root) and scripts/lab-install.
+acknowledged, except in `kill`. Also fails if a scenario does not have its effect, or a program does not write afterwards.
+Needs haproxy, pgbouncer, nft (as root) and scripts/lab-install.
 """
 
 import argparse
 import contextlib
+import functools
 import itertools
 import json
 import os
@@ -31,9 +33,10 @@ import time
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT / "tests/integration"))
 from lab import cluster, controlled_haproxy, processes
-from lab.cutting_proxy import CuttingProxy
+from lab.etcd import code
 from lab.etcd_cluster import EtcdCluster
 from lab.ports import free_port
+from lab.relay import Relay
 from lab.waiting import wait_until
 from lab.workspace import Workspace
 
@@ -85,22 +88,27 @@ control: {folder}/other{number}
 OURS = ("guard", "router", "tested", "pgbouncer", "controlled_haproxy")
 
 
+def require(condition, problem):
+    if not condition:
+        raise RuntimeError(problem)
+
+
 class DcsLink:
     """A member's connection to etcd, which can be interrupted separately."""
 
     def __init__(self, etcd):
-        self.proxies = [CuttingProxy(node.port) for node in etcd.nodes]
+        self.relays = [Relay(node.port) for node in etcd.nodes]
 
     def section(self):
-        return f"etcd3:\n  hosts: {','.join(proxy.address for proxy in self.proxies)}\n  use_proxies: true\n"
+        return f"etcd3:\n  hosts: {','.join(relay.address for relay in self.relays)}\n  use_proxies: true\n"
 
-    def shut(self):
-        for proxy in self.proxies:
-            proxy.shut()
-
-    def reopen(self):
-        for proxy in self.proxies:
-            proxy.reopen()
+    @contextlib.contextmanager
+    def interrupted(self):
+        for relay in self.relays:
+            relay.shut()
+        yield
+        for relay in self.relays:
+            relay.reopen()
 
 
 class Writer:
@@ -117,8 +125,9 @@ class Writer:
             time_ms, number, what = line.split()
             self.rows.append((int(time_ms), int(number), what))
 
-    def writes_to(self, port):
-        return bool(self.rows) and self.rows[-1][2] == f"+{port}"
+    def writes_to(self, port, begin):
+        """True if the last attempt is later than the row `begin`, and has succeeded on this port."""
+        return len(self.rows) > begin and self.rows[-1][2] == f"+{port}"
 
     def cost(self, begin, member):
         """Returns the cost since the row `begin`: (longest time without a row in ms, failed statements, failed connects, rows lost)."""
@@ -127,11 +136,13 @@ class Writer:
         gap = max((after - before for before, after in itertools.pairwise(times)), default=0)
         connects = sum(what == "connect" for _, _, what in rows)
         failed = sum(not what.startswith("+") for _, _, what in rows) - connects
-        stored = {int(line) for line in member.sql(f"SELECT n FROM {self.name}").split()}
+        stored = {int(line) for line in member.sql(f"SELECT n FROM {self.name} WHERE n >= {rows[0][1]}").split()}
         return gap, failed, connects, sum(what.startswith("+") and number not in stored for _, number, what in rows)
 
 
 class Lab:
+    """A cluster of the tests' lab, with the proxies and the programs that write."""
+
     def __init__(self, program):
         self.etcd = EtcdCluster(Workspace("failover")).start()
         self.cluster = cluster.modern_cluster(Workspace("members"), self.etcd)
@@ -139,6 +150,7 @@ class Lab:
             member.etcd = DcsLink(self.etcd)
         self.cluster.start()
         self.configure(ttl=30, loop_wait=10, retry_timeout=10)
+        self.failsafe_mode = False
         members = self.cluster.members
         hosts = f"host={','.join('127.0.0.1' for _ in members)} port={','.join(str(one.postgres_port) for one in members)}"
         port = free_port()
@@ -167,24 +179,26 @@ class Lab:
         self.writers = [Writer(program, name, *options) for name, options in writers.items()]
         self.wait_for_writers()
 
+    def request(self, method, path, body):
+        """Sends a request to the primary's Patroni, which must execute it."""
+        status, text = self.cluster.primary().request(method, path, json.dumps(body), timeout=60)
+        require(status == 200, f"{method} {path}: {status} {text}")
+
     def configure(self, **settings):
-        self.cluster.primary().request("PATCH", "/config", json.dumps(settings))
+        self.request("PATCH", "/config", settings)
+
+    def set_failsafe_mode(self, wanted):
+        if self.failsafe_mode != wanted:
+            self.configure(failsafe_mode=wanted)
+            self.failsafe_mode = wanted
+            time.sleep(12)  # until every member has the new configuration
 
     def wait_for_writers(self):
         """Waits until all members are healthy and all programs write to the primary."""
         self.cluster.wait_until_healthy()
         port = self.cluster.primary().postgres_port
-        wait_until("all programs write to the primary", lambda: all(writer.writes_to(port) for writer in self.writers), 120)
-
-    def leader_node(self):
-        """Returns etcd's leader node."""
-        for node in self.etcd.nodes:
-            text = subprocess.run(["etcdctl", "--endpoints", node.address, "endpoint", "status", "-w", "json"], capture_output=True, text=True,
-                                  check=True, env={"PATH": "/usr/bin:/bin", "ETCDCTL_API": "3"}).stdout
-            status = json.loads(text)[0]["Status"]
-            if status["leader"] == status["header"]["member_id"]:
-                return node
-        return self.etcd.nodes[0]
+        for writer in self.writers:
+            wait_until(f"{writer.name} writes to the primary", functools.partial(writer.writes_to, port, len(writer.rows)), 120)
 
 
 class RestClient:
@@ -192,7 +206,7 @@ class RestClient:
 
     def __init__(self, members):
         self.longest, self.stopped = dict.fromkeys((member.name for member in members), 0.0), threading.Event()
-        self.threads = [threading.Thread(target=self._query, args=(member,)) for member in members]
+        self.threads = [threading.Thread(target=self._query, args=(member,), daemon=True) for member in members]
         for thread in self.threads:
             thread.start()
 
@@ -214,9 +228,8 @@ class RestClient:
 
 def switchover(lab):
     """A switchover by Patroni's REST API"""
-    leader = lab.cluster.primary()
     client = RestClient(lab.cluster.members)
-    leader.request("POST", "/switchover", json.dumps({"leader": leader.name}))
+    lab.request("POST", "/switchover", {"leader": lab.cluster.primary().name})
     time.sleep(5)
     print(f"longest response time of each REST API during the switchover: {client.end()}", file=sys.stderr, flush=True)
 
@@ -250,6 +263,7 @@ def watched_by_100(lab, change):
     try:
         change(lab)
         time.sleep(10)
+        require(all(router.poll() is None for router in routers), "a router has ended")
     finally:
         for router in routers:
             processes.kill(router)
@@ -285,7 +299,7 @@ def freeze(lab):
 
 def kill_etcd_leader(lab):
     """kill -9 of the etcd leader"""
-    node = lab.leader_node()
+    node = wait_until("etcd has a leader", lambda: next((one for one in lab.etcd.nodes if one.is_leader()), None))
     node.kill()
     time.sleep(10)
     lab.etcd.run_again(node)
@@ -300,24 +314,16 @@ def kill_each_etcd_node(lab):
         wait_until(f"{node.name} is healthy", node.is_healthy, 60)
 
 
-def cut_off(lab, failsafe):
-    lab.configure(failsafe_mode=failsafe)
-    time.sleep(12)  # until every member has the new configuration
-    link = lab.cluster.primary().etcd
-    link.shut()
-    time.sleep(60)
-    link.reopen()
+def cut_off_without_failsafe(lab):
+    """Only the primary cannot reach etcd for 60 s, failsafe_mode off"""
+    with lab.cluster.primary().etcd.interrupted():
+        time.sleep(60)
     time.sleep(12)
 
 
 def cut_off_with_failsafe(lab):
     """Only the primary cannot reach etcd for 60 s, failsafe_mode on"""
-    cut_off(lab, True)
-
-
-def cut_off_without_failsafe(lab):
-    """Only the primary cannot reach etcd for 60 s, failsafe_mode off"""
-    cut_off(lab, False)
+    cut_off_without_failsafe(lab)
 
 
 def isolate(lab):
@@ -330,12 +336,11 @@ def isolate(lab):
         tcp sport {ports} drop
     }}
     }}""")
-    alone.etcd.shut()
     try:
-        time.sleep(60)
+        with alone.etcd.interrupted():
+            time.sleep(60)
     finally:
         subprocess.run(["nft", "delete", "table", "inet", "cut_off"], check=True)
-        alone.etcd.reopen()
     time.sleep(12)
 
 
@@ -355,9 +360,8 @@ def hang(lab):
         hung.signal(signal.SIGCONT)
 
 
-def lose_etcd(lab, failsafe):
-    lab.configure(failsafe_mode=failsafe)
-    time.sleep(12)  # until every member has the new configuration
+def lose_etcd_without_failsafe(lab):
+    """etcd is unreachable for 60 s, failsafe_mode off"""
     for node in lab.etcd.nodes:
         node.signal(signal.SIGSTOP)
     try:
@@ -370,17 +374,12 @@ def lose_etcd(lab, failsafe):
 
 def lose_etcd_with_failsafe(lab):
     """etcd is unreachable for 60 s, failsafe_mode on"""
-    lose_etcd(lab, True)
-
-
-def lose_etcd_without_failsafe(lab):
-    """etcd is unreachable for 60 s, failsafe_mode off"""
-    lose_etcd(lab, False)
+    lose_etcd_without_failsafe(lab)
 
 
 def restart(lab):
     """Patroni restarts the primary's PostgreSQL"""
-    lab.cluster.primary().request("POST", "/restart", "{}")
+    lab.request("POST", "/restart", {})
 
 
 def pause(lab):
@@ -392,9 +391,8 @@ def pause(lab):
 
 def delete_leader_key(lab):
     """The leader key is deleted"""
-    node = lab.etcd.nodes[0]
-    subprocess.run(["etcdctl", "--endpoints", node.address, "del", "/service/demo/leader"], check=True, capture_output=True,
-                   env={"PATH": "/usr/bin:/bin", "ETCDCTL_API": "3"})
+    response = lab.etcd.nodes[0].call("/kv/deleterange", {"key": code("/service/demo/leader")})
+    require(response.get("deleted") == "1", f"the leader key was not deleted: {response}")
     time.sleep(15)
 
 
@@ -411,17 +409,25 @@ SCENARIOS = {function.__name__: function for function in (
     announced_switchover_watched_by_100, kill, freeze, hang, isolate, kill_etcd_leader,
     kill_each_etcd_node, lose_etcd_with_failsafe, lose_etcd_without_failsafe, cut_off_with_failsafe, cut_off_without_failsafe, restart, pause,
     delete_leader_key, change_ttl)}
+WITH_FAILSAFE = (lose_etcd_with_failsafe, cut_off_with_failsafe)
+WITH_LEADER_CHANGE = (switchover, announced_switchover, announced_drain, switchover_watched_by_100, announced_switchover_watched_by_100,
+                      kill, freeze, hang, isolate, cut_off_without_failsafe)
 
 
 def measure(lab, scenario, times):
     """Prints a row of the table, with the median and the maximum for each writer."""
     costs = {writer.name: [] for writer in lab.writers}
+    lab.set_failsafe_mode(scenario in WITH_FAILSAFE)
     for _ in range(times):
+        old_primary, started = lab.cluster.primary(), time.monotonic()
         begins = [max(0, len(writer.rows) - 1) for writer in lab.writers]
         scenario(lab)
         lab.wait_for_writers()
         time.sleep(1)
         primary = lab.cluster.primary()
+        print(f"{scenario.__name__} took {time.monotonic() - started:.0f} s", file=sys.stderr, flush=True)
+        if scenario in WITH_LEADER_CHANGE:
+            require(primary is not old_primary, f"{scenario.__name__}: {primary.name} is still the primary")
         for writer, begin in zip(lab.writers, begins):
             costs[writer.name].append(writer.cost(begin, primary))
     cells = []

@@ -1,5 +1,6 @@
 """An etcd of three nodes on loopback. Each node can be killed, frozen and restarted."""
 
+import json
 import os
 import signal
 
@@ -24,6 +25,14 @@ class EtcdNode:
 
     def is_healthy(self):
         return '"true"' in http_client.request("GET", self.url + "/health")[1]
+
+    def call(self, path, body):
+        """Returns the response of the v3 API."""
+        return json.loads(http_client.request("POST", f"{self.url}/v3{path}", json.dumps(body))[1])
+
+    def is_leader(self):
+        status = self.call("/maintenance/status", {})
+        return status.get("leader") == status["header"]["member_id"]
 
 
 class EtcdCluster:
