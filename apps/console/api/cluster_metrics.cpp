@@ -129,7 +129,7 @@ public:
                 page_.add(labels, seconds_of(*last->facts.outage->length));
             }
         }
-        add_month("outages", "Outages that began in this month (UTC) and have ended.",
+        add_month("outages", "Outages that have ended in this month (UTC).",
                   [](const MonthTotal& total) { return std::uint64_t{total.count}; });
         add_month("outage_seconds", "How long they have lasted, at most.",
                   [](const MonthTotal& total) { return seconds_of(total.length); });
@@ -167,8 +167,8 @@ private:
         page_.begin("patroni_cluster_month_" + name, "gauge", help);
         const auto now = patroni::wall_now();
         for (const auto& [labels, cluster, store] : clusters_) {
-            const auto totals = month_totals(outages_.of(store->name(), cluster->name()), now);
-            page_.add(labels, pick(totals.empty() ? MonthTotal() : totals.back()));
+            const auto outages = outages_.of(store->name(), cluster->name());
+            page_.add(labels, pick(ended_in_month(outages, now)));
         }
     }
 

@@ -18,6 +18,15 @@ WallTime first_of_month(WallTime time, std::chrono::months back = std::chrono::m
     return std::chrono::sys_days((day.year() / day.month() - back) / 1);
 }
 
+void add_to(MonthTotal& total, const Outage& outage) {
+    const auto length = outage.length.value_or(std::chrono::milliseconds(0));
+    ++total.count;
+    total.unmeasured += outage.length ? 0 : 1;
+    total.length += length;
+    total.is_estimate = total.is_estimate || outage.is_estimate;
+    total.planned_length += outage.is_planned == true ? length : std::chrono::milliseconds(0);
+}
+
 }  // namespace
 
 std::vector<MonthTotal> month_totals(std::span<const Event> outages, WallTime since) {
@@ -28,13 +37,7 @@ std::vector<MonthTotal> month_totals(std::span<const Event> outages, WallTime si
         if (outage.began < first) {
             continue;
         }
-        MonthTotal& total = months[first_of_month(outage.began)];
-        const auto length = outage.length.value_or(std::chrono::milliseconds(0));
-        ++total.count;
-        total.unmeasured += outage.length ? 0 : 1;
-        total.length += length;
-        total.is_estimate = total.is_estimate || outage.is_estimate;
-        total.planned_length += outage.is_planned == true ? length : std::chrono::milliseconds(0);
+        add_to(months[first_of_month(outage.began)], outage);
     }
     std::vector<MonthTotal> totals;
     for (auto& [begin, total] : months) {
@@ -42,6 +45,19 @@ std::vector<MonthTotal> month_totals(std::span<const Event> outages, WallTime si
         totals.push_back(std::move(total));
     }
     return totals;
+}
+
+MonthTotal ended_in_month(std::span<const Event> outages, WallTime now) {
+    MonthTotal total;
+    for (const Event& event : outages) {
+        const Outage& outage = *event.facts.outage;
+        // The event of a leader change has the time of the lock, and writes resume later.
+        const WallTime ended = outage.length ? outage.began + *outage.length : event.at;
+        if (first_of_month(ended) == first_of_month(now)) {
+            add_to(total, outage);
+        }
+    }
+    return total;
 }
 
 WallTime OutageLog::kept_since(WallTime now) {

@@ -28,6 +28,10 @@ struct MonthTotal {
 /// newest first.
 std::vector<MonthTotal> month_totals(std::span<const Event> outages, patroni::WallTime since = {});
 
+/// The outages that have ended in the month of `now`. An outage is only known at its end, so a
+/// gauge of the current month would never show one that began in the month before.
+MonthTotal ended_in_month(std::span<const Event> outages, patroni::WallTime now);
+
 /// The events that have ended an outage, by cluster.
 class OutageLog {
 public:

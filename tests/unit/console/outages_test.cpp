@@ -272,6 +272,17 @@ TEST(MonthTotals, CountAnOutageWhereItBegan) {
     EXPECT_EQ(month_totals(all, all.back().at).size(), 1U);
 }
 
+TEST(MonthTotals, OfTheMetricsCountAnOutageWhereItEnded) {
+    const std::vector all{outage_at("2029-12-31T12:00:00Z", seconds(3), false),
+                          outage_at("2029-12-31T23:59:40Z", seconds(30), true),
+                          outage_at("2029-12-31T23:59:55Z", std::nullopt, false)};
+    const MonthTotal january = ended_in_month(all, all.back().at);
+    EXPECT_EQ(january.count, 2U);
+    EXPECT_EQ(january.length, seconds(30));
+    EXPECT_EQ(january.planned_length, seconds(30));
+    EXPECT_EQ(ended_in_month(all, all.front().at).length, seconds(3));
+}
+
 TEST(OutageCauses, TakesOnlyTheIncidentOfThisOutage) {
     using patroni::Value;
     const Event outage = outage_at("2030-02-01T01:00:00Z", seconds(10), false);
