@@ -1,5 +1,6 @@
 #include "follow/follower.hpp"
 
+#include "advice/status_document.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "client/pool_guard_access.hpp"
@@ -174,7 +175,7 @@ void Follower::handle(const Value& id, const Status&) {
     followed_.client.start_status(
         k_status_timeout, while_alive([this, id](const Result<patroni::StatusReport>& report) {
             --open_queries_;
-            answer(id, report ? Result<Value>(patroni::codec::status_document(*report))
+            answer(id, report ? Result<Value>(patroni::advice::status_document(*report))
                               : Result<Value>(report.error()));
         }));
 }

@@ -43,6 +43,10 @@ type ClusterStatus struct {
 	Sync                *Synchronous         `json:"sync"`
 	ScheduledSwitchover *ScheduledSwitchover `json:"scheduled_switchover"`
 	SystemIdentifier    string               `json:"system_identifier"`
+
+	AcceptsWrites          bool     `json:"accepts_writes"`           // As Patroni reports it. False also if that is unknown.
+	PromotionWithinSeconds *int     `json:"promotion_within_seconds"` // If a problem announces a promotion. 0: in the next HA loop.
+	NextCommands           []string `json:"next_commands"`            // Of patctl, without the source and the cluster.
 }
 
 // Problem is a problem of a cluster or member.

@@ -35,6 +35,8 @@ struct ChangeReport {
     std::chrono::milliseconds elapsed{0};  ///< The duration of this change.
     /// Identifies the plan for `RunOptions::approved_plans`. It is empty if the plan was refused.
     std::string fingerprint;
+    /// Whether a leader change has lost WAL. nullopt if that is unknown, or was not checked.
+    std::optional<bool> has_lost_data = {};
 
     /// True if the change was made or scheduled as requested, or if a dry run was not refused.
     bool succeeded() const noexcept {

@@ -209,6 +209,9 @@ struct ClusterStatus {
     std::optional<WallTime> promoted_at = {};  ///< The last promotion, if the history was read.
     /// Since when a member is known to be able to take the free leader lock; nullopt if none is.
     std::optional<WallTime> promotion_due_since = {};
+    /// If a problem announces a promotion: the longest time until Patroni can begin it. 0 stands
+    /// for its next HA loop. nullopt while there is a leader, or if no time is known.
+    std::optional<std::chrono::seconds> promotion_within = {};
 
     /// nullptr if there is no such member.
     const MemberHealth* find(std::string_view member) const noexcept;

@@ -70,6 +70,21 @@ bool is_primary_misaddressed(const ClusterStatus& cluster) {
     });
 }
 
+bool accepts_writes(const ClusterStatus& cluster) {
+    if (!cluster.primary || cluster.primaries_seen.size() > 1) {
+        return false;
+    }
+    if (cluster.has_problem(problem_kind::writes_wait) ||
+        (cluster.sync && cluster.sync->may_block_commits)) {
+        return false;
+    }
+    if (cluster.has_problem(problem_kind::service_address) || is_primary_misaddressed(cluster)) {
+        return false;
+    }
+    const MemberHealth* primary = cluster.leader();
+    return primary == nullptr || primary->role_source != FactSource::dcs;
+}
+
 /// A standby that this host cannot reach is no reason to wait, because that may never change.
 bool has_writable_primary(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));

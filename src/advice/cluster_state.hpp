@@ -37,6 +37,10 @@ bool are_all_running(const ClusterStatus& cluster);
 /// True if the address that the primary publishes can be that of another member.
 bool is_primary_misaddressed(const ClusterStatus& cluster);
 
+/// True if `status` reports that the primary accepts writes: it has responded, it is the only one,
+/// and nothing is known to block its commits or to misdirect its clients.
+bool accepts_writes(const ClusterStatus& cluster);
+
 /// True if the primary has the leader lock, and nothing is known to block its commits.
 bool has_writable_primary(const ClusterStatus& cluster);
 

@@ -9,6 +9,9 @@ namespace patroni {
 namespace {
 
 std::string writes_part(const ClusterStatus& cluster) {
+    if (advice::accepts_writes(cluster)) {
+        return " accepts writes";
+    }
     if (cluster.has_problem(problem_kind::writes_wait)) {
         return ", but commits are blocked";
     }
@@ -18,10 +21,7 @@ std::string writes_part(const ClusterStatus& cluster) {
     if (cluster.has_problem(problem_kind::service_address)) {
         return ", but its Service misses it";
     }
-    const MemberHealth* primary = cluster.leader();
-    return primary != nullptr && primary->role_source == FactSource::dcs
-               ? " holds its lock (not queried)"
-               : " accepts writes";
+    return " holds its lock (not queried)";
 }
 
 /// A split brain comes first.

@@ -153,6 +153,10 @@ Advice change_to(const ClusterStatus& cluster, const MemberHealth& next) {
 }  // namespace
 
 std::vector<std::string> next_commands(const ClusterStatus& cluster) {
+    // Without the DCS, no change is possible.
+    if (has_dcs_problem(cluster)) {
+        return {"doctor"};
+    }
     auto commands = CommandList(cluster).commands();
     commands.resize(std::min(commands.size(), k_max_steps));
     if (commands.empty()) {

@@ -15,7 +15,7 @@ struct Advice {
     std::string command = {};  ///< Empty if the text is only a warning.
 };
 
-/// Returns the commands for the problems of a cluster whose DCS works, the safest first.
+/// Returns the commands for the problems of a cluster, the safest first.
 std::vector<std::string> next_commands(const ClusterStatus& cluster);
 
 /// Returns how to get another leader, or a leader at all. nullopt if no way is safe.

@@ -105,6 +105,10 @@ Value cluster_problem(const ClusterProblem& problem) {
                           {"hold", std::int64_t{problem.hold.count()}}});
 }
 
+Value seconds_or_null(const std::optional<std::chrono::seconds>& time) {
+    return time ? Value(std::int64_t{time->count()}) : Value();
+}
+
 Value cluster_of(const ClusterStatus& cluster) {
     return Value::object({{"scope", or_null(cluster.scope)},
                           {"system_identifier", or_null(cluster.system_identifier)},
@@ -117,6 +121,7 @@ Value cluster_of(const ClusterStatus& cluster) {
                           {"failsafe", or_null(cluster.failsafe)},
                           {"sync", sync_of(cluster.sync)},
                           {"scheduled_switchover", switchover_of(cluster.scheduled_switchover)},
+                          {"promotion_within_seconds", seconds_or_null(cluster.promotion_within)},
                           {"problems", array_of(cluster.problems, cluster_problem)},
                           {"members", array_of(cluster.members, member_of)}});
 }
@@ -140,12 +145,19 @@ Value discover_document(const Discovery& discovery) {
                           {"problems", problems_of(discovery.problems)}});
 }
 
-Value status_document(const StatusReport& report) {
+Value status_document(const StatusReport& report, AddClusterFields add_fields) {
+    const auto complete_cluster = [&](const ClusterStatus& cluster) {
+        Value object = cluster_of(cluster);
+        if (add_fields != nullptr) {
+            add_fields(object, cluster);
+        }
+        return object;
+    };
     return Value::object({{"format", "patroni.status/1"},
                           {"source", report.source},
                           {"observed_at", to_iso(report.observed_at)},
                           {"elapsed_ms", std::int64_t{report.elapsed.count() / 1000}},
-                          {"clusters", array_of(report.clusters, cluster_of)},
+                          {"clusters", array_of(report.clusters, complete_cluster)},
                           {"problems", problems_of(report.problems)}});
 }
 

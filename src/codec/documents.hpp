@@ -94,7 +94,9 @@ Value doctor_document(const DoctorReport& report);
 Value fleet_document(const Fleet& fleet, const std::string& source);
 Value health_document(const HealthAnswer& answer);
 Value setting_document(const std::string& scope, const std::vector<SettingSource>& sources);
-Value status_document(const StatusReport& report);
+using AddClusterFields = void (*)(Value& object, const ClusterStatus& cluster);
+/// Programs print `advice::status_document`, which adds the conclusions from these facts.
+Value status_document(const StatusReport& report, AddClusterFields add_fields = nullptr);
 /// `patctl watch` prints one per line. `at` is the time of the event.
 Value watch_document(const StoreEvent& event, WallTime at);
 

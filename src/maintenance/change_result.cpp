@@ -23,6 +23,9 @@ void Changer::report_loss(ChangeReport& report) {
             loop().is_cancelled() ? std::chrono::milliseconds(0) : loop().time_left() / 2;
         return loss_check_->finish(*outcome.new_leader, timeout, std::move(done));
     });
+    if (loss && loss->kind != DataLoss::Kind::unknown) {
+        report.has_lost_data = loss->kind == DataLoss::Kind::lost;
+    }
     if (!loss || loss->kind == DataLoss::Kind::none) {
         return;
     }

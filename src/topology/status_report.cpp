@@ -122,7 +122,7 @@ public:
         set_verdict(status_, discovery_.source != "api" || discovery_.members.size() > 1);
         // It does not affect the cluster yet, so it does not change the verdict.
         std::ranges::move(find_certificate_problems(status_), std::back_inserter(status_.problems));
-        status_.succession = describe_failover(status_);
+        status_.succession = forecast_failover(status_).text;
         const bool has_hidden = has_hidden_primary(status_);
         for (auto& problem : status_.problems) {
             set_severity(problem, status_, has_hidden);

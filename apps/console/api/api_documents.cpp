@@ -1,9 +1,12 @@
 #include "console/api/api_documents.hpp"
 
+#include "advice/status_document.hpp"
 #include "base/wall_now.hpp"
 #include "codec/document_values.hpp"
 #include "codec/documents.hpp"
 #include "codec/fields.hpp"
+#include "console/fleet/advice.hpp"
+#include "console/site/hidden_paths.hpp"
 
 #include <algorithm>
 
@@ -25,7 +28,12 @@ Value cluster_document(const Row& row) {
     report.source = row.store->source();
     report.clusters.push_back(row.cluster->status());
     report.observed_at = row.cluster->checked_at().value_or(patroni::WallTime{});
-    document.set("status", patroni::codec::status_document(report));
+    document.set("status", patroni::advice::status_document(report));
+    document.set(
+        "next_steps", patroni::codec::array_of(next_steps(row), [](const Step& step) {
+            return Value::object(
+                {{"text", step.text}, {"command", or_null(without_file_options(step.command))}});
+        }));
     return document;
 }
 

@@ -34,7 +34,7 @@ std::vector<std::string> next_commands(const ClusterStatus& worst, bool is_only,
                                        const StatusStyle& style) {
     const std::string source = safe(style.source);
     const std::string named = style.scope ? " " + patroni::shell_word(*style.scope) : std::string();
-    // Without the DCS, no change is possible.
+    // Without the DCS, the name of the cluster can be unknown.
     if (patroni::advice::has_dcs_problem(worst)) {
         return {"patctl doctor" + source + named};
     }

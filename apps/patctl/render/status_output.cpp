@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
+#include "advice/status_document.hpp"
 #include "advice/words.hpp"
 #include "base/text.hpp"
 #include "codec/documents.hpp"
@@ -308,7 +309,7 @@ std::string with_colors(std::string_view text) {
 
 std::string status_text(const StatusReport& report, const StatusStyle& style) {
     if (is_document(style.format)) {
-        return document_text(patroni::codec::status_document(report), style.format);
+        return document_text(patroni::advice::status_document(report), style.format);
     }
     return style.format == Format::pretty ? pretty(report, style) : tsv(report);
 }

@@ -150,6 +150,12 @@ class ClusterStatus:
     sync: Synchronous | None = None
     scheduled_switchover: ScheduledSwitchover | None = None
     system_identifier: str | None = None
+    #: Whether `primary` accepts writes, as Patroni reports it. False also if that is unknown.
+    accepts_writes: bool = False
+    #: If a problem announces a promotion: the longest time until Patroni can begin it. 0 stands for its next HA loop.
+    promotion_within_seconds: int | None = None
+    #: The patctl commands for the problems, without the source and the cluster.
+    next_commands: tuple[str, ...] = ()
 
     @classmethod
     def from_fields(cls, fields: Mapping[str, Any]) -> ClusterStatus:
@@ -159,6 +165,7 @@ class ClusterStatus:
             cls, fields, members=tuple(map(MemberStatus.from_fields, fields["members"])), primaries_seen=tuple(fields["primaries_seen"]),
             problems=tuple(known_fields(Problem, one) for one in fields["problems"]),
             sync=sync and known_fields(Synchronous, sync, standbys=tuple(sync["standbys"])),
+            next_commands=tuple(fields.get("next_commands", ())),  # An older patctl has none.
             scheduled_switchover=ScheduledSwitchover.from_fields(fields["scheduled_switchover"]))
 
 

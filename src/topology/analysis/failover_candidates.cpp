@@ -174,55 +174,60 @@ void check_promotion(ClusterStatus& cluster, const PublishedView& published,
     }
 }
 
-std::string describe_failover(const ClusterStatus& cluster) {
+FailoverForecast forecast_failover(const ClusterStatus& cluster) {
     if (cluster.has_problem(problem_kind::cluster_unread) && cluster.members.size() == 1) {
-        return "the next leader is unknown, because the other members are not listed";
+        return {"the next leader is unknown, because the other members are not listed"};
     }
     // If this host reads the DCS, only the primary may be cut off from it.
     if (cluster.has_problem(problem_kind::failsafe) && cluster.lock_source != FactSource::none) {
-        return "a replica that reaches the DCS can be promoted when the primary no longer contacts "
-               "it";
+        return {
+            "a replica that reaches the DCS can be promoted when the primary no longer contacts "
+            "it"};
     }
     if (cluster.has_problem(problem_kind::store_unseen) ||
         cluster.has_problem(problem_kind::failsafe)) {
-        return "no failover until Patroni reaches the DCS again";
+        return {"no failover until Patroni reaches the DCS again"};
     }
     const auto next =
         names_of(cluster, [](const MemberHealth& member) { return member.takes_over; });
     if (next.empty()) {
-        return why_no_failover(cluster);
+        return {why_no_failover(cluster)};
     }
     // No time is known: the DCS may be down for the members too.
     if (cluster.has_problem(problem_kind::store_silent)) {
-        return "Patroni can promote " + joined(next, " or ") +
-               " only if it reaches the DCS, and the leader lock has expired";
+        return {"Patroni can promote " + joined(next, " or ") +
+                " only if it reaches the DCS, and the leader lock has expired"};
     }
     if (cluster.has_problem(problem_kind::promotion_overdue)) {
-        return "Patroni should have promoted " + joined(next, " or ") + " by now";
+        return {"Patroni should have promoted " + joined(next, " or ") + " by now"};
     }
     const std::string promotion = "Patroni will promote " + joined(next, " or ");
     if (cluster.starting_leader() != nullptr) {
         const auto timeout = cluster.primary_start_timeout.count();
-        return promotion + (timeout == 0
-                                ? " in its next HA loop (primary_start_timeout is 0)"
-                                : " if the leader does not start within " +
-                                      std::to_string(timeout) + " s (primary_start_timeout)");
+        return {
+            promotion + (timeout == 0 ? " in its next HA loop (primary_start_timeout is 0)"
+                                      : " if the leader does not start within " +
+                                            std::to_string(timeout) + " s (primary_start_timeout)"),
+            cluster.primary_start_timeout};
     }
     if (cluster.lock_holder || cluster.lock_source == FactSource::none) {
-        return promotion + " when the leader lock expires (within " +
-               std::to_string(cluster.ttl.count()) + " s)";
+        return {promotion + " when the leader lock expires (within " +
+                    std::to_string(cluster.ttl.count()) + " s)",
+                cluster.ttl};
     }
     // A primary with a hung HA loop loses its lock and its member key. The replicas remember its
     // address, and wait while its REST API responds.
     if (cluster.leader() == nullptr && has_streaming_replica(cluster)) {
-        return "replicas are still streaming, so the last leader may accept writes. Patroni can "
-               "promote " +
-               joined(next, " or ") + " only if that leader no longer responds as primary";
+        return {
+            "replicas are still streaming, so the last leader may accept writes. Patroni can "
+            "promote " +
+            joined(next, " or ") + " only if that leader no longer responds as primary"};
     }
     // One report rarely shows for how long the lock has been free.
-    return promotion + " in its next HA loop" +
-           (cluster.leader() == nullptr ? ". If that does not happen, patctl doctor shows why"
-                                        : "");
+    return {promotion + " in its next HA loop" +
+                (cluster.leader() == nullptr ? ". If that does not happen, patctl doctor shows why"
+                                             : ""),
+            std::chrono::seconds(0)};
 }
 
 }  // namespace patroni::topology

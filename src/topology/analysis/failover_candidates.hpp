@@ -25,7 +25,11 @@ void check_promotion(ClusterStatus& cluster, const PublishedView& published,
 std::optional<ClusterProblem> overdue_promotion(const PublishedView& published, WallTime free_since,
                                                 WallTime now);
 
-/// Returns what happens without a leader: "Patroni will promote pg2 in its next HA loop".
-std::string describe_failover(const ClusterStatus& cluster);
+/// What happens without a leader.
+struct FailoverForecast {
+    std::string text;  ///< "Patroni will promote pg2 in its next HA loop".
+    std::optional<std::chrono::seconds> within = {};  ///< See `ClusterStatus::promotion_within`.
+};
+FailoverForecast forecast_failover(const ClusterStatus& cluster);
 
 }  // namespace patroni::topology

@@ -12,6 +12,13 @@
 namespace patroni::topology {
 namespace {
 
+/// Returns the forecast for the message of a problem, and sets its time.
+std::string announce_failover(ClusterStatus& cluster) {
+    FailoverForecast forecast = forecast_failover(cluster);
+    cluster.promotion_within = forecast.within;
+    return std::move(forecast.text);
+}
+
 bool has_responded(const MemberHealth& member) {
     return member.role_source == FactSource::live;
 }
@@ -120,7 +127,7 @@ Verdict with_responsive_holder(ClusterStatus& cluster, const MemberHealth& holde
     cluster.problems.push_back({problem_kind::lock_without_primary, holder.name,
                                 cluster.starting_leader() != nullptr
                                     ? "holds the leader lock, but its PostgreSQL is \"" +
-                                          holder.state + "\"; " + describe_failover(cluster)
+                                          holder.state + "\"; " + announce_failover(cluster)
                                     : "holds the leader lock, but is not a running primary" +
                                           replay_before_promotion(holder)});
     return Verdict::no_leader;
@@ -156,8 +163,8 @@ Verdict with_unresponsive_holder(ClusterStatus& cluster, const MemberHealth* hol
         (listens   ? "; its PostgreSQL accepts connections"
          : streams ? "; replicas are still streaming, so its PostgreSQL may be running"
                    : "") +
-        (listens || streams ? ". If its Patroni has stopped: " : "; ") +
-        describe_failover(cluster));
+        (listens || streams ? ". If its Patroni has stopped: " + forecast_failover(cluster).text
+                            : "; " + announce_failover(cluster)));
     return (!has_key || has_no_patroni(*holder)) && !streams && !listens ? Verdict::no_leader
                                                                          : Verdict::unknown;
 }
@@ -184,7 +191,7 @@ Verdict with_free_lock(ClusterStatus& cluster, bool is_complete) {
         return add_leader_unseen(cluster, "", "no primary among the members that responded");
     }
     cluster.problems.push_back({problem_kind::no_leader, "",
-                                "no member is a running primary; " + describe_failover(cluster)});
+                                "no member is a running primary; " + announce_failover(cluster)});
     return Verdict::no_leader;
 }
 

@@ -33,6 +33,8 @@ TEST_F(ConsoleFleet, CountsMembersWithoutAKey) {
     }));
     const auto row = fleet_.find("eu1", "one");
     EXPECT_EQ(*cluster_document(*row).find("members"), patroni::Value(3));
+    const patroni::Value step = cluster_document(*row).find("next_steps")->if_array()->at(0);
+    EXPECT_THAT(*step.find("command")->if_string(), testing::StartsWith("patctl doctor "));
     EXPECT_THAT(metrics(fleet_, {}, ""),
                 HasSubstr("patroni_cluster_members{scope=\"one\",store=\"eu1\"} 3\n"));
     EXPECT_THAT(document(cluster_page(fleet_, *row, true)), HasSubstr("3 members responded"));

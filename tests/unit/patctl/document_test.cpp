@@ -1,3 +1,4 @@
+#include "advice/status_document.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
 #include "codec/yaml.hpp"
@@ -150,6 +151,35 @@ TEST(StatusDocument, HasEveryFieldForEveryKindOfMember) {
     }
 }
 
+TEST(StatusDocument, HasTheClaimsOfTheText) {
+    auto status = cluster(Verdict::ok, {healthy("pg1", 1, Role::primary)});
+    expect_fields(advice::status_document(report_of({status})),
+                  {{"clusters.0.accepts_writes", "true"},
+                   {"clusters.0.promotion_within_seconds", "null"},
+                   {"clusters.0.next_commands", "[]"}});
+
+    status.verdict = Verdict::degraded;
+    status.problems = {{"writes_wait", "", ""}};
+    expect_fields(advice::status_document(report_of({status})),
+                  {{"clusters.0.accepts_writes", "false"},
+                   {"clusters.0.next_commands.0",
+                    R"("edit-config synchronous_mode_strict=false --dry-run")"}});
+
+    status.problems.push_back({"store_silent", "", ""});
+    expect_fields(advice::status_document(report_of({status})),
+                  {{"clusters.0.next_commands", R"(["doctor"])"}});
+
+    auto candidate = healthy("pg2", 2, Role::replica);
+    candidate.can_take_over = candidate.takes_over = true;
+    status = cluster(Verdict::no_leader, {candidate});
+    status.problems = {{"no_leader", "", ""}};
+    status.promotion_within = std::chrono::seconds(30);
+    expect_fields(advice::status_document(report_of({status})),
+                  {{"clusters.0.accepts_writes", "false"},
+                   {"clusters.0.promotion_within_seconds", "30"},
+                   {"clusters.0.next_commands.0", R"("wait --for primary")"}});
+}
+
 TEST(StatusDocument, OfAPrimaryOf090) {
     auto primary = healthy("cf-1", 1, Role::primary);
     primary.role_reported = "master";
@@ -286,7 +316,7 @@ TEST(Documents, HaveTheStableWordsForRolesVerdictsAndSources) {
 
 TEST(Documents, AreEqualInJsonAndYaml) {
     const auto report = report_of({cluster(Verdict::ok, {healthy("pg1", 1, Role::primary)})});
-    const auto expected = codec::status_document(report);
+    const auto expected = advice::status_document(report);
     ::patctl::render::StatusStyle style;
     style.format = ::patctl::Format::json;
     EXPECT_EQ(codec::parse_json(::patctl::render::status_text(report, style)).value(), expected);

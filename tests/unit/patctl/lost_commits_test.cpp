@@ -167,6 +167,19 @@ TEST_F(StalledReplicas, CauseAReportedLossWithAForcedFailover) {
     }
 }
 
+TEST_F(StalledReplicas, AreAFieldOfTheDocument) {
+    start();
+    const auto data_lost = [this](Words words) {
+        words.insert(words.end(), {"--yes", "-fjson"});
+        return codec::to_json(*codec::parse_json(run(words).out).value().find("data_lost"));
+    };
+    EXPECT_EQ(data_lost({"switchover", "--candidate", "pg2", "--dry-run"}), "null");
+    EXPECT_EQ(data_lost({"switchover", "--candidate", "pg2"}), "false");
+    sim.advance(std::chrono::seconds(60));
+    stall({"pg1", "pg3"});
+    EXPECT_EQ(data_lost({"failover", "--candidate", "pg3", "--anyway"}), "true");
+}
+
 /// The primary is idle during the check, and writes while it shuts down.
 TEST_F(StalledReplicas, FailASwitchoverThatLosesLaterCommits) {
     start();

@@ -194,7 +194,8 @@ TEST_F(OverduePromotion, NeedsTwoHaLoopsAndTheirRetries) {
     EXPECT_EQ(checked().promotion_due_since, now);
     EXPECT_FALSE(is_overdue(30));
     EXPECT_TRUE(is_overdue(31));
-    EXPECT_EQ(topology::describe_failover(checked(31)), "Patroni should have promoted pg2 by now");
+    EXPECT_EQ(topology::forecast_failover(checked(31)).text,
+              "Patroni should have promoted pg2 by now");
     cluster.promoted_at = ago(20);
     EXPECT_FALSE(is_overdue(600)) << "this is another outage";
 }
@@ -226,21 +227,21 @@ TEST(FailoverDescription, DescribesTheFailover) {
     cluster.members = {standby("pg2"), standby("pg3")};
     cluster.members[1].tags = Value::object({{"nofailover", true}});
     topology::check_candidates(cluster, {}, 1048576);
-    EXPECT_EQ(topology::describe_failover(cluster),
+    EXPECT_EQ(topology::forecast_failover(cluster).text,
               "Patroni will promote pg2 in its next HA loop. If that does not happen, patctl "
               "doctor shows why");
     cluster.lock_holder = "pg1";
-    EXPECT_EQ(topology::describe_failover(cluster),
+    EXPECT_EQ(topology::forecast_failover(cluster).text,
               "Patroni will promote pg2 when the leader lock expires (within 30 s)");
     cluster.paused = true;
     topology::check_candidates(cluster, {}, 1048576);
-    EXPECT_EQ(topology::describe_failover(cluster),
+    EXPECT_EQ(topology::forecast_failover(cluster).text,
               "no automatic failover while the cluster is paused; pg2 could take over");
     cluster.members.erase(cluster.members.begin());
-    EXPECT_EQ(topology::describe_failover(cluster),
+    EXPECT_EQ(topology::forecast_failover(cluster).text,
               "no failover candidate: pg3 has the nofailover tag");
     cluster.problems.push_back({"store_unseen", "", ""});
-    EXPECT_EQ(topology::describe_failover(cluster),
+    EXPECT_EQ(topology::forecast_failover(cluster).text,
               "no failover until Patroni reaches the DCS again");
 }
 
@@ -250,9 +251,21 @@ TEST(FailoverDescription, PromisesNothingWhileReplicasStreamFromAnUnlistedServer
     cluster.members = {standby("pg2")};
     cluster.members[0].replication_state = "streaming";
     topology::check_candidates(cluster, {}, 1048576);
-    EXPECT_EQ(topology::describe_failover(cluster),
+    EXPECT_EQ(topology::forecast_failover(cluster).text,
               "replicas are still streaming, so the last leader may accept writes. Patroni can "
               "promote pg2 only if that leader no longer responds as primary");
+}
+
+TEST(FailoverDescription, HasATimeOnlyForAPromotionThatWillHappen) {
+    ClusterStatus cluster;
+    cluster.lock_source = FactSource::dcs;
+    cluster.members = {standby("pg2")};
+    topology::check_candidates(cluster, {}, 1048576);
+    EXPECT_EQ(topology::forecast_failover(cluster).within, std::chrono::seconds(0));
+    cluster.lock_holder = "pg1";
+    EXPECT_EQ(topology::forecast_failover(cluster).within, cluster.ttl);
+    cluster.problems = {{problem_kind::store_silent, "", ""}};
+    EXPECT_FALSE(topology::forecast_failover(cluster).within);
 }
 
 TEST(FailoverDescription, WaitsForAStartingLeader) {
@@ -263,14 +276,14 @@ TEST(FailoverDescription, WaitsForAStartingLeader) {
     cluster.members[0].role = Role::primary;
     cluster.members[0].state = "starting";
     topology::check_candidates(cluster, {}, 1048576);
-    EXPECT_EQ(topology::describe_failover(cluster),
+    EXPECT_EQ(topology::forecast_failover(cluster).text,
               "Patroni will promote pg2 if the leader does not start within 300 s "
               "(primary_start_timeout)");
     cluster.primary_start_timeout = std::chrono::seconds(0);
-    EXPECT_EQ(topology::describe_failover(cluster),
+    EXPECT_EQ(topology::forecast_failover(cluster).text,
               "Patroni will promote pg2 in its next HA loop (primary_start_timeout is 0)");
     cluster.members[0].patroni_version = "0.90";  // Without this setting.
-    EXPECT_EQ(topology::describe_failover(cluster),
+    EXPECT_EQ(topology::forecast_failover(cluster).text,
               "Patroni will promote pg2 when the leader lock expires (within 30 s)");
 }
 

@@ -1,0 +1,26 @@
+#include "advice/status_document.hpp"
+
+#include "advice/cluster_state.hpp"
+#include "advice/next_commands.hpp"
+#include "codec/document_values.hpp"
+#include "codec/documents.hpp"
+
+namespace patroni::advice {
+namespace {
+
+void add_conclusions(Value& object, const ClusterStatus& cluster) {
+    object.set("accepts_writes", accepts_writes(cluster));
+    std::vector<std::string> commands;
+    if (cluster.verdict != Verdict::ok) {
+        commands = next_commands(cluster);
+    }
+    object.set("next_commands", codec::array_of(commands));
+}
+
+}  // namespace
+
+Value status_document(const StatusReport& report) {
+    return codec::status_document(report, add_conclusions);
+}
+
+}  // namespace patroni::advice
