@@ -133,7 +133,7 @@ class Serve(LabTestCase):
             time.sleep(0.5)
         event = next(event for event in self.events() if event["kind"] == "leader")
         self.assertIn(f"Switchover from {old.name} to {new}", event["detail"])
-        reported = float(re.search("no writes for up to ([0-9.]+) s", event["detail"]).group(1))
+        reported = float(re.search("no writes for (?:up|[0-9.]+) to ([0-9.]+) s", event["detail"]).group(1))
         truth = max(later - earlier for earlier, later in itertools.pairwise(self.written))
         self.assertGreater(reported, truth - 0.5)
         self.assertLess(reported, truth + 1)

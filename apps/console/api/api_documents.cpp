@@ -38,12 +38,17 @@ Value cluster_document(const Row& row) {
 }
 
 Value outages_document(const Row& row, std::span<const Event> outages, bool is_operator) {
+    const auto seconds_or_null = [](std::optional<std::chrono::milliseconds> time) {
+        return time ? Value(seconds_of(*time)) : Value();
+    };
     Value list = Value::array();
     for (auto event = outages.rbegin(); event != outages.rend(); ++event) {
         const Outage& outage = *event->facts.outage;
         list.push_back(
             Value::object({{"began", to_iso(outage.began)},
-                           {"seconds", outage.length ? Value(seconds_of(*outage.length)) : Value()},
+                           {"seconds", seconds_or_null(outage.length)},
+                           {"at_least_seconds", seconds_of(outage.limits.at_least)},
+                           {"at_most_seconds", seconds_or_null(outage.limits.at_most)},
                            {"estimate", outage.is_estimate},
                            {"old_leader", or_null(outage.old_leader)},
                            {"new_leader", event->member},

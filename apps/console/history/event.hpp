@@ -1,6 +1,6 @@
 #pragma once
 
-#include "console/watch/write_meter.hpp"
+#include "console/watch/outage.hpp"
 
 #include <patroni/timestamp.hpp>
 

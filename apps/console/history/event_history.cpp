@@ -29,6 +29,8 @@ constexpr const char* k_cleanup = R"(
     WHERE kind NOT IN ('leader', 'change', 'work') AND at < (unixepoch() - 90 * 86400) * 1000000;
     DELETE FROM event_facts
     WHERE id NOT IN (SELECT id FROM event);
+    DELETE FROM outage_limits
+    WHERE id NOT IN (SELECT id FROM event);
     DELETE FROM event_details
     WHERE id NOT IN (SELECT id FROM event))";
 constexpr const char* k_is_restored = R"((

@@ -14,8 +14,10 @@ using std::chrono::milliseconds;
 constexpr const char* k_select = R"(
     SELECT id, at, ended, store, cluster, kind, member, critical, text,
            is_switchover, is_failover, writes_down_ms, user,
-           outage_began, old_leader, is_planned, is_crash, cause, reason, is_estimate
-    FROM event LEFT JOIN event_facts USING (id) LEFT JOIN event_details USING (id) )";
+           outage_began, old_leader, is_planned, is_crash, cause, reason, is_estimate,
+           at_least_ms, at_most_ms
+    FROM event LEFT JOIN event_facts USING (id) LEFT JOIN event_details USING (id)
+         LEFT JOIN outage_limits USING (id) )";
 
 template <class T>
 std::optional<T> number_at(sqlite3_stmt* row, int column) {
@@ -45,6 +47,11 @@ EventFacts facts_at(sqlite3_stmt* row, const Event& event) {
                         .is_planned = number_at<bool>(row, 15),
                         .is_crash = number_at<bool>(row, 16) == true,
                         .is_estimate = number_at<bool>(row, 19) == true};
+        if (const auto at_least = number_at<milliseconds>(row, 20)) {
+            facts.outage->limits = {*at_least, number_at<milliseconds>(row, 21)};
+        } else {
+            facts.outage->limits = limits_of_released(*facts.outage);
+        }
     }
     return facts;
 }
@@ -96,7 +103,8 @@ EventWriter::EventWriter(sqlite3* database)
     : event_(prepare(database, "INSERT OR REPLACE INTO event VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)")),
       facts_(prepare(database, "INSERT OR REPLACE INTO event_facts VALUES (?, ?, ?, ?, ?)")),
       details_(prepare(database,
-                       "INSERT OR REPLACE INTO event_details VALUES (?, ?, ?, ?, ?, ?, ?, ?)")) {}
+                       "INSERT OR REPLACE INTO event_details VALUES (?, ?, ?, ?, ?, ?, ?, ?)")),
+      limits_(prepare(database, "INSERT OR REPLACE INTO outage_limits VALUES (?, ?, ?)")) {}
 
 bool EventWriter::write(std::int64_t id, const Event& event) {
     bind_all(event_, id, event.at, event.ended, event.store, event.cluster, event.kind,
@@ -110,7 +118,9 @@ bool EventWriter::write(std::int64_t id, const Event& event) {
     bind_all(details_, id, facts.outage ? std::optional(outage.began) : std::nullopt,
              outage.old_leader, outage.is_planned, outage.is_crash, facts.cause, facts.reason,
              outage.is_estimate);
-    return run_once(event_) && run_once(facts_) && run_once(details_);
+    bind_all(limits_, id, outage.limits.at_least, outage.limits.at_most);
+    return run_once(event_) && run_once(facts_) && run_once(details_) &&
+           (!facts.outage || run_once(limits_));
 }
 
 }  // namespace console

@@ -24,6 +24,7 @@ private:
     Statement event_;
     Statement facts_;
     Statement details_;
+    Statement limits_;
 };
 
 /// Runs a statement without a result, and resets it. Returns false after an error.

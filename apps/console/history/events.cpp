@@ -28,12 +28,14 @@ std::string leader_text(const LeaderChange& change) {
                change.from.value_or("?") + " to " + change.to;
     }
     if (change.outage && change.outage->length) {
-        return text + "; no writes for " +
-               length_text(*change.outage->length, change.outage->is_estimate);
+        return text + "; no writes for " + length_text(*change.outage);
     }
-    return text + (change.outage || !change.is_planned
-                       ? "; patctl serve was not running"
-                       : "; the leader lock was free for " + seconds_text(change.gap));
+    if (change.outage) {
+        return text + "; no writes for " + length_text(*change.outage) +
+               "; patctl serve did not observe the whole outage";
+    }
+    return text + (change.is_planned ? "; the leader lock was free for " + seconds_text(change.gap)
+                                     : "; patctl serve did not observe it");
 }
 
 std::string work_note(const TimedProblem& problem) {
@@ -67,15 +69,6 @@ std::vector<std::string_view> event_kinds() {
 
 bool is_audited(const Event& event) {
     return event.kind == k_change || event.kind == k_work || event.kind == k_login_failed;
-}
-
-std::string seconds_text(std::chrono::milliseconds time) {
-    const auto tenths = (time.count() + 99) / 100;
-    return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " s";
-}
-
-std::string length_text(std::chrono::milliseconds length, bool is_estimate) {
-    return (is_estimate ? "about " : "up to ") + seconds_text(length);
 }
 
 std::string lost_host_text(const std::string& host) {

@@ -2,6 +2,7 @@
 
 #include "console/history/event_history.hpp"
 #include "console/history/outage_log.hpp"
+#include "console/history/outage_text.hpp"
 #include "console/watch/lost_hosts.hpp"
 #include "console/watch/watched_cluster.hpp"
 
@@ -117,10 +118,6 @@ private:
 inline double seconds_of(std::chrono::milliseconds time) {
     return std::chrono::duration<double>(time).count();
 }
-/// "2.5 s" or "283.0 s", rounded up, because outages are upper limits.
-std::string seconds_text(std::chrono::milliseconds time);
-/// "up to 2.5 s" or "about 2.5 s".
-std::string length_text(std::chrono::milliseconds length, bool is_estimate);
 std::string lost_host_text(const std::string& host);
 /// "pg2: 2.4 GB behind".
 std::string sentence(const patroni::ClusterProblem& problem);

@@ -34,6 +34,7 @@ constexpr std::string_view k_table =
     " store TEXT NOT NULL, cluster TEXT NOT NULL, kind TEXT NOT NULL, member TEXT NOT NULL,"
     " critical INTEGER NOT NULL, text TEXT NOT NULL)";
 /// Earlier releases ignore these tables, so the version stays, and they can still use the file.
+/// A release inserts by position, so a released table never gets another column.
 constexpr const char* k_later_tables = R"(
     CREATE TABLE IF NOT EXISTS event_facts (
         id INTEGER PRIMARY KEY,
@@ -50,6 +51,10 @@ constexpr const char* k_later_tables = R"(
         cause TEXT NOT NULL,
         reason TEXT NOT NULL,
         is_estimate INTEGER NOT NULL);
+    CREATE TABLE IF NOT EXISTS outage_limits (
+        id INTEGER PRIMARY KEY,
+        at_least_ms INTEGER NOT NULL,
+        at_most_ms INTEGER);
     CREATE TABLE IF NOT EXISTS state (
         store TEXT NOT NULL,
         cluster TEXT NOT NULL,

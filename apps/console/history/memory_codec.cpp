@@ -87,6 +87,9 @@ Value leadership_row(const Leadership::Memory& memory) {
                           {"writing", memory.writes.is_writing},
                           {"busy", memory.writes.is_busy},
                           {"estimate", memory.writes.is_estimate},
+                          {"confirmed_write_at", or_null(memory.writes.confirmed_write_at)},
+                          {"proven_from", to_iso(memory.writes.proven.from)},
+                          {"proven_until", to_iso(memory.writes.proven.until)},
                           {"standbys", array_of(memory.writes.standbys)},
                           {"clock_lag", std::int64_t{memory.writes.clock_lag.count()}}});
 }
@@ -109,7 +112,9 @@ Leadership::Memory leadership_of(const Value& row) {
                            patroni::codec::int_field(row, "clock_lag").value_or(0)),
                        .standbys = std::move(standbys),
                        .is_busy = patroni::codec::flag_field(row, "busy"),
-                       .is_estimate = patroni::codec::flag_field(row, "estimate")}};
+                       .is_estimate = patroni::codec::flag_field(row, "estimate"),
+                       .confirmed_write_at = read_time(row, "confirmed_write_at"),
+                       .proven = {time_in(row, "proven_from"), time_in(row, "proven_until")}}};
 }
 
 Value parsed(std::string_view json) {

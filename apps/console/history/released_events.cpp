@@ -7,14 +7,13 @@
 namespace console {
 namespace {
 
-/// Reads "...; no writes for up to 2.4 s".
-std::optional<std::chrono::milliseconds> writes_down_in(std::string_view text) {
-    constexpr std::string_view k_before = "; no writes for up to ";
-    const std::size_t begin = text.rfind(k_before);
+/// Reads "...; no writes for up to 2.4 s", with these words before the number.
+std::optional<std::chrono::milliseconds> time_after(std::string_view words, std::string_view text) {
+    const std::size_t begin = text.rfind(words);
     if (begin == std::string_view::npos) {
         return std::nullopt;
     }
-    text.remove_prefix(begin + k_before.size());
+    text.remove_prefix(begin + words.size());
     std::string digits(text.substr(0, text.find(' ')));
     std::erase(digits, '.');
     const auto tenths = patroni::parse_integer<int>(digits);
@@ -24,7 +23,18 @@ std::optional<std::chrono::milliseconds> writes_down_in(std::string_view text) {
     return *tenths * std::chrono::milliseconds(100);
 }
 
+std::optional<std::chrono::milliseconds> writes_down_in(std::string_view text) {
+    if (const auto time = time_after("; no writes for up to ", text)) {
+        return time;
+    }
+    return time_after("; nobody took writes for at most ", text);  // The release f37cc00e.
+}
+
 }  // namespace
+
+OutageLimits limits_of_released(const Outage& outage) {
+    return {.at_most = outage.is_estimate ? std::nullopt : outage.length};
+}
 
 EventFacts facts_of_released(const Event& event) {
     if (event.kind == "work") {
@@ -42,6 +52,7 @@ EventFacts facts_of_released(const Event& event) {
                 .length = length,
                 .old_leader = has_moved ? event.text.substr(from, to - from) : event.member,
                 .is_planned = has_moved ? std::optional(facts.is_switchover) : std::nullopt};
+            facts.outage->limits = limits_of_released(*facts.outage);
         }
         return facts;
     }

@@ -6,5 +6,7 @@ namespace console {
 
 /// Releases up to cbba8995 stored no facts, so they are taken from the sentences of those releases.
 EventFacts facts_of_released(const Event& event);
+/// Releases up to 0.2.0 stored no limits. Their length is an upper limit, unless it is an estimate.
+OutageLimits limits_of_released(const Outage& outage);
 
 }  // namespace console

@@ -82,12 +82,18 @@ void WriteMeter::restore(Memory memory, WallTime watched_until) {
         state_.last_write_at = std::max(state_.last_write_at, {watched_until - k_max_unnoticed});
     }
     has_lost_lock_ = state_.down_since.has_value();  // It is unknown, so no crash is counted.
+    downtime_ = {last_primary(), state_.proven};
 }
 
 void WriteMeter::skip_to(const std::string& primary, WallTime at) {
     state_ = {};
     state_.primary = primary;
     state_.last_write_at = at;
+    downtime_ = {last_primary(), at};
+}
+
+ProvenDowntime::Primary WriteMeter::last_primary() const {
+    return {.name = state_.primary, .clock_lag = state_.clock_lag, .is_busy = state_.is_busy};
 }
 
 /// A commit on another standby may still be waiting for the synchronous ones.
@@ -123,7 +129,7 @@ bool WriteMeter::note_waiting_commit(const ClusterStatus& status) {
     }
     if (commit == waiting_commit_ && commit <= state_.down_since.value_or(commit) &&
         commit > state_.last_write_at) {
-        state_.last_write_at = commit;
+        state_.confirmed_write_at = std::exchange(state_.last_write_at, commit);
         state_.is_estimate = true;
     }
     return true;
@@ -170,6 +176,9 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
         is_unmeasured_ = now - *unseen > k_max_absence && !(is_down && commit > unseen);
     }
     const bool have_commits_stopped = !has_other && note_waiting_commit(status);
+    downtime_.on_poll(status, is_down, now);
+    downtime_.forget_until(state_.last_write_at.value_or(now));
+    state_.proven = downtime_.longest();
     const MemberHealth* primary = status.find(state_.primary);
     const bool is_seen = primary != nullptr && primary->observed_at;
     // Sessions go on while Patroni or the postmaster is hung, even without a lock.
@@ -211,6 +220,18 @@ void WriteMeter::on_lock_lost(std::optional<bool> is_planned) {
     }
 }
 
+void WriteMeter::set_length(Outage& outage, WallTime end) const {
+    using std::chrono::milliseconds;
+    outage.length = std::chrono::ceil<milliseconds>(end - outage.began);
+    outage.limits.at_least = std::min(outage.limits.at_least, *outage.length);
+    if (!outage.is_estimate) {
+        outage.limits.at_most = outage.length;
+    } else if (state_.confirmed_write_at) {
+        outage.limits.at_most =
+            std::chrono::ceil<milliseconds>(end - *state_.confirmed_write_at + k_margin);
+    }
+}
+
 std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
                                             const MemberHealth& primary, WallTime poll_end) {
     const WallTime now = *primary.observed_at;
@@ -229,7 +250,8 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
                   .is_planned = state_.is_planned,
                   .is_crash = is_same && has_stopped && !has_lost_lock_ && !needed_restart_ &&
                               state_.is_planned != true,
-                  .is_estimate = state_.is_estimate};
+                  .is_estimate = state_.is_estimate,
+                  .limits = {.at_least = state_.proven.length()}};
         if (!is_unmeasured_) {
             // The DCS and the progress of a standby can be newer than the primary's response.
             WallTime end = now;
@@ -237,7 +259,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
                 end = has_fresh_commit(status) ? std::max(now, sync_changed_at_.value_or(now))
                                                : poll_end;
             }
-            outage->length = std::chrono::ceil<std::chrono::milliseconds>(end - outage->began);
+            set_length(*outage, end);
         }
     }
     // The state may be as old as the request.
@@ -251,6 +273,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
               .clock_lag = primary.clock_lag.value_or(std::chrono::seconds(0)),
               .standbys = needed_standbys(status)};
     state_.is_busy = has_fresh_commit(status);
+    downtime_ = {last_primary(), asked_at};
     waiting_commit_.reset();
     needed_restart_ = primary.pending_restart == true;
     has_lost_lock_ = has_stopped_ = is_unmeasured_ = was_blocked_ = false;

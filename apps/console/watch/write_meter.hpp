@@ -1,5 +1,8 @@
 #pragma once
 
+#include "console/watch/outage.hpp"
+#include "console/watch/proven_downtime.hpp"
+
 #include <patroni/status.hpp>
 #include <patroni/timestamp.hpp>
 
@@ -9,19 +12,6 @@
 #include <vector>
 
 namespace console {
-
-/// A time without writes.
-struct Outage {
-    patroni::WallTime began{};  ///< Just before the last evidence of a write.
-    /// An upper limit, unless `is_estimate`; nullopt: the console was not running.
-    std::optional<std::chrono::milliseconds> length = {};
-    std::string old_leader = {};
-    std::optional<bool> is_planned = {};
-    bool is_crash = false;     ///< PostgreSQL has stopped, and its member has kept the leader lock.
-    bool is_estimate = false;  ///< It may have begun earlier: see `note_waiting_commit`.
-
-    friend bool operator==(const Outage&, const Outage&) = default;
-};
 
 /// Measures the outages of one cluster. Evidence of writes is a primary that responds and whose
 /// commits are not blocked, or a commit that the standbys have replayed. A new WAL position is
@@ -42,6 +32,9 @@ public:
         std::vector<std::string> standbys = {};  ///< Its synchronous ones, unless they are leaving.
         bool is_busy = false;      ///< That poll has seen a commit of the last moment.
         bool is_estimate = false;  ///< `last_write_at` is that of a commit that may have waited.
+        /// What `last_write_at` was before it became an estimate. 0.2.0 did not store it.
+        std::optional<patroni::WallTime> confirmed_write_at = {};
+        ProvenDowntime::Span proven = {};  ///< The lower limit of the current outage.
     };
 
     void restore(Memory memory, patroni::WallTime watched_until);
@@ -73,8 +66,11 @@ private:
     bool has_fresh_commit(const patroni::ClusterStatus& status) const;
     bool has_lost_standby(const patroni::ClusterStatus& status) const;
     bool has_restarted(const patroni::MemberHealth& primary) const;
+    void set_length(Outage& outage, patroni::WallTime end) const;
+    ProvenDowntime::Primary last_primary() const;
 
     Memory state_;
+    ProvenDowntime downtime_;
     std::optional<patroni::WallTime> in_doubt_since_;
     std::optional<patroni::WallTime> sync_changed_at_;
     /// The last commit on any standby, when a synchronous one was first missing.

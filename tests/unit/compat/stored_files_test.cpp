@@ -106,7 +106,9 @@ TEST(StoredHistory, KeepsOutagesAndReasons) {
     ASSERT_EQ(outages.size(), 1U);
     EXPECT_EQ(outages.front().member, "pg2");
     EXPECT_TRUE(outages.front().facts.is_switchover);
-    EXPECT_TRUE(outages.front().facts.outage.has_value());
+    const console::Outage outage = outages.front().facts.outage.value();
+    EXPECT_EQ(outage.limits.at_least.count(), 0);
+    EXPECT_EQ(outage.limits.at_most, outage.length);
     EXPECT_TRUE((*history)->read_states().contains({"eu1", "demo"}));
 }
 

@@ -26,7 +26,8 @@ public:
         respond(name, role);
     }
     /// Sets the role in responses of the member, independent of its key. Empty: it does not
-    /// respond. "expired certificate": TLS fails. "hung": its PostgreSQL is.
+    /// respond. "expired certificate": TLS fails. "hung": its PostgreSQL is. "stopped": it
+    /// refuses all connections.
     void respond(const std::string& name, const std::string& role) { roles_[name] = role; }
 
     void remove_keys() { keys_.clear(); }
@@ -67,6 +68,9 @@ public:
         for (const auto& one : polled.members) {
             responses.push_back({answer(*one.name), now_, {}});
             responses.back().is_postgres_hung = roles_[*one.name] == "hung";
+            if (roles_[*one.name] == "stopped") {
+                responses.back().postgres_listens = false;
+            }
             if (roles_[*one.name] == "expired certificate") {
                 responses.back().postgres_listens = true;
             }
@@ -113,6 +117,9 @@ private:
         const std::string& role = roles_[name];
         if (role.empty() || role == "hung") {
             return patroni::Error{.kind = patroni::ErrorKind::timeout, .message = "no answer"};
+        }
+        if (role == "stopped") {
+            return patroni::Error{.kind = patroni::ErrorKind::connect_refused, .message = role};
         }
         if (role == "expired certificate") {
             return patroni::Error{.kind = patroni::ErrorKind::tls, .message = role};

@@ -179,13 +179,15 @@ TEST_F(GivenHistory, OfAnEarlierReleaseHasTheFactsOfItsSentences) {
     // After a downgrade, the earlier release writes to the same file.
     execute(file_, R"(
         insert into event values
-        (13, 3, null, 'eu1', 'demo', 'leader', 'a', 0, 'Switchover from b to a; no writes for up to 12.4 s'))");
+        (13, 3, null, 'eu1', 'demo', 'leader', 'a', 0, 'Switchover from b to a; no writes for up to 12.4 s'),
+        (14, 4, null, 'eu1', 'demo', 'leader', 'b', 0, 'Failover from a to b; nobody took writes for at most 7.1 s'))");
     const auto found = events(file_);
-    ASSERT_THAT(found, SizeIs(6));
+    ASSERT_THAT(found, SizeIs(7));
     EXPECT_TRUE(found[3].facts == EventFacts{.is_failover = true});
     EXPECT_EQ(found[4].facts.user, "anna");
     EXPECT_TRUE(found[5].facts.is_switchover);
     EXPECT_EQ(found[5].facts.outage.value().length, std::chrono::milliseconds(12'400));
+    EXPECT_EQ(found[6].facts.outage.value().limits.at_most, std::chrono::milliseconds(7'100));
 }
 
 TEST_F(GivenHistory, OfALaterReleaseIsRefused) {

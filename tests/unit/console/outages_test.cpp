@@ -1,6 +1,7 @@
 #include "cluster_script.hpp"
 #include "console/history/memory_codec.hpp"
 #include "console/history/outage_log.hpp"
+#include "console/history/outage_text.hpp"
 #include "console/site/outage_causes.hpp"
 #include "console/watch/quorum_watch.hpp"
 
@@ -9,6 +10,7 @@
 namespace console {
 namespace {
 
+using std::chrono::milliseconds;
 using std::chrono::seconds;
 
 class Outages : public testing::Test {
@@ -33,6 +35,27 @@ protected:
         script.key("sync", R"({"leader":"pg1","sync_standby":"pg2"})");
         script.commit(script.now() + seconds(5));
         script.advance();
+    }
+    void poll_each_second(int count) {
+        for (int round = 0; round < count; ++round) {
+            script.advance(seconds(1));
+        }
+    }
+    /// The busy pg1 fails after a last commit. pg2 accepts writes 20 to 21 s later.
+    Outage failover_after(const std::string& failure) {
+        script.commit(script.now() + seconds(5));
+        script.advance();
+        script.commit(script.now() + seconds(1));
+        script.respond("pg1", failure);
+        script.advance(seconds(2));
+        poll_each_second(16);
+        script.remove("leader");
+        poll_each_second(3);
+        script.member("pg2", "primary");
+        script.key("leader", "pg2");
+        script.remove("sync");
+        poll_each_second(1);
+        return only_outage();
     }
     Outage only_outage() {
         const auto all = changes();
@@ -63,6 +86,65 @@ TEST_F(Outages, BeginWithTheLastCommit) {
     EXPECT_EQ(outage.length, seconds(29) + WriteMeter::k_margin);
     EXPECT_EQ(outage.old_leader, "pg1");
     EXPECT_EQ(outage.is_planned, false);
+}
+
+TEST_F(Outages, OfAStoppedBusyPrimaryHaveCloseLimits) {
+    const Outage outage = failover_after("stopped");
+    EXPECT_EQ(outage.limits.at_least, milliseconds(19'900));
+    EXPECT_EQ(outage.limits.at_most, milliseconds(21'500));
+    EXPECT_EQ(outage.length, outage.limits.at_most);
+}
+
+TEST_F(Outages, OfAHungBusyPrimaryHaveCloseLimits) {
+    EXPECT_EQ(failover_after("hung").limits.at_least, milliseconds(19'900));
+}
+
+TEST_F(Outages, OfAnUnreachablePrimaryAreProvenOnlyWithoutItsLock) {
+    const Outage outage = failover_after("");
+    EXPECT_EQ(outage.limits.at_least, seconds(2));
+    EXPECT_EQ(outage.limits.at_most, milliseconds(21'500));
+}
+
+TEST_F(Outages, OfAnUnreachablePrimaryAreProvenByItsSynchronousStandby) {
+    begin_busy_synchronous_mode();
+    EXPECT_EQ(failover_after("").limits.at_least, milliseconds(19'900));
+}
+
+TEST_F(Outages, OfAnIdlePrimaryAreProvenFromTheFirstPollOn) {
+    script.commit(script.now() + seconds(25));
+    script.respond("pg1", "replica");
+    script.advance(seconds(30));
+    poll_each_second(4);
+    script.respond("pg1", "primary");
+    script.start_primary();
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, seconds(4));
+}
+
+TEST_F(Outages, AreNotProvenWhileCommitsArrive) {
+    script.commit(script.now() + seconds(5));
+    script.advance();
+    script.respond("pg1", "hung");
+    poll_each_second(4);
+    for (int round = 0; round < 20; ++round) {
+        script.commit(script.now() + seconds(1));
+        poll_each_second(1);
+    }
+    script.respond("pg1", "primary");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, milliseconds(3'900));
+}
+
+TEST(OutageText, HasBothLimitsIfTheyAreFarApart) {
+    const auto text = [](int at_least, int length, bool is_estimate) {
+        return length_text(milliseconds(length), is_estimate,
+                           {milliseconds(at_least), milliseconds(5'010)});
+    };
+    EXPECT_EQ(text(3'010, 5'010, false), "up to 5.1 s");
+    EXPECT_EQ(text(2'990, 5'010, false), "2.9 to 5.1 s");
+    EXPECT_EQ(text(2'990, 4'000, true), "about 4.0 s (2.9 to 5.1 s)");
+    EXPECT_EQ(length_text(Outage{.limits = {.at_least = seconds(3)}}), "at least 3.0 s");
+    EXPECT_EQ(length_text(Outage()), "an unknown time");
 }
 
 TEST_F(Outages, AreNotShortenedByWalWithoutCommits) {
@@ -109,6 +191,7 @@ TEST_F(Outages, OfALostStandbyBeginWhenAllClientsWait) {
     script.advance();
     const Outage outage = only_outage();
     EXPECT_EQ(outage.length, seconds(10) + WriteMeter::k_margin);
+    EXPECT_EQ(outage.limits.at_most, seconds(30) + WriteMeter::k_margin);
     EXPECT_TRUE(outage.is_estimate)
         << "the last client may have begun to wait long after the first";
 }

@@ -1,0 +1,33 @@
+#pragma once
+
+#include <patroni/timestamp.hpp>
+
+#include <chrono>
+#include <optional>
+#include <string>
+
+namespace console {
+
+/// The true time without writes lies between them.
+struct OutageLimits {
+    std::chrono::milliseconds at_least{0};
+    std::optional<std::chrono::milliseconds> at_most = {};  ///< nullopt: unknown.
+
+    friend bool operator==(const OutageLimits&, const OutageLimits&) = default;
+};
+
+/// A time without writes.
+struct Outage {
+    patroni::WallTime began{};  ///< Just before the last evidence of a write.
+    /// The upper limit, unless `is_estimate`; nullopt: the console has missed a part of the outage.
+    std::optional<std::chrono::milliseconds> length = {};
+    std::string old_leader = {};
+    std::optional<bool> is_planned = {};
+    bool is_crash = false;     ///< PostgreSQL has stopped, and its member has kept the leader lock.
+    bool is_estimate = false;  ///< It may have begun earlier: see `note_waiting_commit`.
+    OutageLimits limits = {};
+
+    friend bool operator==(const Outage&, const Outage&) = default;
+};
+
+}  // namespace console

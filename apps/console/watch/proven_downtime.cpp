@@ -1,0 +1,216 @@
+#include "console/watch/proven_downtime.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace console {
+namespace {
+
+using patroni::ClusterStatus;
+using patroni::MemberHealth;
+using patroni::WallTime;
+using std::chrono::milliseconds;
+
+/// The last commits of a failing primary may not have reached a standby.
+constexpr milliseconds k_replication_delay{100};
+/// After a longer pause, a primary may have accepted writes that its standbys did not get.
+constexpr milliseconds k_max_commit_pause{500};
+/// A primary that is cut off from its standbys and the DCS goes on for `retry_timeout`, 10 s.
+constexpr std::chrono::seconds k_max_commit_age{8};
+/// A whole recovery and a second failure fit between polls that are further apart.
+constexpr std::chrono::seconds k_max_proof_gap{15};
+/// The shortest and the longest time for which a poll waits for a member.
+constexpr std::chrono::seconds k_min_timeout{1};
+constexpr std::chrono::seconds k_max_timeout{3};
+
+/// A response can describe any moment since its request.
+WallTime first_request(const ClusterStatus& status, WallTime now) {
+    std::optional<WallTime> first;
+    for (const MemberHealth& member : status.members) {
+        if (member.observed_at) {
+            const WallTime asked = *member.observed_at - member.round_trip.value_or(milliseconds());
+            first = std::min(first.value_or(asked), asked);
+        }
+    }
+    return first.value_or(now - k_max_timeout);
+}
+
+bool has_connected_standby(const MemberHealth& primary) {
+    return std::ranges::any_of(primary.replication, [](const auto& standby) {
+        return standby.sync_state == "sync" || standby.sync_state == "quorum";
+    });
+}
+
+/// True if a commit needs a standby, and all synchronous standbys report their last commit.
+bool do_synchronous_standbys_respond(const ClusterStatus& status) {
+    if (!status.sync || status.sync->commits_wait != true || status.sync->standbys.empty()) {
+        return false;
+    }
+    return std::ranges::all_of(status.sync->standbys, [&](const std::string& name) {
+        const MemberHealth* standby = status.find(name);
+        return standby != nullptr && standby->observed_at && standby->replayed_at;
+    });
+}
+
+}  // namespace
+
+milliseconds ProvenDowntime::Span::length() const {
+    return std::max(std::chrono::floor<milliseconds>(until - from), milliseconds(0));
+}
+
+ProvenDowntime::ProvenDowntime(Primary primary, WallTime at)
+    : primary_(std::move(primary)), unproven_at_(at) {}
+
+ProvenDowntime::ProvenDowntime(Primary primary, Span longest)
+    : primary_(std::move(primary)), longest_(longest) {
+    primary_.is_busy = false;
+}
+
+void ProvenDowntime::on_poll(const ClusterStatus& status, bool is_down, WallTime now) {
+    if (current_ && now - current_->until > k_max_proof_gap) {
+        end_span();
+    }
+    const Proof proof = proof_of(status, is_down);
+    if (proof == Proof::none) {
+        extend_to_start(status);
+    }
+    // Standbys also replay commits that are blocked.
+    if (const auto commit = last_commit(status); commit && proof != Proof::blocked) {
+        note_commit(*commit);
+    }
+    if (proof == Proof::none) {
+        end_span();
+        unproven_at_ = first_request(status, now);
+        return;
+    }
+    if (!current_) {
+        current_ = Span{.from = begin_of_proof(status, now)};
+    }
+    current_->until = end_of_proof(status, now);
+}
+
+void ProvenDowntime::forget_until(WallTime time) {
+    longest_.from = std::max(longest_.from, time);
+}
+
+ProvenDowntime::Span ProvenDowntime::longest() const {
+    return current_ && current_->length() > longest_.length() ? *current_ : longest_;
+}
+
+ProvenDowntime::Proof ProvenDowntime::proof_of(const ClusterStatus& status, bool is_down) const {
+    std::vector<const MemberHealth*> writers;
+    for (const MemberHealth& member : status.members) {
+        if (may_accept_writes(status, member, is_down)) {
+            writers.push_back(&member);
+        }
+    }
+    if (writers.empty()) {
+        // A primary that is not listed was not polled.
+        const bool is_known = status.find(primary_.name) != nullptr || is_down;
+        return is_known ? Proof::no_primary : Proof::none;
+    }
+    if (writers.size() > 1) {
+        return Proof::none;
+    }
+    if (status.has_problem(patroni::problem_kind::writes_wait)) {
+        return Proof::blocked;
+    }
+    const MemberHealth& writer = *writers.front();
+    if (writer.name != primary_.name) {
+        return Proof::none;  // The standbys may not follow it yet.
+    }
+    const bool is_in_doubt = status.sync && status.sync->may_block_commits;
+    if (is_in_doubt && writer.observed_at && writer.lsn && !has_connected_standby(writer)) {
+        return Proof::blocked;
+    }
+    if (primary_.is_busy && last_commit(status) && do_standbys_see_all_commits(status)) {
+        return Proof::commits_stopped;
+    }
+    return Proof::none;
+}
+
+bool ProvenDowntime::may_accept_writes(const ClusterStatus& status, const MemberHealth& member,
+                                       bool is_down) const {
+    if (member.observed_at && member.state != "unknown") {
+        // Patroni reports "restarting" already during the checkpoint before the stop.
+        return member.lsn.has_value();
+    }
+    if (member.postgres_listens == false) {
+        return false;
+    }
+    if (status.lock_holder) {
+        return status.lock_holder == member.name;
+    }
+    return member.name == primary_.name && !is_down;
+}
+
+/// False for a primary that works: its clients may only be idle. Also false for an unreachable one
+/// with asynchronous replication: it may be cut off from its standbys, but not from its clients.
+bool ProvenDowntime::do_standbys_see_all_commits(const ClusterStatus& status) const {
+    const MemberHealth& primary = *status.find(primary_.name);
+    if (primary.observed_at) {
+        return primary.state == "unknown" || (status.sync && status.sync->may_block_commits);
+    }
+    return primary.is_postgres_hung || primary.postgres_listens == true ||
+           do_synchronous_standbys_respond(status);
+}
+
+std::optional<WallTime> ProvenDowntime::last_commit(const ClusterStatus& status) const {
+    std::optional<WallTime> last;
+    for (const MemberHealth& member : status.members) {
+        if (member.observed_at && member.replayed_at && member.replayed_at->time) {
+            last = std::max(last, {*member.replayed_at->time + primary_.clock_lag});
+        }
+    }
+    return last;
+}
+
+/// The last commit, if commits arrived until the previous poll. Otherwise the time of this poll.
+WallTime ProvenDowntime::begin_of_proof(const ClusterStatus& status, WallTime now) const {
+    const MemberHealth* primary = status.find(primary_.name);
+    const WallTime seen = primary != nullptr ? primary->observed_at.value_or(now) : now;
+    const auto commit = last_commit(status);
+    const bool dates_failure = primary_.is_busy && commit &&
+                               *commit >= unproven_at_ - k_max_commit_pause &&
+                               *commit >= seen - k_max_commit_age;
+    return dates_failure ? std::max(*commit, unproven_at_) + k_replication_delay : seen;
+}
+
+WallTime ProvenDowntime::end_of_proof(const ClusterStatus& status, WallTime now) const {
+    const MemberHealth* primary = status.find(primary_.name);
+    const WallTime asked = first_request(status, now);
+    if (primary != nullptr && primary->is_postgres_hung && status.lock_holder == primary->name) {
+        return std::min(asked + k_min_timeout, now);
+    }
+    return asked;
+}
+
+void ProvenDowntime::note_commit(WallTime commit) {
+    if (!current_ || commit + k_replication_delay <= current_->from) {
+        return;
+    }
+    if (commit > current_->until) {
+        end_span();
+    } else {  // A standby has replayed it late.
+        current_->from = commit + k_replication_delay;
+    }
+}
+
+/// A primary that was restarted has accepted no writes before its start.
+void ProvenDowntime::extend_to_start(const ClusterStatus& status) {
+    const MemberHealth* primary = status.find(primary_.name);
+    if (!current_ || primary == nullptr || !primary->observed_at || !primary->lsn ||
+        !primary->postmaster_start_time || !primary->postmaster_start_time->time) {
+        return;
+    }
+    const WallTime started = *primary->postmaster_start_time->time + primary_.clock_lag;
+    current_->until = std::max(current_->until, std::min(started, *primary->observed_at));
+}
+
+void ProvenDowntime::end_span() {
+    longest_ = longest();
+    current_.reset();
+}
+
+}  // namespace console

@@ -1,0 +1,69 @@
+#pragma once
+
+#include <patroni/status.hpp>
+#include <patroni/timestamp.hpp>
+
+#include <chrono>
+#include <optional>
+#include <string>
+
+namespace console {
+
+/// Finds the lower limit of one outage: the longest time for which successive polls prove that no
+/// member accepted writes. An unreachable primary is no proof, because its clients may reach it.
+class ProvenDowntime {
+public:
+    struct Span {
+        patroni::WallTime from{};
+        patroni::WallTime until{};  ///< Before `from` while nothing is proven.
+
+        std::chrono::milliseconds length() const;
+    };
+
+    /// The last member that accepted writes.
+    struct Primary {
+        std::string name;
+        std::chrono::seconds clock_lag{0};
+        bool is_busy = false;
+    };
+
+    ProvenDowntime() = default;
+    /// `primary` has accepted writes at that time.
+    ProvenDowntime(Primary primary, patroni::WallTime at);
+    /// Continues after a time without polls. Commits prove nothing then.
+    ProvenDowntime(Primary primary, Span longest);
+
+    /// `is_down`: the status proves that the cluster has no leader, or that commits are blocked.
+    void on_poll(const patroni::ClusterStatus& status, bool is_down, patroni::WallTime now);
+    /// The outage has begun after that time.
+    void forget_until(patroni::WallTime time);
+    Span longest() const;
+
+private:
+    enum class Proof {
+        none,
+        no_primary,       ///< No member runs as primary.
+        blocked,          ///< The primary lacks a synchronous standby that it needs.
+        commits_stopped,  ///< A busy primary is impaired, and the standbys get no commits.
+    };
+
+    Proof proof_of(const patroni::ClusterStatus& status, bool is_down) const;
+    bool may_accept_writes(const patroni::ClusterStatus& status,
+                           const patroni::MemberHealth& member, bool is_down) const;
+    bool do_standbys_see_all_commits(const patroni::ClusterStatus& status) const;
+    std::optional<patroni::WallTime> last_commit(const patroni::ClusterStatus& status) const;
+    patroni::WallTime begin_of_proof(const patroni::ClusterStatus& status,
+                                     patroni::WallTime now) const;
+    patroni::WallTime end_of_proof(const patroni::ClusterStatus& status,
+                                   patroni::WallTime now) const;
+    void note_commit(patroni::WallTime commit);
+    void extend_to_start(const patroni::ClusterStatus& status);
+    void end_span();
+
+    Primary primary_;
+    patroni::WallTime unproven_at_{};  ///< The last poll at which writes were possible.
+    std::optional<Span> current_;
+    Span longest_;  ///< Of the spans that have ended.
+};
+
+}  // namespace console
