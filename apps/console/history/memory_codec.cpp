@@ -7,6 +7,7 @@
 #include "config/known_members.hpp"
 #include "console/api/api_documents.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -88,6 +89,9 @@ Value leadership_row(const Leadership::Memory& memory) {
                           {"busy", memory.writes.is_busy},
                           {"estimate", memory.writes.is_estimate},
                           {"confirmed_write_at", or_null(memory.writes.confirmed_write_at)},
+                          {"unseen_since", or_null(memory.writes.unseen_since)},
+                          {"unseen_ms", std::int64_t{memory.writes.unseen.count()}},
+                          {"unseen_until", to_iso(memory.writes.unseen_until)},
                           {"proven_from", to_iso(memory.writes.proven.from)},
                           {"proven_until", to_iso(memory.writes.proven.until)},
                           {"standbys", array_of(memory.writes.standbys)},
@@ -114,7 +118,11 @@ Leadership::Memory leadership_of(const Value& row) {
                        .is_busy = patroni::codec::flag_field(row, "busy"),
                        .is_estimate = patroni::codec::flag_field(row, "estimate"),
                        .confirmed_write_at = read_time(row, "confirmed_write_at"),
-                       .proven = {time_in(row, "proven_from"), time_in(row, "proven_until")}}};
+                       .proven = {time_in(row, "proven_from"), time_in(row, "proven_until")},
+                       .unseen_since = read_time(row, "unseen_since"),
+                       .unseen = std::chrono::milliseconds(std::max<std::int64_t>(
+                           patroni::codec::int_field(row, "unseen_ms").value_or(0), 0)),
+                       .unseen_until = time_in(row, "unseen_until")}};
 }
 
 Value parsed(std::string_view json) {

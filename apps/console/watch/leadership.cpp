@@ -45,6 +45,11 @@ void Leadership::restore(Memory memory, WallTime watched_until) {
     unseen_since_ = watched_until;
 }
 
+void Leadership::on_absence(WallTime since) {
+    unseen_since_ = unseen_since_.value_or(since);
+    writes_.on_absence(since);
+}
+
 /// An unfinished change has no event yet, so the next run must find it again.
 Leadership::Memory Leadership::memory() const {
     if (!is_changing_) {

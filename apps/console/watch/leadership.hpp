@@ -41,6 +41,10 @@ public:
     void restore(Memory memory, patroni::WallTime watched_until);
     Memory memory() const;
 
+    /// The console was running, but has not observed the cluster since that time.
+    void on_absence(patroni::WallTime since);
+    void on_clock_set_back(patroni::WallTime now) { writes_.on_clock_set_back(now); }
+
     /// `before`: the previous state in the DCS, or nullptr.
     void on_published(const patroni::Cluster* before, const patroni::Cluster& now,
                       patroni::WallTime at);
@@ -84,7 +88,7 @@ private:
     std::uint64_t change_count_ = 0;
     bool is_changing_ = false;
     WriteMeter writes_;
-    /// The end of the previous run, until the DCS has been read.
+    /// The begin of an absence of the console, until the DCS has been read.
     std::optional<patroni::WallTime> unseen_since_;
     std::optional<patroni::WallTime> changed_at_;  ///< When the lock was last taken.
     std::optional<std::string> last_leader_;

@@ -153,6 +153,7 @@ void WatchedStore::watch() {
 }
 
 void WatchedStore::on_event(const StoreEvent& event) {
+    check_for_absence();
     const bool is_snapshot =
         event.kind == StoreEvent::Kind::gap || event.kind == StoreEvent::Kind::current;
     if (is_snapshot && event.revision < counts_.revision) {
@@ -271,6 +272,25 @@ void WatchedStore::poll_all() {
     }
 }
 
+void WatchedStore::check_for_absence() {
+    const auto now = patroni::wall_now();
+    const auto absence = absences_.check(steady_clock::now(), now);
+    if (!absence) {
+        return;
+    }
+    resumed_at_ = steady_clock::now();
+    for (const auto& [name, cluster] : clusters_) {
+        if (absence->is_clock_set_back) {
+            cluster->leadership().on_clock_set_back(now);
+        } else {
+            cluster->leadership().on_absence(absence->since);
+        }
+    }
+    if (is_current_) {
+        poll_all();
+    }
+}
+
 void WatchedStore::publish_outage() {
     outage_.reset();
     if (error_) {
@@ -359,6 +379,7 @@ void WatchedStore::check_certificate() {
 }
 
 void WatchedStore::poll_due_clusters() {
+    check_for_absence();
     const auto now = steady_clock::now();
     std::vector<std::pair<steady_clock::time_point, Name>> due;
     for (const auto& [name, time] : next_polls_) {
@@ -451,6 +472,11 @@ void WatchedStore::finish_poll(Poll& poll) {
     --active_polls_;
     const auto found = clusters_.find(poll.name);
     if (found == clusters_.end() || poll.began < last_polls_[poll.name]) {
+        return;
+    }
+    check_for_absence();
+    if (poll.began < resumed_at_) {
+        next_polls_[poll.name] = steady_clock::now();
         return;
     }
     last_polls_[poll.name] = poll.began;

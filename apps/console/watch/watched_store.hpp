@@ -3,6 +3,7 @@
 #include "client/call_loop.hpp"
 #include "client/observe_member.hpp"
 #include "client/store_watcher.hpp"
+#include "console/watch/absence_detector.hpp"
 #include "console/watch/quorum_watch.hpp"
 #include "console/watch/watched_cluster.hpp"
 #include "dcs/backend.hpp"
@@ -99,6 +100,7 @@ private:
     void set_error(std::optional<patroni::Error> error);
     void publish_outage();
     void poll_all();
+    void check_for_absence();
     bool detect_isolation(const Poll& poll);
     bool are_pods_unreachable() const;
     void check_certificate();
@@ -130,6 +132,9 @@ private:
     std::map<Name, std::chrono::steady_clock::time_point> next_polls_;
     /// The begin of the latest poll that has ended. Polls of a cluster can overlap.
     std::map<Name, std::chrono::steady_clock::time_point> last_polls_;
+    AbsenceDetector absences_;
+    /// The end of the last absence. Earlier polls are ignored: their timeouts mean nothing.
+    std::chrono::steady_clock::time_point resumed_at_{};
     std::size_t active_polls_ = 0;
     patroni::UncheckedMembers unchecked_;
     std::set<Name> listed_;

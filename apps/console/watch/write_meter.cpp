@@ -16,8 +16,9 @@ using patroni::WallTime;
 
 /// An outage would have been seen within this time: the longest interval of polls, and a poll.
 constexpr std::chrono::seconds k_max_unnoticed{40};
-/// After a longer absence of the console, an upper limit would mostly measure that absence.
-constexpr std::chrono::minutes k_max_absence{2};
+/// A shorter absence of the console is like the interval of polls during a problem. After a longer
+/// one, an upper limit would count a time as an outage of which nothing is known.
+constexpr std::chrono::seconds k_max_absence{5};
 constexpr std::chrono::milliseconds k_fresh_commit{1500};
 
 std::optional<WallTime> time_of(const std::optional<patroni::Timestamp>& timestamp) {
@@ -77,12 +78,41 @@ std::vector<std::string> needed_standbys(const ClusterStatus& status) {
 
 void WriteMeter::restore(Memory memory, WallTime watched_until) {
     state_ = std::move(memory);
-    unseen_since_ = watched_until;
     if (state_.is_writing) {  // It is stored only when it changes.
         state_.last_write_at = std::max(state_.last_write_at, {watched_until - k_max_unnoticed});
     }
     has_lost_lock_ = state_.down_since.has_value();  // It is unknown, so no crash is counted.
     downtime_ = {last_primary(), state_.proven};
+    on_absence(watched_until);
+}
+
+void WriteMeter::on_absence(WallTime since) {
+    state_.unseen_since = std::min(state_.unseen_since.value_or(since), since);
+    state_.is_writing = false;
+}
+
+void WriteMeter::on_clock_set_back(WallTime now) {
+    for (auto* time : {&state_.last_write_at, &state_.down_since}) {
+        if (*time > now) {
+            *time = now;
+        }
+    }
+    state_.unseen += k_max_absence + k_margin;  // The true time is unknown.
+    on_absence(now);
+}
+
+/// Polls are also missing while this host is isolated.
+void WriteMeter::end_absence(WallTime now) {
+    if (const auto last = std::exchange(polled_at_, now); last && now - *last > k_max_unnoticed) {
+        on_absence(*last);
+    }
+    const auto since = std::exchange(state_.unseen_since, std::nullopt);
+    if (!since) {
+        return;
+    }
+    state_.unseen += std::chrono::ceil<std::chrono::milliseconds>(std::chrono::abs(now - *since));
+    state_.unseen_until = now;
+    downtime_ = {last_primary(), downtime_.longest()};
 }
 
 void WriteMeter::skip_to(const std::string& primary, WallTime at) {
@@ -90,6 +120,7 @@ void WriteMeter::skip_to(const std::string& primary, WallTime at) {
     state_.primary = primary;
     state_.last_write_at = at;
     downtime_ = {last_primary(), at};
+    on_absence(at);
 }
 
 ProvenDowntime::Primary WriteMeter::last_primary() const {
@@ -160,21 +191,25 @@ std::optional<WallTime> WriteMeter::note_commit(const ClusterStatus& status, Wal
     if (!commit || *commit > std::min(until, state_.down_since.value_or(until))) {
         return std::nullopt;
     }
-    state_.last_write_at = std::max(state_.last_write_at, commit);
+    if (commit > state_.last_write_at) {
+        state_.last_write_at = commit;
+        const auto unseen_after =
+            std::chrono::ceil<std::chrono::milliseconds>(state_.unseen_until - *commit);
+        state_.unseen = std::clamp(unseen_after, std::chrono::milliseconds(0), state_.unseen);
+    }
     return commit;
 }
 
 void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now,
                          std::optional<WallTime> changed_at) {
     state_.is_writing = false;
+    end_absence(now);
     // It is unknown since when another primary has committed, unless the lock was seen to move.
     const bool has_other = std::ranges::any_of(
         status.primaries_seen, [&](const std::string& name) { return name != state_.primary; });
+    const bool may_be_of_other = changed_at ? state_.unseen.count() > 0 : has_other;
     const auto commit =
-        has_other && !changed_at ? std::nullopt : note_commit(status, changed_at.value_or(now));
-    if (const auto unseen = std::exchange(unseen_since_, std::nullopt)) {
-        is_unmeasured_ = now - *unseen > k_max_absence && !(is_down && commit > unseen);
-    }
+        may_be_of_other ? std::nullopt : note_commit(status, changed_at.value_or(now));
     const bool have_commits_stopped = !has_other && note_waiting_commit(status);
     downtime_.on_poll(status, is_down, now);
     downtime_.forget_until(state_.last_write_at.value_or(now));
@@ -252,7 +287,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
                               state_.is_planned != true,
                   .is_estimate = state_.is_estimate,
                   .limits = {.at_least = state_.proven.length()}};
-        if (!is_unmeasured_) {
+        if (state_.unseen <= k_max_absence) {
             // The DCS and the progress of a standby can be newer than the primary's response.
             WallTime end = now;
             if (is_same && (was_blocked || was_blocked_)) {
@@ -276,7 +311,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
     downtime_ = {last_primary(), asked_at};
     waiting_commit_.reset();
     needed_restart_ = primary.pending_restart == true;
-    has_lost_lock_ = has_stopped_ = is_unmeasured_ = was_blocked_ = false;
+    has_lost_lock_ = has_stopped_ = was_blocked_ = false;
     return outage;
 }
 

@@ -35,11 +35,19 @@ public:
         /// What `last_write_at` was before it became an estimate. 0.2.0 did not store it.
         std::optional<patroni::WallTime> confirmed_write_at = {};
         ProvenDowntime::Span proven = {};  ///< The lower limit of the current outage.
+        /// The begin of an absence of the console, until the next poll.
+        std::optional<patroni::WallTime> unseen_since = {};
+        std::chrono::milliseconds unseen{0};  ///< The sum of the absences since `last_write_at`.
+        patroni::WallTime unseen_until{};     ///< The end of the last of them.
     };
 
     void restore(Memory memory, patroni::WallTime watched_until);
     const Memory& memory() const noexcept { return state_; }
 
+    /// The console has not observed the cluster since that time.
+    void on_absence(patroni::WallTime since);
+    /// Earlier times cannot be compared with later ones.
+    void on_clock_set_back(patroni::WallTime now);
     /// The history shows that this member was promoted at that time.
     void skip_to(const std::string& primary, patroni::WallTime at);
     /// Notes the evidence of a poll. `is_down`: it proves that the cluster accepts no writes.
@@ -66,6 +74,7 @@ private:
     bool has_fresh_commit(const patroni::ClusterStatus& status) const;
     bool has_lost_standby(const patroni::ClusterStatus& status) const;
     bool has_restarted(const patroni::MemberHealth& primary) const;
+    void end_absence(patroni::WallTime now);
     void set_length(Outage& outage, patroni::WallTime end) const;
     ProvenDowntime::Primary last_primary() const;
 
@@ -79,9 +88,7 @@ private:
     bool needed_restart_ = false;
     bool has_lost_lock_ = false;
     bool has_stopped_ = false;
-    bool is_unmeasured_ = false;  ///< The last evidence is from before a long absence.
-    /// The end of the previous run, until the first poll of this one.
-    std::optional<patroni::WallTime> unseen_since_;
+    std::optional<patroni::WallTime> polled_at_;
 };
 
 }  // namespace console

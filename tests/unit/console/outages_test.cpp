@@ -306,6 +306,56 @@ TEST_F(Outages, DoNotIncludeTheAbsenceOfTheConsole) {
     EXPECT_EQ(only_outage().length, std::nullopt);
 }
 
+TEST_F(Outages, DuringAShortStopOfTheConsoleHaveNoLength) {
+    restart_console();
+    fail_over("pg1", "pg2");
+    script.commit(script.now() + seconds(19));  // Of the new primary.
+    script.advance(seconds(20));
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, std::nullopt);
+    EXPECT_EQ(outage.limits, OutageLimits());
+}
+
+TEST_F(Outages, KeepOnlyTheirProvenPartAcrossAFreeze) {
+    script.respond("pg1", "replica");
+    poll_each_second(4);
+    script.cluster.leadership().on_absence(script.now());
+    script.advance(seconds(10));
+    restart_console();
+    script.respond("pg1", "primary");
+    poll_each_second(1);
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, std::nullopt);
+    EXPECT_EQ(outage.limits, OutageLimits{.at_least = seconds(3)});
+}
+
+TEST_F(Outages, HaveNoLengthIfTheClockWasSetBack) {
+    script.respond("pg1", "replica");
+    poll_each_second(4);
+    script.cluster.leadership().on_clock_set_back(script.now() - seconds(60));
+    script.respond("pg1", "primary");
+    script.advance(seconds(-59));
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, std::nullopt);
+    EXPECT_EQ(outage.limits.at_least, seconds(3));
+}
+
+TEST_F(Outages, HaveNoLengthIfPollsAreMissing) {
+    fail_over("pg1", "pg2");
+    script.advance(seconds(100));
+    EXPECT_EQ(only_outage().length, std::nullopt);
+}
+
+TEST_F(Outages, AfterAnAbsenceHaveALength) {
+    restart_console();
+    script.commit(script.now() + seconds(599));
+    script.respond("pg1", "replica");
+    script.advance(seconds(600));
+    script.respond("pg1", "primary");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(6) + WriteMeter::k_margin);
+}
+
 TEST_F(Outages, AreNotShortenedByCommitsOfAnUnannouncedPrimary) {
     script.is_store_down = true;
     script.commit(script.now() + seconds(29));
