@@ -45,6 +45,13 @@ void Leadership::restore(Memory memory, WallTime watched_until) {
     unseen_since_ = watched_until;
 }
 
+void Leadership::skip_recorded(std::vector<LeaderChange> recorded) {
+    recorded_ = std::move(recorded);
+    if (!recorded_.empty()) {
+        writes_.skip_to(recorded_.back().to, recorded_.back().at);
+    }
+}
+
 void Leadership::on_absence(WallTime since) {
     unseen_since_ = unseen_since_.value_or(since);
     writes_.on_absence(since);
@@ -60,7 +67,7 @@ Leadership::Memory Leadership::memory() const {
 }
 
 void Leadership::on_published(const Cluster* before, const Cluster& now, WallTime at) {
-    on_history(before, now);
+    add_missed_changes(on_history(before, now), now);
     on_leader(before, now, at);
     unseen_since_.reset();
     if (before != nullptr && standbys_of(*before) != standbys_of(now)) {
@@ -111,15 +118,15 @@ void Leadership::on_leader(const Cluster* before, const Cluster& now, WallTime a
 }
 
 /// The key is long, so it is only parsed after a promotion.
-void Leadership::on_history(const Cluster* before, const Cluster& now) {
+std::vector<LeaderChange> Leadership::on_history(const Cluster* before, const Cluster& now) {
     const auto key = now.keys.find("history");
     if (key == now.keys.end()) {
-        return;
+        return {};
     }
     if (before != nullptr) {
         const auto known = before->keys.find("history");
         if (known != before->keys.end() && known->second.revision == key->second.revision) {
-            return;
+            return {};
         }
     }
     leader_since_.reset();
@@ -136,24 +143,43 @@ void Leadership::on_history(const Cluster* before, const Cluster& now) {
             }
         }
     }
-    if (!unseen.empty() && unseen.back().to == now.leader) {
-        unseen.pop_back();  // `on_leader` finds it.
-    }
-    add_missed_changes(unseen);
+    return unseen;
 }
 
-/// The leaders that came and went while the console was not running.
-void Leadership::add_missed_changes(const std::vector<LeaderChange>& promotions) {
-    for (LeaderChange change : promotions) {
-        if (last_leader_ && *last_leader_ != change.to) {
-            change.from = std::exchange(last_leader_, change.to);
+/// An event has the time of the leader lock, and the promotion follows.
+bool Leadership::is_recorded(const LeaderChange& promotion) const {
+    return std::ranges::any_of(recorded_, [&](const LeaderChange& event) {
+        return event.to == promotion.to && promotion.at >= event.at - k_max_clock_skew &&
+               promotion.at <= event.at + k_max_promotion_time;
+    });
+}
+
+/// The leaders that came and went during the absence of the console.
+void Leadership::add_missed_changes(std::vector<LeaderChange> promotions, const Cluster& now) {
+    const WallTime recorded_until = recorded_.empty() ? WallTime() : recorded_.back().at;
+    std::vector<LeaderChange> all = std::move(promotions);
+    std::erase_if(all, [this](const LeaderChange& promotion) { return is_recorded(promotion); });
+    all.insert(all.end(), recorded_.begin(), recorded_.end());
+    std::ranges::stable_sort(all, {}, &LeaderChange::at);
+    if (!all.empty() && all.back().to == now.leader && all.back().at > recorded_until) {
+        all.pop_back();  // `on_leader` finds it.
+    }
+    for (LeaderChange& change : all) {
+        if (!last_leader_ || *last_leader_ == change.to) {
+            continue;
+        }
+        change.from = std::exchange(last_leader_, change.to);
+        leaderless_since_.reset();
+        is_switchover_ = false;
+        if (change.at > recorded_until) {
+            writes_.skip_to(change.to, change.at);
+        }
+        if (!is_recorded(change)) {
             change.outage = {.began = change.at, .old_leader = *change.from};
             finished_changes_.push_back(std::move(change));
-            leaderless_since_.reset();
-            is_switchover_ = false;
-            writes_.skip_to(*last_leader_, finished_changes_.back().at);
         }
     }
+    recorded_.clear();
 }
 
 /// Called when the new leader accepts writes, because the outage is known then.
