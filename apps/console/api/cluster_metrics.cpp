@@ -129,12 +129,9 @@ public:
                 page_.add(labels, seconds_of(*last->facts.outage->length));
             }
         }
-        add_month("outages", "Outages that have ended in this month (UTC).",
-                  [](const MonthTotal& total) { return std::uint64_t{total.count}; });
-        add_month("outage_seconds", "How long they have lasted, at most.",
-                  [](const MonthTotal& total) { return seconds_of(total.length); });
-        add_month("planned_outage_seconds", "How long the planned ones have lasted, at most.",
-                  [](const MonthTotal& total) { return seconds_of(total.planned_length); });
+        add_month("month", "this month", std::chrono::months(0));
+        // An outage is recorded at its end, when the month of its begin can be over.
+        add_month("previous_month", "the previous month", std::chrono::months(1));
     }
 
     /// For alerts. A label that changes while the problem lasts would create a new series.
@@ -162,14 +159,21 @@ public:
     }
 
 private:
-    template <class Pick>
-    void add_month(const std::string& name, std::string_view help, Pick pick) {
-        page_.begin("patroni_cluster_month_" + name, "gauge", help);
+    void add_month(const std::string& name, const std::string& words, std::chrono::months back) {
         const auto now = patroni::wall_now();
-        for (const auto& [labels, cluster, store] : clusters_) {
-            const auto outages = outages_.of(store->name(), cluster->name());
-            page_.add(labels, pick(ended_in_month(outages, now)));
-        }
+        const auto add_gauge = [&](const char* suffix, const std::string& help, auto pick) {
+            page_.begin("patroni_cluster_" + name + suffix, "gauge", help);
+            for (const auto& [labels, cluster, store] : clusters_) {
+                const auto outages = outages_.of(store->name(), cluster->name());
+                page_.add(labels, pick(month_total(outages, now, back)));
+            }
+        };
+        add_gauge("_outages", "Outages that began in " + words + " (UTC) and have ended.",
+                  [](const MonthTotal& total) { return std::uint64_t{total.count}; });
+        add_gauge("_outage_seconds", "How long they have lasted, at most.",
+                  [](const MonthTotal& total) { return seconds_of(total.length); });
+        add_gauge("_planned_outage_seconds", "How long the planned ones have lasted, at most.",
+                  [](const MonthTotal& total) { return seconds_of(total.planned_length); });
     }
 
     template <class Work>

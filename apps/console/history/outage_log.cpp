@@ -56,14 +56,12 @@ std::vector<MonthTotal> month_totals(std::span<const Event> outages, WallTime si
     return totals;
 }
 
-MonthTotal ended_in_month(std::span<const Event> outages, WallTime now) {
+MonthTotal month_total(std::span<const Event> outages, WallTime now, std::chrono::months back) {
+    const WallTime month = first_of_month(now, back);
     MonthTotal total;
     for (const Event& event : outages) {
-        const Outage& outage = *event.facts.outage;
-        // The event of a leader change has the time of the lock, and writes resume later.
-        const WallTime ended = outage.length ? outage.began + *outage.length : event.at;
-        if (first_of_month(ended) == first_of_month(now)) {
-            add_to(total, outage);
+        if (first_of_month(event.facts.outage->began) == month) {
+            add_to(total, *event.facts.outage);
         }
     }
     return total;

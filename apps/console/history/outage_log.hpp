@@ -29,9 +29,9 @@ struct MonthTotal {
 /// newest first.
 std::vector<MonthTotal> month_totals(std::span<const Event> outages, patroni::WallTime since = {});
 
-/// The outages that have ended in the month of `now`. An outage is only known at its end, so a
-/// gauge of the current month would never show one that began in the month before.
-MonthTotal ended_in_month(std::span<const Event> outages, patroni::WallTime now);
+/// The total of the month that is `back` months before that of `now`.
+MonthTotal month_total(std::span<const Event> outages, patroni::WallTime now,
+                       std::chrono::months back);
 
 /// The events that have ended an outage, by cluster.
 class OutageLog {

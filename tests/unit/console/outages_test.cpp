@@ -424,15 +424,14 @@ TEST(MonthTotals, CountAnOutageWhereItBegan) {
     EXPECT_EQ(month_totals(all, all.back().at).size(), 1U);
 }
 
-TEST(MonthTotals, OfTheMetricsCountAnOutageWhereItEnded) {
-    const std::vector all{outage_at("2029-12-31T12:00:00Z", seconds(3), false),
+TEST(MonthTotals, HaveAnOutageAcrossTheEndOfAMonthInThePreviousOne) {
+    const std::vector all{outage_at("2029-11-30T12:00:00Z", seconds(7), false),
                           outage_at("2029-12-31T23:59:40Z", seconds(30), true),
-                          outage_at("2029-12-31T23:59:55Z", std::nullopt, false)};
-    const MonthTotal january = ended_in_month(all, all.back().at);
-    EXPECT_EQ(january.count, 2U);
-    EXPECT_EQ(january.length, seconds(30));
-    EXPECT_EQ(january.planned_length, seconds(30));
-    EXPECT_EQ(ended_in_month(all, all.front().at).length, seconds(3));
+                          outage_at("2030-01-01T12:00:00Z", seconds(3), false)};
+    const MonthTotal december = month_total(all, all.back().at, std::chrono::months(1));
+    EXPECT_EQ(december.count, 1U);
+    EXPECT_EQ(december.planned_length, seconds(30));
+    EXPECT_EQ(month_total(all, all.back().at, std::chrono::months(0)).length, seconds(3));
 }
 
 TEST(OutageCauses, TakesOnlyTheIncidentOfThisOutage) {

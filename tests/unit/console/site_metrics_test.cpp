@@ -1,4 +1,5 @@
 // The metrics of the console.
+#include "base/wall_now.hpp"
 #include "codec/metrics_decoder.hpp"
 #include "unit/console/console_fleet.hpp"
 
@@ -19,6 +20,26 @@ TEST_F(ConsoleFleet, HasMetrics) {
     EXPECT_THAT(text, HasSubstr("patroni_cluster_members{scope=\"one\",store=\"eu1\"} 2\n"));
     EXPECT_THAT(text, HasSubstr("patctl_store_connected{store=\"eu1\"} 1\n"));
     EXPECT_THAT(text, Not(HasSubstr("patroni_cluster_problem{")));
+}
+
+TEST_F(ConsoleFleet, HasMetricsOfAnOutageAcrossTheEndOfAMonth) {
+    sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
+    watch();
+    const std::chrono::year_month_day today(
+        std::chrono::floor<std::chrono::days>(patroni::wall_now()));
+    const patroni::WallTime midnight = std::chrono::sys_days(today.year() / today.month() / 1);
+    const std::chrono::seconds half(10);
+    fleet_.events().on_leader_change(
+        "eu1", "one",
+        {.at = midnight + half,
+         .from = "a2",
+         .to = "a1",
+         .outage = Outage{.began = midnight - half, .length = 2 * half}});
+    const std::string text = metrics(fleet_, {}, "");
+    const std::string labels = R"({scope="one",store="eu1"})";
+    EXPECT_THAT(text, HasSubstr("cluster_month_outages" + labels + " 0\n"));
+    EXPECT_THAT(text, HasSubstr("cluster_previous_month_outages" + labels + " 1\n"));
+    EXPECT_THAT(text, HasSubstr("cluster_previous_month_outage_seconds" + labels + " 20"));
 }
 
 TEST_F(ConsoleFleet, CountsMembersWithoutAKey) {
