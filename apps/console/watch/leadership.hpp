@@ -65,6 +65,8 @@ public:
     std::size_t recent_failures(patroni::WallTime now);
     /// When the current outage was first seen.
     std::optional<patroni::WallTime> down_since() const { return writes_.memory().down_since; }
+    /// See `WriteMeter::proven_downtime`.
+    std::chrono::milliseconds proven_downtime() const { return writes_.proven_downtime(); }
     /// Commits were arriving when the primary was last seen to accept writes.
     bool is_busy() const noexcept { return writes_.memory().is_busy; }
     /// The old leader, until the new one accepts writes.

@@ -38,6 +38,8 @@ public:
     /// The outage has begun after that time.
     void forget_until(patroni::WallTime time);
     Span longest() const;
+    /// The span that the last poll has continued; empty: that poll was no proof.
+    Span current() const { return current_.value_or(Span()); }
 
 private:
     enum class Proof {

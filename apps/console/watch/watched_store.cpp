@@ -31,6 +31,9 @@ constexpr milliseconds k_leader_change_poll_interval{200};
 constexpr std::chrono::seconds k_min_poll_age{2};
 /// For each member, while writes are down: the budget of a client that waits for a primary.
 constexpr milliseconds k_down_poll_interval{520};
+/// For a round, while a busy primary is down and keeps its lock. No event of the DCS announces the
+/// end of such an outage. With the margin and a tick, the limits of the outage stay within 2 s.
+constexpr milliseconds k_close_poll_interval{1200};
 /// For each member, while commits arrive. Otherwise a short outage could lie between two polls.
 constexpr milliseconds k_busy_poll_interval{600};
 /// For each cluster of the DCS, so that a large fleet costs no more if it is busy.
@@ -66,6 +69,24 @@ auto visible_state(const WatchedCluster& cluster) {
         text += " " + member.name + std::string(to_string(member.role)) + member.state;
     }
     return text;
+}
+
+/// Then a silent member must not delay the next poll. A primary that is only slow still commits, so
+/// it gets the usual time to respond.
+bool has_busy_primary_stopped(const Leadership& leadership) {
+    return leadership.is_busy() && leadership.proven_downtime() >= k_silent_timeout &&
+           leadership.proven_downtime() < k_max_measured_outage;
+}
+
+bool needs_close_polls(const WatchedCluster& cluster, patroni::WallTime now) {
+    const Leadership& leadership = cluster.leadership();
+    if (!leadership.is_busy() || !cluster.published().leader) {
+        return false;
+    }
+    if (const auto down_since = leadership.down_since()) {
+        return now - *down_since < k_max_measured_outage;
+    }
+    return has_busy_primary_stopped(leadership);
 }
 
 constexpr auto is_polled = [](const auto& entry) { return entry.second->checked_at().has_value(); };
@@ -411,7 +432,9 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
     poll->waiting = members.size();
     ++active_polls_;
     const auto now = patroni::wall_now();
-    const bool is_urgent = cluster.leadership().next_leader_change(cluster.published(), now) == now;
+    const bool is_urgent =
+        cluster.leadership().next_leader_change(cluster.published(), now) == now ||
+        has_busy_primary_stopped(cluster.leadership());
     for (std::size_t i = 0; i < members.size(); ++i) {
         const bool may_be_slow =
             members[i].silent_since ||
@@ -498,7 +521,8 @@ void WatchedStore::finish_poll(Poll& poll) {
     report_leader_changes(cluster);
     // An event of the DCS may have set an earlier time.
     // While writes are down, a member that does not respond must not reduce the precision.
-    const auto from = cluster.leadership().down_since() ? poll.began : steady_clock::now();
+    const bool is_down = cluster.leadership().down_since() || needs_close_polls(cluster, now);
+    const auto from = is_down ? poll.began : steady_clock::now();
     next_polls_.try_emplace(poll.name, from + next_interval(cluster, is_running));
 }
 
@@ -509,14 +533,16 @@ milliseconds WatchedStore::next_interval(const WatchedCluster& cluster, bool is_
     const auto members = std::max(static_cast<int>(cluster.members().size()), 1);
     const auto now = patroni::wall_now();
     const auto down_since = cluster.leadership().down_since();
+    const auto fleet_interval = k_fleet_poll_interval * static_cast<int>(clusters_.size());
     if (error_) {
         interval = std::max(interval, patroni::with_jitter(k_outage_poll_interval * members));
     } else if (down_since && now - *down_since < k_max_measured_outage) {
         interval = std::min(interval, k_down_poll_interval * members);
     } else if (cluster.leadership().is_busy() && !down_since) {
-        const auto clusters = static_cast<int>(clusters_.size());
-        interval = std::min(
-            interval, std::max(k_busy_poll_interval * members, k_fleet_poll_interval * clusters));
+        interval = std::min(interval, std::max(k_busy_poll_interval * members, fleet_interval));
+    }
+    if (!error_ && needs_close_polls(cluster, now)) {
+        interval = std::min(interval, std::max(k_close_poll_interval, fleet_interval));
     }
     const auto change = cluster.leadership().next_leader_change(cluster.published(), now);
     return change ? std::clamp(std::chrono::duration_cast<milliseconds>(*change - now),

@@ -43,6 +43,8 @@ public:
 
     void restore(Memory memory, patroni::WallTime watched_until);
     const Memory& memory() const noexcept { return state_; }
+    /// For how long the polls up to the last one prove that writes are down.
+    std::chrono::milliseconds proven_downtime() const { return downtime_.current().length(); }
 
     /// The console has not observed the cluster since that time.
     void on_absence(patroni::WallTime since);
