@@ -166,6 +166,27 @@ bool WriteMeter::note_waiting_commit(const ClusterStatus& status) {
     return true;
 }
 
+/// The Patroni of a new primary can be too busy to respond for many seconds after its promotion.
+void WriteMeter::note_resumed_commits(const ClusterStatus& status) {
+    const auto names = status.sync ? status.sync->standbys : std::vector<std::string>();
+    const auto times = commit_times(status, names, state_.clock_lag);
+    if (!status.lock_holder || times.empty() || times.size() < names.size()) {
+        resumed_at_.reset();
+        return;
+    }
+    const WallTime commit = names.empty() ? std::ranges::max(times) : std::ranges::min(times);
+    const bool is_fresh = commit > last_response(status) - k_fresh_commit;
+    if (!is_fresh || commit <= state_.last_write_at ||
+        resumed_at_.value_or(commit) < state_.last_write_at) {
+        resumed_at_.reset();
+        return;
+    }
+    const MemberHealth* leader = status.find(*status.lock_holder);
+    if (!resumed_at_ && leader != nullptr && !leader->observed_at) {
+        resumed_at_ = last_response(status);
+    }
+}
+
 bool WriteMeter::has_restarted(const MemberHealth& primary) const {
     const auto started = time_of(primary.postmaster_start_time);
     // The stored time has only milliseconds.
@@ -211,6 +232,7 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     const auto commit =
         may_be_of_other ? std::nullopt : note_commit(status, changed_at.value_or(now));
     const bool have_commits_stopped = !has_other && note_waiting_commit(status);
+    note_resumed_commits(status);
     downtime_.on_poll(status, is_down, now);
     downtime_.forget_until(state_.last_write_at.value_or(now));
     state_.proven = downtime_.longest();
@@ -294,7 +316,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
                 end = has_fresh_commit(status) ? std::max(now, sync_changed_at_.value_or(now))
                                                : poll_end;
             }
-            set_length(*outage, end);
+            set_length(*outage, std::min(end, resumed_at_.value_or(end)));
         }
     }
     // The state may be as old as the request.
@@ -310,6 +332,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
     state_.is_busy = has_fresh_commit(status);
     downtime_ = {last_primary(), asked_at};
     waiting_commit_.reset();
+    resumed_at_.reset();
     needed_restart_ = primary.pending_restart == true;
     has_lost_lock_ = has_stopped_ = was_blocked_ = false;
     return outage;

@@ -76,6 +76,7 @@ private:
     bool has_fresh_commit(const patroni::ClusterStatus& status) const;
     bool has_lost_standby(const patroni::ClusterStatus& status) const;
     bool has_restarted(const patroni::MemberHealth& primary) const;
+    void note_resumed_commits(const patroni::ClusterStatus& status);
     void end_absence(patroni::WallTime now);
     void set_length(Outage& outage, patroni::WallTime end) const;
     ProvenDowntime::Primary last_primary() const;
@@ -91,6 +92,8 @@ private:
     bool has_lost_lock_ = false;
     bool has_stopped_ = false;
     std::optional<patroni::WallTime> polled_at_;
+    /// Since then, each poll has seen new commits, although the leader did not respond at first.
+    std::optional<patroni::WallTime> resumed_at_;
 };
 
 }  // namespace console

@@ -135,6 +135,20 @@ TEST_F(Outages, AreNotProvenWhileCommitsArrive) {
     EXPECT_EQ(only_outage().limits.at_least, milliseconds(3'900));
 }
 
+TEST_F(Outages, EndWithTheCommitsOfANewPrimaryThatDoesNotRespond) {
+    fail_over("pg1", "pg2");
+    script.respond("pg2", "");
+    poll_each_second(3);
+    script.commit(script.now() + seconds(1));  // No further commit follows this one.
+    poll_each_second(5);
+    for (int round = 0; round < 20; ++round) {
+        script.respond("pg2", round < 19 ? "" : "primary");
+        script.commit(script.now() + seconds(1));
+        poll_each_second(1);
+    }
+    EXPECT_EQ(only_outage().length, seconds(9) + WriteMeter::k_margin);
+}
+
 TEST(OutageText, HasBothLimitsIfTheyAreFarApart) {
     const auto text = [](int at_least, int length, bool is_estimate) {
         return length_text(milliseconds(length), is_estimate,
