@@ -2,10 +2,10 @@
 
 #include "base/certificate_expiry.hpp"
 #include "base/logging.hpp"
-#include "base/random_engine.hpp"
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
 #include "client/stall_check.hpp"
+#include "console/watch/poll_pace.hpp"
 #include "dcs/backend.hpp"
 
 #include <algorithm>
@@ -21,29 +21,8 @@ using std::chrono::steady_clock;
 namespace {
 
 constexpr milliseconds k_poll_tick{100};
-constexpr std::chrono::seconds k_poll_interval{30};
-constexpr std::chrono::seconds k_problem_poll_interval{5};
-/// For each member, while the DCS does not respond: the request budget of docs/operations/load.md.
-constexpr milliseconds k_outage_poll_interval{2100};
-/// The precision of measured outages.
-constexpr milliseconds k_leader_change_poll_interval{200};
 /// A user who opens a page gets data that is hardly older.
 constexpr std::chrono::seconds k_min_poll_age{2};
-/// For each member, while writes are down: the budget of a client that waits for a primary.
-constexpr milliseconds k_down_poll_interval{520};
-/// For a round, while a busy primary is down and keeps its lock. No event of the DCS announces the
-/// end of such an outage. With the margin and a tick, the limits of the outage stay within 2 s.
-constexpr milliseconds k_close_poll_interval{1200};
-/// For each member, while commits arrive. Otherwise a short outage could lie between two polls.
-constexpr milliseconds k_busy_poll_interval{600};
-/// For each cluster of the DCS, so that a large fleet costs no more if it is busy.
-constexpr milliseconds k_fleet_poll_interval{30};
-constexpr std::chrono::minutes k_max_measured_outage{10};
-/// While PostgreSQL is starting, Patroni repeats its query after a pause of up to two seconds.
-constexpr milliseconds k_response_timeout{3000};
-/// For a member that was silent before, and for the old leader. They must not delay the polls of a
-/// leader change.
-constexpr milliseconds k_silent_timeout{1000};
 /// Clusters that are polled at the same time. Members usually respond within milliseconds.
 constexpr std::size_t k_max_polls = 150;
 constexpr milliseconds k_spread{2};
@@ -69,24 +48,6 @@ auto visible_state(const WatchedCluster& cluster) {
         text += " " + member.name + std::string(to_string(member.role)) + member.state;
     }
     return text;
-}
-
-/// Then a silent member must not delay the next poll. A primary that is only slow still commits, so
-/// it gets the usual time to respond.
-bool has_busy_primary_stopped(const Leadership& leadership) {
-    return leadership.is_busy() && leadership.proven_downtime() >= k_silent_timeout &&
-           leadership.proven_downtime() < k_max_measured_outage;
-}
-
-bool needs_close_polls(const WatchedCluster& cluster, patroni::WallTime now) {
-    const Leadership& leadership = cluster.leadership();
-    if (!leadership.is_busy() || !cluster.published().leader) {
-        return false;
-    }
-    if (const auto down_since = leadership.down_since()) {
-        return now - *down_since < k_max_measured_outage;
-    }
-    return has_busy_primary_stopped(leadership);
 }
 
 constexpr auto is_polled = [](const auto& entry) { return entry.second->checked_at().has_value(); };
@@ -431,15 +392,8 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
     poll->responses.assign(members.size(), {Error{}, {}, {}});
     poll->waiting = members.size();
     ++active_polls_;
-    const auto now = patroni::wall_now();
-    const bool is_urgent =
-        cluster.leadership().next_leader_change(cluster.published(), now) == now ||
-        has_busy_primary_stopped(cluster.leadership());
     for (std::size_t i = 0; i < members.size(); ++i) {
-        const bool may_be_slow =
-            members[i].silent_since ||
-            (members[i].name && members[i].name == cluster.leadership().replaced_leader());
-        const auto timeout = is_urgent && may_be_slow ? k_silent_timeout : k_response_timeout;
+        const auto timeout = response_timeout(cluster, members[i], patroni::wall_now());
         patroni::observe_member(
             loop_.http(), members[i].api, members[i].postgres,
             {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + timeout}},
@@ -519,35 +473,11 @@ void WatchedStore::finish_poll(Poll& poll) {
         }
     }
     report_leader_changes(cluster);
-    // An event of the DCS may have set an earlier time.
+    const StoreCondition store{.has_error = error_.has_value(), .clusters = clusters_.size()};
     // While writes are down, a member that does not respond must not reduce the precision.
-    const bool is_down = cluster.leadership().down_since() || needs_close_polls(cluster, now);
-    const auto from = is_down ? poll.began : steady_clock::now();
-    next_polls_.try_emplace(poll.name, from + next_interval(cluster, is_running));
-}
-
-milliseconds WatchedStore::next_interval(const WatchedCluster& cluster, bool is_running) const {
-    const bool is_calm = cluster.problems().empty() && is_running && !error_;
-    milliseconds interval =
-        patroni::with_jitter(is_calm ? k_poll_interval : k_problem_poll_interval);
-    const auto members = std::max(static_cast<int>(cluster.members().size()), 1);
-    const auto now = patroni::wall_now();
-    const auto down_since = cluster.leadership().down_since();
-    const auto fleet_interval = k_fleet_poll_interval * static_cast<int>(clusters_.size());
-    if (error_) {
-        interval = std::max(interval, patroni::with_jitter(k_outage_poll_interval * members));
-    } else if (down_since && now - *down_since < k_max_measured_outage) {
-        interval = std::min(interval, k_down_poll_interval * members);
-    } else if (cluster.leadership().is_busy() && !down_since) {
-        interval = std::min(interval, std::max(k_busy_poll_interval * members, fleet_interval));
-    }
-    if (!error_ && needs_close_polls(cluster, now)) {
-        interval = std::min(interval, std::max(k_close_poll_interval, fleet_interval));
-    }
-    const auto change = cluster.leadership().next_leader_change(cluster.published(), now);
-    return change ? std::clamp(std::chrono::duration_cast<milliseconds>(*change - now),
-                               k_leader_change_poll_interval, interval)
-                  : interval;
+    const auto from = is_measuring_outage(cluster, now) ? poll.began : steady_clock::now();
+    // An event of the DCS may have set an earlier time.
+    next_polls_.try_emplace(poll.name, from + poll_interval(cluster, is_running, store, now));
 }
 
 }  // namespace console

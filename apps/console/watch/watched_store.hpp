@@ -109,7 +109,6 @@ private:
     void on_response(Poll& poll, std::size_t index, patroni::topology::Observation response);
     void check_stalls(const std::shared_ptr<Poll>& poll);
     void finish_poll(Poll& poll);
-    std::chrono::milliseconds next_interval(const WatchedCluster& cluster, bool is_running) const;
 
     std::string name_;
     patroni::Seeds seeds_;

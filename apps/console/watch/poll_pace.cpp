@@ -1,0 +1,90 @@
+#include "console/watch/poll_pace.hpp"
+
+#include "base/random_engine.hpp"
+
+#include <algorithm>
+
+namespace console {
+
+using std::chrono::milliseconds;
+
+namespace {
+
+constexpr std::chrono::seconds k_poll_interval{30};
+/// For each member, while the DCS does not respond: the request budget of docs/operations/load.md.
+constexpr milliseconds k_outage_poll_interval{2100};
+/// The precision of measured outages.
+constexpr milliseconds k_leader_change_poll_interval{200};
+/// For each member, while writes are down: the budget of a client that waits for a primary.
+constexpr milliseconds k_down_poll_interval{520};
+/// For a round, while a busy primary is down and keeps its lock. No event of the DCS announces the
+/// end of such an outage. With the margin and a tick, the limits of the outage stay within 2 s.
+constexpr milliseconds k_close_poll_interval{1200};
+/// For each member, while commits arrive. Otherwise a short outage could lie between two polls.
+constexpr milliseconds k_busy_poll_interval{600};
+/// For each cluster of the DCS, so that a large fleet costs no more if it is busy.
+constexpr milliseconds k_fleet_poll_interval{30};
+constexpr std::chrono::minutes k_max_measured_outage{10};
+/// For a member that was silent before, and for the old leader. They must not delay the polls of a
+/// leader change.
+constexpr milliseconds k_silent_timeout{1000};
+
+/// Then a silent member must not delay the next poll. A primary that is only slow still commits, so
+/// it gets the usual time to respond.
+bool has_busy_primary_stopped(const Leadership& leadership) {
+    return leadership.is_busy() && leadership.proven_downtime() >= k_silent_timeout &&
+           leadership.proven_downtime() < k_max_measured_outage;
+}
+
+bool needs_close_polls(const WatchedCluster& cluster, patroni::WallTime now) {
+    const Leadership& leadership = cluster.leadership();
+    if (!leadership.is_busy() || !cluster.published().leader) {
+        return false;
+    }
+    if (const auto down_since = leadership.down_since()) {
+        return now - *down_since < k_max_measured_outage;
+    }
+    return has_busy_primary_stopped(leadership);
+}
+
+}  // namespace
+
+milliseconds poll_interval(const WatchedCluster& cluster, bool is_running, StoreCondition store,
+                           patroni::WallTime now) {
+    const bool is_calm = cluster.problems().empty() && is_running && !store.has_error;
+    milliseconds interval =
+        patroni::with_jitter(is_calm ? k_poll_interval : k_problem_poll_interval);
+    const auto members = std::max(static_cast<int>(cluster.members().size()), 1);
+    const auto down_since = cluster.leadership().down_since();
+    const auto fleet_interval = k_fleet_poll_interval * static_cast<int>(store.clusters);
+    if (store.has_error) {
+        interval = std::max(interval, patroni::with_jitter(k_outage_poll_interval * members));
+    } else if (down_since && now - *down_since < k_max_measured_outage) {
+        interval = std::min(interval, k_down_poll_interval * members);
+    } else if (cluster.leadership().is_busy() && !down_since) {
+        interval = std::min(interval, std::max(k_busy_poll_interval * members, fleet_interval));
+    }
+    if (!store.has_error && needs_close_polls(cluster, now)) {
+        interval = std::min(interval, std::max(k_close_poll_interval, fleet_interval));
+    }
+    const auto change = cluster.leadership().next_leader_change(cluster.published(), now);
+    return change ? std::clamp(std::chrono::duration_cast<milliseconds>(*change - now),
+                               k_leader_change_poll_interval, interval)
+                  : interval;
+}
+
+milliseconds response_timeout(const WatchedCluster& cluster,
+                              const patroni::DiscoveredMember& member, patroni::WallTime now) {
+    const Leadership& leadership = cluster.leadership();
+    const bool is_urgent = leadership.next_leader_change(cluster.published(), now) == now ||
+                           has_busy_primary_stopped(leadership);
+    const bool may_be_slow =
+        member.silent_since || (member.name && member.name == leadership.replaced_leader());
+    return is_urgent && may_be_slow ? k_silent_timeout : k_response_timeout;
+}
+
+bool is_measuring_outage(const WatchedCluster& cluster, patroni::WallTime now) {
+    return cluster.leadership().down_since() || needs_close_polls(cluster, now);
+}
+
+}  // namespace console
