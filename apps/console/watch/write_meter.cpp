@@ -168,23 +168,36 @@ bool WriteMeter::note_waiting_commit(const ClusterStatus& status) {
 
 /// The Patroni of a new primary can be too busy to respond for many seconds after its promotion.
 void WriteMeter::note_resumed_commits(const ClusterStatus& status) {
-    const auto names = status.sync ? status.sync->standbys : std::vector<std::string>();
-    const auto times = commit_times(status, names, state_.clock_lag);
-    if (!status.lock_holder || times.empty() || times.size() < names.size()) {
+    const auto reported_at = report_of_new_commit(status);
+    const MemberHealth* leader = status.find(status.lock_holder.value_or(""));
+    if (!reported_at || leader == nullptr || resumed_at_ < state_.last_write_at) {
         resumed_at_.reset();
-        return;
     }
-    const WallTime commit = names.empty() ? std::ranges::max(times) : std::ranges::min(times);
-    const bool is_fresh = commit > last_response(status) - k_fresh_commit;
-    if (!is_fresh || commit <= state_.last_write_at ||
-        resumed_at_.value_or(commit) < state_.last_write_at) {
-        resumed_at_.reset();
-        return;
-    }
-    const MemberHealth* leader = status.find(*status.lock_holder);
     if (!resumed_at_ && leader != nullptr && !leader->observed_at) {
-        resumed_at_ = last_response(status);
+        resumed_at_ = reported_at;
     }
+}
+
+/// Returns when all synchronous standbys, or else any standby, had reported a commit of the last
+/// moment. The response of another member can be seconds later.
+std::optional<WallTime> WriteMeter::report_of_new_commit(const ClusterStatus& status) const {
+    const auto names = status.sync ? status.sync->standbys : std::vector<std::string>();
+    std::vector<WallTime> reports;
+    for (const MemberHealth& member : status.members) {
+        const auto time = time_of(member.replayed_at);
+        const bool is_witness = names.empty() || std::ranges::count(names, member.name) > 0;
+        if (!is_witness || !time || !member.observed_at) {
+            continue;
+        }
+        const WallTime commit = *time + state_.clock_lag;
+        if (commit > state_.last_write_at && commit > *member.observed_at - k_fresh_commit) {
+            reports.push_back(*member.observed_at);
+        }
+    }
+    if (reports.empty() || reports.size() < names.size()) {
+        return std::nullopt;
+    }
+    return names.empty() ? std::ranges::min(reports) : std::ranges::max(reports);
 }
 
 bool WriteMeter::has_restarted(const MemberHealth& primary) const {

@@ -77,6 +77,8 @@ private:
     bool has_lost_standby(const patroni::ClusterStatus& status) const;
     bool has_restarted(const patroni::MemberHealth& primary) const;
     void note_resumed_commits(const patroni::ClusterStatus& status);
+    std::optional<patroni::WallTime> report_of_new_commit(
+        const patroni::ClusterStatus& status) const;
     void end_absence(patroni::WallTime now);
     void set_length(Outage& outage, patroni::WallTime end) const;
     ProvenDowntime::Primary last_primary() const;

@@ -30,6 +30,8 @@ public:
     /// refuses all connections.
     void respond(const std::string& name, const std::string& role) { roles_[name] = role; }
 
+    void set_delay(const std::string& name, std::chrono::seconds delay) { delays_[name] = delay; }
+
     void remove_keys() { keys_.clear(); }
     /// Another cluster responds at the addresses of the members.
     void set_scope(const std::string& scope) { scope_ = scope; }
@@ -66,7 +68,7 @@ public:
         polled.members = cluster.members();
         std::vector<patroni::topology::Observation> responses;
         for (const auto& one : polled.members) {
-            responses.push_back({answer(*one.name), now_, {}});
+            responses.push_back({answer(*one.name), now_ + delays_[*one.name], {}});
             responses.back().is_postgres_hung = roles_[*one.name] == "hung";
             if (roles_[*one.name] == "stopped") {
                 responses.back().postgres_listens = false;
@@ -142,6 +144,7 @@ private:
     std::string commit_;
     std::string started_;
     std::map<std::string, std::uint64_t> lags_;
+    std::map<std::string, std::chrono::seconds> delays_;
     std::uint64_t revision_ = 0;
     std::uint64_t written_ = 1'000'000'000;
     patroni::WallTime now_{std::chrono::hours(400'000)};

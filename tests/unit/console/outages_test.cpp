@@ -142,6 +142,7 @@ TEST_F(Outages, EndWithTheCommitsOfANewPrimaryThatDoesNotRespond) {
     script.commit(script.now() + seconds(1));  // No further commit follows this one.
     poll_each_second(5);
     for (int round = 0; round < 20; ++round) {
+        script.set_delay("pg1", seconds(round == 10 ? 2 : 0));
         script.respond("pg2", round < 19 ? "" : "primary");
         script.commit(script.now() + seconds(1));
         poll_each_second(1);
