@@ -205,7 +205,7 @@ class Tour:
     def report(self):
         """Returns the results for tests/integration/tour-results.md."""
         return {"patroni": self.version, "postgres": self.postgres(), "store": "etcd v2 API" if self.is_old else "etcd v3 API",
-                "date": datetime.date.today().isoformat(), "rows": self.results}
+                "rows": self.results}
 
     # ---- the actual state, without the library
 
