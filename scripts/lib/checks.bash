@@ -3,6 +3,7 @@
 work=$(mktemp -d)
 child=
 passed=0 failed=0
+shown_lines=30 # of the output of a check that has failed
 trap '[ -z "$child" ] || kill -- "-$child" 2>/dev/null; wait; rm -rf "$work"' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
@@ -22,7 +23,7 @@ check() { # TITLE COMMAND...
     else
         failed=$((failed + 1))
         printf 'FAIL    %s\n' "$title"
-        tail -n 30 "$work/log" | sed 's/^/        /'
+        tail -n $shown_lines "$work/log" | sed 's/^/        /'
     fi
     child=
     return $failed_now
