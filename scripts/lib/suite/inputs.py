@@ -1,0 +1,54 @@
+"""The files on which the result of a step depends, and their hash."""
+
+import fnmatch
+import functools
+import hashlib
+import os
+import pathlib
+import subprocess
+
+from jobs import Job, Step
+
+# Only a step that names one of these files depends on it. Every step depends on all other files.
+# So a new directory causes needless runs at worst. In a pattern, * also matches a slash.
+SPECIFIC = (
+    "*.md", ".ci/*", ".github/*", "bench/*", "bindings/*", "fuzz/*",
+    "scripts/lib/suite/*", "scripts/lib/tidy", "scripts/lint", "scripts/release", "scripts/test",
+    "tests/browser/*", "tests/chaos/*", "tests/compat/*", "tests/conan/*", "tests/distributions/*", "tests/docs/check_*", "tests/examples/*",
+    "tests/golden/*", "tests/headers/*", "tests/hosts/*", "tests/incidents/*", "tests/installs/*", "tests/integration/test_*", "tests/lease/*",
+    "tests/oracle/*", "tests/packages/*", "tests/scripts/*", "tests/support/*", "tests/truth/*", "tests/unit/*",
+)
+
+
+@functools.cache
+def matches(path: str, patterns: tuple[str, ...]) -> bool:
+    return any(fnmatch.fnmatchcase(path, pattern) for pattern in patterns)
+
+
+def depends_on(step: Step, path: str) -> bool:
+    return not matches(path, SPECIFIC) or matches(path, step.reads)
+
+
+def commands_of(job: Job) -> list[str]:
+    """A step also changes with the options of its builds."""
+    return [job.command, *(command for need in job.needs for command in commands_of(need))]
+
+
+def content_hash(path: pathlib.Path) -> str:
+    if path.is_symlink():
+        return f"link to {os.readlink(path)}"
+    mode = "executable" if os.access(path, os.X_OK) else "plain"
+    return f"{mode} {hashlib.sha256(path.read_bytes()).hexdigest()}"
+
+
+class Sources:
+    """The files of a checkout at one moment: committed or not, but without those that git ignores."""
+
+    def __init__(self, root: pathlib.Path) -> None:
+        listed = subprocess.run(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], cwd=root, stdout=subprocess.PIPE, check=True)
+        paths = sorted(set(os.fsdecode(listed.stdout).split("\0")))
+        self._hashes = {path: content_hash(root / path) for path in paths if (root / path).is_file() or (root / path).is_symlink()}
+
+    def hash_for(self, step: Step) -> str:
+        files = [(path, content) for path, content in self._hashes.items() if depends_on(step, path)]
+        return hashlib.sha256(ascii((commands_of(step), step.may_skip, files)).encode()).hexdigest()

@@ -1,0 +1,83 @@
+"""The result of a job, judged by its exit code and its output, and the results on record."""
+
+import dataclasses
+import enum
+import json
+import pathlib
+import re
+
+from inputs import matches
+
+COUNTS = re.compile(r"^(\d+) passed, (\d+) failed, (\d+) skipped$", re.MULTILINE)
+# A skipped test in the output of our own scripts, of pytest -rs, and of go test -v.
+SKIPPED_TEST = re.compile(r"^(?:SKIP +|SKIPPED \[\d+\] | *--- SKIP: )(.*)$", re.MULTILINE)
+
+
+class Verdict(enum.StrEnum):
+    PASSED = "passed"
+    FAILED = "failed"
+    SKIPPED = "skipped"  # Nothing failed, but not everything ran.
+
+
+@dataclasses.dataclass(frozen=True)
+class Result:
+    verdict: Verdict
+    seconds: int = 0
+    processor_seconds: int = 0
+    passed: int = 0
+    failed: int = 0
+    skipped: int = 0
+    reasons: tuple[str, ...] = ()  # why it has not passed
+
+
+def not_run(reason: str) -> Result:
+    return Result(Verdict.SKIPPED, skipped=1, reasons=(reason,))
+
+
+def judge(code: int, output: str, may_skip: tuple[str, ...] = ()) -> Result:
+    """A command is one test, unless its output has a line "N passed, N failed, N skipped". The last such line counts."""
+    passed, failed, skipped = int(code == 0), 0, 0
+    if counts := COUNTS.findall(output):
+        passed, failed, skipped = map(int, counts[-1])
+    skips = SKIPPED_TEST.findall(output)
+    unexpected = [skip for skip in skips if not matches(skip, may_skip)]
+    if skipped > len(skips):
+        unexpected.append(f"{skipped - len(skips)} tests, which the output does not name")
+    result = Result(Verdict.PASSED, passed=passed, failed=failed, skipped=max(skipped, len(skips)))
+
+    if failed or code != 0:
+        failures = re.findall(r"^FAIL +(.*)$", output, re.MULTILINE)
+        return dataclasses.replace(result, verdict=Verdict.FAILED, failed=max(failed, 1), reasons=tuple(failures or [f"exit code {code}"]))
+    if unexpected:
+        return dataclasses.replace(result, verdict=Verdict.SKIPPED, reasons=tuple(unexpected))
+    if not passed:
+        return dataclasses.replace(result, verdict=Verdict.FAILED, failed=1, reasons=("no test ran",))
+    return result
+
+
+class Records:
+    """All results of each step, in a file that is named after the hash of its inputs."""
+
+    def __init__(self, folder: pathlib.Path) -> None:
+        self._folder = folder
+
+    def of(self, inputs: str) -> list[Result]:
+        """Returns the results in order. A damaged file proves nothing, so it has none."""
+        try:
+            stored = json.loads(self._file(inputs).read_text(encoding="utf-8"))
+            return [Result(**one | {"verdict": Verdict(one["verdict"]), "reasons": tuple(one["reasons"])}) for one in stored]
+        except (FileNotFoundError, ValueError, TypeError, KeyError):
+            return []
+
+    def has_passed(self, inputs: str) -> bool:
+        results = self.of(inputs)
+        return bool(results) and results[-1].verdict is Verdict.PASSED
+
+    def add(self, inputs: str, result: Result) -> None:
+        self._folder.mkdir(parents=True, exist_ok=True)
+        draft = self._file(inputs).with_suffix(".new")
+        draft.write_text(json.dumps([dataclasses.asdict(one) for one in [*self.of(inputs), result]], indent=1), encoding="utf-8")
+        draft.replace(self._file(inputs))
+
+    def _file(self, inputs: str) -> pathlib.Path:
+        return self._folder / f"{inputs}.json"

@@ -1,0 +1,164 @@
+"""Checks that scripts/test counts every failure, and records only what has passed for the current sources."""
+
+import contextlib
+import io
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "scripts/lib/suite"))
+
+from jobs import Job, Load, Step
+from results import Verdict, judge
+from schedule import fits
+from session import FOLDER, Session
+
+JUNIT = """<testsuite><testcase name="a" status="run"><system-out>[ RUN      ] S.Good
+[       OK ] S.Good (0 ms)
+[ RUN      ] S.Skipped
+x.cpp:1: Skipped
+because
+[  SKIPPED ] S.Skipped (0 ms)
+</system-out></testcase><testcase name="b" status="fail"><system-out>[ RUN      ] S.Bad
+[  FAILED  ] S.Bad, where GetParam() = 1 (0 ms)
+[ RUN      ] S.Crash
+</system-out></testcase>
+<testcase name="c" status="run"><system-out>another kind of program</system-out></testcase>
+<testcase name="d" status="notrun"><skipped message="Unable to find executable"/></testcase></testsuite>
+"""
+
+
+class Verdicts(unittest.TestCase):
+
+    def test_exit_code_and_counts(self):
+        for code, output, verdict in [
+            (0, "", Verdict.PASSED),
+            (1, "", Verdict.FAILED),
+            (-9, "", Verdict.FAILED),
+            (0, "3 passed, 0 failed, 0 skipped\n", Verdict.PASSED),
+            (0, "3 passed, 4 failed, 0 skipped\n", Verdict.FAILED),
+            (7, "3 passed, 0 failed, 0 skipped\n", Verdict.FAILED),
+            (0, "0 passed, 0 failed, 0 skipped\n", Verdict.FAILED),
+            (0, "3 passed, 0 failed, 1 skipped\n", Verdict.SKIPPED),
+            (0, "SKIPPED [2] test_a.py:3: no server\n", Verdict.SKIPPED),
+            (0, "    --- SKIP: TestA (0.00s)\n", Verdict.SKIPPED),
+        ]:
+            with self.subTest(code=code, output=output):
+                self.assertEqual(judge(code, output).verdict, verdict)
+
+    def test_only_a_named_test_may_be_skipped(self):
+        self.assertEqual(judge(0, "SKIP    a: old\n1 passed, 0 failed, 1 skipped\n", ("a: *",)).verdict, Verdict.PASSED)
+        self.assertEqual(judge(0, "SKIP    b: old\n1 passed, 0 failed, 1 skipped\n", ("a: *",)).verdict, Verdict.SKIPPED)
+        self.assertEqual(judge(0, "SKIP    a: old\n1 passed, 0 failed, 2 skipped\n", ("a: *",)).verdict, Verdict.SKIPPED)
+
+    def test_counts_of_ctest(self):
+        with tempfile.NamedTemporaryFile("w") as report:
+            report.write(JUNIT)
+            report.flush()
+            output = subprocess.check_output([ROOT / "scripts/lib/ctest_counts", report.name], text=True)
+        self.assertEqual(output.splitlines()[-1], "2 passed, 3 failed, 1 skipped")
+
+
+class Loads(unittest.TestCase):
+
+    def test_two_processors_run_two_labs_beside_one_build(self):
+        self.assertTrue(fits(Load.LAB, [Load.LAB, Load.COMPILES], 2))
+        self.assertTrue(fits(Load.COMPILES, [Load.LAB, Load.LAB], 2))
+        self.assertFalse(fits(Load.WAITS, [Load.LAB, Load.LAB], 2))
+        self.assertFalse(fits(Load.COMPILES, [Load.COMPILES], 2))
+
+    def test_any_job_fits_an_idle_machine(self):
+        self.assertTrue(fits(Load.TWO_LABS, [], 1))
+
+
+class Runs(unittest.TestCase):
+    """Each test runs in a checkout of its own."""
+
+    def setUp(self):
+        self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
+        self.output = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
+        subprocess.run(["git", "init", "--quiet"], check=True)
+        pathlib.Path(".gitignore").write_text("build\n")
+        pathlib.Path("source.cpp").write_text("1")
+        pathlib.Path("README.md").write_text("1")
+
+    def last_line_of(self, *steps, can_install=True):
+        session = Session()
+        session.run(list(steps), can_install, processors=2)
+        session.print_summary()
+        return self.output.getvalue().splitlines()[-1]
+
+    def test_counts_of_all_steps_are_added(self):
+        steps = [Step("a", "true", Load.WAITS), Step("b", "no-such-command", Load.LAB), Step("c", "false | cat", Load.COMPILES),
+                 Step("d", "echo 5 passed, 0 failed, 1 skipped", Load.WAITS)]
+        self.assertEqual(self.last_line_of(*steps), "6 passed, 2 failed, 1 skipped")
+        self.assertEqual([Session().has_passed(step) for step in steps], [True, False, False, False])
+
+    def test_a_failed_build_fails_the_run(self):
+        step = Step("a", "true", Load.WAITS, (Job("build", "false", Load.COMPILES),))
+        self.assertEqual(self.last_line_of(step), "0 passed, 1 failed, 1 skipped")
+        self.assertFalse(Session().has_passed(step))
+
+    def test_a_shared_build_runs_once(self):
+        build = Job("build", "mkdir build/tree", Load.COMPILES)
+        steps = [Step(name, f"mkdir build/tree/{name}", Load.WAITS, (build,)) for name in "ab"]
+        self.assertEqual(self.last_line_of(*steps), "2 passed, 0 failed, 0 skipped")
+
+    def test_no_install(self):
+        step = Step("a", "true", Load.WAITS, (Job("install", "false", Load.INSTALLS),))
+        self.assertEqual(self.last_line_of(step, can_install=False), "1 passed, 0 failed, 0 skipped")
+
+    def test_a_result_holds_for_the_files_that_the_step_reads(self):
+        code, documents = Step("code", "true", Load.WAITS), Step("documents", "true", Load.WAITS, reads=("*.md",))
+        self.last_line_of(code, documents)
+        pathlib.Path("README.md").write_text("2")
+        self.assertTrue(Session().has_passed(code))
+        self.assertFalse(Session().has_passed(documents))
+        pathlib.Path("new.cpp").write_text("1")
+        self.assertFalse(Session().has_passed(code))
+
+    def test_a_result_holds_for_its_command_and_its_build(self):
+        self.last_line_of(Step("a", "true", Load.WAITS, (Job("build", "true", Load.COMPILES),)))
+        self.assertFalse(Session().has_passed(Step("a", "true --full", Load.WAITS, (Job("build", "true", Load.COMPILES),))))
+        self.assertFalse(Session().has_passed(Step("a", "true", Load.WAITS, (Job("build", "true asan", Load.COMPILES),))))
+
+    def test_a_change_during_the_run_is_not_tested(self):
+        step = Step("a", "echo 2 >source.cpp", Load.WAITS)
+        self.assertEqual(self.last_line_of(step), "0 passed, 0 failed, 1 skipped")
+        self.assertFalse(Session().has_passed(step))
+        pathlib.Path("source.cpp").write_text("1")
+        self.assertFalse(Session().has_passed(step))
+
+    def test_the_status_shows_an_earlier_failure(self):
+        step = Step("a", "! mkdir build/ran", Load.WAITS)
+        self.last_line_of(step)
+        self.assertFalse(Session().print_status([step]))
+        self.last_line_of(step)
+        self.assertTrue(Session().print_status([step]))
+        self.assertIn("1 of its 2 runs failed", self.output.getvalue())
+
+    def test_a_damaged_record_proves_nothing(self):
+        step = Step("a", "true", Load.WAITS)
+        self.last_line_of(step)
+        for record in (FOLDER / "records").iterdir():
+            record.write_text('[{"verdict": "pas')
+        self.assertFalse(Session().has_passed(step))
+
+    def test_an_interrupted_run_stops_its_jobs_and_keeps_its_results(self):
+        first = Step("a", "true", Load.COMPILES)
+        second = Step("b", f"echo $$ >build/pid; kill {os.getpid()}; exec sleep 600", Load.COMPILES)
+        self.assertEqual(self.last_line_of(first, second), "1 passed, 1 failed, 0 skipped")
+        self.assertEqual([Session().has_passed(first), Session().has_passed(second)], [True, False])
+        with self.assertRaises(ProcessLookupError):
+            os.kill(int(pathlib.Path("build/pid").read_text()), 0)
+
+
+if __name__ == "__main__":
+    result = unittest.main(exit=False).result
+    wrong = len(result.failures) + len(result.errors)
+    print(f"{result.testsRun - wrong} passed, {wrong} failed, {len(result.skipped)} skipped")
+    sys.exit(wrong != 0)
