@@ -8,6 +8,10 @@ if(NOT TARGET patctl_console OR NOT TARGET patroni_simulator)
     message(FATAL_ERROR "PATRONI_BUILD_TESTS needs PATRONI_BUILD_APPS and PATRONI_BUILD_SIMULATOR")
 endif()
 
+# Even if each source of the product is compiled by itself: GoogleTest takes seconds for each one.
+set(CMAKE_UNITY_BUILD ON)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 30)
+
 # What tests of several layers share: recordings, helpers.
 file(GLOB support_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/support/*.cpp")
 add_library(patroni_test_support STATIC ${support_sources})
@@ -56,7 +60,7 @@ patroni_tests(test_unit unit 8 ${folders})
 # Every fault of a server.
 patroni_tests(test_faults unit-faults 4 faults)
 target_sources(tests_faults PRIVATE unit/dcs/zookeeper_server.cpp)
-# Every missing descriptor. These tests cannot run with the sanitizers, so CI builds this small program a second time.
+# Every missing descriptor. These tests cannot run with the sanitizers, so they have a small program of their own.
 patroni_tests(test_descriptors unit-faults 1 descriptors)
 target_sources(tests_descriptors PRIVATE unit/faults/fault_cell.cpp unit/faults/fault_lab.cpp)
 # With an operator new of its own.

@@ -1,0 +1,95 @@
+"""Runs the tests. Without a part it runs the default ones, which take less than ten minutes.
+
+`ci` stands for the parts of CI, with --sanitize. A name such as incidents/dcs_down selects one step of a part.
+Missing packages and servers are installed first. The logs are in build/test-results/logs. The last line is:
+    N passed, N failed, N skipped
+"""
+
+import argparse
+import os
+import subprocess
+import sys
+
+import parts
+from jobs import Step
+from session import Session
+
+PARTS = {part.__name__: part for part in [*parts.DEFAULT, *parts.FULL]}
+
+
+def help_for_parts() -> str:
+    groups = {"default parts": parts.DEFAULT,
+              "further parts of CI": [part for part in parts.CI if part not in parts.DEFAULT],
+              "only with --full, or by name": [part for part in parts.FULL if part not in parts.CI]}
+    lines = []
+    for title, group in groups.items():
+        lines += [f"{title}:", *(f"  {part.__name__:15}{part.__doc__}" for part in group), ""]
+    return "\n".join(lines)
+
+
+def argument_parser() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser("scripts/test", description=__doc__, epilog=help_for_parts(), formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--full", action="store_true", help="run what a release needs, except the steps that have passed for these sources")
+    parser.add_argument("--status", action="store_true", help="list what --full would run, and exit with 1 if anything is missing")
+    parser.add_argument("--sanitize", action="store_true", help="test the build with the address and undefined behaviour sanitizers")
+    parser.add_argument("--no-install", action="store_true", help="install nothing. A test without its servers is skipped")
+    parser.add_argument("names", nargs="*", metavar="PART", help="run only these parts or steps")
+    return parser
+
+
+def steps_named(name: str, options: parts.Options) -> list[Step]:
+    """Returns no step for an unknown name."""
+    if name == "ci":
+        return [step for part in parts.CI for step in part(options)]
+    if name in PARTS:
+        return PARTS[name](options)
+    part = PARTS.get(name.partition("/")[0])
+    return [step for step in part(options) if step.name == name] if part else []
+
+
+def install_packages(names: list[str]) -> bool:
+    wanted = {name.partition("/")[0] for name in names}
+    groups = ["build", "test"]
+    if wanted - {part.__name__ for part in parts.DEFAULT}:
+        groups += ["full", "docs"]
+    if "installs" in wanted:
+        groups.append("cross")
+    return subprocess.run(["scripts/install-dependencies", *groups], stdin=subprocess.DEVNULL, check=False).returncode == 0
+
+
+def main() -> int:
+    parser = argument_parser()
+    arguments = parser.parse_intermixed_args()
+    is_full = arguments.full or arguments.status
+    names = arguments.names or [part.__name__ for part in (parts.FULL if is_full else parts.DEFAULT)]
+    sanitizes = is_full or arguments.sanitize or "ci" in names
+    options = parts.Options("asan" if sanitizes else "dev", is_full)
+    if unknown := [name for name in names if name != "ci" and name.partition("/")[0] not in PARTS]:
+        parser.error(f"{unknown[0]} is not a part. scripts/test --help lists them")
+
+    session = Session()
+    can_install = not arguments.no_install and not arguments.status
+    if can_install and not install_packages(names):
+        session.note_failure("packages", "scripts/install-dependencies failed")
+        session.print_summary()
+        return 1
+    steps: list[Step] = []
+    for name in names:
+        found = steps_named(name, options)
+        if not found:
+            parser.error(f"{name} is not a step")
+        steps += [step for step in found if step not in steps]
+
+    if arguments.status:
+        return 0 if session.print_status(steps) else 1
+    processors = int(os.environ["CMAKE_BUILD_PARALLEL_LEVEL"])
+    if not arguments.full:
+        session.run(steps, can_install, processors)
+        return 0 if session.print_summary() else 1
+    session.run([step for step in steps if not session.has_passed(step)], can_install, processors)
+    is_complete = Session().print_status(steps)  # The sources may have changed during the run.
+    return 0 if session.print_summary() and is_complete else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,35 @@
+"""The builds and the installations that steps need."""
+
+from jobs import Job, Load
+
+# Labs need these versions beside the usual ones, which are Patroni 4.1.5 and 0.90, and PostgreSQL 15 and 9.6.
+OLDER_PATRONI = "3.3.11"
+POSTGRES_VERSIONS = ("13", "14", "15", "16", "17", "18")
+
+
+def build(preset: str, title: str = "", targets: str = "all") -> Job:
+    return Job(f"build {preset} {title}".rstrip(), f"cmake --preset {preset} && cmake --build --preset {preset} --target {targets}", Load.COMPILES)
+
+
+def lab(title: str, options: str) -> Job:
+    return Job(f"install {title}", f"scripts/lab-install {options}".rstrip(), Load.INSTALLS)
+
+
+def patroni(version: str) -> Job:
+    return lab(f"Patroni {version}", f"--only 4.1 --patroni {version}")
+
+
+def python_tools(title: str, directory: str, requirements: str) -> Job:
+    return Job(f"install {title}", f"scripts/lib/python_tools {directory} {requirements}", Load.INSTALLS)
+
+
+UNIT_TESTS = "test_unit test_faults test_descriptors test_allocation"
+# The labs with several hosts use no sanitizer, which would take the time of their servers. This build is short, so they start early.
+PROGRAMS = build("dev", "programs", "patctl patroni-router 09_pool failover_writer console_day simulated-etcd test_descriptors")
+RELEASE = build("release")
+
+SERVERS = lab("servers", "")
+FURTHER_DCS = lab("further DCS", "--only 4.1 --consul --etcd --kubernetes")
+HOSTS = lab("further servers", f"--pager --ssh --patroni {OLDER_PATRONI} " + " ".join(f"--postgres {one}" for one in POSTGRES_VERSIONS))
+LINTERS = python_tools("linters", "build/python-tools", "scripts/lib/linters.txt")
+PYTEST = python_tools("pytest", "build/python-tests", "bindings/python/tests/requirements.txt")

@@ -1,0 +1,276 @@
+"""The parts of scripts/test, and their steps. The first line of a part's docstring is its help text."""
+
+import itertools
+import subprocess
+from collections.abc import Callable
+from dataclasses import dataclass
+
+import needs
+from jobs import Job, Load, Step
+
+OFFLINE = "scripts/lib/offline"  # runs a test without access to other hosts
+MODERN_PATRONI, OLD_PATRONI = "4.1.5", "0.90"
+FURTHER_PATRONIS = ("1.0", "1.1", "1.2.5", "1.4.6", "1.5.6", "1.6.5", "2.0.2", "2.1.7", "3.0.4", "3.1.2", "3.2.2", "3.3.11", "4.0.11")
+TOURS = "$PWD/build/test-results/tours"
+
+# What steps read, beside the files on which every step depends (inputs.py).
+EVERYTHING = ("*",)
+UNIT_FILES = ("*.md", "fuzz/*", "tests/compat/*", "tests/docs/*", "tests/support/*", "tests/unit/*")
+INTEGRATION_FILES = ("bench/*.cpp", "docs/*", "tests/compat/*", "tests/docs/*", "tests/hosts/*", "tests/integration/*.py")
+HOST_FILES = ("bindings/*", "docs/*", "tests/hosts/*")
+PACKAGED_FILES = ("*.md", "bindings/*", "tests/conan/*", "tests/examples/*")
+
+# The unit tests that do not apply to a build. Each one runs elsewhere: with another Patroni, on Debian 13, or in another build.
+UNIT_SKIPS = ("*: 0.90 has no standby clusters", "*: needs libpq 16")
+ASAN_SKIPS = (*UNIT_SKIPS, "*: the address sanitizer opens descriptors itself")
+TSAN_SKIPS = (*UNIT_SKIPS, "*: ThreadSanitizer allows no thread after a fork")
+
+
+@dataclass(frozen=True)
+class Options:
+    preset: str  # the build with which most parts test: dev or asan
+    is_full: bool  # whether the integration tests include the long ones, and those for Consul and Kubernetes
+
+    @property
+    def whole_build(self) -> Job:
+        return needs.build(self.preset)
+
+    @property
+    def short_build(self) -> Job:
+        """Returns the build for the default parts."""
+        if self.preset == "dev":
+            return needs.build("dev", "tests", f"patctl {needs.UNIT_TESTS} capability_table")
+        return self.whole_build
+
+    @property
+    def offline(self) -> str:
+        return offline_with(self.preset)
+
+
+Part = Callable[[Options], list[Step]]
+
+
+def offline_with(preset: str) -> str:
+    """Returns the beginning of a command that tests the programs of this build."""
+    return f"{OFFLINE} env PATCTL=$PWD/build/{preset}/bin/patctl"
+
+
+def listed_by(*command: str) -> list[str]:
+    """Returns the first word of each line that a test program prints with --list."""
+    output = subprocess.run([*command, "--list"], stdout=subprocess.PIPE, text=True, check=True).stdout
+    return [line.split()[0] for line in output.splitlines()]
+
+
+# ---------------------------------------------------------------- the default parts
+
+def source(_options: Options) -> list[Step]:
+    """includes between directories; the scripts; the judges of the random test"""
+    files = ("scripts/*", "tests/scripts/*")
+    return [Step("source/scripts", "tests/scripts/run", Load.WAITS, reads=files),
+            Step("source/suite", "/usr/bin/python3 -B tests/scripts/test_suite.py", Load.WAITS, reads=files),
+            Step("source/layers", "tools/check_layers && tools/check_layers --self-test", Load.WAITS, reads=EVERYTHING)]
+
+
+def unit(options: Options) -> list[Step]:
+    """all unit tests; with --sanitize also the corpora of the fuzzers"""
+    if options.preset == "dev":
+        return [Step("unit", "scripts/lib/unit_tests dev -L unit", Load.WAITS, (options.short_build,), UNIT_FILES, UNIT_SKIPS)]
+    return [Step("unit", "scripts/lib/unit_tests asan", Load.WAITS, (options.short_build,), UNIT_FILES, ASAN_SKIPS)]
+
+
+def recorded(options: Options) -> list[Step]:
+    """recorded runs of patronictl and check_patroni; the manual; promises of releases; predictions, judged by Patroni's code"""
+    built = (options.short_build,)
+    return [Step("recorded/patronictl", f"{options.offline} tests/golden/run --jobs 4", Load.WAITS, built, ("tests/golden/*",)),
+            Step("recorded/documents", f"{options.offline} CXX=clang++-19 tests/docs/run", Load.WAITS, built, EVERYTHING),
+            Step("recorded/oracle", f"{options.offline} tests/oracle/run --count 100", Load.WAITS, (*built, needs.SERVERS), ("tests/oracle/*",)),
+            Step("recorded/promises", f"{options.offline} tests/compat/run", Load.WAITS, built, EVERYTHING),
+            Step("recorded/check_patroni", f"{options.offline} tests/golden/run_check_patroni", Load.WAITS, built, ("tests/golden/*",))]
+
+
+def story(options: Options) -> list[Step]:
+    """discovery, monitoring, switchover and failover of real clusters: Patroni 4.1 and 0.90"""
+    return [Step("story", f"{options.offline} tests/integration/run -j 2 test_story_41 test_story_090", Load.WAITS,
+                 (options.short_build, needs.SERVERS), INTEGRATION_FILES)]
+
+
+# ---------------------------------------------------------------- the parts of CI
+
+def servers(options: Options) -> list[Step]:
+    """every test with real servers on one host; with --full also newer etcds, Consul, Kubernetes and Prometheus"""
+    steps = []
+    for module in listed_by("tests/integration/run"):
+        if module == "test_versions":  # It belongs to the part patronis.
+            continue
+        command = f"{options.offline} LAB_TOUR={TOURS} tests/integration/run {module}"
+        needed = (options.whole_build, needs.SERVERS)
+        if options.is_full and module != "test_tour":  # With --full, that module has only the tours of the part patronis.
+            steps.append(Step(f"servers/{module}", f"{command} --full", Load.WAITS, (*needed, needs.HOSTS, needs.FURTHER_DCS), INTEGRATION_FILES))
+        else:
+            steps.append(Step(f"servers/{module}", command, Load.WAITS, needed, INTEGRATION_FILES))
+    return steps
+
+
+def bindings(options: Options) -> list[Step]:
+    """the packages for Python and Go, with a simulated cluster and during a failover of a real one"""
+    tree = f"$PWD/build/{options.preset}"
+    variables = f"PATCTL={tree}/bin/patctl SIMULATED_ETCD={tree}/bin/simulated-etcd FOLLOW_STORIES={tree}/follow-stories.jsonl"
+    stories = Job("record the stories of follow", f"{OFFLINE} env {variables} {tree}/tests/test_unit --gtest_filter=Conformance.ThroughFollow",
+                  Load.WAITS, (options.whole_build,))
+    files = ("bindings/*", "tests/support/*", "tests/unit/*", *INTEGRATION_FILES)
+    return [Step("bindings/python", f"{OFFLINE} env {variables} build/python-tests/bin/pytest -q -rs bindings/python", Load.WAITS,
+                 (stories, needs.SERVERS, needs.PYTEST), files),
+            Step("bindings/go", f"env {variables} bindings/go/check --real", Load.WAITS, (stories, needs.SERVERS), files)]
+
+
+def demo(options: Options) -> list[Step]:
+    """scripts/demo, and the output that the README shows"""
+    offline, needed = f"{OFFLINE} env PATRONI_PRESET={options.preset}", (options.whole_build, needs.SERVERS)
+    compared = f"{offline} python3 -B tests/docs/readme_output.py scripts/demo"
+    return [Step("demo", f"{offline} scripts/demo && {compared} examples/01_status.cpp && {compared} failover", Load.WAITS, needed, ("README.md",))]
+
+
+def lint(_options: Options) -> list[Step]:
+    """scripts/lint for the changes since the branch point from main, or since the last release"""
+    return [Step("lint", "scripts/lint --branch", Load.COMPILES, (needs.LINTERS,), EVERYTHING)]
+
+
+def headers(_options: Options) -> list[Step]:
+    """each public header by itself, with GCC and clang; the API reference"""
+    return [Step("headers/alone", "tests/headers/run g++ clang++-19", Load.COMPILES, reads=("tests/headers/*",)),
+            Step("headers/reference", "scripts/api-reference", Load.COMPILES, reads=("*.md",))]
+
+
+# ---------------------------------------------------------------- parts that compile
+
+def descriptors(_options: Options) -> list[Step]:
+    """unit tests with too few file descriptors, which are impossible with a sanitizer"""
+    return [Step("descriptors", "scripts/lib/unit_tests dev -R test_descriptors", Load.WAITS, (needs.PROGRAMS,), UNIT_FILES)]
+
+
+def release(_options: Options) -> list[Step]:
+    """the release build with GCC; valgrind; the examples with an installed library; the packages"""
+    patctl, built = "build/release/bin/patctl", (needs.RELEASE,)
+    return [Step("release/libc", rf"ldd {patctl} && ! ldd {patctl} | grep -vE 'linux-vdso|ld-linux|lib(c|m)\.so'", Load.COMPILES, built),
+            Step("release/valgrind", f"{OFFLINE} valgrind -q --error-exitcode=99 {patctl} status --members 127.0.0.1:1; [ $? = 5 ]", Load.COMPILES, built),
+            Step("release/examples", f"{OFFLINE} tests/examples/run", Load.COMPILES, built, PACKAGED_FILES),
+            Step("release/packages", f"{OFFLINE} tests/packages/run", Load.COMPILES, built, (*PACKAGED_FILES, "tests/packages/*"))]
+
+
+def tidy(_options: Options) -> list[Step]:
+    """clang-tidy for all sources of the product"""
+    return [Step("tidy", "scripts/lint --product", Load.COMPILES, (needs.LINTERS,), ("scripts/lint", "scripts/lib/tidy"))]
+
+
+def tsan(_options: Options) -> list[Step]:
+    """unit tests with the thread sanitizer"""
+    return [Step("tsan", "scripts/lib/unit_tests tsan -L unit", Load.LAB, (needs.build("tsan", "tests", needs.UNIT_TESTS),), UNIT_FILES, TSAN_SKIPS)]
+
+
+def portable(_options: Options) -> list[Step]:
+    """each source by itself; unit tests with libc++, and with the POSIX fallbacks for calls that only Linux has"""
+    built = needs.build("portable", "tests", f"{needs.UNIT_TESTS} patctl patroni-router")  # The libpqxx of the system needs libstdc++.
+    return [Step("portable", "scripts/lib/unit_tests portable -L unit", Load.WAITS, (built,), UNIT_FILES, UNIT_SKIPS)]
+
+
+def fuzz(_options: Options) -> list[Step]:
+    """each fuzzer for 20 s (longer: scripts/fuzz). The results are random, so a change can fail because of an older defect"""
+    return [Step("fuzz", f"{OFFLINE} scripts/fuzz --seconds 20", Load.COMPILES, (needs.build("fuzz"),), ("fuzz/*",))]
+
+
+def distributions(_options: Options) -> list[Step]:
+    """the commands of the README on a bare Debian 12 and 13"""
+    return [Step(f"distributions/{name}", f"tests/distributions/run {name}", Load.COMPILES, reads=(*UNIT_FILES, "scripts/*", "tests/distributions/*"))
+            for name in ("bookworm", "trixie")]
+
+
+def installs(_options: Options) -> list[Step]:
+    """each package on a bare Debian, with several versions of Python and Go; Conan; arm64 under QEMU"""
+    return [Step("installs", "tests/installs/run", Load.COMPILES, (needs.PROGRAMS, needs.RELEASE), (*PACKAGED_FILES, "tests/installs/*"))]
+
+
+# ---------------------------------------------------------------- parts that wait
+
+def browser(options: Options) -> list[Step]:
+    """the pages of patctl serve in Chromium; the rules for Prometheus"""
+    variables = (f"CONSOLE_DEMO=$PWD/build/{options.preset}/bin/patctl-console-demo "
+                 'AXE_CORE="$(echo $PWD/build/python-tools/lib/python3*/site-packages/axe_core_python/axe.min.js)"')
+    return [Step("browser/pages", f"{OFFLINE} env {variables} /usr/bin/python3 -B tests/browser/run", Load.LAB,
+                 (options.whole_build, needs.LINTERS), ("tests/browser/*",)),
+            Step("browser/rules", "cd docs/monitoring && promtool check rules alerts.yml && promtool test rules alerts-test.yml", Load.WAITS)]
+
+
+def day(_options: Options) -> list[Step]:
+    """alerts of patctl serve during failures of sixty simulated clusters"""
+    return [Step("day", f"{OFFLINE} build/dev/bin/console_day", Load.LAB, (needs.PROGRAMS,))]
+
+
+def patronis(options: Options) -> list[Step]:
+    """every minor version of Patroni since 0.90; writes tests/integration/tour-results.md"""
+    run, needed = f"{options.offline} LAB_TOUR={TOURS} tests/integration/run", (options.whole_build, needs.SERVERS)
+    tours = [step for step in servers(options) if step.name == "servers/test_tour"]
+    for version in FURTHER_PATRONIS:
+        tours.append(Step(f"patronis/{version}", f"{run} --full -k VersionsTour_{version.replace('.', '_')}. test_tour", Load.WAITS,
+                          (*needed, needs.patroni(version)), INTEGRATION_FILES))
+    return [*tours,
+            Step("patronis/status", f"{run} --full test_versions", Load.WAITS, (*needed, *map(needs.patroni, FURTHER_PATRONIS)), INTEGRATION_FILES),
+            Step("patronis/results", f"tools/write_compatibility {TOURS}", Load.WAITS, tuple(tours), INTEGRATION_FILES)]
+
+
+def truth(_options: Options) -> list[Step]:
+    """reports about a failing cluster, judged by its servers. The situations take turns with Patroni 4.1, 3.3 and 0.90"""
+    versions = (OLD_PATRONI, needs.OLDER_PATRONI, MODERN_PATRONI)
+    possible = {version: listed_by("tests/truth/run", "--patroni", version) for version in versions}
+    chosen: dict[str, list[str]] = {version: [] for version in versions}
+    for situation, version in zip(possible[MODERN_PATRONI], itertools.cycle(versions)):
+        chosen[version if situation in possible[version] else MODERN_PATRONI].append(situation)
+    offline, needed = offline_with("dev"), (needs.PROGRAMS, needs.HOSTS)
+    steps = [Step(f"truth/{version}", f"{offline} tests/truth/run --patroni {version} {' '.join(situations)}", Load.LAB, needed, (*HOST_FILES, "tests/truth/*"))
+             for version, situations in chosen.items()]
+    return [*steps, Step("truth/oracle", f"{offline} tests/oracle/run --patroni {needs.OLDER_PATRONI}", Load.WAITS, needed, ("tests/oracle/*",))]
+
+
+def incidents(_options: Options) -> list[Step]:
+    """whether patctl names the cause of each incident, and its advice works. The incidents take turns with the versions"""
+    # The lengths of the cycles have no common divisor, so that no version always comes with the same other one.
+    postgres = itertools.cycle(needs.POSTGRES_VERSIONS)
+    variants = itertools.cycle(("", "--ssh", f"--patroni {needs.OLDER_PATRONI}", "", "--ssh"))
+    steps = []
+    for name, major, variant in zip(listed_by("tests/incidents/run"), postgres, variants):
+        if needs.OLDER_PATRONI in variant:
+            major = min(major, "17")  # Patroni 3.3 does not support later versions.
+        steps.append(Step(f"incidents/{name}", f"{offline_with('dev')} tests/incidents/run --postgres {major} {variant} {name}", Load.LAB,
+                          (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/incidents/*")))
+    return steps
+
+
+def lease(_options: Options) -> list[Step]:
+    """no row is lost with member URLs or registrator when Patroni is killed or hung, and no writer is held without need"""
+    steps = []
+    files = (*HOST_FILES, "tests/chaos/*", "tests/lease/*")
+    for version in (MODERN_PATRONI, OLD_PATRONI):
+        # The lab has its own network. It is not offline before that, because the writers need their packages.
+        run, needed = f"tests/lease/run --bindir build/dev/bin --patroni {version}", (needs.PROGRAMS, needs.SERVERS)
+        impossible = ("*Patroni 0.90 cannot be paused", "*urls* cannot write to a healthy cluster of Patroni 0.90")
+        steps += [Step(f"lease/failovers-{version}", f"{run} --times 2 kill hang", Load.LAB, needed, files, impossible),
+                  Step(f"lease/faults-{version}", f"{run} --times 1 restart pause drop alone reject", Load.LAB, needed, files, impossible)]
+    return steps
+
+
+def chaos(_options: Options) -> list[Step]:
+    """six seeds of random faults on four hosts, which are new on each day; needs micromamba"""
+    return [Step("chaos", "tests/chaos/run --bindir build/dev/bin -j 2 --seed $(date +%y%m%d){1..6}", Load.TWO_LABS,
+                 (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/chaos/*"))]
+
+
+def failover(_options: Options) -> list[Step]:
+    """no row is lost when the leader changes during writes, with Patroni's default timeouts"""
+    return [Step("failover", f"{OFFLINE} bench/failover.py --times 1 --writer build/dev/bin/failover_writer", Load.LAB,
+                 (needs.PROGRAMS, needs.SERVERS), (*HOST_FILES, "bench/*"))]
+
+
+# Earlier parts start first. The full test begins with a part that needs the short build of the programs.
+DEFAULT: list[Part] = [source, unit, story, recorded]
+CI: list[Part] = [source, unit, servers, recorded, bindings, demo, lint, headers]  # servers includes story
+FULL: list[Part] = [descriptors, *CI, release, tidy, tsan, portable, fuzz, installs, distributions,
+                    browser, day, truth, lease, failover, patronis, incidents, chaos]
