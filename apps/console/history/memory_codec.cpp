@@ -89,6 +89,7 @@ Value leadership_row(const Leadership::Memory& memory) {
                           {"busy", memory.writes.is_busy},
                           {"estimate", memory.writes.is_estimate},
                           {"confirmed_write_at", or_null(memory.writes.confirmed_write_at)},
+                          {"quiet_since", or_null(memory.writes.quiet_since)},
                           {"unseen_since", or_null(memory.writes.unseen_since)},
                           {"unseen_ms", std::int64_t{memory.writes.unseen.count()}},
                           {"unseen_until", to_iso(memory.writes.unseen_until)},
@@ -118,6 +119,7 @@ Leadership::Memory leadership_of(const Value& row) {
                        .is_busy = patroni::codec::flag_field(row, "busy"),
                        .is_estimate = patroni::codec::flag_field(row, "estimate"),
                        .confirmed_write_at = read_time(row, "confirmed_write_at"),
+                       .quiet_since = read_time(row, "quiet_since"),
                        .proven = {time_in(row, "proven_from"), time_in(row, "proven_until")},
                        .unseen_since = read_time(row, "unseen_since"),
                        .unseen = std::chrono::milliseconds(std::max<std::int64_t>(

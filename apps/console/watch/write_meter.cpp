@@ -20,6 +20,8 @@ constexpr std::chrono::seconds k_max_unnoticed{40};
 /// one, an upper limit would count a time as an outage of which nothing is known.
 constexpr std::chrono::seconds k_max_absence{5};
 constexpr std::chrono::milliseconds k_fresh_commit{1500};
+/// The default of wal_sender_timeout has then closed the connection of a lost standby.
+constexpr std::chrono::seconds k_max_doubt{70};
 
 std::optional<WallTime> time_of(const std::optional<patroni::Timestamp>& timestamp) {
     return timestamp ? timestamp->time : std::nullopt;
@@ -227,6 +229,7 @@ std::optional<WallTime> WriteMeter::note_commit(const ClusterStatus& status, Wal
     }
     if (commit > state_.last_write_at) {
         state_.last_write_at = commit;
+        state_.quiet_since.reset();
         const auto unseen_after =
             std::chrono::ceil<std::chrono::milliseconds>(state_.unseen_until - *commit);
         state_.unseen = std::clamp(unseen_after, std::chrono::milliseconds(0), state_.unseen);
@@ -274,10 +277,8 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     }
 }
 
-/// The default of wal_sender_timeout has then closed the connection of a lost standby. So this
-/// one only cannot be reached from here.
+/// After `k_max_doubt`, a standby that is still connected only cannot be reached from here.
 bool WriteMeter::may_be_blocked(const ClusterStatus& status, WallTime now) {
-    constexpr std::chrono::seconds k_max_doubt{70};
     const bool is_in_doubt = status.sync && status.sync->may_block_commits;
     in_doubt_since_ = is_in_doubt ? std::optional(in_doubt_since_.value_or(now)) : std::nullopt;
     return in_doubt_since_ && now - *in_doubt_since_ < k_max_doubt;
@@ -299,6 +300,15 @@ void WriteMeter::set_length(Outage& outage, WallTime end) const {
     } else if (state_.confirmed_write_at) {
         outage.limits.at_most =
             std::chrono::ceil<milliseconds>(end - *state_.confirmed_write_at + k_margin);
+    }
+}
+
+/// If only the confirmations of a standby are lost, commits wait although the cluster looks idle.
+void WriteMeter::include_quiet_time(Outage& outage, WallTime end) const {
+    if (outage.limits.at_most && state_.quiet_since) {
+        const auto longest =
+            std::chrono::ceil<std::chrono::milliseconds>(end - *state_.quiet_since);
+        outage.limits.at_most = std::max(*outage.limits.at_most, longest + k_margin);
     }
 }
 
@@ -325,15 +335,21 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
         if (state_.unseen <= k_max_absence) {
             // The DCS and the progress of a standby can be newer than the primary's response.
             WallTime end = now;
-            if (is_same && (was_blocked || was_blocked_)) {
+            const bool have_commits_waited = is_same && (was_blocked || was_blocked_);
+            if (have_commits_waited) {
                 end = has_fresh_commit(status) ? std::max(now, sync_changed_at_.value_or(now))
                                                : poll_end;
             }
-            set_length(*outage, std::min(end, resumed_at_.value_or(end)));
+            end = std::min(end, resumed_at_.value_or(end));
+            set_length(*outage, end);
+            if (have_commits_waited && !has_stopped) {
+                include_quiet_time(*outage, end);
+            }
         }
     }
     // The state may be as old as the request.
     const WallTime asked_at = now - primary.round_trip.value_or(std::chrono::microseconds(0));
+    const WallTime earliest_wait = outage ? asked_at : state_.quiet_since.value_or(WallTime());
     state_ = {.primary = primary.name,
               .primary_started_at = time_of(primary.postmaster_start_time),
               .last_write_at = asked_at,
@@ -343,6 +359,10 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
               .clock_lag = primary.clock_lag.value_or(std::chrono::seconds(0)),
               .standbys = needed_standbys(status)};
     state_.is_busy = has_fresh_commit(status);
+    if (!state_.standbys.empty()) {
+        state_.quiet_since = std::max<WallTime>(
+            {earliest_wait, last_commit(status).value_or(earliest_wait), asked_at - k_max_doubt});
+    }
     downtime_ = {last_primary(), asked_at};
     waiting_commit_.reset();
     resumed_at_.reset();

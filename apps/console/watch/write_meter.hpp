@@ -34,6 +34,8 @@ public:
         bool is_estimate = false;  ///< `last_write_at` is that of a commit that may have waited.
         /// What `last_write_at` was before it became an estimate. 0.2.0 did not store it.
         std::optional<patroni::WallTime> confirmed_write_at = {};
+        /// In synchronous mode: since when commits can have waited without a sign in the polls.
+        std::optional<patroni::WallTime> quiet_since = {};
         ProvenDowntime::Span proven = {};  ///< The lower limit of the current outage.
         /// The begin of an absence of the console, until the next poll.
         std::optional<patroni::WallTime> unseen_since = {};
@@ -81,6 +83,7 @@ private:
         const patroni::ClusterStatus& status) const;
     void end_absence(patroni::WallTime now);
     void set_length(Outage& outage, patroni::WallTime end) const;
+    void include_quiet_time(Outage& outage, patroni::WallTime end) const;
     ProvenDowntime::Primary last_primary() const;
 
     Memory state_;

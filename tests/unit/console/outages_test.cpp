@@ -211,6 +211,23 @@ TEST_F(Outages, OfALostStandbyBeginWhenAllClientsWait) {
         << "the last client may have begun to wait long after the first";
 }
 
+// If only the confirmations of a standby are lost, the cluster looks idle and healthy.
+TEST_F(Outages, OfALostStandbyMayHaveBegunAtTheLastCommit) {
+    for (const int quiet_seconds : {10, 100}) {
+        begin_busy_synchronous_mode();
+        poll_each_second(quiet_seconds);
+        restart_console();
+        script.respond("pg2", "");
+        script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+        script.advance(seconds(5));
+        const Outage outage = only_outage();
+        EXPECT_EQ(outage.length, seconds(5) + WriteMeter::k_margin);
+        EXPECT_EQ(outage.limits.at_most,
+                  seconds(5 + std::min(quiet_seconds, 70)) + WriteMeter::k_margin);
+        script.respond("pg2", "replica");
+    }
+}
+
 TEST_F(Outages, AreNotShortenedByClientsThatBeginToWaitLater) {
     begin_busy_synchronous_mode();
     script.respond("pg2", "");
