@@ -22,6 +22,7 @@ constexpr milliseconds k_reconnect_interval{3000};
 constexpr milliseconds k_response_timeout{1000};
 /// After a failover many programs connect at the same time, but Patroni's REST API accepts a queue
 /// of five. TCP retries a dropped SYN after a second, so the first probes reconnect sooner.
+/// A TLS handshake gets the whole time, because a busy Patroni would have to begin it again.
 constexpr milliseconds k_early_connect_timeout{250};
 constexpr int k_early_probes = 8;
 /// A slow member is probed less often: at most every four response times, but not so rarely that
@@ -233,24 +234,25 @@ void MemberProber::get_status(const TopologyMember& member, milliseconds connect
                               std::function<void(const topology::Observation&)> done) {
     const auto started_at = steady_clock::now();
     const bool is_probed = probe_ && probe_->member == member.name;
-    observe_member(
-        http_, member.api, member.postgres,
-        {.tls = tls_,
-         .deadlines = {.total = started_at + k_response_timeout, .connect = connect_timeout},
-         .spent = is_probed ? spent_ : nullptr},
-        {.for_hang = !unchecked_.contains(member.api), .after_failure = false},
-        [this, alive = std::weak_ptr(alive_), name = member.name, api = member.api,
-         done = std::move(done)](topology::Observation seen) {
-            if (alive.expired()) {
-                return;
-            }
-            unchecked_.note(api, seen.answer);
-            cluster_.reject_other_member(name, seen.answer);
-            const auto now = steady_clock::now();
-            cluster_.on_probe(name, seen.answer, now - seen.round_trip, now);
-            done(seen);
-            on_result_();
-        });
+    observe_member(http_, member.api, member.postgres,
+                   {.tls = tls_,
+                    .deadlines = {.total = started_at + k_response_timeout,
+                                  .connect = k_response_timeout,
+                                  .tcp = connect_timeout},
+                    .spent = is_probed ? spent_ : nullptr},
+                   {.for_hang = !unchecked_.contains(member.api), .after_failure = false},
+                   [this, alive = std::weak_ptr(alive_), name = member.name, api = member.api,
+                    done = std::move(done)](topology::Observation seen) {
+                       if (alive.expired()) {
+                           return;
+                       }
+                       unchecked_.note(api, seen.answer);
+                       cluster_.reject_other_member(name, seen.answer);
+                       const auto now = steady_clock::now();
+                       cluster_.on_probe(name, seen.answer, now - seen.round_trip, now);
+                       done(seen);
+                       on_result_();
+                   });
 }
 
 void MemberProber::set_hung(const HostPort& postgres, bool is_hung) {

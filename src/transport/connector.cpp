@@ -79,7 +79,7 @@ void Connector::on_resolved(Result<Endpoints> endpoints) {
 void Connector::connect_next() {
     const auto& endpoint = endpoints_[next_++];
     phase_ = Phase::connecting;
-    environment_.deadline.begin_phase(environment_.step_limit);
+    environment_.deadline.begin_phase(tcp_limit.count() > 0 ? tcp_limit : environment_.step_limit);
     if (environment_.trace) {
         trace("connect to ", address_text());
     }

@@ -40,7 +40,8 @@ public:
     /// Called when the Deadline has expired. Tries the next address, or fails with `timeout`.
     void on_deadline();
 
-    std::function<void()> on_reached;  ///< Called when TCP is connected. May be empty.
+    std::function<void()> on_reached;        ///< Called when TCP is connected. May be empty.
+    std::chrono::milliseconds tcp_limit{0};  ///< See `Deadlines::tcp`.
 
 private:
     using Socket = boost::asio::ip::tcp::socket;

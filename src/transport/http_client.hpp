@@ -40,6 +40,9 @@ struct Deadlines {
     std::chrono::milliseconds first_byte{0};  ///< After the request was sent; 0: no limit.
     /// The maximum time in which less than 4 KiB of a response arrive; 0: no limit.
     std::chrono::milliseconds next_byte{0};
+    /// Replaces `connect` only for connecting to one address; 0: it does not. Until then, the
+    /// server has done no work that a new attempt would waste.
+    std::chrono::milliseconds tcp{0};
 };
 
 /// Receives a response with status 200 while it arrives, for streams of events that never end. Any

@@ -155,6 +155,16 @@ TEST_F(Tls, HandshakeTimeout) {
         "timeout: no TLS handshake in 50 ms: the server is hung or busy, or does not use https");
 }
 
+TEST_F(Tls, AHandshakeOutlastsTheLimitForTcp) {
+    LoopbackServer server([](Peer& peer) { peer.wait_for_close(); });
+    Call call = tls_call_to(server, trusting());
+    call.deadlines.tcp = milliseconds(50);
+    call.deadlines.connect = milliseconds(100);
+    EXPECT_EQ(
+        text_of(fetch(std::move(call))),
+        "timeout: no TLS handshake in 100 ms: the server is hung or busy, or does not use https");
+}
+
 TEST_F(Tls, ClientCertificateIsRequired) {
     for (const int version : {TLS1_2_VERSION, TLS1_3_VERSION}) {
         const ContextPtr context = pki().server("IP:127.0.0.1", true, version);
