@@ -6,20 +6,14 @@ import urllib.parse
 from typing import NamedTuple
 
 from hosts.observer import BLOCKED, INTERVAL, moments
-from invariants import (
-    faults_at,
-    invariant,
-    leader_changes,
-    lost_rows,
-    primaries,
-    whole_run,
-)
+from invariants import faults_at, invariant, leader_changes, primaries, whole_run
 from paging import is_console_cut_off
 from witnesses import NOBODY
 
-TOLERANCE = 2  # seconds by which the record may differ
+SPREAD = 2  # seconds between the limits of an outage that the console could observe. A shorter outage needs no entry
 PRECISION = 3 * INTERVAL  # A gap can exceed the outage: by one commit before it, and by a query and a commit after it.
-SEARCH = 10  # seconds between an entry without a length and its outage
+LATE_STAMP = INTERVAL  # A gap can be shorter than the outage: the test notes a commit only when it has read the confirmation.
+SEARCH = 10  # seconds between an entry without an upper limit and its outage
 
 
 class Gap(NamedTuple):
@@ -33,21 +27,13 @@ class Gap(NamedTuple):
 
 class Entry(NamedTuple):
     begin: float
-    seconds: float | None
+    at_least: float
+    at_most: float | None
     text: str
-    end = property(lambda self: self.begin + (self.seconds or 0))
 
-
-def is_excepted(world, gap, entry):
-    """Whether a known limit of the console excuses this pair. The gap or the entry can be None. Give the reason for each case."""
-    if not (gap and entry and entry.seconds) or entry.seconds < gap.seconds:
-        return False
-    # Without the primary's responses, the console has only an upper limit (docs/operations/console.md).
-    if any(is_console_cut_off(world, at) for at in moments(gap.begin, gap.end)):
-        return True
-    # A commit that has reached no standby is no evidence. It is lost, so the entry may begin with the first lost row.
-    lost = [at for (_, host), rows in lost_rows(world).items() for at, _ in rows if host == gap.old and entry.begin - TOLERANCE <= at <= gap.begin]
-    return bool(lost) and entry.seconds - (gap.end - min(lost)) <= TOLERANCE
+    @property
+    def end(self):
+        return self.begin + (self.at_least if self.at_most is None else self.at_most)
 
 
 def may_write(world, host, at):
@@ -71,23 +57,28 @@ def recorded_entries(world):
     entries = []
     for one in reversed(console.get(f"clusters/{urllib.parse.quote(store['name'], safe='')}/{world.lab.setup.scope}/outages")["outages"]):
         begin = datetime.datetime.fromisoformat(one["began"]).timestamp()
-        length = "an unknown time" if one["seconds"] is None else f"{one['seconds']:.1f} s"
+        at_least, at_most = one["at_least_seconds"], one["at_most_seconds"]
+        length = f"at least {at_least:.1f} s" if at_most is None else f"{at_least:.1f} to {at_most:.1f} s"
         facts = f"{one['old_leader']} to {one['new_leader']}, planned: {one['planned']}, cause: {one['cause']}"
-        entries.append(Entry(begin, one["seconds"], f"{length} from {begin - world.timeline.begin:.1f} s on ({facts})"))
+        entries.append(Entry(begin, at_least, at_most, f"{length} from {begin - world.timeline.begin:.1f} s on ({facts})"))
     return entries
 
 
 def gap_of(entry, gaps):
-    """Returns the gap that overlaps most with an entry, or the nearest one, or None. An entry without a length gets the longest one nearby."""
+    """Returns the gap that overlaps most with an entry, or the nearest one, or None. An entry without an upper limit gets the longest one nearby."""
     def overlap(gap):
         return min(gap.end, entry.end) - max(gap.begin, entry.begin)
-    if entry.seconds is None:
+    if entry.at_most is None:
         return max((gap for gap in gaps if overlap(gap) >= -SEARCH), key=lambda gap: gap.seconds, default=None)
-    return max((gap for gap in gaps if overlap(gap) >= -TOLERANCE), key=overlap, default=None)
+    return max((gap for gap in gaps if overlap(gap) >= -SPREAD), key=overlap, default=None)
 
 
 def was_console_restarted(world, gap):
-    return bool(world.clients.console.starts.between(gap.begin - TOLERANCE, gap.end + TOLERANCE))
+    return bool(world.clients.console.starts.between(gap.begin - SPREAD, gap.end + SPREAD))
+
+
+def was_console_cut_off(world, gap):
+    return any(is_console_cut_off(world, at) for at in moments(gap.begin, gap.end))
 
 
 def describe(world, gap):
@@ -98,7 +89,7 @@ def describe(world, gap):
              f"commits blocked for at least {blocked:.1f} s": blocked > PRECISION,
              "commits delayed": not has_stopped and blocked <= PRECISION,
              "console restarted": was_console_restarted(world, gap),
-             "console cut off": any(is_console_cut_off(world, at) for at in times)}
+             "console cut off": was_console_cut_off(world, gap)}
     facts = ", ".join([f"{gap.old} to {gap.new}", *(kind for kind, holds in kinds.items() if holds)])
     return f"{gap.seconds:.1f} s from {gap.begin - world.timeline.begin:.1f} s on ({facts})"
 
@@ -112,21 +103,38 @@ def pairs_of(world):
     return pairs + [(None, [entry]) for gap, entry in matches if not gap]
 
 
+def error_without_outage(world, entry):
+    if entry.at_least > PRECISION:
+        return "an entry has a lower limit, but no outage"
+    if leader_changes(world, entry.begin - SEARCH, entry.end + SEARCH) < 1 and not faults_at(world, entry.end):
+        return "an entry has no outage, no leader change and no fault"  # A fault can cause a gap that is too short to be seen.
+    return None
+
+
+def error_of_limits(world, gap, entry):
+    """The writers and the test keep each primary busy."""
+    if entry.at_least > gap.seconds + LATE_STAMP:
+        return f"the lower limit is {entry.at_least - gap.seconds:.1f} s too high"
+    if entry.at_most is not None and entry.at_most < gap.seconds - PRECISION:
+        return f"the upper limit is {gap.seconds - entry.at_most:.1f} s too low"
+    if was_console_restarted(world, gap) or was_console_cut_off(world, gap):
+        return None
+    if entry.at_most is None:
+        return "an entry has no upper limit, although the console could observe the outage"
+    if round(entry.at_most - entry.at_least, 3) > SPREAD:
+        return f"the limits are {entry.at_most - entry.at_least:.1f} s apart, although the console could observe the outage"
+    return None
+
+
 def error_of(world, gap, entries):
     """Returns what is wrong with the entries of a gap, or None."""
     if not entries:
-        return "an outage has no entry" if gap.seconds > TOLERANCE else None
+        return "an outage has no entry" if gap.seconds > SPREAD else None
     if len(entries) > 1:
         return "an outage has several entries"
-    [entry] = entries
-    if not gap and leader_changes(world, entry.begin - SEARCH, entry.end + SEARCH) < 1 and not faults_at(world, entry.end):
-        return "an entry has no outage, no leader change and no fault"  # A fault can cause a gap that is too short to be seen.
-    if entry.seconds is None:
-        return "an entry has no length, although the console was running" if gap and not was_console_restarted(world, gap) else None
-    difference = entry.seconds - (gap.seconds if gap else 0)
-    if difference < -PRECISION:
-        return f"an entry is {-difference:.1f} s too short"
-    return f"an entry is {difference:.1f} s too long" if difference > TOLERANCE else None
+    if not gap:
+        return error_without_outage(world, entries[0])
+    return error_of_limits(world, gap, entries[0])
 
 
 @invariant("true outages")
@@ -135,8 +143,8 @@ def outages_are_recorded(world):
     for gap, entries in pairs:
         text = f"measured {describe(world, gap) if gap else 'nothing'}; recorded {' and '.join(entry.text for entry in entries) or 'nothing'}"
         world.timeline.add(f"outage: {text}")
-        if (error := error_of(world, gap, entries)) and not is_excepted(world, gap, next(iter(entries), None)):
+        if error := error_of(world, gap, entries):
             yield (gap or entries[0]).begin, f"{error}: {text}"
-    differences = [entry.seconds - gap.seconds for gap, entries in pairs for entry in entries if gap and entry.seconds is not None]
-    count = sum(bool(entries) or gap.seconds > TOLERANCE for gap, entries in pairs)
-    world.results.append(f"outages: {count}" + (f", largest difference: {max(differences, key=abs):+.1f} s" if differences else ""))
+    spreads = [entry.at_most - entry.at_least for _, entries in pairs for entry in entries if entry.at_most is not None]
+    count = sum(bool(entries) or gap.seconds > SPREAD for gap, entries in pairs)
+    world.results.append(f"outages: {count}" + (f", widest limits: {max(spreads):.1f} s apart" if spreads else ""))
