@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"libpatroni.internal/patroni/internal/readonly"
+	"libpatroni.internal/patroni/internal/socket"
 )
 
 // conn wraps a connection of the driver and detects when it is stale. It has every optional interface. If the driver lacks one, conn behaves as
@@ -53,6 +54,9 @@ func (c *conn) connect(ctx context.Context, connector driver.Connector) (err err
 		c.pgx = pgxOf(c.Conn)
 		if c.socket = c.dialer.opened(); c.socket == nil && c.pgx != nil {
 			c.socket = c.pgx.Conn()
+		}
+		if c.guard == nil { // MaxHang replaces the limits of TCP.
+			socket.LimitWaits(c.socket)
 		}
 		return nil
 	}

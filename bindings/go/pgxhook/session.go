@@ -106,6 +106,9 @@ func (s *session) dial(ctx context.Context, connect func(context.Context) (net.C
 	}
 	made := &link{Conn: conn, session: s, login: ctx, slow: slow}
 	made.guard = s.watcher.NewHangGuard(s.selection, connect, made.cut)
+	if made.guard == nil { // MaxHang replaces the limits of TCP.
+		socket.LimitWaits(conn)
+	}
 	made.forget = s.watcher.OnCut(s.selection, func() { made.cut(patroni.CutError(s.selection)) })
 	return made, nil
 }

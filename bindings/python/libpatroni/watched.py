@@ -7,6 +7,7 @@ import errno
 import select
 import socket
 import struct
+import sys
 from typing import Any
 
 from .model import Selection
@@ -15,6 +16,8 @@ from .model import Selection
 LAST_DATA_RECEIVED = struct.Struct("52xI")
 #: Only Linux has it. Elsewhere, the end of a TLS connection can be hidden behind its last message.
 POLLRDHUP = getattr(select, "POLLRDHUP", 0)
+#: The limits of the C++ pool. Without them, a statement waits for minutes after a cut link.
+USER_TIMEOUT_MS, KEEPALIVE_IDLE, KEEPALIVE_INTERVAL = 10000, 5, 1
 
 
 class Watched:
@@ -26,6 +29,8 @@ class Watched:
         self._file = file
         with self._connection() as connection:
             self._name = _name_of(connection)
+            with contextlib.suppress(OSError):  # It may be no TCP socket.
+                _limit_waits(connection)
 
     @property
     def server(self) -> Any:
@@ -76,6 +81,16 @@ class Watched:
     def _connection(self) -> socket.socket:
         """Returns a socket with its own descriptor. AF_INET6 also works for IPv4, because its addresses are longer."""
         return socket.fromfd(self._file, socket.AF_INET6, socket.SOCK_STREAM)
+
+
+def _limit_waits(connection: socket.socket) -> None:
+    """Makes the kernel close a connection whose host no longer responds, unless the program has set its own limit."""
+    if sys.platform != "linux" or connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT):
+        return
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, USER_TIMEOUT_MS)
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPIDLE, KEEPALIVE_IDLE)
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, KEEPALIVE_INTERVAL)
+    connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
 
 
 def _name_of(connection: socket.socket) -> tuple[Any, Any]:
