@@ -26,7 +26,7 @@ func must[T any](value T, err error) T {
 func main() {
 	ctx := context.Background()
 	config := must(pgxpool.ParseConfig(os.Args[1]))
-	pgxhook.Follow(config, must(patroni.Watch(ctx, os.Args[2])), patroni.Primary, patroni.MaxHang(10*time.Second))
+	pgxhook.Follow(config, must(patroni.Watch(ctx, os.Args[2])), patroni.Primary)
 	pool := must(pgxpool.NewWithConfig(ctx, config))
 	for row := 1; ; row++ {
 		var server string

@@ -14,12 +14,15 @@ from libpatroni import Monitor
 from libpatroni.psycopg_pool import ConnectionPool
 
 ROWS = itertools.count(1)
-TCP = {"tcp_user_timeout": 10000, "keepalives_idle": 5, "keepalives_interval": 1}  # docs/library/topology.md
 
 
-def write_row(connection):
+def insert_row(connection):
     row = next(ROWS)
     [server] = connection.execute("INSERT INTO written VALUES (%s) RETURNING host(inet_server_addr())", [row]).fetchone()
+    return row, server
+
+
+def confirm(row, server):
     print(row, server, flush=True)
     time.sleep(0.1)
 
@@ -36,12 +39,13 @@ def repeat(function):
 def through_router(login):
     with psycopg.connect(login, autocommit=True) as connection:
         while True:
-            write_row(connection)
+            confirm(*insert_row(connection))
 
 
 def through_pool(pool):
     with pool.connection() as connection:
-        write_row(connection)
+        inserted = insert_row(connection)
+    confirm(*inserted)
 
 
 def main(login, source=None):
@@ -49,7 +53,7 @@ def main(login, source=None):
     logging.getLogger("psycopg").setLevel(logging.WARNING)
     if not source:
         repeat(lambda: through_router(login))
-    with Monitor(source) as monitor, ConnectionPool(monitor, login, kwargs={"autocommit": True, **TCP}, min_size=2, open=True) as pool:
+    with Monitor(source) as monitor, ConnectionPool(monitor, login, open=True) as pool:
         repeat(lambda: through_pool(pool))
 
 
