@@ -86,24 +86,12 @@ class Session:
         return None
 
 
-class PostgresObserver(Threads):
-    """Asks each server for its state four times a second, and commits a row on each primary. No cut link affects it."""
+class PostgresRecord:
+    """What each PostgreSQL has done."""
 
-    def __init__(self, lab):
-        super().__init__()
-        lab.sql(lab.primary(), "SET ROLE app; CREATE TABLE IF NOT EXISTS probe (at timestamptz DEFAULT now())", "app")
-        self._states = {host: History() for host in DB_HOSTS}  # (is in recovery, its sender), or None
-        self._commits = {host: History() for host in DB_HOSTS}  # whether a commit succeeded
-        for host in DB_HOSTS:
-            self.repeat(INTERVAL, self._ask, host, Session(host, "monitor"))
-            self.repeat(INTERVAL, self._write, host, Session(host, "app"))
-
-    def _ask(self, host, session):
-        self._states[host].add(session.row(STATE))
-
-    def _write(self, host, session):
-        if self.state(host, time.time()) in (WRITABLE, BLOCKED):
-            self._commits[host].add(session.row("INSERT INTO probe DEFAULT VALUES RETURNING 1") is not None)
+    def __init__(self, states, commits):
+        self._states = states  # {host: History} of (is in recovery, its sender), or None
+        self._commits = commits  # {host: History} of whether a commit succeeded
 
     def state(self, host, at):
         asked_at, row = self._states[host].last(at)
@@ -125,6 +113,28 @@ class PostgresObserver(Threads):
 
     def writable(self, at):
         return [host for host in DB_HOSTS if self.state(host, at) == WRITABLE]
+
+
+class PostgresObserver(Threads, PostgresRecord):
+    """Asks each server for its state four times a second, and commits a row on each primary. No cut link affects it."""
+
+    def __init__(self, lab):
+        super().__init__()
+        lab.sql(lab.primary(), "SET ROLE app; CREATE TABLE IF NOT EXISTS probe (at timestamptz DEFAULT now())", "app")
+        PostgresRecord.__init__(self, {host: History() for host in DB_HOSTS}, {host: History() for host in DB_HOSTS})
+        for host in DB_HOSTS:
+            self.repeat(INTERVAL, self._ask, host, Session(host, "monitor"))
+            self.repeat(INTERVAL, self._write, host, Session(host, "app"))
+
+    def record(self):
+        return PostgresRecord(self._states, self._commits)
+
+    def _ask(self, host, session):
+        self._states[host].add(session.row(STATE))
+
+    def _write(self, host, session):
+        if self.state(host, time.time()) in (WRITABLE, BLOCKED):
+            self._commits[host].add(session.row("INSERT INTO probe DEFAULT VALUES RETURNING 1") is not None)
 
 
 def moments(begin, end):
