@@ -4,8 +4,8 @@ import bisect
 import collections
 import itertools
 
-from hosts.machines import DB_HOSTS
-from witnesses import requests_to
+import limits
+from hosts.observer import INTERVAL, moments
 
 WINDOW = 20  # the budget is checked in each span of so many seconds
 
@@ -14,20 +14,38 @@ def lock_changes(dcs, begin, end):
     return len(list(itertools.groupby(holder for _, holder in dcs.reads(begin, end)))) - 1
 
 
-def excesses(lab, clients, dcs):
-    """Returns (time, text) of each span in which a client has exceeded its budget. `dcs` observes the leader lock."""
+def is_waiting(client, at):
+    """Whether a caller may be waiting for a primary."""
+    if client.kind == "follower":
+        return max(client.questions.last(at)[0], client.starts.last(at)[0]) > client.answers.last(at)[0]
+    return at - client.rows.last(at)[0] > 2 * INTERVAL
+
+
+def budget_of(client, begin, bursts):
+    """Returns the number of requests that a client may send in the window from `begin` on."""
+    if client.kind == "console":
+        return limits.CONSOLE_RATE * WINDOW + limits.CONSOLE_BURST * bursts
+    waiting = INTERVAL * sum(is_waiting(client, at) for at in moments(begin, begin + WINDOW))
+    overdraft = 0 if client.source == "dcs" else limits.OVERDRAFT
+    return limits.IDLE_RATE * (WINDOW - waiting) + limits.WAITING_RATE * waiting + limits.BURST * bursts + overdraft
+
+
+def excesses(requests, clients, dcs):
+    """Returns (time, text) of each span in which a ClientRecord has exceeded its budget.
+
+    `requests` has a list for each member. `dcs` has the reads of the leader lock.
+    """
     sent = collections.defaultdict(list)
-    for host in DB_HOSTS:
-        for request in requests_to(lab, host):
-            sent[request.address].append(request.begin)
+    for request in itertools.chain(*requests.values()):
+        sent[request.address].append(request.begin)
     found = []
     for client in clients:
         times = sorted(sent[client.address])
         for index, begin in enumerate(times):
             count = bisect.bisect_right(times, begin + WINDOW) - index
-            if count <= 0.5 * WINDOW + client.burst:
+            if count <= limits.IDLE_RATE * WINDOW + limits.BURST:
                 continue
             bursts = 1 + max(0, lock_changes(dcs, begin - WINDOW, begin + WINDOW)) + len(client.starts.between(begin - WINDOW, begin + WINDOW))
-            if count > (budget := client.budget(begin, begin + WINDOW) + client.burst * bursts):
+            if count > (budget := budget_of(client, begin, bursts)):
                 found.append((begin, f"{client.name} sent {count} requests in {WINDOW} s; its budget is {budget:.0f}"))
     return found

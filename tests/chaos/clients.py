@@ -6,14 +6,17 @@ import re
 import subprocess
 import threading
 import time
-from typing import NamedTuple
+import urllib.parse
 
+from documents import Status, console_alerts
 from hosts.cluster import programs_in
-from hosts.layout import CA, DCS_PORT, PASSWORD, PATRONICTL_FILE, REST_PORT, ROUTER_FILE
+from hosts.layout import CA, DCS_PORT, PASSWORD, PATRONICTL_FILE, ROUTER_FILE
 from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN, LOGS, PROGRAMS, call
-from hosts.observer import INTERVAL, History, Threads, moments
+from hosts.observer import History, Threads
 from lab import parts
 from plan import FOLLOWERS
+from record import ClientRecord, Row, Usage
+from sources import REGISTRATOR, member_urls
 
 WRITERS = parts.REPOSITORY / "tests/chaos/writers"
 PYTHON_WRITER = f"PATCTL={PROGRAMS}/patctl /usr/bin/python3 -B {PROGRAMS}/python/writer.py"
@@ -40,22 +43,16 @@ def host_named(name):
     return next(host for host in DB_HOSTS if name in (host, ADDRESS[host], f"{host}.{DOMAIN}"))
 
 
-class Usage(NamedTuple):
-    megabytes: float
-    descriptors: int
-
-
 class Client:
     """A program that is started again a second after its end, as by systemd."""
 
-    burst = 6  # requests beyond the budget, at its start and after each change of the leader lock
-    overdraft = 0  # of a round with member URLs
+    kind = None
     first_input = ""
 
-    def __init__(self, clients, name, command):
+    def __init__(self, clients, name, command, source="dcs"):
         self.lab, self.timeline, self.has_ended = clients.lab, clients.timeline, clients.has_ended
         self._is_stopped = False
-        self.name, self.command = name, command
+        self.name, self.command, self.source = name, command, source
         self.address, self.group = self.lab.add_alias(len(clients.by_name))
         self.starts = History()  # of the program or its Monitor
         self.crashes = History()
@@ -89,7 +86,7 @@ class Client:
                 self.last_line_at = time.time()
                 log.write(f"{self.last_line_at:.3f} {line}")
                 self.read(line)
-        if not (self._is_killed or self._is_stopped or self.has_ended.is_set() or self.may_end(process.returncode)):
+        if not (self._is_killed or self._is_stopped or self.has_ended.is_set()):
             self.crashes.add(f"{self.name} ended with {process.returncode}: {line.strip()[:200]}")
         self._is_killed = False
 
@@ -100,16 +97,8 @@ class Client:
     def read(self, line):
         pass
 
-    def budget(self, begin, end):
-        """Returns the number of requests that docs/operations/load.md allows in this time, without bursts."""
-        return 0.5 * (end - begin) + 1.5 * INTERVAL * sum(map(self.is_waiting, moments(begin, end))) + self.overdraft
-
-    def is_waiting(self, _at):
-        """Whether a caller may be waiting for a primary."""
-        return True
-
-    def may_end(self, _code):
-        return False
+    def record(self):
+        return ClientRecord(self.name, self.kind, self.source, self.address, self.starts, self.crashes)
 
     def _processes(self):
         """Returns the directories in /proc of the program and its children."""
@@ -130,16 +119,12 @@ class Client:
         return Usage(kilobytes / 1024, sum(len(list((one / "fd").iterdir())) for one in processes))
 
 
-class Row(NamedTuple):
-    table: str
-    number: int
-    host: str
-
-
 class Writer(Client):
-    def __init__(self, clients, name, command):
+    kind = "writer"
+
+    def __init__(self, clients, name, command, source):
         login = f"user=app password={PASSWORD['app']} dbname=app options=-csearch_path={name}_{{start}}"
-        super().__init__(clients, name, command.replace("{login}", login))
+        super().__init__(clients, name, command.replace("{login}", login), source)
         self.rows = History()
         schemas = [f"{name}_{start}" for start in range(1, MOST_STARTS + 1)]
         self.lab.sql("db1", "SET ROLE app;" + "".join(f"CREATE SCHEMA {one}; CREATE TABLE {one}.written (n int);" for one in schemas), "app")
@@ -148,35 +133,31 @@ class Writer(Client):
         if found := re.fullmatch(r"(\d+) ([\w.]+)(:\d+)?\n", line):
             self.rows.add(Row(f"{self.name}_{self._start_number}.written", int(found[1]), host_named(found[2])))
 
-    def is_waiting(self, at):
-        return at - self.rows.last(at)[0] > 0.5
+    def record(self):
+        return super().record()._replace(rows=self.rows)
 
 
 class Router(Client):
     """`writer` is the name of its only client."""
 
-    def __init__(self, clients, name, arguments, writer):
-        super().__init__(clients, name, f"patroni-router {arguments}")
+    kind = "router"
+
+    def __init__(self, clients, name, arguments, source, writer):
+        super().__init__(clients, name, f"SSL_CERT_FILE={CA} patroni-router {arguments}", source)
         self._clients, self._writer = clients.by_name, writer
 
-    def is_waiting(self, at):
-        return self._clients[self._writer].is_waiting(at)
-
-
-class ExamplePool(Writer):
-    def may_end(self, code):
-        """In cbba8995, the example gives up after a minute without a primary."""
-        return code == 1 and time.time() - self.rows.last(time.time())[0] > 59
+    def record(self):
+        return super().record()._replace(rows=self._clients[self._writer].rows)
 
 
 class Follower(Client):
     """A worker that asks for the primary at its start, and after each round."""
 
+    kind = "follower"
     first_input = json.dumps({"id": 1, "ask": "select", "wait": 600}) + "\n"
 
-    def __init__(self, clients, name, source):
-        super().__init__(clients, name, f"patctl follow {source} {clients.lab.setup.scope}")
-        self.overdraft = 8 if source else 0
+    def __init__(self, clients, name, arguments):
+        super().__init__(clients, name, f"patctl follow {arguments} {clients.lab.setup.scope}", "urls" if arguments else "dcs")
         self.answers = History()
         self._asked = History()
 
@@ -189,37 +170,43 @@ class Follower(Client):
         if line.startswith("{") and (event := json.loads(line))["event"] == "answer" and (answer := event["answer"]):
             self.answers.add(host_named(answer["postgres"]["host"]))
 
-    def is_waiting(self, at):
-        return max(self._asked.last(at)[0], self.starts.last(at)[0]) > self.answers.last(at)[0]
+    def record(self):
+        return super().record()._replace(questions=self._asked, answers=self.answers)
 
 
 class Console(Client):
-    """It has the budget of a waiting caller."""
-
-    burst = 75  # five rounds a second for 5 s
+    kind = "console"
 
     def __init__(self, clients):
         super().__init__(clients, "console", f"STATE_DIRECTORY=/var/lib/postgresql patctl serve --listen 127.0.0.1:{CONSOLE_PORT}")
         self.alerts = History()  # a list of (severity, problem)
         self.silences = History()  # of the whole cluster: its end. A silence replaces the previous one
+        self.cluster = None  # its newest patroni.cluster/1
+        self._cluster_path = None
 
-    def get(self, path):
-        """Returns a document of the API."""
+    def _get(self, path):
         return json.loads(self.lab.must("admin", f"curl -sSf -m 10 http://127.0.0.1:{CONSOLE_PORT}/api/v1/{path}"))
+
+    def get_cluster(self, suffix=""):
+        """Returns a document of the API about the cluster. Raises RuntimeError without a response."""
+        if not self._cluster_path:
+            [store] = self._get("fleet")["stores"]
+            self._cluster_path = f"clusters/{urllib.parse.quote(store['name'], safe='')}/{self.lab.setup.scope}"
+        return self._get(self._cluster_path + suffix)
+
+    def read_cluster(self):
+        try:
+            self.cluster = self.get_cluster()
+        except RuntimeError:  # It is restarting.
+            self.cluster = None
 
     def scrape(self):
         ended = self.lab.run("admin", f"curl -sf -m 10 http://127.0.0.1:{CONSOLE_PORT}/metrics")
         if ended.returncode == 0:
-            alerts = [(severity, problem) for problem, severity in re.findall(r'(?m)^patctl_alert\{.*problem="(\w+)".*severity="(\w+)"', ended.stdout)]
+            alerts = console_alerts(ended.stdout)
             if alerts != (self.alerts.last(time.time())[1] or []):
                 self.timeline.add(f"console: alerts {alerts}")
             self.alerts.add(alerts)
-
-
-class Status(NamedTuple):
-    begin: float
-    text: str
-    headline: str
 
 
 class Clients(Threads):
@@ -229,19 +216,29 @@ class Clients(Threads):
         self.by_name = {}
         self.statuses = History()  # at the end of each run
         self.commands = History()  # of the operator too; at the start of each run
-        setup = lab.setup
-        nodes = ",".join(f"{host}.{DOMAIN}:{DCS_PORT[setup.dcs]}" for host in DB_HOSTS)
-        dcs = f"etcd3-tls://patroni:{PASSWORD['patroni']}@{nodes}" if setup.dcs == "etcd" else f"zookeeper://{nodes}"
-        urls = f"--cacert {CA} --api " + ",".join(f"https://{host}.{DOMAIN}:{REST_PORT}" for host in DB_HOSTS)
-        self._add(Router(self, "router", f"-c {ROUTER_FILE}", "routed"))
         self.console = self._add(Console(self))
-        self.writers = [
-            self._add(Writer(self, "routed", f"{PYTHON_WRITER} 'host=127.0.0.1 port=5000 {{login}}'")),
-            self._add(Writer(self, "python", f"{PYTHON_WRITER} '{{login}}' {PATRONICTL_FILE}")),
-            self._add(Writer(self, "go", f"go-writer '{{login}}' {PATRONICTL_FILE}")),
-            self._add(ExamplePool(self, "cpp", f"SSL_CERT_FILE={CA} 09_pool {dcs}{setup.namespace} {setup.scope} '{{login}}'"))]
+        self._scheme = "http" if plan.has_registrator else "https"
+        self.writers = self._add_writers(plan.sources)
+        urls = f"--cacert {CA} --api {member_urls(self._scheme)}"
         self.followers = [self._add(Follower(self, f"follow-{number}", urls if number <= plan.followers_with_urls else ""))
                           for number in range(1, FOLLOWERS + 1)]
+
+    def _add_writers(self, sources):
+        setup = self.lab.setup
+        nodes = ",".join(f"{host}.{DOMAIN}:{DCS_PORT[setup.dcs]}" for host in DB_HOSTS)
+        dcs = f"etcd3-tls://patroni:{PASSWORD['patroni']}@{nodes}" if setup.dcs == "etcd" else f"zookeeper://{nodes}"
+        urls = {"dcs": dcs + setup.namespace, "urls": member_urls(self._scheme), "registrator": REGISTRATOR}
+        files_or_urls = urls | {"dcs": PATRONICTL_FILE}
+        if sources["routed"] == "dcs":
+            arguments = f"-c {ROUTER_FILE}"
+        else:
+            arguments = f"{urls[sources['routed']]} {setup.scope} --control /run/lab/router.control"
+        self._add(Router(self, "router", arguments, sources["routed"], "routed"))
+        commands = {"routed": f"{PYTHON_WRITER} 'host=127.0.0.1 port=5000 {{login}}'",
+                    "python": f"{PYTHON_WRITER} '{{login}}' {files_or_urls[sources['python']]}",
+                    "go": f"go-writer '{{login}}' {files_or_urls[sources['go']]}",
+                    "cpp": f"09_pool {urls[sources['cpp']]} {setup.scope} '{{login}}'"}
+        return [self._add(Writer(self, name, f"SSL_CERT_FILE={CA} {command}", sources[name])) for name, command in commands.items()]
 
     def _add(self, client):
         self.by_name[client.name] = client
@@ -252,17 +249,18 @@ class Clients(Threads):
         for client in self.by_name.values():
             client.start()
         self.repeat(2, self.console.scrape)
+        self.repeat(2, self.console.read_cluster)
         self.repeat(2, self._status)
 
     def patctl(self, words):
         """Returns the completed process. Ctrl-C ends a command after two minutes."""
         self.commands.add(words)
-        return self.lab.run("admin", f"timeout -s INT -k 10 120 patctl {words}")
+        command = self.lab.command("admin", f"timeout -s INT -k 10 120 patctl {words}")
+        return subprocess.run(command, text=True, errors="replace", stdin=subprocess.DEVNULL, capture_output=True, timeout=400, check=False)
 
     def _status(self):
         begin = time.time()
-        text = self.patctl("status -f pretty --timeout 10").stdout  # so that a busy machine does not decide the result
-        headline = next(iter(re.findall(r"(?m)^(?:OK|DEGRADED|NO LEADER|SPLIT|UNKNOWN) .*", text)), text.partition("\n")[0])
-        summary = " ".join([headline, *sorted(set(re.findall(r"(?m)\[\w+\]$", text)))])
-        self.timeline.add_if_changed("status", summary, text)
-        self.statuses.add(Status(begin, text, headline))
+        text = self.patctl("status -f json --timeout 10").stdout  # so that a busy machine does not decide the result
+        status = Status.read(begin, json.loads(text))
+        self.timeline.add_if_changed("status", str(status), text)
+        self.statuses.add(status)

@@ -18,7 +18,7 @@ FILLER = "filler"
 
 
 def choose(chance):
-    return chance.choices((Cut, PowerLoss, ServiceFault, FullVolume, ClientKilled), (5, 2, 8, 1, 1))[0].choose(chance)
+    return chance.choices(KINDS, (5, 2, 8, 1, 1))[0].choose(chance)
 
 
 def hosts_of(group, roles):
@@ -148,6 +148,9 @@ class ClientKilled(NamedTuple):
 
     def begin(self, world, _roles):
         world.clients.by_name[self.name].kill_monitor()
+
+
+KINDS = (Cut, PowerLoss, ServiceFault, FullVolume, ClientKilled)
 
 
 def repair(lab):

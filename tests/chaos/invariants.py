@@ -2,23 +2,21 @@
 
 import collections
 import itertools
-import re
+import math
+import traceback
 
 import budget
-from faults import Cut
+import limits
+from faults import ClientKilled, Cut, ServiceFault
 from hosts.machines import ADDRESS, DB_HOSTS
 from hosts.observer import BLOCKED, WRITABLE, moments
-from witnesses import NOBODY, requests_to
+from limits import ALERT, CONFIRMATION, EARLY_END, PRECISION, QUIET, RECOVERY, TTL
+from witnesses import NOBODY, LivenessObserver
 
-TTL, LOOP_WAIT = 20, 4  # of the lab
-DETECTION = LOOP_WAIT + 1  # seconds for which a statement may be outdated
-RECOVERY = 10  # seconds until every client must work again
-QUIET = 15  # seconds until every alarm must have ended
-ALERT = 52  # docs/operations/load.md and status.md: 30 s until the next poll, an alert delay of 15 s, and two polls that confirm it
-CONFIRMATION = 7  # the two polls in ALERT
-FRAGILE = 120  # seconds without a DCS node until the warning store_fragile
-LOCK_GRACE = 2  # docs/library/topology.md: one second, and the delay of the observers
-UNNOTICED_DCS_NODE = 15  # docs/library/topology.md: so long a client can watch a node that has failed
+CONSOLE_ADVICE_FAILS = False  # The switch. False: the violations of "useful advice of the console" are only reported.
+
+CONSOLE_ADVICE = "useful advice of the console"
+DETECTION = limits.OUTDATED + PRECISION
 
 ALL = {}
 
@@ -30,22 +28,34 @@ def invariant(name):
     return register
 
 
-def violations(world):
+def violations_of(check, record):
+    """A check that raises an exception, as for a missing field, has failed."""
+    try:
+        return list(check(record))
+    except (LookupError, TypeError, ValueError):
+        return [(record.begin, f"the run cannot be judged: {traceback.format_exc()}")]
+
+
+def violations(record):
     """Returns each (time, invariant, text), in order."""
-    return sorted((at, name, text) for name, checks in ALL.items() for check in checks for at, text in check(world))
+    return sorted((at, name, text) for name, checks in ALL.items() for check in checks for at, text in violations_of(check, record))
 
 
-def whole_run(world):
-    return world.rounds[0].begin, world.rounds[-1].end
+def is_only_reported(name):
+    return name == CONSOLE_ADVICE and not CONSOLE_ADVICE_FAILS
 
 
-def faults_between(world, begin, end):
+def whole_run(record):
+    return record.rounds[0].begin, record.rounds[-1].end
+
+
+def faults_between(record, begin, end):
     """Returns the faults that began in this time."""
-    return [fault for played in world.rounds for at, fault in played.faults if begin <= at <= end]
+    return [fault for played in record.rounds for at, fault in played.faults if begin <= at <= end]
 
 
-def faults_at(world, moment):
-    return [fault for played in world.rounds for at, fault in played.faults if at <= moment <= played.repaired + RECOVERY]
+def faults_at(record, moment):
+    return [fault for played in record.rounds for at, fault in played.faults if at <= moment <= played.repaired + RECOVERY]
 
 
 def spans(begin, end, holds):
@@ -56,180 +66,251 @@ def spans(begin, end, holds):
             yield times[0], times[-1]
 
 
-def first_of_each_round(world, found):
+def first_of_each_round(record, found):
     """One cause violates an invariant many times in a row."""
     first = {}
     for at, text in sorted(found):
-        first.setdefault(sum(played.begin <= at for played in world.rounds), (at, text))
+        first.setdefault(sum(played.begin <= at for played in record.rounds), (at, text))
     return first.values()
+
+
+@invariant("complete record")
+def observers_have_not_failed(record):
+    return record.errors
+
+
+@invariant("complete record")
+def requests_and_logins_were_counted(record):
+    """Both are read from texts of the servers. If those change, each client would keep its budget."""
+    addresses = {request.address for requests in record.requests.values() for request in requests}
+    if record.console.address not in addresses:
+        yield record.begin, "Patroni's logs have no request of the console"
+    if record.dcs_kind == "etcd" and record.dcs.logins(*whole_run(record)) <= 0:
+        yield record.begin, "the metrics of etcd have no login of a client"
 
 
 # ---- no harm
 
 
 @invariant("no harm")
-def requests_within_budget(world):
-    return first_of_each_round(world, budget.excesses(world.lab, world.clients.by_name.values(), world.dcs))
+def requests_within_budget(record):
+    return first_of_each_round(record, budget.excesses(record.requests, record.clients.values(), record.dcs))
 
 
 @invariant("no harm")
-def logins_within_budget(world):
-    """A Monitor, a command or a Patroni may log in once, and every second one twice."""
-    for played in world.rounds:
-        programs = len(world.clients.by_name) + len(DB_HOSTS) + len(world.clients.commands.between(played.begin, played.end))
-        if (count := world.dcs.logins(played.begin, played.end)) > 1.5 * programs:
+def logins_within_budget(record):
+    """Each Monitor, command and Patroni is a program."""
+    for played in record.rounds:
+        programs = len(record.clients) + len(DB_HOSTS) + len(record.commands.between(played.begin, played.end))
+        if (count := record.dcs.logins(played.begin, played.end)) > limits.LOGINS * programs:
             yield played.begin, f"etcd received {count} logins from {programs} programs in this round"
 
 
 @invariant("no harm")
-def liveness_does_not_wait(world):
+def liveness_does_not_wait(record):
     """Patroni's REST API has five threads. Other members can block them too."""
-    ours = {ADDRESS["admin"]: "commands"} | {client.address: client.name for client in world.clients.by_name.values()}
+    ours = {ADDRESS["admin"]: "commands"} | {client.address: client.name for client in record.clients.values()}
     found = []
     for host in DB_HOSTS:
-        blocking = [one for one in requests_to(world.lab, host) if one.address in ours and one.end - one.begin > 2]
-        for at, _ in world.liveness.waits[host].between(*whole_run(world)):
+        blocking = [one for one in record.requests[host] if one.address in ours and one.end - one.begin > 2]
+        for at, _ in record.liveness_waits[host].between(*whole_run(record)):
             holding = [f"{one.path} of {ours[one.address]}" for one in blocking if one.begin <= at + 1 <= one.end]
             if len(holding) >= 3:
-                found.append((at, f"GET /liveness of {host} waited for more than {world.liveness.LIMIT} s, behind {', '.join(holding)}"))
-    return first_of_each_round(world, found)
+                found.append((at, f"GET /liveness of {host} waited for more than {LivenessObserver.LIMIT} s, behind {', '.join(holding)}"))
+    return first_of_each_round(record, found)
 
 
 # ---- no silent loss
 
 
-def lost_rows(world):
-    """Returns {(round, host): [(time, row)]}."""
-    primary, lost = world.lab.primary(), collections.defaultdict(list)
-    written = sorted(row for writer in world.clients.writers for row in writer.rows.between(*whole_run(world)))
-    kept = {table: set(world.lab.sql(primary, f"SELECT n FROM {table}", "app").split()) for table in {row.table for _, row in written}}
-    for at, row in written:
-        if str(row.number) not in kept[row.table]:
-            lost[sum(played.begin <= at for played in world.rounds), row.host].append((at, row))
-    return lost
+def lost_rows(record):
+    """Returns {(round, host): [(time, writer's name)]}, in order."""
+    lost = collections.defaultdict(list)
+    for writer in record.clients_of("writer"):
+        for at, row in writer.rows.between(*whole_run(record)):
+            if row.number not in record.kept_rows[row.table]:
+                lost[sum(played.begin <= at for played in record.rounds), row.host].append((at, writer.name))
+    return {key: sorted(rows) for key, rows in lost.items()}
 
 
-def lock_lost_at(world, host, moment):
+def lock_lost_at(record, host, moment):
     """Returns since when the host no longer had the right to accept writes, or None. In failsafe mode it needs no lock."""
     since = None
-    for at, holder in world.dcs.reads(whole_run(world)[0], moment):
+    for at, holder in record.dcs.reads(whole_run(record)[0], moment):
         if holder == host:
             since = None
-        elif holder != NOBODY or not world.plan.has_failsafe:
+        elif holder != NOBODY or not record.has_failsafe:
             since = since or at
     return since
 
 
-def next_promotion(world, host, moment):
+def next_promotion(record, host, moment):
     others = [other for other in DB_HOSTS if other != host]
-    promoted = spans(moment, whole_run(world)[1], lambda at: any(world.postgres.state(other, at) in (WRITABLE, BLOCKED) for other in others))
+    promoted = spans(moment, whole_run(record)[1], lambda at: any(record.postgres.state(other, at) in (WRITABLE, BLOCKED) for other in others))
     return next(promoted, (0, 0))[0]
 
 
+def describe_loss(host, rows):
+    return f"{len(rows)} rows that {host} committed in {rows[-1][0] - rows[0][0]:.1f} s are lost"
+
+
+def changes_that_replaced(record, host, moment):
+    """Returns the commands that have caused the next promotion."""
+    promoted = next_promotion(record, host, moment)
+    return [change for _, change in record.changes.between(*whole_run(record))
+            if change.begin <= promoted <= change.end + PRECISION and any(one.is_leader_change for one in change.operations)]
+
+
+def has_reported_loss(changes):
+    """An unknown result is no report."""
+    return any(operation.data_lost is True for change in changes for operation in change.operations)
+
+
 @invariant("no silent loss")
-def rows_are_kept(world):
-    for (_, host), rows in lost_rows(world).items():
-        first, (last, last_row) = rows[0][0], rows[-1]
-        summary = f"{len(rows)} rows that {host} committed in {last - first:.1f} s are lost"
-        world.timeline.add(f"{summary}, from {first - world.timeline.begin:.1f} s on")
-        promoted = next_promotion(world, host, first)
-        changes = [change for _, change in world.operator.changes.between(*whole_run(world))
-                   if change.begin <= promoted <= change.end + 1 and re.search("switch(ed)? ?over|fail(ed)? ?over", change.text)]
-        was_reported = any(re.search("of WAL are lost|unknown whether .* received the last commits", change.text) for change in changes)
-        if world.plan.mode != "asynchronous" and not was_reported:
-            yield first, f"{summary} in {world.plan.mode} mode"
-        if not was_reported and any(change.code == 0 for change in changes):
-            yield first, f"{summary}, but patctl {changes[0].words} reported no loss"
-        if (since := lock_lost_at(world, host, last)) and last - since > time_to_notice(world, since):
-            yield first, f"{summary}; the last one, in {last_row.table}, {last - since:.1f} s after its lock had expired"
+def synchronous_commits_are_kept(record):
+    for (_, host), rows in lost_rows(record).items():
+        first = rows[0][0]
+        record.notes.append(f"{describe_loss(host, rows)}, from {first - record.begin:.1f} s on")
+        if record.mode != "asynchronous" and not has_reported_loss(changes_that_replaced(record, host, first)):
+            yield first, f"{describe_loss(host, rows)} in {record.mode} mode"
 
 
-def time_to_notice(world, moment):
-    """Returns the seconds in which a client must notice that the lock has expired."""
-    faults = faults_at(world, moment)
+@invariant("no silent loss")
+def commands_report_their_loss(record):
+    for (_, host), rows in lost_rows(record).items():
+        changes = changes_that_replaced(record, host, rows[0][0])
+        if not has_reported_loss(changes) and any(change.code == 0 for change in changes):
+            yield rows[0][0], f"{describe_loss(host, rows)}, but patctl {changes[0].words} reported no loss"
+
+
+@invariant("no silent loss")
+def writes_stop_with_the_lock(record):
+    for (_, host), rows in lost_rows(record).items():
+        for name, last in {name: at for at, name in rows}.items():
+            if not (since := lock_lost_at(record, host, last)):
+                continue
+            writer = record.clients[name]
+            limit = time_to_notice(record, writer, host, since)
+            if last - since > limit + limits.LATE_STAMP:
+                yield last, (f"{describe_loss(host, rows)}; {name} ({writer.source}) committed one {last - since:.1f} s after the lock had expired, "
+                             f"but its limit is {limit} s")
+
+
+def time_to_notice(record, writer, host, moment):
+    """Returns the seconds in which a writer must notice that the lock has expired: "When rows can be lost" in the manual."""
+    faults = faults_at(record, moment)
+    if writer.source != "dcs":
+        return time_to_notice_by_polls(record, host, moment)
     if any(fault.hides_all_of_dcs for fault in faults):
-        return float("inf")
-    return LOCK_GRACE + UNNOTICED_DCS_NODE * any(fault.hides_dcs for fault in faults)
+        return max(limits.UNNOTICED_DCS_NODE[record.dcs_kind], time_to_notice_by_polls(record, host, moment))
+    if any(fault.hides_dcs for fault in faults):
+        return limits.UNNOTICED_DCS_NODE[record.dcs_kind]
+    return limits.LOCK_GRACE
+
+
+def time_to_notice_by_polls(record, host, moment):
+    if not sees_failover_candidate(record, host, moment):
+        return math.inf
+    if any(hides_expiry(fault) for fault in faults_at(record, moment)):
+        return limits.NEXT_POLL
+    return limits.LOCK_GRACE
+
+
+def hides_expiry(fault):
+    """Whether the manual lists this fault among those after which only the next poll stops writes."""
+    if isinstance(fault, Cut):  # A firewall blocks the REST API, or the HA loop waits for the DCS.
+        return fault.affects_admin or fault.hides_dcs or fault.what == "DCS"
+    if isinstance(fault, ServiceFault):
+        return fault.service == "DCS" or (fault.service, fault.how) == ("PostgreSQL", "frozen")
+    return isinstance(fault, ClientKilled)  # It has just started.
+
+
+def sees_failover_candidate(record, host, moment):
+    """In synchronous mode, the replica that a client cannot reach can be the only candidate."""
+    unseen = sum(not record.patroni_responds(other, moment) for other in DB_HOSTS if other != host)
+    for fault in faults_at(record, moment):
+        if isinstance(fault, Cut) and fault.source == "admin" and fault.what not in ("PostgreSQL", "DCS"):
+            unseen += {"the primary": 0, "replica 1": 1, "all members": 2}[fault.target]
+    return unseen < (1 if record.mode == "synchronous" else 2)
 
 
 # ---- true status
 
 
-def looks_idle(world, status, primary):
+def looks_idle(record, status, primary):
     """Whether commits wait only for the lost confirmations of a standby that has all WAL. The REST API shows an idle cluster then."""
-    is_one_way = any(isinstance(fault, Cut) and fault.can_lose_confirmations for fault in faults_at(world, status.begin))
-    lags = re.findall(r"(?m)^\W+db\d +(?:sync|quorum) standby +\S+ +(?:streaming +\d+ +(\S+))?", status.text)
-    has_all_wal = "0" in lags if world.plan.mode == "quorum" else set(lags) == {"0"}  # One standby is a quorum.
-    return is_one_way and has_all_wal and world.postgres.state(primary, status.begin) == BLOCKED
+    is_one_way = any(isinstance(fault, Cut) and fault.can_lose_confirmations for fault in faults_at(record, status.begin))
+    lags = set(status.standby_lags)
+    has_all_wal = 0 in lags if record.mode == "quorum" else lags == {0}  # One standby is a quorum.
+    return is_one_way and has_all_wal and record.postgres.state(primary, status.begin) == BLOCKED
 
 
 @invariant("true status")
-def claims_of_writes_are_true(world):
+def claims_of_writes_are_true(record):
     found = []
-    for end, status in world.clients.statuses.between(*whole_run(world)):
-        if not (claim := re.search(r"primary (\w+) accepts writes", status.headline)) or looks_idle(world, status, claim[1]):
+    for end, status in record.statuses.between(*whole_run(record)):
+        if not status.writable or looks_idle(record, status, status.writable):
             continue
-        writable = [world.postgres.writable(at) for at in moments(status.begin - DETECTION, end + 1)]
-        if all(claim[1] not in hosts for hosts in writable):
-            found.append((end, f"{claim[1]} {world.postgres.state(claim[1], end)}, but status printed: {status.headline}"))
-        elif all(len(hosts) > 1 for hosts in writable) and not re.search(r"\[(unfenced_leader|former_leader_unseen)\]", status.text):
-            found.append((end, f"{' and '.join(writable[-1])} accept writes, but status printed: {status.headline}"))
-    return first_of_each_round(world, found)
+        writable = [record.postgres.writable(at) for at in moments(status.begin - DETECTION, end + PRECISION)]
+        if all(status.writable not in hosts for hosts in writable):
+            found.append((end, f"{status.writable} {record.postgres.state(status.writable, end)}, but status reported: {status}"))
+        elif all(len(hosts) > 1 for hosts in writable) and not {"unfenced_leader", "former_leader_unseen"} & set(status.problems):
+            found.append((end, f"{' and '.join(writable[-1])} accept writes, but status reported: {status}"))
+    return first_of_each_round(record, found)
 
 
-def leader_changes(world, begin, end):
-    return len(list(itertools.groupby(holder for _, holder in world.dcs.reads(begin, end) if holder != NOBODY))) - 1
+def leader_changes(record, begin, end):
+    return len(list(itertools.groupby(holder for _, holder in record.dcs.reads(begin, end) if holder != NOBODY))) - 1
 
 
-def primaries(world, at):
-    return [host for host in DB_HOSTS if world.postgres.state(host, at) in (WRITABLE, BLOCKED)]
+def primaries(record, at):
+    return [host for host in DB_HOSTS if record.postgres.state(host, at) in (WRITABLE, BLOCKED)]
 
 
-def primary_changes(world, begin, end):
+def primary_changes(record, begin, end):
     """Counts the promotions, and the restarts of a primary."""
-    return sum(bool(hosts) for hosts, _ in itertools.groupby(primaries(world, at) for at in moments(begin, end))) - 1
+    return sum(bool(hosts) for hosts, _ in itertools.groupby(primaries(record, at) for at in moments(begin, end))) - 1
 
 
-def is_true_after_recovery(world, alert, at):
+def is_true_after_recovery(record, alert, at):
     """Two warnings outlast their cause."""
-    begin = whole_run(world)[0]
+    begin = whole_run(record)[0]
     if alert == ("warning", "restless"):
-        return max(leader_changes(world, begin, at), primary_changes(world, begin, at)) >= 3
+        return max(leader_changes(record, begin, at), primary_changes(record, begin, at)) >= limits.RESTLESS
     if alert == ("warning", "store_fragile"):
-        without_node = spans(begin, at, lambda moment: len(world.dcs.serving(moment)) < len(DB_HOSTS))
-        return any(until - since > FRAGILE - DETECTION and at - until < QUIET + DETECTION for since, until in without_node)
+        without_node = spans(begin, at, lambda moment: len(record.dcs.serving(moment)) < len(DB_HOSTS))
+        return any(until - since > limits.FRAGILE - DETECTION and at - until < QUIET + DETECTION for since, until in without_node)
     return False
 
 
 @invariant("true status")
-def no_alarm_while_all_is_well(world):
+def no_alarm_while_all_is_well(record):
     found = []
-    for played in world.rounds:
-        for end, status in world.clients.statuses.between(played.healed, played.end):
-            if status.begin > played.healed + QUIET and not status.headline.startswith("OK") and world.was_healthy(played.healed, end):
-                found.append((end, f"all is well, but status printed: {status.text}"))
-        for at, alerts in world.clients.console.alerts.between(played.healed + QUIET, played.end):
-            alerts = [alert for alert in alerts if not is_true_after_recovery(world, alert, at)]
-            if alerts and world.was_healthy(played.healed, at):
+    for played in record.rounds:
+        for end, status in record.statuses.between(played.healed, played.end):
+            if status.begin > played.healed + QUIET and status.verdict != "ok" and record.was_healthy(played.healed, end):
+                found.append((end, f"all is well, but status reported: {status}"))
+        for at, alerts in record.alerts.between(played.healed + QUIET, played.end):
+            alerts = [alert for alert in alerts if not is_true_after_recovery(record, alert, at)]
+            if alerts and record.was_healthy(played.healed, at):
                 found.append((at, f"all is well, but the console has the alerts {alerts}"))
-    return first_of_each_round(world, found)
+    return first_of_each_round(record, found)
 
 
-def is_silenced(world, begin, end):
+def is_silenced(record, begin, end):
     """Whether a silence can have suppressed a critical alert in this time. That of a member cannot, and none suppresses split brain."""
-    silences = world.clients.console.silences
-    is_active = any(at < (silences.last(at)[1] or 0) for at in moments(begin - CONFIRMATION, end + 1))
-    return is_active and len(world.postgres.writable(end)) < 2
+    silences = record.silences
+    is_active = any(at < (silences.last(at)[1] or 0) for at in moments(begin - CONFIRMATION, end + PRECISION))
+    return is_active and len(record.postgres.writable(end)) < 2
 
 
 @invariant("true status")
-def outages_cause_alerts(world):
-    console = world.clients.console
-    for begin, end in spans(*whole_run(world), lambda at: len(world.postgres.writable(at)) != 1):
-        begin = max(begin, console.starts.last(end)[0])
-        for at, alerts in console.alerts.between(begin + ALERT, end - 1):  # The alert ends with the promotion, before the first commit.
-            if not any(severity == "critical" for severity, _ in alerts) and not is_silenced(world, at, at):
-                yield at, f"{len(world.postgres.writable(at))} servers have accepted writes for {at - begin:.0f} s, but the console has no critical alert"
+def outages_cause_alerts(record):
+    for begin, end in spans(*whole_run(record), lambda at: len(record.postgres.writable(at)) != 1):
+        begin = max(begin, record.console.starts.last(end)[0])
+        for at, alerts in record.alerts.between(begin + ALERT, end - EARLY_END):
+            if not any(severity == "critical" for severity, _ in alerts) and not is_silenced(record, at, at):
+                yield at, f"{len(record.postgres.writable(at))} servers have accepted writes for {at - begin:.0f} s, but the console has no critical alert"
                 break
 
 
@@ -237,56 +318,76 @@ def outages_cause_alerts(world):
 
 
 @invariant("true forecasts")
-def promotions_happen(world):
-    """A forecast that the next runs of status no longer print is withdrawn."""
-    statuses, found = world.clients.statuses, []
-    for end, status in statuses.between(*whole_run(world)):
-        if not (forecast := re.search(r"will promote .*?(?:within (\d+) s|in its next HA loop)", status.text)):
+def promotions_happen(record):
+    """A forecast that the next runs of status no longer have is withdrawn."""
+    statuses, found = record.statuses, []
+    for end, status in statuses.between(*whole_run(record)):
+        if status.promotion_within is None:
             continue
-        deadline = end + int(forecast[1] or 0) + 3 * LOOP_WAIT
-        is_withdrawn = any(forecast[0][:12] not in later.text for _, later in statuses.between(end, deadline + 10))
-        holders = {holder for _, holder in world.dcs.reads(status.begin, deadline)} - {NOBODY, world.dcs.holder(status.begin)}
+        deadline = end + status.promotion_within + limits.PROMOTION
+        is_withdrawn = any(later.promotion_within is None for _, later in statuses.between(end, deadline))
+        holders = {holder for _, holder in record.dcs.reads(status.begin, deadline)} - {NOBODY, record.dcs.holder(status.begin)}
         if not holders and not is_withdrawn:
-            found.append((end, f"no member was promoted within {deadline - end:.0f} s, but status kept printing: {forecast[0]}"))
-    return first_of_each_round(world, found)
+            found.append((end, f"no member was promoted within {deadline - end:.0f} s, but status kept reporting: {status}"))
+    return first_of_each_round(record, found)
 
 
 # ---- useful advice
 
 
-def outage_after(world, begin, end):
+def outage_after(record, begin, end):
     """Returns the seconds without writes that began in this time, unless a new fault can explain them."""
-    if faults_between(world, begin - TTL, end) and not world.postgres.writable(begin):
+    if faults_between(record, begin - TTL, end) and not record.postgres.writable(begin):
         return 0
-    outages = [(since, until) for since, until in spans(begin - 1, whole_run(world)[1], lambda at: not world.postgres.writable(at)) if begin <= since <= end]
-    return max((until - since for since, until in outages if not faults_between(world, since - TTL, since)), default=0)
+    outages = [(since, until) for since, until in spans(begin - 1, whole_run(record)[1], lambda at: not record.postgres.writable(at)) if begin <= since <= end]
+    return max((until - since for since, until in outages if not faults_between(record, since - TTL, since)), default=0)
 
 
-@invariant("useful advice")
-def advice_is_accepted_and_harmless(world):
-    for _, change in world.operator.changes.between(*whole_run(world)):
-        if change.is_advice and (refusal := re.search(r".*\brejected\b.*", change.text)):
-            yield change.end, f"status advised patctl {change.words}, but Patroni refused it: {refusal[0].strip()}"
-        if change.is_advice and (seconds := outage_after(world, change.begin, change.end)) > RECOVERY:
-            yield change.end, f"status advised patctl {change.words}, which stopped writes for {seconds:.0f} s"
-
-
-@invariant("useful advice")
-def advice_hides_no_member(world):
-    """No fault removes a member."""
-    for at, words in world.clients.commands.between(*whole_run(world)):
-        if "--forget" in words:
-            yield at, f"status advised patctl {words}, which hides a member that has failed"
-
-
-@invariant("useful advice")
-def drained_hosts_can_be_shut_down(world):
-    for at, (host, drained_at) in world.operator.reboots.between(*whole_run(world)):
-        if faults_between(world, drained_at, at + TTL):
+def refused_or_harmful_advice(record, adviser):
+    for _, change in record.changes.between(*whole_run(record)):
+        if change.adviser != adviser:
             continue
-        if len(world.dcs.serving(drained_at)) >= 2 and not world.dcs.serving(at + 10):
+        if refusals := [reason for operation in change.operations for reason in operation.refusals]:
+            yield change.end, f"{adviser} advised patctl {change.words}, but Patroni refused it: {refusals[0]}"
+        if (seconds := outage_after(record, change.begin, change.end)) > limits.ADVISED_OUTAGE:
+            yield change.end, f"{adviser} advised patctl {change.words}, which stopped writes for {seconds:.0f} s"
+
+
+def advice_that_hides_a_member(record, adviser):
+    """No fault removes a member."""
+    for at, (given_by, words) in record.advice.between(*whole_run(record)):
+        if given_by == adviser and "--forget" in words:
+            yield at, f"{adviser} advised patctl {words}, which hides a member that has failed"
+
+
+@invariant("useful advice")
+def advice_is_accepted_and_harmless(record):
+    return refused_or_harmful_advice(record, "status")
+
+
+@invariant("useful advice")
+def advice_hides_no_member(record):
+    return advice_that_hides_a_member(record, "status")
+
+
+@invariant(CONSOLE_ADVICE)
+def console_advice_is_accepted_and_harmless(record):
+    return refused_or_harmful_advice(record, "console")
+
+
+@invariant(CONSOLE_ADVICE)
+def console_advice_hides_no_member(record):
+    return advice_that_hides_a_member(record, "console")
+
+
+@invariant("useful advice")
+def drained_hosts_can_be_shut_down(record):
+    for at, (host, drained_at) in record.reboots.between(*whole_run(record)):
+        if faults_between(record, drained_at, at + TTL):
+            continue
+        if len(record.dcs.serving(drained_at)) >= 2 and not record.dcs.serving(at + 10):
             yield at, f"drain had no warning, but the DCS lost its quorum without {host}"
-        elif (seconds := outage_after(world, at - 10, at + TTL)) > RECOVERY:
+        elif (seconds := outage_after(record, at - 10, at + TTL)) > limits.ADVISED_OUTAGE:
             yield at, f"drain had no warning, but writes stopped for {seconds:.0f} s without {host}"
 
 
@@ -294,26 +395,27 @@ def drained_hosts_can_be_shut_down(world):
 
 
 @invariant("recovery")
-def clients_recover(world):
-    for played in world.rounds:
+def clients_recover(record):
+    for played in record.rounds:
         deadline = played.healed + RECOVERY
-        if not world.was_healthy(played.healed, deadline + 2):
+        if not record.was_healthy(played.healed, deadline + 2):
             continue
-        primary = world.dcs.holder(deadline)
-        late = [one.name for one in world.clients.writers if not one.rows.between(played.healed, deadline)]
-        late += [one.name for one in world.clients.followers if primary not in [host for _, host in one.answers.between(played.healed, deadline)]]
+        primary = record.dcs.holder(deadline)
+        late = [one.name for one in record.clients_of("writer") if not one.rows.between(played.healed, deadline)]
+        late += [one.name for one in record.clients_of("follower") if primary not in [host for _, host in one.answers.between(played.healed, deadline)]]
         if late:
             yield deadline, f"{RECOVERY} s after the cluster had healed, these clients could not write: {', '.join(late)}"
 
 
 @invariant("recovery")
-def processes_stay_sound(world):
-    for client in world.clients.by_name.values():
-        yield from client.crashes.between(*whole_run(world))
-    for played in world.rounds:
+def processes_stay_sound(record):
+    for client in record.clients.values():
+        yield from client.crashes.between(*whole_run(record))
+    for played in record.rounds:
         for name in played.silent:
             yield played.end, f"{name} is hung"
-    for name, last in world.rounds[-1].usage.items():
-        first = world.rounds[0].usage[name]
-        if last.megabytes > 1.5 * first.megabytes + 10 or last.descriptors > first.descriptors + 20:
-            yield world.rounds[-1].end, f"{name} has grown from {first} to {last}"
+    for name, last in record.rounds[-1].usage.items():
+        first = record.rounds[0].usage[name]
+        most_megabytes = first.megabytes * (1 + limits.GROWTH_PERCENT / 100) + limits.GROWTH_MEGABYTES
+        if last.megabytes > most_megabytes or last.descriptors > first.descriptors + limits.GROWTH_DESCRIPTORS:
+            yield record.rounds[-1].end, f"{name} has grown from {first} to {last}"

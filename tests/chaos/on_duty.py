@@ -1,28 +1,19 @@
-"""The operator: does planned work during the faults, and follows the advice of `status` literally."""
+"""The operator: does planned work during the faults, and follows the advice of `status` and the console literally."""
 
-import re
 import time
-from typing import NamedTuple
 
+from documents import Operation, console_commands, documents_in
 from hosts.observer import History
+from record import Change
 
 CHANGES = ("switchover", "failover", "drain", "restart", "reinit", "reload", "pause", "resume", "edit-config", "flush")
-EXPECTED_WARNINGS = r"all connections to"
 PATIENCE = 15  # seconds between two attempts of the same advice
-
-
-class Change(NamedTuple):
-    begin: float
-    end: float
-    words: str
-    is_advice: bool
-    code: int
-    text: str
 
 
 class Operator:
     def __init__(self, world):
         self.world = world
+        self.advice = History()  # (adviser, words)
         self.changes = History()
         self.reboots = History()  # (host, begin of its drain)
         self._followed = {}  # {advice: time}
@@ -31,30 +22,47 @@ class Operator:
     def do(self, task, roles):
         self._number += 1
         host = roles[task.role]
-        change = self._change(task.words.format(host=host, number=self._number), is_advice=False)
-        warnings = [line for line in re.findall(r"(?m)^\s*! .*", change.text) if not re.search(EXPECTED_WARNINGS, line)]
-        if task.words.startswith("drain") and change.code == 0 and not warnings and self.world.shut_down(host):
+        change, has_warned = self._change(task.words.format(host=host, number=self._number), adviser=None)
+        if task.words.startswith("drain") and change.code == 0 and not has_warned and self.world.shut_down(host):
             self.reboots.add((host, change.begin))
 
     def follow_advice(self):
         """Advice for a change is a dry run. If that has no objection, the operator makes the change."""
-        _, status = self.world.clients.statuses.last(time.time())
-        for words in re.findall(r"patctl (.*?)(?=  |\n)", "".join(re.findall(r"(?m)^Next:.*\n(?: .*\n)*", status.text))):
+        for adviser, words in self._current_advice():
             if time.time() - self._followed.get(words, 0) < PATIENCE:
                 continue
-            ended = self.world.clients.patctl(f"{words} --timeout 10" if words.startswith("wait") else f"{words} -f pretty")
-            self.world.timeline.add(f"advice: patctl {words}: exit code {ended.returncode}", ended.stdout)
-            if words.startswith(CHANGES) and ended.returncode == 0:
-                self._change(words.replace(" --dry-run", ""), is_advice=True)
+            self.advice.add((adviser, words))
+            if adviser == "status" or words.startswith(CHANGES):  # The console repeats the commands of status that only read.
+                self._follow(adviser, words)
             self._followed[words] = time.time()
             return
 
-    def _change(self, words, is_advice):
+    def _current_advice(self):
+        clients, now = self.world.clients, time.time()
+        advice = []
+        for command in clients.statuses.last(now)[1].next_commands:
+            verb, _, arguments = command.partition(" ")
+            advice.append(("status", f"{verb} {self.world.lab.setup.scope} {arguments}".strip()))
+        if cluster := clients.console.cluster:
+            advice += [("console", words) for words in console_commands(cluster)]
+        return advice
+
+    def _follow(self, adviser, words):
+        ended = self.world.clients.patctl(f"{words} --timeout 10" if words.startswith("wait") else f"{words} -f pretty")
+        self.world.timeline.add(f"advice of {adviser}: patctl {words}: exit code {ended.returncode}", ended.stdout + ended.stderr)
+        if words.startswith(CHANGES) and ended.returncode == 0:
+            self._change(words.replace(" --dry-run", ""), adviser)
+
+    def _change(self, words, adviser):
+        """Returns the Change, and whether the command had a warning. A drain without a switchover prints no document."""
         begin = time.time()
         self.world.timeline.add(f"operator: patctl {words}")
-        ended = self.world.clients.patctl(f"{words} --yes -f pretty --timeout 60")
-        last_line = ended.stdout.strip().rpartition("\n")[2]
-        self.world.timeline.add(f"operator: exit code {ended.returncode}: {last_line[:200]}", ended.stdout)
-        change = Change(begin, time.time(), words, is_advice, ended.returncode, ended.stdout)
+        ended = self.world.clients.patctl(f"{words} --yes -f json --timeout 60")
+        last_line = ended.stderr.strip().rpartition("\n")[2]
+        self.world.timeline.add(f"operator: exit code {ended.returncode} {last_line[:200]}", ended.stdout + ended.stderr)
+        operations = [Operation.read(document) for document in documents_in(ended.stdout)]
+        if ended.returncode == 0 and not operations and not words.startswith("drain"):
+            raise RuntimeError(f"patctl {words} has printed no document")
+        change = Change(begin, time.time(), words, adviser, ended.returncode, operations)
         self.changes.add(change)
-        return change
+        return change, bool(ended.stderr) or any(operation.notices for operation in operations)

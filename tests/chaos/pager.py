@@ -4,13 +4,13 @@ import http.server
 import json
 import threading
 import time
-from typing import NamedTuple
 
 from clients import CONSOLE_PORT
 from hosts.machines import SWITCH_ADDRESS
 from hosts.observer import History
 from lab import parts
 from lab.waiting import wait_until
+from record import Page
 
 RULES = parts.REPOSITORY / "docs/monitoring/alerts.yml"
 FOLDER = "/var/lib/postgresql/pager"
@@ -25,18 +25,6 @@ def programs():
         return parts.program("prometheus"), parts.program("prometheus-alertmanager")
     except parts.Missing:
         raise parts.Missing("no prometheus or prometheus-alertmanager on PATH (scripts/lab-install --pager installs them)") from None
-
-
-class Page(NamedTuple):
-    """A critical alert. If it ends and fires again, it has another start."""
-    name: str
-    problem: str
-    member: str
-    fingerprint: str
-    start: str
-
-    def __str__(self):
-        return " ".join(filter(None, (self.name, self.problem, self.member)))
 
 
 class Webhook(http.server.BaseHTTPRequestHandler):

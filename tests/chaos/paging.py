@@ -4,80 +4,71 @@ import itertools
 
 from faults import ClientKilled, Cut
 from hosts.observer import moments
-from invariants import (
-    ALERT,
-    QUIET,
-    faults_at,
-    invariant,
-    is_silenced,
-    primaries,
-    spans,
-    whole_run,
-)
+from invariants import faults_at, invariant, is_silenced, primaries, spans, whole_run
+from limits import ALERT, ALERT_AFTER_START, EARLY_END, QUIET
 from pager import DELIVERY, SPLIT_BRAIN
 
-ALERT_AFTER_START = 37  # A console polls at its start. Then: the longest delay of a critical problem, and two polls that confirm it.
 AFTERMATH = QUIET + DELIVERY  # seconds after its cause in which a page can still arrive
 
 
-def round_at(world, moment):
-    return [played for played in world.rounds if played.begin <= moment][-1]
+def round_at(record, moment):
+    return [played for played in record.rounds if played.begin <= moment][-1]
 
 
 # ---- no missing page
 
 
-def page_due_at(world, begin, end):
+def page_due_at(record, begin, end):
     """A restart of the console begins the alert delay again. It excuses nothing once the page was due."""
     due = begin + ALERT + DELIVERY
-    for started, _ in world.clients.console.starts.between(begin, end):
+    for started, _ in record.console.starts.between(begin, end):
         if started < due:
             due = max(due, started + ALERT_AFTER_START + DELIVERY)
     return due
 
 
 @invariant("no missing page")
-def outages_page(world):
+def outages_page(record):
     """A page of an earlier outage is enough while it is firing."""
-    for begin, end in spans(*whole_run(world), lambda at: len(world.postgres.writable(at)) != 1):
-        due = page_due_at(world, begin, end)
-        for at in moments(begin, end - 1):
-            if at >= due and not world.pager.firing.last(at)[1] and not is_silenced(world, at - DELIVERY, at):
-                yield at, f"{len(world.postgres.writable(at))} servers have accepted writes for {at - begin:.0f} s, but no page is firing"
+    for begin, end in spans(*whole_run(record), lambda at: len(record.postgres.writable(at)) != 1):
+        due = page_due_at(record, begin, end)
+        for at in moments(begin, end - EARLY_END):
+            if at >= due and not record.firing.last(at)[1] and not is_silenced(record, at - DELIVERY, at):
+                yield at, f"{len(record.postgres.writable(at))} servers have accepted writes for {at - begin:.0f} s, but no page is firing"
                 break
 
 
 @invariant("no missing page")
-def critical_alerts_page(world):
+def critical_alerts_page(record):
     """Most outages are too short for `outages_page`."""
-    scrapes = world.clients.console.alerts.between(*whole_run(world))
+    scrapes = record.alerts.between(*whole_run(record))
     for is_critical, group in itertools.groupby(scrapes, lambda scrape: any(severity == "critical" for severity, _ in scrape[1])):
         times = [at for at, _ in group]
-        was_restarted = world.clients.console.starts.between(times[0], times[-1])
-        if is_critical and not was_restarted and times[-1] - times[0] > DELIVERY and not world.pager.firing.last(times[-1] + DELIVERY)[1]:
+        was_restarted = record.console.starts.between(times[0], times[-1])
+        if is_critical and not was_restarted and times[-1] - times[0] > DELIVERY and not record.firing.last(times[-1] + DELIVERY)[1]:
             yield times[-1], f"the console had a critical alert for {times[-1] - times[0]:.0f} s, but no page is firing"
 
 
 # ---- no false page
 
 
-def is_console_cut_off(world, moment):
-    return any(isinstance(fault, Cut) and fault.affects_admin for fault in faults_at(world, moment))
+def is_console_cut_off(record, moment):
+    return any(isinstance(fault, Cut) and fault.affects_admin for fault in faults_at(record, moment))
 
 
-def needs_no_page(world, at):
+def needs_no_page(record, at):
     """Whether one primary commits and has the lock, and the console can see that. The state of a replica is no reason for a page."""
-    writable = world.postgres.writable(at)
-    if writable != [world.dcs.holder(at)] or primaries(world, at) != writable or is_console_cut_off(world, at):
+    writable = record.postgres.writable(at)
+    if writable != [record.dcs.holder(at)] or primaries(record, at) != writable or is_console_cut_off(record, at):
         return False
-    old_primaries = primaries(world, round_at(world, at).begin)  # They may not be fenced.
-    return all(world.liveness.responses[host].last(at)[0] > at - 6 for host in writable + old_primaries)
+    old_primaries = primaries(record, round_at(record, at).begin)  # They may not be fenced.
+    return all(record.patroni_responds(host, at) for host in writable + old_primaries)
 
 
-def troubles(world):
+def troubles(record):
     """Returns (begin, end) of each time in which a page can be true."""
     found = []
-    for begin, end in spans(*whole_run(world), lambda at: not needs_no_page(world, at)):
+    for begin, end in spans(*whole_run(record), lambda at: not needs_no_page(record, at)):
         if found and begin <= found[-1][1]:
             begin = found.pop()[0]
         found.append((begin, end + AFTERMATH))
@@ -85,9 +76,9 @@ def troubles(world):
 
 
 @invariant("no false page")
-def pages_have_a_cause(world):
-    times, pages = troubles(world), world.pager.pages.between(*whole_run(world))
-    world.results.append(f"pages: {len(pages)}")
+def pages_have_a_cause(record):
+    times, pages = troubles(record), record.pages.between(*whole_run(record))
+    record.results.append(f"pages: {len(pages)}")
     for at, page in pages:
         if not any(begin <= at <= end for begin, end in times):
             yield at, f"{page} began, although writes, the DCS and the console's view had been healthy for {AFTERMATH} s"
@@ -96,20 +87,20 @@ def pages_have_a_cause(world):
 # ---- no doubled page
 
 
-def count_causes(world, begin, end):
+def count_causes(record, begin, end):
     """Counts the faults, shutdowns and completed commands that can have stopped writes in this time."""
-    faults = [fault for played in world.rounds for at, fault in played.faults if at <= end and begin <= played.healed]
-    changes = [change for _, change in world.operator.changes.between(begin, whole_run(world)[1])
+    faults = [fault for played in record.rounds for at, fault in played.faults if at <= end and begin <= played.healed]
+    changes = [change for _, change in record.changes.between(begin, whole_run(record)[1])
                if change.begin <= end and change.code == 0 and change.words.startswith(("switchover", "failover", "drain", "restart"))]
-    shutdowns = world.operator.reboots.between(round_at(world, begin).begin, end)
+    shutdowns = record.reboots.between(round_at(record, begin).begin, end)
     return sum(not isinstance(fault, ClientKilled) for fault in faults) + len(changes) + len(shutdowns)
 
 
 @invariant("no doubled page")
-def one_cause_pages_once(world):
+def one_cause_pages_once(record):
     """Split brain may have a page of its own."""
-    for begin, end in troubles(world):
-        for (first_at, first), (at, second) in itertools.combinations(world.pager.pages.between(begin, end), 2):
-            if (first.problem in SPLIT_BRAIN) == (second.problem in SPLIT_BRAIN) and count_causes(world, begin, at) <= 1:
-                restart = ", after a restart of the console" * bool(world.clients.console.starts.between(first_at - DELIVERY, at))
+    for begin, end in troubles(record):
+        for (first_at, first), (at, second) in itertools.combinations(record.pages.between(begin, end), 2):
+            if (first.problem in SPLIT_BRAIN) == (second.problem in SPLIT_BRAIN) and count_causes(record, begin, at) <= 1:
+                restart = ", after a restart of the console" * bool(record.console.starts.between(first_at - DELIVERY, at))
                 yield at, f"one cause paged as {first}, and {at - first_at:.0f} s later as {second}{restart}"

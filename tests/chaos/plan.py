@@ -11,6 +11,7 @@ from witnesses import REQUEST_LOG
 
 PATRONIS = ("3.3.11", parts.MODERN)
 FOLLOWERS = 20
+WRITERS = ("routed", "python", "go", "cpp")
 # {host} is a member, and {number} differs from round to round.
 TASKS = ("switchover", "switchover --candidate {host}", "drain {host}", "restart --rolling", "edit-config postgresql.parameters.work_mem={number}MB",
          "edit-config postgresql.parameters.max_locks_per_transaction={number}")
@@ -32,7 +33,7 @@ class Silence(NamedTuple):
     def do(self, world, roles):
         member = roles[self.role] if self.role else ""
         ended = world.clients.patctl(f"silence {world.lab.setup.scope} {self.seconds}s {member}")
-        world.timeline.add(f"{self}: exit code {ended.returncode}", ended.stdout)
+        world.timeline.add(f"{self}: exit code {ended.returncode}", ended.stdout + ended.stderr)
         if ended.returncode == 0 and not member:
             world.clients.console.silences.add(time.time() + self.seconds)
 
@@ -70,17 +71,25 @@ class Plan:
         self.mode = choose(["asynchronous", "synchronous", *["quorum"] * (patroni == parts.MODERN)])
         self.has_failsafe = choose([False, True])
         self.followers_with_urls = choose([0, 0, 4, 10])
+        self.sources = {name: self._source_of(name) for name in WRITERS}
+        self.has_registrator = "registrator" in self.sources.values()
+        without_tls = {"restapi": {"certfile": None, "keyfile": None}} if self.has_registrator else {}
         self.setup = Setup(
             postgres=choose(range(13, 19)), patroni=patroni, layout=choose(["autobase", "debian"]), dcs=choose(["etcd", "etcd", "zookeeper"]),
             volume_megabytes=768,
             dynamic={"synchronous_mode": {"asynchronous": False, "synchronous": True, "quorum": "quorum"}[self.mode],
                      "failsafe_mode": self.has_failsafe, "postgresql": {"parameters": {"max_wal_size": "96MB", "min_wal_size": "32MB"}}},
-            local=REQUEST_LOG)
+            local=REQUEST_LOG | without_tls)
+
+    def _source_of(self, writer):
+        """It has its own random numbers. Registrator is the rarest source, because its lab has a REST API without TLS."""
+        return random.Random(f"source of {writer} in {self.seed}").choices(["dcs", "urls", "registrator"], [3, 2, 1])[0]
 
     def __str__(self):
         setup = self.setup
         return (f"PostgreSQL {setup.postgres}, Patroni {setup.patroni}, {self.mode}, {'' if self.has_failsafe else 'no '}failsafe mode, "
-                f"{setup.layout} layout, {setup.dcs}, {self.followers_with_urls} of {FOLLOWERS} followers with member URLs")
+                f"{setup.layout} layout, {setup.dcs}, {self.followers_with_urls} of {FOLLOWERS} followers with member URLs, "
+                + ", ".join(f"{name}: {source}" for name, source in self.sources.items()))
 
     def round(self, number):
         chance = random.Random(f"round {number} of {self.seed}")

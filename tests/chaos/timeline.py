@@ -18,6 +18,9 @@ class Timeline:
     def line(self, at, text):
         return f"{at - self.begin:6.1f} s  {text}"
 
+    def lines(self):
+        return [self.line(at, text) for at, text in self.entries]
+
     def add(self, text, details=""):
         with self._lock, open(self._path, "a") as file:
             now = time.time()

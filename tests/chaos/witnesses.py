@@ -81,23 +81,11 @@ class ZooKeeperNode:
         return 0
 
 
-class DcsObserver(Threads):
-    """Reads the leader lock from each node twice a second, and counts the logins."""
+class DcsRecord:
+    """What the DCS has reported. Each argument has a History for each node."""
 
-    def __init__(self, lab):
-        super().__init__()
-        self.key = f"{lab.setup.namespace}{lab.setup.scope}/leader"
-        self.nodes = {host: {"etcd": EtcdNode, "zookeeper": ZooKeeperNode}[lab.setup.dcs](lab, host) for host in DB_HOSTS}
-        self._reads = {host: History() for host in DB_HOSTS}
-        self._logins = {host: History() for host in DB_HOSTS}
-        for host, node in self.nodes.items():
-            node.new_logins()
-            self.repeat(0.5, self._read, host)
-            self.repeat(5, lambda host=host, node=node: self._logins[host].add(node.new_logins()))
-
-    def _read(self, host):
-        if (holder := self.nodes[host].read(self.key)) is not None:
-            self._reads[host].add(holder)
+    def __init__(self, reads, logins, own_logins):
+        self._reads, self._logins, self._own_logins = reads, logins, own_logins
 
     def serving(self, at):
         """Returns the nodes that have a quorum."""
@@ -112,9 +100,31 @@ class DcsObserver(Threads):
         return sorted(read for reads in self._reads.values() for read in reads.between(begin, end))
 
     def logins(self, begin, end):
-        """Returns their number, without those of this observer."""
+        """Returns their number, without those of the observer."""
         counted = sum(count for logins in self._logins.values() for _, count in logins.between(begin, end))
-        return counted - sum(len(node.own_logins.between(begin, end)) for node in self.nodes.values())
+        return counted - sum(len(logins.between(begin, end)) for logins in self._own_logins.values())
+
+
+class DcsObserver(Threads, DcsRecord):
+    """Reads the leader lock from each node twice a second, and counts the logins."""
+
+    def __init__(self, lab):
+        super().__init__()
+        self.key = f"{lab.setup.namespace}{lab.setup.scope}/leader"
+        self.nodes = {host: {"etcd": EtcdNode, "zookeeper": ZooKeeperNode}[lab.setup.dcs](lab, host) for host in DB_HOSTS}
+        DcsRecord.__init__(self, {host: History() for host in DB_HOSTS}, {host: History() for host in DB_HOSTS},
+                           {host: node.own_logins for host, node in self.nodes.items()})
+        for host, node in self.nodes.items():
+            node.new_logins()
+            self.repeat(0.5, self._read, host)
+            self.repeat(5, lambda host=host, node=node: self._logins[host].add(node.new_logins()))
+
+    def record(self):
+        return DcsRecord(self._reads, self._logins, self._own_logins)
+
+    def _read(self, host):
+        if (holder := self.nodes[host].read(self.key)) is not None:
+            self._reads[host].add(holder)
 
 
 class Request(NamedTuple):
@@ -128,6 +138,10 @@ def requests_to(lab, host):
     """Returns the requests that Patroni has logged. Patroni 0.90 logs a date, but no latency."""
     lines = re.findall(r'(?m)^([\d.]+) DEBUG: API thread: (\S+) - - (?:\[.*\] )?"\w+ (\S+) (?:.* latency: ([\d.]+) ms)?', lab.patroni_log(host))
     return [Request(float(at) - float(latency or 0) / 1000, float(at), address, path) for at, address, path, latency in lines]
+
+
+def requests_to_members(lab):
+    return {host: requests_to(lab, host) for host in DB_HOSTS}
 
 
 class LivenessObserver(Threads):

@@ -2,32 +2,25 @@
 
 import contextlib
 import itertools
+import json
 import threading
 import time
-from typing import NamedTuple
+import traceback
 
 import faults
 from clients import Clients
-from hosts.machines import DB_HOSTS
+from documents import Incident
+from hosts.machines import DB_HOSTS, call
 from hosts.observer import STREAMING, History, PostgresObserver, Threads, moments
 from lab.waiting import TimedOut, wait_until
+from limits import NO_RESPONSE
 from on_duty import Operator
 from pager import Pager
-from witnesses import DcsObserver, LivenessObserver
+from record import Played, Record
+from witnesses import DcsObserver, LivenessObserver, requests_to_members
 
 CALM = 20  # seconds without faults after the servers have recovered
 RECOVERY_LIMIT = 60  # seconds after which the lab repairs replicas that are not streaming
-
-
-class Played(NamedTuple):
-    """A round. The one before the first fault has no faults."""
-    begin: float
-    faults: list  # (time, fault)
-    repaired: float
-    healed: float  # since then the servers are healthy, and the operator is idle
-    end: float
-    usage: dict  # of each client at the end
-    silent: list  # clients that have stopped responding
 
 
 class World(Threads):
@@ -39,13 +32,21 @@ class World(Threads):
         self.operator = Operator(self)
         self.pager = Pager(lab, timeline)
         self.rounds = []
-        self.results = []  # what the invariants add to the line of a seed that passes
+        self.errors = []
+        threading.excepthook = self._note_error
         self.is_healthy = History()
         self._has_faults = False
         self._restarting = set()  # (host, service)
         self._hosts_lock = threading.Lock()
 
+    def _note_error(self, failure):
+        """A thread that has ended would leave its invariants without anything to judge."""
+        if not self.has_ended.is_set():
+            self.errors.append((time.time(), "".join(traceback.format_exception(failure.exc_value))))
+
     def end(self):
+        if self.has_ended.is_set():
+            return
         with self._hosts_lock:
             for threads in (super(), self.postgres, self.dcs, self.liveness, self.clients, self.pager):
                 threads.end()
@@ -60,12 +61,14 @@ class World(Threads):
         self.pager.start()
         with contextlib.suppress(TimedOut):  # The invariants name the client.
             wait_until("all clients are ready", self._are_clients_ready, 60, 0.5)
+        if self.errors:
+            raise RuntimeError(self.errors[0][1])
         self.pager.wait_ready()
         self._rest(begin, [], begin)
 
     def _are_clients_ready(self):
         histories = [self.clients.statuses, *(one.rows for one in self.clients.writers), *(one.answers for one in self.clients.followers)]
-        return all(history.last(time.time())[1] for history in histories)
+        return self.clients.console.cluster and all(history.last(time.time())[1] for history in histories)
 
     # ---- the state of the servers
 
@@ -73,7 +76,7 @@ class World(Threads):
         now = time.time()
         states = {host: self.postgres.state(host, now) for host in DB_HOSTS}
         writable, serving, holder = self.postgres.writable(now), self.dcs.serving(now), self.dcs.holder(now)
-        responding = [host for host in DB_HOSTS if self.liveness.responses[host].last(now)[0] > now - 6]
+        responding = [host for host in DB_HOSTS if self.liveness.responses[host].last(now)[0] > now - NO_RESPONSE]
         self.is_healthy.add(writable == [holder] and list(states.values()).count(STREAMING) == 2 and len(serving) == len(responding) == 3)
         lock = "unknown" if holder is None else holder or "free"
         self.timeline.add_if_changed("servers", ", ".join(f"{host} {state}" for host, state in states.items()) + f"; lock: {lock}; {len(serving)} DCS nodes")
@@ -182,3 +185,30 @@ class World(Threads):
         silent = [one.name for one in clients.followers if end - one.last_line_at > 15]
         silent += ["console"] * (end - clients.console.alerts.last(end)[0] > 15) + ["status"] * (end - clients.statuses.last(end)[0] > 15)
         self.rounds.append(Played(begin, begun, repaired, healed, end, {name: one.usage() for name, one in clients.by_name.items()}, silent))
+
+    # ---- the record
+
+    def record(self):
+        """Ends the observers, and returns what they have seen."""
+        clients, operator = self.clients, self.operator
+        outages = clients.console.get_cluster("/outages")["outages"]
+        self.end()
+        return Record(
+            title=f"seed {self.plan.seed}: {self.plan}", begin=self.timeline.begin, mode=self.plan.mode, has_failsafe=self.plan.has_failsafe,
+            dcs_kind=self.lab.setup.dcs, rounds=self.rounds, errors=self.errors,
+            postgres=self.postgres.record(), dcs=self.dcs.record(), is_healthy=self.is_healthy, liveness_responses=self.liveness.responses,
+            liveness_waits=self.liveness.waits, requests=requests_to_members(self.lab), kept_rows=self._kept_rows(),
+            clients={name: client.record() for name, client in clients.by_name.items()}, statuses=clients.statuses,
+            alerts=clients.console.alerts, outages=outages, pages=self.pager.pages, firing=self.pager.firing, incidents=self._incidents(),
+            commands=clients.commands, advice=operator.advice, changes=operator.changes, reboots=operator.reboots,
+            silences=clients.console.silences)
+
+    def _kept_rows(self):
+        primary = self.lab.primary()
+        tables = {row.table for writer in self.clients.writers for _, row in writer.rows.between(0, time.time())}
+        return {table: set(map(int, self.lab.sql(primary, f"SELECT n FROM {table}", "app").split())) for table in tables}
+
+    def _incidents(self):
+        logs = [f"--logs={self.lab.path(host, f'/var/log/{program}')}" for host in DB_HOSTS for program in ("patroni", "postgresql")]
+        document = json.loads(call(self.lab.folder / "bin/patctl", "postmortem", *logs, "-f", "json", timeout=60))
+        return [Incident.read(incident) for incident in document["incidents"]]

@@ -2,32 +2,14 @@
 
 import contextlib
 import time
-import urllib.parse
 
-from clients import PYTHON_WRITER, ExamplePool, Router, Writer
-from hosts.layout import POSTGRES_PORT, REST_PORT
-from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN
+from clients import PYTHON_WRITER, Router, Writer
 from hosts.observer import Threads
-from hosts.single_etcd import ETCD, ETCD_PORT
-from lab import http_client
 from lab.waiting import TimedOut, wait_until
 from servers import PATIENCE, TTL
+from sources import REGISTRATOR, member_urls, register_members
 
-SERVICE = "postgres"  # of registrator
-SOURCES = {"urls": ",".join(f"http://{host}.{DOMAIN}:{REST_PORT}" for host in DB_HOSTS),
-           "registrator": f"registrator+etcd://{ETCD}/{SERVICE}-{REST_PORT}"}
-OVERDRAFT = 8  # docs/operations/load.md: the requests of a round with GET /cluster
-
-
-def register_members():
-    """Writes the keys that registrator writes for the two ports of each container."""
-    for number, host in enumerate(DB_HOSTS, 1):
-        for port in (REST_PORT, POSTGRES_PORT):
-            url = f"http://{ADDRESS['admin']}:{ETCD_PORT}/v2/keys/{SERVICE}-{port}/{host}.{DOMAIN}:container-{number}:{port}"
-            value = urllib.parse.urlencode({"value": f"{ADDRESS[host]}:{port}"})
-            status, text = http_client.request("PUT", url, value, content_type="application/x-www-form-urlencoded", timeout=TTL)
-            if status != 201:
-                raise RuntimeError(f"PUT {url}: {status} {text}")
+SOURCES = {"urls": member_urls("http"), "registrator": REGISTRATOR}
 
 
 class AllWriters(Threads):
@@ -41,11 +23,10 @@ class AllWriters(Threads):
         self.by_name = {}
         self._by_source = {name: self._add_source(name, 5000 + 10 * number) for number, name in enumerate(SOURCES)}
         setup = lab.setup
-        self.control = self._add(ExamplePool(self, "control", f"09_pool {setup.dcs_url}{setup.namespace} {setup.scope} '{{login}}'"))
+        self.control = self._add(Writer(self, "control", f"09_pool {setup.dcs_url}{setup.namespace} {setup.scope} '{{login}}'", "dcs"))
         self.active = []
 
-    def _add(self, client, overdraft=0):
-        client.overdraft = overdraft
+    def _add(self, client):
         self.by_name[client.name] = client
         return client
 
@@ -53,11 +34,11 @@ class AllWriters(Threads):
         """Returns the four writers with this source."""
         source, scope = SOURCES[name], self.lab.setup.scope
         ports = f"--primary 127.0.0.1:{port} --replica 127.0.0.1:{port + 1} --control /run/lab/{name}.control"
-        self._add(Router(self, f"router_{name}", f"{source} {scope} {ports}", f"routed_{name}"), OVERDRAFT)
-        return [self._add(Writer(self, f"routed_{name}", f"{PYTHON_WRITER} 'host=127.0.0.1 port={port} {{login}}'")),
-                self._add(ExamplePool(self, f"cpp_{name}", f"09_pool {source} {scope} '{{login}}'"), OVERDRAFT),
-                self._add(Writer(self, f"python_{name}", f"{PYTHON_WRITER} '{{login}}' {source}"), OVERDRAFT),
-                self._add(Writer(self, f"go_{name}", f"go-writer '{{login}}' {source}"), OVERDRAFT)]
+        self._add(Router(self, f"router_{name}", f"{source} {scope} {ports}", name, f"routed_{name}"))
+        return [self._add(Writer(self, f"routed_{name}", f"{PYTHON_WRITER} 'host=127.0.0.1 port={port} {{login}}'", name)),
+                self._add(Writer(self, f"cpp_{name}", f"09_pool {source} {scope} '{{login}}'", name)),
+                self._add(Writer(self, f"python_{name}", f"{PYTHON_WRITER} '{{login}}' {source}", name)),
+                self._add(Writer(self, f"go_{name}", f"go-writer '{{login}}' {source}", name))]
 
     def start(self, optional_sources):
         """Returns when the writers are writing. Returns those of `optional_sources` that cannot write; they are stopped."""

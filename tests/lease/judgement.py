@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 import budget
 from scenarios import Failover
+from witnesses import requests_to_members
 
 
 class Figures(NamedTuple):
@@ -45,9 +46,9 @@ def figures_of(played, writer, begin, end):
 
 def budget_problems(played, begin, end):
     """Returns the first excess of each client. It can begin before the round."""
-    problems = []
+    problems, requests = [], requests_to_members(played.lab)
     for client in played.writers.by_name.values():
-        excesses = budget.excesses(played.lab, [client], played.servers.lock)
+        excesses = budget.excesses(requests, [client.record()], played.servers.lock)
         problems += [f"{text} ({at - played.struck_at:+.0f} s after the fault)" for at, text in excesses if begin - budget.WINDOW <= at <= end][:1]
     return problems
 

@@ -1,0 +1,81 @@
+"""Each allowance of the invariants, with the sentence of the manual that states it. `self_test` looks these sentences up.
+
+Times are in seconds. The precision of the test's own measurements is at the end.
+"""
+
+from typing import NamedTuple
+
+from hosts.observer import INTERVAL
+
+LOAD, ALERTS, CONSOLE = "docs/operations/load.md", "docs/operations/alerts.md", "docs/operations/console.md"
+TOPOLOGY, STATUS = "docs/library/topology.md", "docs/reference/status.md"
+
+
+class Statement(NamedTuple):
+    number: float | None
+    page: str
+    words: str  # {} stands for the number
+
+
+STATEMENTS = []
+
+
+def stated(number, page, words):
+    STATEMENTS.append(Statement(number, page, words))
+    return number
+
+
+TTL, LOOP_WAIT, RETRY_TIMEOUT, MEMBERS = 20, 4, 8, 3  # of the lab
+
+# ---- no harm
+
+IDLE_RATE = stated(0.5, LOAD, "or the cluster is changing | at most {} a second")
+WAITING_RATE = stated(2, LOAD, "a caller waits for a primary | at most {} a second")
+BURST = stated(6, LOAD, "A burst of {} requests")
+OVERDRAFT = stated(8, LOAD, "can exceed the burst by {} requests")
+CONSOLE_RATE = stated(2, LOAD, "While writes are down, it sends {} requests a second")
+CONSOLE_BURST = MEMBERS * stated(5, LOAD, "with {} rounds a second") * stated(5, LOAD, "for {} s after each change of the leader lock")
+LOGINS = stated(1.5, LOAD, "at most {} logins for each program")
+
+# ---- no silent loss: for how long a client may commit rows after the leader lock has expired
+
+LOCK_GRACE = stated(1, TOPOLOGY, "after {} second (`lock_grace`)")
+UNNOTICED_DCS_NODE = {"etcd": stated(8, TOPOLOGY, "after up to {} s with etcd v3"),
+                      "zookeeper": stated(15, TOPOLOGY, "after up to {} s otherwise")}
+NEXT_POLL = stated(7, TOPOLOGY, "That takes about {} s with three members")
+stated(None, TOPOLOGY, "Writes continue after the expiry if no failover can follow")
+
+# ---- true status, true forecasts, useful advice
+
+OUTDATED = LOOP_WAIT * stated(1, STATUS, "They can be {} HA loop old")
+stated(None, STATUS, "The synchronous standby has all WAL, but its confirmations do not reach the primary")
+PROMOTION = stated(2, STATUS, "has become leader for {} × `loop_wait` + `retry_timeout`") * LOOP_WAIT + RETRY_TIMEOUT
+ADVISED_OUTAGE = stated(10, STATUS, "interrupts writes for at most {} s")
+
+# ---- alerts and pages
+
+ALERT = stated(52, ALERTS, "at most {} s after writes have stopped")
+ALERT_AFTER_START = stated(37, ALERTS, "at most {} s after its start")
+CONFIRMATION = stated(7, ALERTS, "at most {} s after the end of a silence")
+EARLY_END = stated(1, ALERTS, "up to {} s before the first commit")
+QUIET = stated(15, ALERTS, "at most {} s after the servers have recovered")
+FRAGILE = 60 * stated(2, ALERTS, "etcd has a node down for {} minutes")
+RESTLESS = stated(3, ALERTS, "the primary fails {} times within an hour")
+
+# ---- true outages
+
+SPREAD = stated(2, CONSOLE, "{} s")
+UNSEEN_OUTAGE = stated(2, LOAD, "While commits arrive, it does so every {} s")
+
+# ---- recovery
+
+RECOVERY = stated(10, TOPOLOGY, "writes again within {} s")
+GROWTH_PERCENT = stated(50, LOAD, "grows by at most {} %")
+GROWTH_MEGABYTES = stated(10, LOAD, "plus {} MB")
+GROWTH_DESCRIPTORS = stated(20, LOAD, "by at most {} descriptors")
+
+# ---- the precision of the test
+
+LATE_STAMP = INTERVAL  # The test notes a commit only when it has read the confirmation.
+PRECISION = 3 * INTERVAL  # An observer needs a query and a commit to see a new primary, and its last commit is one interval old.
+NO_RESPONSE = 6  # GET /liveness is sent every 2 s, so a Patroni without a response for this time has missed two requests.
