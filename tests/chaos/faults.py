@@ -56,6 +56,12 @@ class Cut(NamedTuple):
         return self.source == "admin" or (self.target == "all hosts" and self.what in ("one direction", "both directions"))
 
     @property
+    def separates_standbys(self):
+        """Whether WAL no longer gets from the primary to any replica."""
+        links = (("the primary", "both replicas"), ("both replicas", "the primary"), ("the primary", "all hosts"))
+        return (self.source, self.target) in links and self.what not in ("REST API", "DCS")
+
+    @property
     def can_lose_confirmations(self):
         """Whether a standby can still receive WAL, although the primary receives nothing from it."""
         return self.what in ("one direction", "PostgreSQL") and "replica" in self.source

@@ -64,8 +64,14 @@ RESTLESS = stated(3, ALERTS, "the primary fails {} times within an hour")
 
 # ---- true outages
 
-SPREAD = stated(2, CONSOLE, "{} s")
-UNSEEN_OUTAGE = stated(2, LOAD, "While commits arrive, it does so every {} s")
+SPREAD = stated(2, CONSOLE, "a busy primary stops or is hung, and its host responds | within {} s")
+BUSY_POLL = stated(2, LOAD, "While commits arrive, it does so every {} s")
+ABSENCE = stated(5, CONSOLE, "the console misses more than {} s of the time between two writes")
+stated(None, CONSOLE, "That time is unknown: it proves neither an outage nor writes")
+stated(None, CONSOLE, "outage lies between two polls")
+stated(None, CONSOLE, "so the lower limit begins when the lock expires")
+stated(None, CONSOLE, "the synchronous standby of a busy primary is lost | up to a poll interval further apart")
+stated(None, CONSOLE, "cut off from its standbys, or the DCS is down | apart by")
 
 # ---- recovery
 

@@ -1,12 +1,15 @@
 """The invariant "true outages". It compares the console's record of outages with the gaps between all commits."""
 
 import itertools
+import math
 from typing import NamedTuple
 
 from documents import time_of
-from hosts.observer import BLOCKED, INTERVAL, moments
+from faults import Cut, PowerLoss
+from hosts.machines import DB_HOSTS
+from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import faults_at, invariant, leader_changes, primaries, whole_run
-from limits import LATE_STAMP, PRECISION, SPREAD, UNSEEN_OUTAGE
+from limits import ABSENCE, BUSY_POLL, LATE_STAMP, NO_RESPONSE, PRECISION, SPREAD
 from paging import is_console_cut_off
 from witnesses import NOBODY
 
@@ -76,6 +79,49 @@ def was_console_cut_off(record, gap):
     return any(is_console_cut_off(record, at) for at in moments(gap.begin, gap.end))
 
 
+def has_console_missed(record, gap):
+    """The console was running at each scrape of its alerts."""
+    scrapes = [at for at, _ in record.alerts.between(gap.begin - SEARCH, gap.end + SEARCH)]
+    pauses = [until - since for since, until in itertools.pairwise(scrapes) if since < gap.end + SPREAD and until > gap.begin - SPREAD]
+    return was_console_cut_off(record, gap) or (was_console_restarted(record, gap) and max(pauses, default=math.inf) > ABSENCE)
+
+
+def was_dcs_down(record, gap):
+    return any(not record.dcs.serving(at) for at in moments(gap.begin, gap.end))
+
+
+def had_no_standby(record, gap):
+    """A standby that is cut off still reports that it is streaming."""
+    is_cut_off = any(isinstance(fault, Cut) and fault.separates_standbys for fault in faults_at(record, gap.begin + PRECISION))
+    return is_cut_off or all(record.postgres.state(host, gap.begin) != STREAMING for host in DB_HOSTS)
+
+
+def seconds_as_unreachable_leader(record, gap):
+    """Returns for how long the old primary kept the leader lock after its host had stopped responding."""
+    def is_unreachable_leader(at):
+        is_lost = record.postgres.state(gap.old, at) == DOWN and not record.patroni_responds(gap.old, at + NO_RESPONSE)
+        return is_lost and record.dcs.holder(at) == gap.old
+    has_lost_power = any(isinstance(fault, PowerLoss) for fault in faults_at(record, gap.begin + PRECISION))
+    return INTERVAL * sum(map(is_unreachable_leader, moments(gap.begin, gap.end))) if has_lost_power else 0
+
+
+def has_lost_synchronous_standby(record, gap):
+    return record.mode != "asynchronous" and record.postgres.state(gap.old, gap.begin + STALE + INTERVAL) == BLOCKED
+
+
+def allowed_spread(record, gap):
+    """Returns how far the limits may be apart: the table under "Outages" in the manual."""
+    if was_console_restarted(record, gap) or was_console_cut_off(record, gap):
+        return math.inf
+    if was_dcs_down(record, gap) or had_no_standby(record, gap):
+        return math.inf
+    if record.mode == "asynchronous":
+        return SPREAD + seconds_as_unreachable_leader(record, gap)
+    if has_lost_synchronous_standby(record, gap):
+        return SPREAD + BUSY_POLL
+    return SPREAD
+
+
 def describe(record, gap):
     times = moments(gap.begin, gap.end)
     has_stopped = any(gap.old not in primaries(record, at) for at in times)
@@ -83,6 +129,8 @@ def describe(record, gap):
     kinds = {"primary stopped or demoted": has_stopped,
              f"commits blocked for at least {blocked:.1f} s": blocked > PRECISION,
              "commits delayed": not has_stopped and blocked <= PRECISION,
+             "DCS down": was_dcs_down(record, gap),
+             "no standby": had_no_standby(record, gap),
              "console restarted": was_console_restarted(record, gap),
              "console cut off": was_console_cut_off(record, gap)}
     facts = ", ".join([f"{gap.old} to {gap.new}", *(kind for kind, holds in kinds.items() if holds)])
@@ -110,21 +158,19 @@ def error_of_limits(record, gap, entry):
     """The writers and the test keep each primary busy."""
     if entry.at_least > gap.seconds + LATE_STAMP:
         return f"the lower limit is {entry.at_least - gap.seconds:.1f} s too high"
-    if entry.at_most is not None and entry.at_most < gap.seconds - PRECISION:
-        return f"the upper limit is {gap.seconds - entry.at_most:.1f} s too low"
-    if was_console_restarted(record, gap) or was_console_cut_off(record, gap):
-        return None
     if entry.at_most is None:
-        return "an entry has no upper limit, although the console could observe the outage"
-    if round(entry.at_most - entry.at_least, 3) > SPREAD:
-        return f"the limits are {entry.at_most - entry.at_least:.1f} s apart, although the console could observe the outage"
+        return None if has_console_missed(record, gap) else "an entry has no upper limit, although the console could observe the outage"
+    if entry.at_most < gap.seconds - PRECISION:
+        return f"the upper limit is {gap.seconds - entry.at_most:.1f} s too low"
+    if round(entry.at_most - entry.at_least, 3) > (allowed := allowed_spread(record, gap)):
+        return f"the limits are {entry.at_most - entry.at_least:.1f} s apart, but the manual allows {allowed:.1f} s"
     return None
 
 
 def error_of(record, gap, entries):
     """Returns what is wrong with the entries of a gap, or None."""
     if not entries:
-        return "an outage has no entry" if gap.seconds > UNSEEN_OUTAGE else None
+        return "an outage has no entry" if gap.seconds > BUSY_POLL else None
     if len(entries) > 1:
         return "an outage has several entries"
     if not gap:
@@ -141,5 +187,5 @@ def outages_are_recorded(record):
         if error := error_of(record, gap, entries):
             yield (gap or entries[0]).begin, f"{error}: {text}"
     spreads = [entry.at_most - entry.at_least for _, entries in pairs for entry in entries if entry.at_most is not None]
-    count = sum(bool(entries) or gap.seconds > UNSEEN_OUTAGE for gap, entries in pairs)
+    count = sum(bool(entries) or gap.seconds > BUSY_POLL for gap, entries in pairs)
     record.results.append(f"outages: {count}" + (f", widest limits: {max(spreads):.1f} s apart" if spreads else ""))

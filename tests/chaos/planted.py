@@ -1,6 +1,7 @@
 """For each check, changes of the recorded run that violate it. They use the calm time at the end of the run, or add to it."""
 
 import datetime
+import math
 
 import hindsight
 import invariants
@@ -8,7 +9,7 @@ import limits
 import outages
 import paging
 from documents import Incident, Operation, Status
-from faults import ServiceFault
+from faults import PowerLoss, ServiceFault
 from hosts.machines import DB_HOSTS
 from hosts.observer import History, moments
 from record import Change, Page, Row, Usage
@@ -30,19 +31,23 @@ def is_allowed_by(check):
     return violates(check, cases=EXCUSED)
 
 
-def insert(history, at, value):
-    entries = sorted([*history.between(0, float("inf")), (at, value)], key=lambda entry: entry[0])
+def replace(history, entries):
     history.__init__()
-    for moment, one in entries:
-        history.add(one, moment)
+    for at, value in sorted(entries, key=lambda entry: entry[0]):
+        history.add(value, at)
+
+
+def insert(history, at, value):
+    replace(history, [*history.between(0, math.inf), (at, value)])
+
+
+def remove(history, begin, end):
+    replace(history, [*history.between(0, begin), *history.between(end, math.inf)])
 
 
 def overwrite(history, begin, end, value):
     """Replaces the values in this time by four of this value in each second."""
-    entries = [*history.between(0, begin), *((at, value) for at in moments(begin, end)), *history.between(end, float("inf"))]
-    history.__init__()
-    for at, one in entries:
-        history.add(one, at)
+    replace(history, [*history.between(0, begin), *((at, value) for at in moments(begin, end)), *history.between(end, math.inf)])
 
 
 class Calm:
@@ -68,10 +73,7 @@ class Calm:
     def stop_writes(self, seconds):
         overwrite(self.record.postgres._commits[self.primary], self.at, self.at + seconds, False)
         for writer in self.record.clients_of("writer"):
-            kept = [(at, row) for at, row in writer.rows.between(0, self.end) if not self.at < at < self.at + seconds]
-            writer.rows.__init__()
-            for at, row in kept:
-                writer.rows.add(row, at)
+            remove(writer.rows, self.at, self.at + seconds)
 
     def promote_replica(self):
         overwrite(self.record.postgres._states[self.replica], self.at + 1, self.end, (False, None))
@@ -312,13 +314,59 @@ def the_upper_limit_is_too_low(calm):
 @violates(outages.outages_are_recorded)
 def the_limits_are_far_apart(calm):
     calm.stop_writes(10)
+    calm.record.mode = "asynchronous"
     calm.add_outage_entry(9, 12)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_for_blocked_commits(calm):
+    calm.stop_writes(10)
+    calm.record.mode = "synchronous"
+    calm.add_outage_entry(6, 11)
+
+
+def lose_power(calm, mode):
+    """The primary keeps its lock, and its host is back after 10 s."""
+    calm.record.mode = mode
+    calm.add_fault(PowerLoss("the primary"))
+    calm.stop_writes(10)
+    overwrite(calm.record.postgres._states[calm.primary], calm.at, calm.at + 10, None)
+    remove(calm.record.liveness_responses[calm.primary], calm.at, calm.at + 10)
+    calm.add_outage_entry(6, 11)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_far_apart_after_a_power_loss_in_asynchronous_mode(calm):
+    lose_power(calm, "asynchronous")
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_after_a_power_loss_in_synchronous_mode(calm):
+    lose_power(calm, "synchronous")
+
+
+@violates(outages.outages_are_recorded)
+def the_upper_limit_is_too_low_after_a_restart_of_the_console(calm):
+    the_upper_limit_is_too_low(calm)
+    insert(calm.record.console.starts, calm.at + 5, True)
 
 
 @violates(outages.outages_are_recorded)
 def an_observed_outage_has_no_upper_limit(calm):
     calm.stop_writes(10)
     calm.add_outage_entry(9, None)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_no_upper_limit_after_a_short_restart_of_the_console(calm):
+    an_observed_outage_has_no_upper_limit(calm)
+    insert(calm.record.console.starts, calm.at + 8, True)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_has_no_upper_limit_after_a_long_stop_of_the_console(calm):
+    an_outage_has_no_upper_limit_after_a_short_restart_of_the_console(calm)
+    remove(calm.record.alerts, calm.at + 2, calm.at + 8)
 
 
 @violates(outages.outages_are_recorded)
