@@ -21,10 +21,13 @@ def is_waiting(client, at):
     return at - client.rows.last(at)[0] > 2 * INTERVAL
 
 
-def budget_of(client, begin, bursts):
-    """Returns the number of requests that a client may send in the window from `begin` on."""
+def budget_of(client, begin, changes):
+    """Returns the number of requests that a client may send in the window from `begin` on. `changes` counts those of the leader lock."""
+    starts = len(client.starts.between(begin - WINDOW, begin + WINDOW))
     if client.kind == "console":
-        return limits.CONSOLE_RATE * WINDOW + limits.CONSOLE_BURST * bursts
+        rounds = WINDOW / limits.CONSOLE_POLL + WINDOW / limits.EARLY_POLL + starts
+        return limits.CONSOLE_ROUND * rounds + limits.CONSOLE_BURST * changes
+    bursts = 1 + changes + starts
     waiting = INTERVAL * sum(is_waiting(client, at) for at in moments(begin, begin + WINDOW))
     overdraft = 0 if client.source == "dcs" else limits.OVERDRAFT
     return limits.IDLE_RATE * (WINDOW - waiting) + limits.WAITING_RATE * waiting + limits.BURST * bursts + overdraft
@@ -45,7 +48,7 @@ def excesses(requests, clients, dcs):
             count = bisect.bisect_right(times, begin + WINDOW) - index
             if count <= limits.IDLE_RATE * WINDOW + limits.BURST:
                 continue
-            bursts = 1 + max(0, lock_changes(dcs, begin - WINDOW, begin + WINDOW)) + len(client.starts.between(begin - WINDOW, begin + WINDOW))
-            if count > (budget := budget_of(client, begin, bursts)):
+            changes = max(0, lock_changes(dcs, begin - WINDOW, begin + WINDOW))
+            if count > (budget := budget_of(client, begin, changes)):
                 found.append((begin, f"{client.name} sent {count} requests in {WINDOW} s; its budget is {budget:.0f}"))
     return found

@@ -33,7 +33,10 @@ IDLE_RATE = stated(0.5, LOAD, "or the cluster is changing | at most {} a second"
 WAITING_RATE = stated(2, LOAD, "a caller waits for a primary | at most {} a second")
 BURST = stated(6, LOAD, "A burst of {} requests")
 OVERDRAFT = stated(8, LOAD, "can exceed the burst by {} requests")
-CONSOLE_RATE = stated(2, LOAD, "While writes are down, it sends {} requests a second")
+CONSOLE_POLL = stated(1.2, LOAD, "sends a round every {} s while a member has the leader lock")  # its fastest steady pace
+EARLY_POLL = stated(5, LOAD, "causes an early round, at most once in {} s")
+CONSOLE_ROUND = MEMBERS + 2  # requests
+stated(None, LOAD, "query a synchronous standby once more if it lacks WAL, and a third time")
 CONSOLE_BURST = MEMBERS * stated(5, LOAD, "with {} rounds a second") * stated(5, LOAD, "for {} s after each change of the leader lock")
 LOGINS = stated(1.5, LOAD, "at most {} logins for each program")
 

@@ -126,6 +126,11 @@ def an_idle_client_sends_two_requests_a_second(calm):
     calm.record.requests["db1"] += [Request(at, at, address, "/patroni") for at in moments(calm.at, calm.at + 20)[::2]]
 
 
+@violates(invariants.requests_within_budget)
+def the_console_sends_a_burst_without_a_change_of_the_lock(calm):
+    calm.record.requests["db1"] += [Request(at, at, calm.record.console.address, "/patroni") for at in moments(calm.at, calm.at + 8)[:28]] * 4
+
+
 @violates(invariants.logins_within_budget)
 def each_program_logs_in_twice(calm):
     insert(calm.record.dcs._logins["db1"], calm.at, 2 * (len(calm.record.clients) + len(DB_HOSTS)))
