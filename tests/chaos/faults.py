@@ -58,8 +58,10 @@ class Cut(NamedTuple):
     @property
     def separates_standbys(self):
         """Whether WAL no longer gets from the primary to any replica."""
-        links = (("the primary", "both replicas"), ("both replicas", "the primary"), ("the primary", "all hosts"))
-        return (self.source, self.target) in links and self.what not in ("REST API", "DCS")
+        if (self.source, self.target) == ("both replicas", "the primary"):
+            return self.what not in ("REST API", "DCS")
+        is_from_primary = self.source == "the primary" and self.target in ("both replicas", "all hosts")
+        return is_from_primary and self.what in ("one direction", "both directions")
 
     @property
     def can_lose_confirmations(self):

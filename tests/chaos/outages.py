@@ -22,7 +22,8 @@ class Gap(NamedTuple):
     end: float
     old: str
     new: str
-    seconds = property(lambda self: self.end - self.begin)
+    writing: float = 0  # seconds with writes between the gaps that this one joins
+    seconds = property(lambda self: self.end - self.begin - self.writing)
 
 
 class Entry(NamedTuple):
@@ -71,6 +72,20 @@ def gap_of(entry, gaps):
     return max((gap for gap in gaps if overlap(gap) >= -SPREAD), key=overlap, default=None)
 
 
+def joined(gaps, entries):
+    """Joins the gaps that one entry covers, if the writes between them fit between two polls."""
+    found = []
+    for gap in gaps:
+        last = found[-1] if found else None
+        is_close = last and gap.begin - last.end < BUSY_POLL
+        near = [entry for entry in entries if is_close and entry.begin < gap.end and last.begin < entry.end]
+        if len(near) == 1 and near[0].begin < last.end and gap.begin < near[0].end:
+            found[-1] = Gap(last.begin, gap.end, last.old, gap.new, last.writing + gap.begin - last.end)
+        else:
+            found.append(gap)
+    return found
+
+
 def was_console_restarted(record, gap):
     return bool(record.console.starts.between(gap.begin - SPREAD, gap.end + SPREAD))
 
@@ -109,6 +124,12 @@ def has_lost_synchronous_standby(record, gap):
     return record.mode != "asynchronous" and record.postgres.state(gap.old, gap.begin + STALE + INTERVAL) == BLOCKED
 
 
+def seconds_until_a_standby_streams(record, gap):
+    """Counts from the end of the outage."""
+    times = moments(gap.end, whole_run(record)[1])
+    return next((at for at in times if any(record.postgres.state(host, at) == STREAMING for host in DB_HOSTS)), times[-1]) - gap.end
+
+
 def allowed_spread(record, gap):
     """Returns how far the limits may be apart: the table under "Outages" in the manual."""
     if was_console_restarted(record, gap) or was_console_cut_off(record, gap):
@@ -117,9 +138,8 @@ def allowed_spread(record, gap):
         return math.inf
     if record.mode == "asynchronous":
         return SPREAD + seconds_as_unreachable_leader(record, gap)
-    if has_lost_synchronous_standby(record, gap):
-        return SPREAD + BUSY_POLL
-    return SPREAD
+    next_poll = BUSY_POLL if has_lost_synchronous_standby(record, gap) else 0
+    return SPREAD + next_poll + seconds_until_a_standby_streams(record, gap)
 
 
 def describe(record, gap):
@@ -139,8 +159,9 @@ def describe(record, gap):
 
 def pairs_of(record):
     """Returns each (gap, entries). An entry without an outage has the gap None."""
-    gaps = true_gaps(record)
-    matches = [(gap_of(entry, gaps), entry) for entry in recorded_entries(record)]
+    recorded = recorded_entries(record)
+    gaps = joined(true_gaps(record), recorded)
+    matches = [(gap_of(entry, gaps), entry) for entry in recorded]
     pairs = [(gap, [entry for match, entry in matches if match == gap]) for gap in gaps]
     pairs = [(gap, entries) for gap, entries in pairs if entries or gap.seconds > PRECISION]  # In a split brain, the server alternates.
     return pairs + [(None, [entry]) for gap, entry in matches if not gap]

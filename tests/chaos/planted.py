@@ -70,10 +70,11 @@ class Calm:
     def add_fault(self, fault):
         self.record.rounds[-1] = self.record.rounds[-1]._replace(faults=[(self.at - 1, fault)], repaired=self.end)
 
-    def stop_writes(self, seconds):
-        overwrite(self.record.postgres._commits[self.primary], self.at, self.at + seconds, False)
+    def stop_writes(self, seconds, seconds_later=0):
+        begin = self.at + seconds_later
+        overwrite(self.record.postgres._commits[self.primary], begin, begin + seconds, False)
         for writer in self.record.clients_of("writer"):
-            remove(writer.rows, self.at, self.at + seconds)
+            remove(writer.rows, begin, begin + seconds)
 
     def promote_replica(self):
         overwrite(self.record.postgres._states[self.replica], self.at + 1, self.end, (False, None))
@@ -302,6 +303,20 @@ def an_outage_has_no_entry(calm):
 def an_outage_has_two_entries(calm):
     an_outage_lies_between_its_limits(calm)
     calm.add_outage_entry(9, 11)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def one_entry_covers_writes_between_two_polls(calm):
+    calm.stop_writes(5)
+    calm.stop_writes(5, seconds_later=6)
+    calm.add_outage_entry(9.5, 11.5)
+
+
+@violates(outages.outages_are_recorded)
+def one_entry_covers_writes_that_a_poll_must_see(calm):
+    calm.stop_writes(5)
+    calm.stop_writes(5, seconds_later=8)
+    calm.add_outage_entry(9.5, 11.5)
 
 
 @violates(outages.outages_are_recorded)
