@@ -73,6 +73,7 @@ ABSENCE = stated(5, CONSOLE, "the console misses more than {} s of the time betw
 stated(None, CONSOLE, "That time is unknown: it proves neither an outage nor writes")
 stated(None, LOAD, "If writes resume only between two rounds, both outages get one entry")
 stated(None, CONSOLE, "commits resume before the synchronous standby streams | apart by that time")
+stated(None, CONSOLE, "the Patroni of the new primary does not respond | apart until a standby replays a new commit")
 stated(None, CONSOLE, "outage lies between two polls")
 stated(None, CONSOLE, "so the lower limit begins when the lock expires")
 stated(None, CONSOLE, "the synchronous standby of a busy primary is lost | up to a poll interval further apart")

@@ -130,6 +130,11 @@ def seconds_until_a_standby_streams(record, gap):
     return next((at for at in times if any(record.postgres.state(host, at) == STREAMING for host in DB_HOSTS)), times[-1]) - gap.end
 
 
+def is_new_primary_silent(record, gap):
+    """Whether its Patroni has reported its state to no client after the outage."""
+    return not any(one.path == "/patroni" and gap.end <= one.end <= gap.end + SPREAD for one in record.requests[gap.new])
+
+
 def allowed_spread(record, gap):
     """Returns how far the limits may be apart: the table under "Outages" in the manual."""
     if was_console_restarted(record, gap) or was_console_cut_off(record, gap):
@@ -137,7 +142,8 @@ def allowed_spread(record, gap):
     if was_dcs_down(record, gap) or had_no_standby(record, gap):
         return math.inf
     if record.mode == "asynchronous":
-        return SPREAD + seconds_as_unreachable_leader(record, gap)
+        next_replay = seconds_until_a_standby_streams(record, gap) if is_new_primary_silent(record, gap) else 0
+        return SPREAD + next_replay + seconds_as_unreachable_leader(record, gap)
     next_poll = BUSY_POLL if has_lost_synchronous_standby(record, gap) else 0
     return SPREAD + next_poll + seconds_until_a_standby_streams(record, gap)
 
