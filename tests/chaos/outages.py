@@ -135,17 +135,24 @@ def is_new_primary_silent(record, gap):
     return not any(one.path == "/patroni" and gap.end <= one.end <= gap.end + SPREAD for one in record.requests[gap.new])
 
 
+def spread_while_observed(record, gap):
+    if record.mode == "asynchronous":
+        next_replay = seconds_until_a_standby_streams(record, gap) if is_new_primary_silent(record, gap) else 0
+        return SPREAD + next_replay + seconds_as_unreachable_leader(record, gap)
+    next_poll = BUSY_POLL if has_lost_synchronous_standby(record, gap) else 0
+    return SPREAD + next_poll + seconds_until_a_standby_streams(record, gap)
+
+
 def allowed_spread(record, gap):
     """Returns how far the limits may be apart: the table under "Outages" in the manual."""
     if was_console_restarted(record, gap) or was_console_cut_off(record, gap):
         return math.inf
     if was_dcs_down(record, gap) or had_no_standby(record, gap):
         return math.inf
-    if record.mode == "asynchronous":
-        next_replay = seconds_until_a_standby_streams(record, gap) if is_new_primary_silent(record, gap) else 0
-        return SPREAD + next_replay + seconds_as_unreachable_leader(record, gap)
-    next_poll = BUSY_POLL if has_lost_synchronous_standby(record, gap) else 0
-    return SPREAD + next_poll + seconds_until_a_standby_streams(record, gap)
+    spread = spread_while_observed(record, gap)
+    if record.console.starts.between(gap.end, gap.end + spread):  # It was stopped before it had to see the end.
+        return math.inf
+    return spread
 
 
 def describe(record, gap):
