@@ -30,6 +30,7 @@ class Entry(NamedTuple):
     begin: float
     at_least: float
     at_most: float | None
+    leader: str  # after the outage
     text: str
 
     @property
@@ -59,7 +60,7 @@ def recorded_entries(record):
         at_least, at_most = one["at_least_seconds"], one["at_most_seconds"]
         length = f"at least {at_least:.1f} s" if at_most is None else f"{at_least:.1f} to {at_most:.1f} s"
         facts = f"{one['old_leader']} to {one['new_leader']}, planned: {one['planned']}, cause: {one['cause']}"
-        entries.append(Entry(begin, at_least, at_most, f"{length} from {begin - record.begin:.1f} s on ({facts})"))
+        entries.append(Entry(begin, at_least, at_most, one["new_leader"], f"{length} from {begin - record.begin:.1f} s on ({facts})"))
     return entries
 
 
@@ -185,6 +186,9 @@ def error_without_outage(record, entry):
         return "an entry has a lower limit, but no outage"
     if leader_changes(record, entry.begin - SEARCH, entry.end + SEARCH) < 1 and not faults_at(record, entry.end):
         return "an entry has no outage, no leader change and no fault"  # A fault can cause a gap that is too short to be seen.
+    claimed = Gap(entry.begin, entry.end, entry.leader, entry.leader)
+    if (spread := claimed.seconds - entry.at_least) > allowed_spread(record, claimed):
+        return f"an entry has no outage, but its limits are {spread:.1f} s apart"
     return None
 
 

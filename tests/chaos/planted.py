@@ -395,6 +395,12 @@ def an_entry_has_no_outage(calm):
     calm.add_outage_entry(2, 3)
 
 
+@violates(outages.outages_are_recorded)
+def an_entry_without_an_outage_has_a_high_upper_limit(calm):
+    calm.add_fault(ServiceFault("Patroni", "frozen", "replica 1"))
+    calm.add_outage_entry(0, 24)
+
+
 # ---- true postmortem, recovery
 
 
