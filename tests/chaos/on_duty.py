@@ -54,14 +54,15 @@ class Operator:
             self._change(words.replace(" --dry-run", ""), adviser)
 
     def _change(self, words, adviser):
-        """Returns the Change, and whether the command had a warning. A drain without a switchover prints no document."""
+        """Returns the Change, and whether the command had a warning."""
         begin = time.time()
         self.world.timeline.add(f"operator: patctl {words}")
         ended = self.world.clients.patctl(f"{words} --yes -f json --timeout 60")
         last_line = ended.stderr.strip().rpartition("\n")[2]
         self.world.timeline.add(f"operator: exit code {ended.returncode} {last_line[:200]}", ended.stdout + ended.stderr)
         operations = [Operation.read(document) for document in documents_in(ended.stdout)]
-        if ended.returncode == 0 and not operations and not words.startswith("drain"):
+        may_have_no_work = words.startswith("drain") or "--pending" in words  # Each operation prints a document.
+        if ended.returncode == 0 and not operations and not may_have_no_work:
             raise RuntimeError(f"patctl {words} has printed no document")
         change = Change(begin, time.time(), words, adviser, ended.returncode, operations)
         self.changes.add(change)
