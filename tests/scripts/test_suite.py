@@ -133,6 +133,10 @@ class Runs(unittest.TestCase):
         pathlib.Path("source.cpp").write_text("1")
         self.assertFalse(Session().has_passed(step))
 
+    def test_a_change_that_was_undone_may_have_been_built(self):
+        step = Step("a", "echo 2 >source.cpp; sleep 0.1; printf 1 >source.cpp", Load.WAITS)
+        self.assertEqual(self.last_line_of(step), "0 passed, 0 failed, 1 skipped")
+
     def test_the_status_shows_an_earlier_failure(self):
         step = Step("a", "! mkdir build/ran", Load.WAITS)
         self.last_line_of(step)

@@ -13,7 +13,7 @@ from jobs import Job, Step
 # So a new directory causes needless runs at worst. In a pattern, * also matches a slash.
 SPECIFIC = (
     "*.md", ".ci/*", ".github/*", "bench/*", "bindings/*", "fuzz/*",
-    "scripts/lib/suite/*", "scripts/lib/tidy", "scripts/lint", "scripts/release", "scripts/test",
+    "scripts/lib/suite/needs.py", "scripts/lib/suite/parts.py", "scripts/lib/tidy", "scripts/lint", "scripts/release", "scripts/test",
     "tests/browser/*", "tests/chaos/*", "tests/compat/*", "tests/conan/*", "tests/distributions/*", "tests/docs/check_*", "tests/examples/*",
     "tests/golden/*", "tests/headers/*", "tests/hosts/*", "tests/incidents/*", "tests/installs/*", "tests/integration/test_*", "tests/lease/*",
     "tests/oracle/*", "tests/packages/*", "tests/scripts/*", "tests/support/*", "tests/truth/*", "tests/unit/*",
@@ -48,6 +48,11 @@ class Sources:
         listed = subprocess.run(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], cwd=root, stdout=subprocess.PIPE, check=True)
         paths = sorted(set(os.fsdecode(listed.stdout).split("\0")))
         self._hashes = {path: content_hash(root / path) for path in paths if (root / path).is_file() or (root / path).is_symlink()}
+        self._changed_at = {path: (root / path).lstat().st_ctime_ns for path in self._hashes}
+
+    def times_for(self, step: Step) -> dict[str, int]:
+        """Returns when the files of a step were last changed. Unlike the hash, that also shows a change that was undone."""
+        return {path: time for path, time in self._changed_at.items() if depends_on(step, path)}
 
     def hash_for(self, step: Step) -> str:
         files = [(path, content) for path, content in self._hashes.items() if depends_on(step, path)]

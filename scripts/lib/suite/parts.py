@@ -213,8 +213,9 @@ def patronis(options: Options) -> list[Step]:
     for version in FURTHER_PATRONIS:
         tours.append(Step(f"patronis/{version}", f"{run} --full -k VersionsTour_{version.replace('.', '_')}. test_tour", Load.WAITS,
                           (*needed, needs.patroni(version)), INTEGRATION_FILES))
+    # test_versions takes the versions that are installed. The tours prove that none is missing.
     return [*tours,
-            Step("patronis/status", f"{run} --full test_versions", Load.WAITS, (*needed, *map(needs.patroni, FURTHER_PATRONIS)), INTEGRATION_FILES),
+            Step("patronis/status", f"{run} --full test_versions", Load.WAITS, tuple(tours), INTEGRATION_FILES),
             Step("patronis/results", f"tools/write_compatibility {TOURS}", Load.WAITS, tuple(tours), INTEGRATION_FILES)]
 
 
@@ -259,8 +260,9 @@ def lease(_options: Options) -> list[Step]:
 
 
 def chaos(_options: Options) -> list[Step]:
-    """six seeds of random faults on four hosts, which are new on each day; needs micromamba"""
-    return [Step("chaos", "tests/chaos/run --bindir build/dev/bin -j 2 --seed $(date +%y%m%d){1..6}", Load.TWO_LABS,
+    """six seeds of random faults on four hosts, which are new after each change in src; needs micromamba"""
+    seeds = "$((16#$(git rev-parse HEAD:src | cut -c1-5))){1..6}"  # A seed that has failed comes again until the library changes.
+    return [Step("chaos", f"tests/chaos/run --bindir build/dev/bin -j 2 --seed {seeds}", Load.TWO_LABS,
                  (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/chaos/*"))]
 
 

@@ -113,8 +113,8 @@ class Session:
 
     def _record(self, step: Step, result: Result) -> Result:
         """Returns the result that counts. After a change of the inputs, it is unknown which of them the step has tested."""
-        inputs = self._sources.hash_for(step)
-        if Sources(pathlib.Path.cwd()).hash_for(step) == inputs:
+        inputs, now = self._sources.hash_for(step), Sources(pathlib.Path.cwd())
+        if now.hash_for(step) == inputs and now.times_for(step) == self._sources.times_for(step):
             self._records.add(inputs, result)
         elif result.verdict is Verdict.PASSED:
             return not_run("its files changed during the run, so its result is not recorded")
