@@ -160,6 +160,11 @@ class Runs(unittest.TestCase):
         with self.assertRaises(ProcessLookupError):
             os.kill(int(pathlib.Path("build/pid").read_text()), 0)
 
+    def test_an_interrupted_run_waits_until_its_servers_are_stopped(self):
+        server = f"trap 'sleep 0.5; touch build/stopped; exit' TERM; kill {os.getpid()}; while :; do sleep 0.1; done"
+        self.last_line_of(Step("a", f"({server}) && true", Load.WAITS))
+        self.assertTrue(pathlib.Path("build/stopped").exists())
+
 
 if __name__ == "__main__":
     result = unittest.main(exit=False).result

@@ -1,6 +1,5 @@
 """Runs jobs at the same time: one that compiles, at a low priority, beside those that wait for servers."""
 
-import contextlib
 import dataclasses
 import os
 import pathlib
@@ -34,6 +33,7 @@ class Process:
         self.job, self.log = job, log
         self._begin = time.monotonic()
         self._stopped_at: float | None = None
+        self._processor_seconds = 0.0
         priority = ["nice", "-n", "19"] if job.load is Load.COMPILES else []
         with log.open("wb") as output:
             self._child = subprocess.Popen([*priority, "bash", "-o", "pipefail", "-c", job.command],
@@ -52,21 +52,29 @@ class Process:
             self._signal(signal.SIGKILL)
 
     def result(self) -> Result | None:
-        """Returns None while the job runs."""
-        pid, status, usage = os.wait4(self._child.pid, os.WNOHANG)
-        if not pid:
-            return None
-        self._child.returncode = os.waitstatus_to_exitcode(status)
+        """Returns None while the job runs. A job that was stopped runs until its last process has ended."""
+        if self._child.returncode is None:
+            pid, status, usage = os.wait4(self._child.pid, os.WNOHANG)
+            if not pid:
+                return None
+            self._child.returncode = os.waitstatus_to_exitcode(status)
+            self._processor_seconds = usage.ru_utime + usage.ru_stime
         if self._stopped_at is None:
             may_skip = self.job.may_skip if isinstance(self.job, Step) else ()
             result = judge(self._child.returncode, self.log.read_text(encoding="utf-8", errors="replace"), may_skip)
+        elif self.seconds < self._stopped_at + 2 * GRACE and self._signal(0):
+            return None
         else:
             result = Result(Verdict.FAILED, failed=1, reasons=(f"it was stopped after {self._stopped_at:.0f} s",))
-        return dataclasses.replace(result, seconds=round(self.seconds), processor_seconds=round(usage.ru_utime + usage.ru_stime))
+        return dataclasses.replace(result, seconds=round(self.seconds), processor_seconds=round(self._processor_seconds))
 
-    def _signal(self, number: signal.Signals) -> None:
-        with contextlib.suppress(ProcessLookupError):
+    def _signal(self, number: int) -> bool:
+        """Returns whether the job still has a process."""
+        try:
             os.killpg(self._child.pid, number)
+        except ProcessLookupError:
+            return False
+        return True
 
 
 class Schedule:
