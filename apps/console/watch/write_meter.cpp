@@ -309,6 +309,7 @@ void WriteMeter::include_quiet_time(Outage& outage, WallTime end) const {
         const auto longest =
             std::chrono::ceil<std::chrono::milliseconds>(end - *state_.quiet_since);
         outage.limits.at_most = std::max(*outage.limits.at_most, longest + k_margin);
+        outage.is_estimate = outage.is_estimate || outage.limits.at_most > outage.length;
     }
 }
 

@@ -224,6 +224,7 @@ TEST_F(Outages, OfALostStandbyMayHaveBegunAtTheLastCommit) {
         EXPECT_EQ(outage.length, seconds(5) + WriteMeter::k_margin);
         EXPECT_EQ(outage.limits.at_most,
                   seconds(5 + std::min(quiet_seconds, 70)) + WriteMeter::k_margin);
+        EXPECT_TRUE(outage.is_estimate) << "otherwise the length would be an upper limit";
         script.respond("pg2", "replica");
     }
 }
