@@ -170,7 +170,9 @@ private:
         };
         add_gauge("_outages", "Outages that began in " + words + " (UTC) and have ended.",
                   [](const MonthTotal& total) { return std::uint64_t{total.count}; });
-        add_gauge("_outage_seconds", "How long they have lasted, at most.",
+        add_gauge("_unmeasured_outages", "Those of them whose length is unknown.",
+                  [](const MonthTotal& total) { return std::uint64_t{total.unmeasured}; });
+        add_gauge("_outage_seconds", "How long the measured ones have lasted, at most.",
                   [](const MonthTotal& total) { return seconds_of(total.length); });
         add_gauge("_planned_outage_seconds", "How long the planned ones have lasted, at most.",
                   [](const MonthTotal& total) { return seconds_of(total.planned_length); });

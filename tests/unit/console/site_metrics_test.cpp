@@ -39,6 +39,7 @@ TEST_F(ConsoleFleet, HasMetricsOfAnOutageAcrossTheEndOfAMonth) {
     const std::string labels = R"({scope="one",store="eu1"})";
     EXPECT_THAT(text, HasSubstr("cluster_month_outages" + labels + " 0\n"));
     EXPECT_THAT(text, HasSubstr("cluster_previous_month_outages" + labels + " 1\n"));
+    EXPECT_THAT(text, HasSubstr("cluster_previous_month_unmeasured_outages" + labels + " 0\n"));
     EXPECT_THAT(text, HasSubstr("cluster_previous_month_outage_seconds" + labels + " 20"));
 }
 
