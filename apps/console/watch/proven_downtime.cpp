@@ -36,12 +36,6 @@ WallTime first_request(const ClusterStatus& status, WallTime now) {
     return first.value_or(now - k_max_timeout);
 }
 
-bool has_connected_standby(const MemberHealth& primary) {
-    return std::ranges::any_of(primary.replication, [](const auto& standby) {
-        return standby.sync_state == "sync" || standby.sync_state == "quorum";
-    });
-}
-
 /// True if a commit needs a standby, and all synchronous standbys report their last commit.
 bool do_synchronous_standbys_respond(const ClusterStatus& status) {
     if (!status.sync || status.sync->commits_wait != true || status.sync->standbys.empty()) {
@@ -54,6 +48,12 @@ bool do_synchronous_standbys_respond(const ClusterStatus& status) {
 }
 
 }  // namespace
+
+bool has_connected_standby(const MemberHealth& primary) {
+    return std::ranges::any_of(primary.replication, [](const auto& standby) {
+        return standby.sync_state == "sync" || standby.sync_state == "quorum";
+    });
+}
 
 milliseconds ProvenDowntime::Span::length() const {
     return std::max(std::chrono::floor<milliseconds>(until - from), milliseconds(0));

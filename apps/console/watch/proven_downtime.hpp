@@ -9,6 +9,9 @@
 
 namespace console {
 
+/// True if the primary lists a synchronous standby among its connections.
+bool has_connected_standby(const patroni::MemberHealth& primary);
+
 /// Finds the lower limit of one outage: the longest time for which successive polls prove that no
 /// member accepted writes. An unreachable primary is no proof, because its clients may reach it.
 class ProvenDowntime {

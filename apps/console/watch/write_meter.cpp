@@ -56,12 +56,6 @@ std::vector<WallTime> commit_times(const ClusterStatus& status,
     return times;
 }
 
-bool has_no_standby(const MemberHealth& primary) {
-    return std::ranges::none_of(primary.replication, [](const auto& standby) {
-        return standby.sync_state == "sync" || standby.sync_state == "quorum";
-    });
-}
-
 /// A standby that Patroni stops gets the nosync tag first, and is replaced without an outage.
 std::vector<std::string> needed_standbys(const ClusterStatus& status) {
     std::vector<std::string> names;
@@ -262,7 +256,7 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     const bool is_demoted = is_seen && status.primaries_seen.empty() && !status.standby_leader;
     const bool is_in_doubt = status.sync && status.sync->may_block_commits;
     const bool is_blocked =
-        is_in_doubt && is_seen && (have_commits_stopped || has_no_standby(*primary));
+        is_in_doubt && is_seen && (have_commits_stopped || !has_connected_standby(*primary));
     was_blocked_ =
         was_blocked_ || is_in_doubt || status.has_problem(patroni::problem_kind::writes_wait);
     if (state_.primary.empty() || commits || !(is_down || is_hung || is_demoted || is_blocked)) {
