@@ -1,3 +1,4 @@
+#include "advice/status_document.hpp"
 #include "check.hpp"
 #include "codec/cluster_decoder.hpp"
 #include "codec/documents.hpp"
@@ -135,7 +136,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
         check_table(shown(Format::tsv, details));
     }
     check_document(shown(Format::json, false), shown(Format::yaml, false),
-                   codec::status_document(report));
+                   advice::status_document(report));
 
     const auto listed = [&](Format format) {
         return patctl::render::discovery_text(seen.discovery, format);
