@@ -14,7 +14,7 @@ import parts
 from jobs import Step
 from session import Session
 
-PARTS = {part.__name__: part for part in [*parts.DEFAULT, *parts.FULL]}
+PARTS = {part.__name__: part for part in [*parts.CI, *parts.FULL]}
 
 
 def help_for_parts() -> str:

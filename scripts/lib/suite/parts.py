@@ -61,6 +61,14 @@ def listed_by(*command: str) -> list[str]:
     return [line.split()[0] for line in output.splitlines()]
 
 
+def integration_step(module: str, options: Options) -> Step:
+    command = f"{options.offline} LAB_TOUR={TOURS} tests/integration/run {module}"
+    needed = (options.whole_build, needs.SERVERS)
+    if options.is_full and module != "test_tour":  # With --full, that module has only the tours of the part patronis.
+        return Step(f"servers/{module}", f"{command} --full", Load.WAITS, (*needed, needs.HOSTS, needs.FURTHER_DCS), INTEGRATION_FILES)
+    return Step(f"servers/{module}", command, Load.WAITS, needed, INTEGRATION_FILES)
+
+
 # ---------------------------------------------------------------- the default parts
 
 def source(_options: Options) -> list[Step]:
@@ -97,19 +105,10 @@ def story(options: Options) -> list[Step]:
 
 # ---------------------------------------------------------------- the parts of CI
 
-def servers(options: Options) -> list[Step]:
-    """every test with real servers on one host; with --full also newer etcds, Consul, Kubernetes and Prometheus"""
-    steps = []
-    for module in listed_by("tests/integration/run"):
-        if module == "test_versions":  # It belongs to the part patronis.
-            continue
-        command = f"{options.offline} LAB_TOUR={TOURS} tests/integration/run {module}"
-        needed = (options.whole_build, needs.SERVERS)
-        if options.is_full and module != "test_tour":  # With --full, that module has only the tours of the part patronis.
-            steps.append(Step(f"servers/{module}", f"{command} --full", Load.WAITS, (*needed, needs.HOSTS, needs.FURTHER_DCS), INTEGRATION_FILES))
-        else:
-            steps.append(Step(f"servers/{module}", command, Load.WAITS, needed, INTEGRATION_FILES))
-    return steps
+def products(options: Options) -> list[Step]:
+    """one module of the part servers for each product: changes, doctor, the console, the router, the pool, registrator"""
+    modules = ("test_changes", "test_serve", "test_pool", "test_live_topology", "test_registrator", "test_router", "test_doctor")
+    return [integration_step(module, options) for module in modules]
 
 
 def bindings(options: Options) -> list[Step]:
@@ -136,17 +135,17 @@ def lint(_options: Options) -> list[Step]:
     return [Step("lint", "scripts/lint --branch", Load.COMPILES, (needs.LINTERS,), EVERYTHING)]
 
 
-def headers(_options: Options) -> list[Step]:
-    """each public header by itself, with GCC and clang; the API reference"""
-    return [Step("headers/alone", "tests/headers/run g++ clang++-19", Load.COMPILES, reads=("tests/headers/*",)),
-            Step("headers/reference", "scripts/api-reference", Load.COMPILES, reads=("*.md",))]
-
-
 # ---------------------------------------------------------------- parts that compile
 
 def descriptors(_options: Options) -> list[Step]:
     """unit tests with too few file descriptors, which are impossible with a sanitizer"""
     return [Step("descriptors", "scripts/lib/unit_tests dev -R test_descriptors", Load.WAITS, (needs.PROGRAMS,), UNIT_FILES)]
+
+
+def headers(_options: Options) -> list[Step]:
+    """each public header by itself, with GCC and clang; the API reference"""
+    return [Step("headers/alone", "tests/headers/run g++ clang++-19", Load.COMPILES, reads=("tests/headers/*",)),
+            Step("headers/reference", "scripts/api-reference", Load.COMPILES, reads=("*.md",))]
 
 
 def release(_options: Options) -> list[Step]:
@@ -192,6 +191,12 @@ def installs(_options: Options) -> list[Step]:
 
 # ---------------------------------------------------------------- parts that wait
 
+def servers(options: Options) -> list[Step]:
+    """every test with real servers on one host; with --full also newer etcds, Consul, Kubernetes and Prometheus"""
+    modules = [module for module in listed_by("tests/integration/run") if module != "test_versions"]  # The part patronis has that one.
+    return [integration_step(module, options) for module in modules]
+
+
 def browser(options: Options) -> list[Step]:
     """the pages of patctl serve in Chromium; the rules for Prometheus"""
     variables = (f"CONSOLE_DEMO=$PWD/build/{options.preset}/bin/patctl-console-demo "
@@ -209,7 +214,7 @@ def day(_options: Options) -> list[Step]:
 def patronis(options: Options) -> list[Step]:
     """every minor version of Patroni since 0.90; writes tests/integration/tour-results.md"""
     run, needed = f"{options.offline} LAB_TOUR={TOURS} tests/integration/run", (options.whole_build, needs.SERVERS)
-    tours = [step for step in servers(options) if step.name == "servers/test_tour"]
+    tours = [integration_step("test_tour", options)]
     for version in FURTHER_PATRONIS:
         tours.append(Step(f"patronis/{version}", f"{run} --full -k VersionsTour_{version.replace('.', '_')}. test_tour", Load.WAITS,
                           (*needed, needs.patroni(version)), INTEGRATION_FILES))
@@ -274,6 +279,7 @@ def failover(_options: Options) -> list[Step]:
 
 # Earlier parts start first. The full test begins with a part that needs the short build of the programs.
 DEFAULT: list[Part] = [source, unit, story, recorded]
-CI: list[Part] = [source, unit, servers, recorded, bindings, demo, lint, headers]  # servers includes story
-FULL: list[Part] = [descriptors, *CI, release, tidy, tsan, portable, fuzz, installs, distributions,
-                    browser, day, truth, lease, failover, patronis, incidents, chaos]
+CI: list[Part] = [source, unit, bindings, products, recorded, story, demo, lint]
+FULL: list[Part] = [descriptors, source, unit, bindings, recorded, demo, lint,  # servers includes story and products
+                    headers, release, tidy, tsan, portable, fuzz, installs, distributions,
+                    servers, browser, day, truth, lease, failover, patronis, incidents, chaos]
