@@ -11,7 +11,7 @@ class Load(enum.Enum):
     COMPILES = enum.auto()  # It can use every processor, and may write to any build tree.
     WAITS = enum.auto()  # It mostly waits, for example for servers on loopback.
     LAB = enum.auto()  # It needs as much as a lab with four hosts: half a processor, without delay.
-    TWO_LABS = enum.auto()
+    TWO_LABS = enum.auto()  # It needs two processors, as the unit tests with a sanitizer do.
 
 
 @dataclass(frozen=True)

@@ -84,7 +84,7 @@ def unit(options: Options) -> list[Step]:
     """all unit tests; with --sanitize also the corpora of the fuzzers"""
     if options.preset == "dev":
         return [Step("unit", "scripts/lib/unit_tests dev -L unit", Load.WAITS, (options.short_build,), UNIT_FILES, UNIT_SKIPS)]
-    return [Step("unit", "scripts/lib/unit_tests asan", Load.WAITS, (options.short_build,), UNIT_FILES, ASAN_SKIPS)]
+    return [Step("unit", "scripts/lib/unit_tests asan", Load.TWO_LABS, (options.short_build,), UNIT_FILES, ASAN_SKIPS)]
 
 
 def recorded(options: Options) -> list[Step]:
@@ -164,7 +164,7 @@ def tidy(_options: Options) -> list[Step]:
 
 def tsan(_options: Options) -> list[Step]:
     """unit tests with the thread sanitizer"""
-    return [Step("tsan", "scripts/lib/unit_tests tsan -L unit", Load.LAB, (needs.build("tsan", "tests", needs.UNIT_TESTS),), UNIT_FILES, TSAN_SKIPS)]
+    return [Step("tsan", "scripts/lib/unit_tests tsan -L unit", Load.TWO_LABS, (needs.build("tsan", "tests", needs.UNIT_TESTS),), UNIT_FILES, TSAN_SKIPS)]
 
 
 def portable(_options: Options) -> list[Step]:

@@ -69,6 +69,7 @@ protected:
     }
 
     void expect_hold_after(const Fault& fault) {
+        const IdleClock clock;
         Monitor monitor{seeds()};
         const Selection before = monitor.select({}, 60s);
         PoolGuard guard(monitor, {});
