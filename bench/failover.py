@@ -181,7 +181,7 @@ class Lab:
 
     def request(self, method, path, body):
         """Sends a request to the primary's Patroni, which must execute it."""
-        status, text = self.cluster.primary().request(method, path, json.dumps(body), timeout=60)
+        status, text = self.cluster.primary().request(method, path, json.dumps(body))
         require(status == 200, f"{method} {path}: {status} {text}")
 
     def configure(self, **settings):

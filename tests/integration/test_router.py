@@ -138,14 +138,14 @@ control: {cls.control}
         self.assertEqual(self.run_command("hold", "primary")[0], 0)
         self.assertEqual(self.page("/ready/primary")[0], 503)
         waiting = psql.session(self.primary_port)
-        wait_until("the client waits", lambda: re.search(r"demo/primary +\S+ +0 +1 ", self.run_command("status")[1]), 10)
+        wait_until("the client waits", lambda: re.search(r"demo/primary +\S+ +0 +1 ", self.run_command("status")[1]))
         self.assertEqual(self.run_command("release", "primary")[0], 0)
         self.assertEqual(waiting.communicate("SELECT 42;", timeout=10)[0].strip(), "42")
 
     def test_8_sessions_are_terminated_on_request(self):
         member = self.cluster.primary().name
         session = psql.session(self.primary_port)
-        wait_until("the session exists", lambda: member in self.run_command("sessions", member)[1], 10)
+        wait_until("the session exists", lambda: member in self.run_command("sessions", member)[1])
         self.assertEqual(self.run_command("cut", member), (0, "terminated 1 session\n"))
         self.assertIn("server closed the connection", session.communicate("SELECT 1;", timeout=10)[1])
         for command in "cut", "sessions":
@@ -153,11 +153,11 @@ control: {cls.control}
 
     def test_8_a_reload_ends_no_session(self):
         session = psql.session(self.replica_port)
-        wait_until("the session exists", lambda: "demo/replica" in self.run_command("sessions")[1], 10)
+        wait_until("the session exists", lambda: "demo/replica" in self.run_command("sessions")[1])
         added = free_port()
         self.config.write_text(self.configuration(f'\n      any: {{listen: "127.0.0.1:{added}", role: any, max_lag: 16MB}}'))
         self.router.send_signal(signal.SIGHUP)
-        wait_until("the new port", lambda: "demo/any" in self.run_command("status")[1], 10)
+        wait_until("the new port", lambda: "demo/any" in self.run_command("status")[1])
         self.assertEqual(self.ask("SELECT 1", added).returncode, 0)
         self.assertEqual(session.communicate("SELECT 42;", timeout=10)[0].strip(), "42")
         self.config.write_text(self.configuration("\n      any: {listne: 1}"))
@@ -167,7 +167,7 @@ control: {cls.control}
         self.assertIn("did you mean listen?", text)
         self.assertEqual(self.ask("SELECT 1", added).returncode, 0)
         session = psql.session(added)
-        wait_until("the session exists", lambda: "demo/any" in self.run_command("sessions")[1], 10)
+        wait_until("the session exists", lambda: "demo/any" in self.run_command("sessions")[1])
         self.config.write_text(self.configuration())
         self.assertEqual(self.run_command("reload")[0], 0)
         self.assertIn("demo/any accepts no new clients; remaining sessions: 1\n", self.run_command("status")[1])
@@ -179,9 +179,9 @@ control: {cls.control}
 
     def test_9_the_router_stops_after_its_last_session(self):
         session = psql.session(self.primary_port)
-        wait_until("the session exists", lambda: "demo/primary" in self.run_command("sessions")[1], 10)
+        wait_until("the session exists", lambda: "demo/primary" in self.run_command("sessions")[1])
         self.router.terminate()
-        wait_until("it accepts no new clients", lambda: self.page("/ready/primary")[0] == 503, 5)
+        wait_until("it accepts no new clients", lambda: self.page("/ready/primary")[0] == 503)
         self.assertIn("stops when the last session ends", self.run_command("status")[1])
         self.config.write_text(self.configuration())
         log = self.workspace.path / "next.log"
@@ -190,8 +190,8 @@ control: {cls.control}
         self.assertRegex(log.read_text(), "the status page cannot listen .*; the router tries again every second")
         self.assertEqual(session.communicate("SELECT 42;", timeout=5)[0].strip(), "42")
         self.assertEqual(self.router.wait(5), 0)  # Half of the grace period for sessions.
-        wait_until("the next router has its status page", lambda: self.page("/ready/primary")[0] == 200, 5)
-        wait_until("it accepts commands", lambda: self.run_command("status")[0] == 0, 5)
+        wait_until("the next router has its status page", lambda: self.page("/ready/primary")[0] == 200)
+        wait_until("it accepts commands", lambda: self.run_command("status")[0] == 0)
 
 
 class OnATerminal(LabTestCase):

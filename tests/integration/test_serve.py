@@ -107,7 +107,7 @@ class Serve(LabTestCase):
         serve = processes.start([self.patctl.program, "serve", "-c", file, "--store", f"eu1=etcd3://{self.etcd.address}", "--path", "/patroni/",
                                  "--listen", f"127.0.0.1:{port}", "--tls-cert", shown], self.workspace.path / "tls.log")
         try:
-            wait_until("the console responds", lambda: "https://" in (self.workspace.path / "tls.log").read_text(), 10)
+            wait_until("the console responds", lambda: "https://" in (self.workspace.path / "tls.log").read_text())
             wait_until("both stores", lambda: [one["name"] for one in json.loads(get("/patroni/api/v1/fleet"))["stores"] if one["current"]] == ["eu1", "etcd3"], 20)
             page = get("/patroni/")
             self.assertIn('href="/patroni/c/eu1/demo"', page)
@@ -128,7 +128,7 @@ class Serve(LabTestCase):
             start = time.monotonic()
             wait_until("another leader", lambda: self.seen()["leader"] not in (None, old.name), 30)
             new = self.seen()["leader"]
-            wait_until("the new primary accepts writes", lambda: f"Primary {new} accepts writes." in self.get("/c/etcd3/demo")[1], 10)
+            wait_until("the new primary accepts writes", lambda: f"Primary {new} accepts writes." in self.get("/c/etcd3/demo")[1])
             self.assertLess(time.monotonic() - start, 10)
             time.sleep(0.5)
         event = next(event for event in self.events() if event["kind"] == "leader")
@@ -147,7 +147,7 @@ class Serve(LabTestCase):
             wait_until("a problem without an alert", lambda: any(not one["open"] for one in self.seen()["problems"]), 40)
             self.assertFalse(self.seen()["needs_somebody"])
             wait_until("another leader", lambda: self.seen()["leader"] not in (None, dead.name), 90)
-            wait_until("it is reported", lambda: any(f"Failover from {dead.name}" in event["detail"] for event in self.events()), 10)
+            wait_until("it is reported", lambda: any(f"Failover from {dead.name}" in event["detail"] for event in self.events()))
         finally:
             dead.resume()
         self.cluster.wait_until_healthy()
@@ -193,7 +193,7 @@ class Serve(LabTestCase):
             self.assertEqual(self.post(path, {})[0], 202)
             self.assertIn("Examining PostgreSQL", self.get(page)[1])
             self.assertLess(time.monotonic() - begin, 1, "no response waits for the diagnosis")
-            found = wait_until("the diagnosis has ended", lambda: (now := json.loads(self.get(path)[1]))["ended"] and now, 12)
+            found = wait_until("the diagnosis has ended", lambda: (now := json.loads(self.get(path)[1]))["ended"] and now)
         finally:
             replica.sql("select pg_wal_replay_resume()")
             replica.request("PATCH", "/config", '{"pause": null}')
@@ -227,7 +227,7 @@ class Serve(LabTestCase):
         plan = self.make_plan("restart")
         self.assertIsNone(plan["refusal"])
         self.assertEqual(self.post(f"/api/v1/plans/{plan['id']}/execute", {})[0], 202)
-        wait_until("the restart has started", lambda: "restart" in json.dumps(self.events()[:2]), 10)
+        wait_until("the restart has started", lambda: "restart" in json.dumps(self.events()[:2]))
         time.sleep(0.3)
         self.process.kill()
         self.process.wait()
@@ -241,7 +241,7 @@ class Serve(LabTestCase):
         plan = self.make_plan("restart")
         self.assertIsNone(plan["refusal"])
         self.assertEqual(self.post(f"/api/v1/plans/{plan['id']}/execute", {})[0], 202)
-        wait_until("the restart has started", lambda: "in progress" in self.get("/audit")[1], 10)
+        wait_until("the restart has started", lambda: "in progress" in self.get("/audit")[1])
         self.assertIn("is changing this cluster now", self.get("/c/etcd3/demo")[1])
         self.process.terminate()
         self.assertEqual(self.process.wait(10), 0)

@@ -74,7 +74,8 @@ class Member:
     def get(self, path="/patroni"):
         return http_client.get_json(self.api_url + path, context=self.tls)
 
-    def request(self, method, path, body, timeout=5):
+    def request(self, method, path, body, timeout=120):
+        """Patroni responds to a restart or a switchover when that has ended."""
         return http_client.request(method, self.api_url + path, body, ("admin", "s3cret"), context=self.tls, timeout=timeout)
 
     def status(self):
