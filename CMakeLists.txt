@@ -26,8 +26,8 @@ option(PATRONI_STATIC_LIBC "With PATRONI_STATIC_DEPENDENCIES: link libc statical
 set(PATRONI_GOOGLETEST_SOURCES "" CACHE PATH "Build GoogleTest from these sources, for another standard library")
 set(PATRONI_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (address,undefined or thread)")
 
-# As a subproject: a unity build takes a third of the time, and these sources rarely change there.
-if(NOT PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_UNITY_BUILD)
+# A unity build takes a third of the time, and it is the one that the tests cover.
+if(NOT DEFINED CMAKE_UNITY_BUILD)
     set(CMAKE_UNITY_BUILD ON)
     set(CMAKE_UNITY_BUILD_BATCH_SIZE 30)
 endif()

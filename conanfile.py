@@ -40,8 +40,7 @@ class Libpatroni(ConanFile):  # type: ignore[misc]
     def generate(self) -> None:
         CMakeDeps(self).generate()
         toolchain = CMakeToolchain(self)
-        toolchain.cache_variables.update({"PATRONI_BUILD_APPS": False, "PATRONI_BUILD_SIMULATOR": bool(self.options.simulator),
-                                          "CMAKE_UNITY_BUILD": True, "CMAKE_UNITY_BUILD_BATCH_SIZE": "30"})
+        toolchain.cache_variables.update({"PATRONI_BUILD_APPS": False, "PATRONI_BUILD_SIMULATOR": bool(self.options.simulator)})
         toolchain.generate()
         environment = Environment()
         environment.define("LIBPATRONI_VERSION", str(self.version))

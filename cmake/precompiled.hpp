@@ -1,5 +1,5 @@
 // Headers that most sources include, compiled once per build (PATRONI_PRECOMPILE). Sources still
-// need their own #include lines: the preset `portable` builds without this header.
+// need their own #include lines: the preset `release` builds without this header.
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/local/stream_protocol.hpp>

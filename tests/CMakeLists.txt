@@ -8,10 +8,6 @@ if(NOT TARGET patctl_console OR NOT TARGET patroni_simulator)
     message(FATAL_ERROR "PATRONI_BUILD_TESTS needs PATRONI_BUILD_APPS and PATRONI_BUILD_SIMULATOR")
 endif()
 
-# Even if each source of the product is compiled by itself: GoogleTest takes seconds for each one.
-set(CMAKE_UNITY_BUILD ON)
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 30)
-
 # What tests of several layers share: recordings, helpers.
 file(GLOB support_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/support/*.cpp")
 add_library(patroni_test_support STATIC ${support_sources})

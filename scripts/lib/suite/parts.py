@@ -168,7 +168,7 @@ def tsan(_options: Options) -> list[Step]:
 
 
 def portable(_options: Options) -> list[Step]:
-    """each source by itself; unit tests with libc++, and with the POSIX fallbacks for calls that only Linux has"""
+    """unit tests with libc++, and with the POSIX fallbacks for calls that only Linux has"""
     built = needs.build("portable", "tests", f"{needs.UNIT_TESTS} patctl patroni-router")  # The libpqxx of the system needs libstdc++.
     return [Step("portable", "scripts/lib/unit_tests portable -L unit", Load.WAITS, (built,), UNIT_FILES, UNIT_SKIPS)]
 
