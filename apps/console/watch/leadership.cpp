@@ -70,6 +70,7 @@ void Leadership::on_published(const Cluster* before, const Cluster& now, WallTim
     add_missed_changes(on_history(before, now), now);
     on_leader(before, now, at);
     unseen_since_.reset();
+    was_store_down_ = false;
     if (before != nullptr && standbys_of(*before) != standbys_of(now)) {
         writes_.on_sync_change(at);
     }
@@ -90,6 +91,9 @@ void Leadership::on_leader(const Cluster* before, const Cluster& now, WallTime a
             writes_.on_lock_lost(is_switchover_);
         }
         return;
+    }
+    if (leaderless_since_ && !unseen_since_ && !was_store_down_) {
+        writes_.on_free_lock_taken(at);
     }
     if (last_leader_ && *last_leader_ != *now.leader) {
         // The DCS may not report a short time without a leader.

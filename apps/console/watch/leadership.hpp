@@ -47,6 +47,8 @@ public:
     /// The console was running, but has not observed the cluster since that time.
     void on_absence(patroni::WallTime since);
     void on_clock_set_back(patroni::WallTime now) { writes_.on_clock_set_back(now); }
+    /// The next state in the DCS can be reported late.
+    void on_store_down() { was_store_down_ = true; }
 
     /// `before`: the previous state in the DCS, or nullptr.
     void on_published(const patroni::Cluster* before, const patroni::Cluster& now,
@@ -99,6 +101,7 @@ private:
     WriteMeter writes_;
     /// The begin of an absence of the console, until the DCS has been read.
     std::optional<patroni::WallTime> unseen_since_;
+    bool was_store_down_ = false;                  ///< Since the DCS was last read.
     std::optional<patroni::WallTime> changed_at_;  ///< When the lock was last taken.
     std::optional<std::string> last_leader_;
     std::optional<patroni::WallTime> leaderless_since_;

@@ -14,6 +14,8 @@ using std::chrono::milliseconds;
 
 /// The last commits of a failing primary may not have reached a standby.
 constexpr milliseconds k_replication_delay{100};
+/// The DCS reports a new leader lock within this time.
+constexpr milliseconds k_report_delay{100};
 /// After a longer pause, a primary may have accepted writes that its standbys did not get.
 constexpr milliseconds k_max_commit_pause{500};
 /// A primary that is cut off from its standbys and the DCS goes on for `retry_timeout`, 10 s.
@@ -88,6 +90,13 @@ void ProvenDowntime::on_poll(const ClusterStatus& status, bool is_down, WallTime
         current_ = Span{.from = begin_of_proof(status, now)};
     }
     current_->until = end_of_proof(status, now);
+    is_lock_free_ = proof == Proof::no_primary && !status.lock_holder;
+}
+
+void ProvenDowntime::on_free_lock_taken(WallTime at) {
+    if (current_ && is_lock_free_ && at - current_->until <= k_max_timeout) {
+        current_->until = std::max(current_->until, at - k_report_delay);
+    }
 }
 
 void ProvenDowntime::forget_until(WallTime time) {

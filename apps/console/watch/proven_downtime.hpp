@@ -38,6 +38,8 @@ public:
 
     /// `is_down`: the status proves that the cluster has no leader, or that commits are blocked.
     void on_poll(const patroni::ClusterStatus& status, bool is_down, patroni::WallTime now);
+    /// No member is promoted while the leader lock is free.
+    void on_free_lock_taken(patroni::WallTime at);
     /// The outage has begun after that time.
     void forget_until(patroni::WallTime time);
     Span longest() const;
@@ -68,7 +70,8 @@ private:
     Primary primary_;
     patroni::WallTime unproven_at_{};  ///< The last poll at which writes were possible.
     std::optional<Span> current_;
-    Span longest_;  ///< Of the spans that have ended.
+    bool is_lock_free_ = false;  ///< At the last poll that was a proof.
+    Span longest_;               ///< Of the spans that have ended.
 };
 
 }  // namespace console

@@ -307,6 +307,9 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     if (has_lost_keys() && !is_store_down) {
         add_lost_keys();
     }
+    if (is_store_down) {
+        leadership_.on_store_down();
+    }
     const bool is_standby = patroni::codec::is_standby_cluster(published_->config);
     const auto stops = [&](const auto& problem) { return stops_writes(status_, problem); };
     leadership_.on_poll(status_, !is_standby && std::ranges::any_of(status_.problems, stops), now);

@@ -62,6 +62,7 @@ public:
     void on_restart_request() { state_.is_planned = true; }
     /// The lock was released or has moved. The first call of an outage decides if it is planned.
     void on_lock_lost(std::optional<bool> is_planned);
+    void on_free_lock_taken(patroni::WallTime at) { downtime_.on_free_lock_taken(at); }
     /// True if commits wait for a standby that is not known to work. Call it for each poll.
     bool may_be_blocked(const patroni::ClusterStatus& status, patroni::WallTime now);
     /// `primary` runs, and its commits are not known to be blocked. Returns the outage that has

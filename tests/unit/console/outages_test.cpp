@@ -41,7 +41,7 @@ protected:
             script.advance(seconds(1));
         }
     }
-    /// The busy pg1 fails after a last commit. pg2 accepts writes 20 to 21 s later.
+    /// The busy pg1 fails after a last commit. pg2 takes the lock 21 s later.
     Outage failover_after(const std::string& failure) {
         script.commit(script.now() + seconds(5));
         script.advance();
@@ -90,24 +90,45 @@ TEST_F(Outages, BeginWithTheLastCommit) {
 
 TEST_F(Outages, OfAStoppedBusyPrimaryHaveCloseLimits) {
     const Outage outage = failover_after("stopped");
-    EXPECT_EQ(outage.limits.at_least, milliseconds(19'900));
+    EXPECT_EQ(outage.limits.at_least, milliseconds(20'800));
     EXPECT_EQ(outage.limits.at_most, milliseconds(21'500));
     EXPECT_EQ(outage.length, outage.limits.at_most);
 }
 
 TEST_F(Outages, OfAHungBusyPrimaryHaveCloseLimits) {
-    EXPECT_EQ(failover_after("hung").limits.at_least, milliseconds(19'900));
+    EXPECT_EQ(failover_after("hung").limits.at_least, milliseconds(20'800));
 }
 
 TEST_F(Outages, OfAnUnreachablePrimaryAreProvenOnlyWithoutItsLock) {
     const Outage outage = failover_after("");
-    EXPECT_EQ(outage.limits.at_least, seconds(2));
+    EXPECT_EQ(outage.limits.at_least, milliseconds(2'900));
     EXPECT_EQ(outage.limits.at_most, milliseconds(21'500));
+}
+
+TEST_F(Outages, WithoutALeaderAreProvenUntilTheLockIsTaken) {
+    script.respond("pg1", "stopped");
+    script.remove("leader");
+    poll_each_second(7);
+    fail_over("pg1", "pg2");
+    script.advance(seconds(2));
+    EXPECT_EQ(only_outage().limits.at_least, milliseconds(7'900));
+}
+
+TEST_F(Outages, AreNotProvenByALockThatTheDcsReportsLate) {
+    script.respond("pg1", "stopped");
+    script.remove("leader");
+    poll_each_second(6);
+    script.is_store_down = true;
+    poll_each_second(1);
+    script.is_store_down = false;
+    fail_over("pg1", "pg2");
+    script.advance(seconds(2));
+    EXPECT_EQ(only_outage().limits.at_least, seconds(6));
 }
 
 TEST_F(Outages, OfAnUnreachablePrimaryAreProvenByItsSynchronousStandby) {
     begin_busy_synchronous_mode();
-    EXPECT_EQ(failover_after("").limits.at_least, milliseconds(19'900));
+    EXPECT_EQ(failover_after("").limits.at_least, milliseconds(20'800));
 }
 
 TEST_F(Outages, OfAnIdlePrimaryAreProvenFromTheFirstPollOn) {
