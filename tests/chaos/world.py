@@ -11,7 +11,7 @@ import faults
 from clients import Clients
 from documents import Incident
 from hosts.machines import DB_HOSTS, call
-from hosts.observer import STREAMING, History, PostgresObserver, Threads, moments
+from hosts.observer import STREAMING, History, PostgresObserver, Session, Threads, moments
 from lab.waiting import TimedOut, wait_until
 from limits import NO_RESPONSE
 from on_duty import Operator
@@ -35,6 +35,7 @@ class World(Threads):
         self.errors = []
         threading.excepthook = self._note_error
         self.is_healthy = History()
+        self._sessions = {host: Session(host, "monitor") for host in DB_HOSTS}
         self._has_faults = False
         self._restarting = set()  # (host, service)
         self._hosts_lock = threading.Lock()
@@ -77,9 +78,14 @@ class World(Threads):
         states = {host: self.postgres.state(host, now) for host in DB_HOSTS}
         writable, serving, holder = self.postgres.writable(now), self.dcs.serving(now), self.dcs.holder(now)
         responding = [host for host in DB_HOSTS if self.liveness.responses[host].last(now)[0] > now - NO_RESPONSE]
-        self.is_healthy.add(writable == [holder] and list(states.values()).count(STREAMING) == 2 and len(serving) == len(responding) == 3)
+        are_all_up = writable == [holder] and list(states.values()).count(STREAMING) == 2 and len(serving) == len(responding) == 3
+        self.is_healthy.add(are_all_up and (self.plan.mode == "asynchronous" or self._has_synchronous_standby(holder)))
         lock = "unknown" if holder is None else holder or "free"
         self.timeline.add_if_changed("servers", ", ".join(f"{host} {state}" for host, state in states.items()) + f"; lock: {lock}; {len(serving)} DCS nodes")
+
+    def _has_synchronous_standby(self, primary):
+        """Patroni can take 20 s to choose one among standbys that are streaming."""
+        return self._sessions[primary].row("SELECT 1 FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')") is not None
 
     def was_healthy(self, begin, end):
         return all(self.is_healthy.last(at)[1] for at in moments(begin, end))
