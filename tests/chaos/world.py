@@ -13,13 +13,14 @@ from documents import Incident
 from hosts.machines import DB_HOSTS, call
 from hosts.observer import STREAMING, History, PostgresObserver, Session, Threads, moments
 from lab.waiting import TimedOut, wait_until
-from limits import NO_RESPONSE
+from limits import NO_RESPONSE, RECOVERY
 from on_duty import Operator
 from pager import Pager
 from record import Played, Record
 from witnesses import DcsObserver, LivenessObserver, requests_to_members
 
 CALM = 20  # seconds without faults after the servers have recovered
+SECOND_QUESTION = RECOVERY - 2  # seconds after the recovery
 RECOVERY_LIMIT = 60  # seconds after which the lab repairs replicas that are not streaming
 
 
@@ -186,7 +187,11 @@ class World(Threads):
         self.timeline.add("HEALED")
         for follower in self.clients.followers:
             follower.ask()
-        time.sleep(CALM)
+        time.sleep(SECOND_QUESTION)
+        for follower in self.clients.followers:  # A worker asks again if its write has failed.
+            if follower.answers.last(time.time())[1] not in (None, self.dcs.holder(time.time())):
+                follower.ask()
+        time.sleep(CALM - SECOND_QUESTION)
         end, clients = time.time(), self.clients
         silent = [one.name for one in clients.followers if end - one.last_line_at > 15]
         silent += ["console"] * (end - clients.console.alerts.last(end)[0] > 15) + ["status"] * (end - clients.statuses.last(end)[0] > 15)
