@@ -71,6 +71,7 @@ SPREAD = stated(2, CONSOLE, "a busy primary stops or is hung, and its host respo
 BUSY_POLL = stated(2, LOAD, "While commits arrive, it does so every {} s")
 ABSENCE = stated(5, CONSOLE, "the console misses more than {} s of the time between two writes")
 stated(None, CONSOLE, "That time is unknown: it proves neither an outage nor writes")
+stated(None, CONSOLE, "the time until its first poll, which is some seconds if the DCS is down")
 stated(None, CONSOLE, "writes resume only between two polls | both outages get one entry")
 stated(None, CONSOLE, "commits resume before the synchronous standby streams | apart by that time")
 stated(None, CONSOLE, "the Patroni of the new primary does not respond | apart until a standby replays a new commit")

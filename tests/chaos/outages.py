@@ -99,7 +99,9 @@ def has_console_missed(record, gap):
     """The console was running at each scrape of its alerts."""
     scrapes = [at for at, _ in record.alerts.between(gap.begin - SEARCH, gap.end + SEARCH)]
     pauses = [until - since for since, until in itertools.pairwise(scrapes) if since < gap.end + SPREAD and until > gap.begin - SPREAD]
-    return was_console_cut_off(record, gap) or (was_console_restarted(record, gap) and max(pauses, default=math.inf) > ABSENCE)
+    starts = [at for at, _ in record.console.starts.between(gap.begin - SPREAD, gap.end + SPREAD)]
+    has_started_without_dcs = any(not record.dcs.serving(at) for start in starts for at in moments(start, start + ABSENCE))
+    return was_console_cut_off(record, gap) or has_started_without_dcs or (bool(starts) and max(pauses, default=math.inf) > ABSENCE)
 
 
 def was_dcs_down(record, gap):

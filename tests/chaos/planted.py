@@ -389,6 +389,13 @@ def an_outage_has_no_upper_limit_after_a_long_stop_of_the_console(calm):
     remove(calm.record.alerts, calm.at + 2, calm.at + 8)
 
 
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_has_no_upper_limit_after_a_start_of_the_console_without_a_dcs(calm):
+    an_outage_has_no_upper_limit_after_a_short_restart_of_the_console(calm)
+    for reads in calm.record.dcs._reads.values():
+        remove(reads, calm.at, calm.at + 10)
+
+
 @violates(outages.outages_are_recorded)
 def an_entry_has_no_outage(calm):
     calm.add_fault(ServiceFault("DCS", "frozen", "replica 1"))
