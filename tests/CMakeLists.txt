@@ -59,11 +59,11 @@ target_sources(tests_faults PRIVATE unit/dcs/zookeeper_server.cpp)
 # Every missing descriptor. These tests cannot run with the sanitizers, so they have a small program of their own.
 patroni_tests(test_descriptors unit-faults 1 descriptors)
 target_sources(tests_descriptors PRIVATE unit/faults/fault_cell.cpp unit/faults/fault_lab.cpp)
-# With an operator new of its own.
-patroni_tests(test_allocation unit-faults 1 allocation)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+# With an operator new of its own. The thread sanitizer of clang defines one too.
+if(NOT PATRONI_SANITIZE STREQUAL "thread")
+    patroni_tests(test_allocation unit-faults 1 allocation)
     # GCC takes the replaced operators for calls that do not match.
-    target_compile_options(tests_allocation PRIVATE -Wno-mismatched-new-delete)
+    target_compile_options(tests_allocation PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
 endif()
 
 # `scripts/test day`, and no test for ctest: it takes minutes, and the whole machine.

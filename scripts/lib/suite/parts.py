@@ -164,7 +164,8 @@ def tidy(_options: Options) -> list[Step]:
 
 def tsan(_options: Options) -> list[Step]:
     """unit tests with the thread sanitizer"""
-    return [Step("tsan", "scripts/lib/unit_tests tsan -L unit", Load.TWO_LABS, (needs.build("tsan", "tests", needs.UNIT_TESTS),), UNIT_FILES, TSAN_SKIPS)]
+    built = needs.build("tsan", "tests", "test_unit test_faults test_descriptors")  # The sanitizer has its own operator new.
+    return [Step("tsan", "scripts/lib/unit_tests tsan -L unit", Load.TWO_LABS, (built,), UNIT_FILES, TSAN_SKIPS)]
 
 
 def portable(_options: Options) -> list[Step]:
