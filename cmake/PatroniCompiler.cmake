@@ -29,6 +29,11 @@ endif()
 if(PATRONI_WERROR)
     target_compile_options(patroni_compiler INTERFACE -Werror)
 endif()
+if(PATRONI_BUILD_FUZZERS) # libFuzzer needs branch counters in the tested code.
+    target_compile_options(patroni_compiler INTERFACE -fsanitize=fuzzer-no-link)
+    target_link_options(patroni_compiler INTERFACE -fsanitize=fuzzer-no-link)
+endif()
+
 if(PATRONI_SANITIZE)
     target_compile_options(patroni_compiler INTERFACE
         -fsanitize=${PATRONI_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)

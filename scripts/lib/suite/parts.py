@@ -176,7 +176,7 @@ def portable(_options: Options) -> list[Step]:
 
 def fuzz(_options: Options) -> list[Step]:
     """each fuzzer for 20 s (longer: scripts/fuzz). The results are random, so a change can fail because of an older defect"""
-    return [Step("fuzz", f"{OFFLINE} scripts/fuzz --seconds 20", Load.COMPILES, (needs.build("fuzz"),), ("fuzz/*",))]
+    return [Step("fuzz", f"{OFFLINE} scripts/fuzz --seconds 20", Load.COMPILES, (needs.build("fuzz", targets="fuzzers"),), ("fuzz/*",))]
 
 
 def distributions(_options: Options) -> list[Step]:
