@@ -1,5 +1,7 @@
 #include "console/watch/proven_downtime.hpp"
 
+#include "topology/lag.hpp"
+
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -36,6 +38,11 @@ WallTime first_request(const ClusterStatus& status, WallTime now) {
         }
     }
     return first.value_or(now - k_max_timeout);
+}
+
+bool may_be_streaming(const MemberHealth& member) {
+    return member.observed_at && (!patroni::topology::tells_replication(member) ||
+                                  member.replication_state == "streaming");
 }
 
 /// True if a commit needs a standby, and all synchronous standbys report their last commit.
@@ -161,7 +168,9 @@ bool ProvenDowntime::do_standbys_see_all_commits(const ClusterStatus& status) co
     if (primary.observed_at) {
         return primary.state == "unknown" || (status.sync && status.sync->may_block_commits);
     }
-    return primary.is_postgres_hung || primary.postgres_listens == true ||
+    // After a restart of the primary, its standbys reconnect up to 5 s later.
+    const bool has_witness = std::ranges::any_of(status.members, may_be_streaming);
+    return primary.is_postgres_hung || (primary.postgres_listens == true && has_witness) ||
            do_synchronous_standbys_respond(status);
 }
 

@@ -45,6 +45,8 @@ public:
     void start_primary() {
         started_ = R"(,"postmaster_start_time":")" + patroni::to_iso(now_) + '"';
     }
+    /// Without the version of PostgreSQL, a missing replication state would mean nothing.
+    void stop_streaming() { replication_ = R"(,"server_version":150000)"; }
     void write(std::uint64_t bytes) { written_ += bytes; }
 
     bool advance(std::chrono::seconds later = std::chrono::seconds(5)) {
@@ -133,7 +135,7 @@ private:
                                     std::to_string(written_ - lags_[name]) + commit_ + "}";
         return patroni::codec::decode_member_status(
             R"({"state":"running","role":")" + role + R"(","timeline":1,"xlog":)" + xlog +
-            R"(,"replication_state":"streaming","database_system_identifier":"7",)" +
+            replication_ + R"(,"database_system_identifier":"7",)" +
             R"("patroni":{"version":"4.1.4","scope":")" + scope_ + R"(","name":")" + name +
             R"("}})");
     }
@@ -143,6 +145,7 @@ private:
     std::string scope_;
     std::string commit_;
     std::string started_;
+    std::string replication_ = R"(,"replication_state":"streaming")";
     std::map<std::string, std::uint64_t> lags_;
     std::map<std::string, std::chrono::seconds> delays_;
     std::uint64_t revision_ = 0;

@@ -156,6 +156,20 @@ TEST_F(Outages, AreNotProvenWhileCommitsArrive) {
     EXPECT_EQ(only_outage().limits.at_least, milliseconds(3'900));
 }
 
+TEST_F(Outages, AreNotProvenByStandbysThatHaveNotReconnected) {
+    script.commit(script.now() + seconds(5));
+    script.advance();
+    script.stop_streaming();
+    script.respond("pg1", "stopped");
+    poll_each_second(3);
+    script.respond("pg1", "expired certificate");  // Only its PostgreSQL responds.
+    poll_each_second(4);
+    script.respond("pg1", "primary");
+    script.start_primary();
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, milliseconds(2'900));
+}
+
 TEST_F(Outages, EndWithTheCommitsOfANewPrimaryThatDoesNotRespond) {
     fail_over("pg1", "pg2");
     script.respond("pg2", "");
