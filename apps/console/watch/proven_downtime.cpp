@@ -133,12 +133,15 @@ ProvenDowntime::Proof ProvenDowntime::proof_of(const ClusterStatus& status, bool
         return Proof::blocked;
     }
     const MemberHealth& writer = *writers.front();
-    if (writer.name != primary_.name) {
-        return Proof::none;  // The standbys may not follow it yet.
-    }
-    const bool is_in_doubt = status.sync && status.sync->may_block_commits;
-    if (is_in_doubt && writer.observed_at && writer.lsn && !has_connected_standby(writer)) {
+    const bool is_new = writer.name != primary_.name;
+    // Only in quorum mode does Patroni keep the synchronous standbys through a promotion.
+    const bool needs_standby =
+        status.sync && status.sync->may_block_commits && (!is_new || status.sync->quorum_mode);
+    if (needs_standby && writer.observed_at && writer.lsn && !has_connected_standby(writer)) {
         return Proof::blocked;
+    }
+    if (is_new) {
+        return Proof::none;  // The standbys may not follow it yet.
     }
     if (primary_.is_busy && last_commit(status) && do_standbys_see_all_commits(status)) {
         return Proof::commits_stopped;

@@ -325,6 +325,19 @@ TEST_F(Outages, LastUntilTheStandbyOfTheNewPrimaryIsConnected) {
     EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
 }
 
+TEST_F(Outages, AreProvenWhileANewPrimaryWaitsForItsQuorum) {
+    script.key("config", R"({"synchronous_mode":"quorum"})");
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg2,pg3","quorum":1})");
+    script.advance();
+    fail_over("pg1", "pg2");
+    script.respond("pg1", "stopped");
+    script.respond("pg3", "");
+    poll_each_second(4);
+    script.respond("pg3", "replica");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, seconds(3));
+}
+
 TEST_F(Outages, ThreeCrashesBetweenPollsAreAProblem) {
     script.start_primary();
     script.advance();
