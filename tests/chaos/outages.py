@@ -14,6 +14,7 @@ from paging import is_console_cut_off
 from witnesses import NOBODY
 
 SEARCH = 10  # seconds between an entry without an upper limit and its outage
+SAME_POLL = 0.3  # seconds within which all members begin the requests of one poll
 
 
 class Gap(NamedTuple):
@@ -133,17 +134,20 @@ def seconds_until_a_standby_streams(record, gap):
     return next((at for at in times if any(record.postgres.state(host, at) == STREAMING for host in DB_HOSTS)), times[-1]) - gap.end
 
 
-def is_new_primary_silent(record, gap):
-    """Whether its Patroni has reported its state to no client after the outage."""
-    return not any(one.path == "/patroni" and gap.end <= one.end <= gap.end + SPREAD for one in record.requests[gap.new])
+def delay_of_new_primary(record, gap):
+    """Returns the longest time from a poll near the end of the outage until the next response of that Patroni to the console."""
+    polls = {host: [one for one in requests if one.address == record.console.address] for host, requests in record.requests.items()}
+    begins = [one.begin for one in itertools.chain(*polls.values()) if abs(one.begin - gap.end) <= SPREAD]
+    responses = sorted(one.end for one in polls[gap.new])
+    return max((next((at for at in responses if at >= begin - SAME_POLL), begin) - begin for begin in begins), default=0)
 
 
 def spread_while_observed(record, gap):
+    spread = SPREAD + max(delay_of_new_primary(record, gap), 0)
     if record.mode == "asynchronous":
-        next_replay = seconds_until_a_standby_streams(record, gap) if is_new_primary_silent(record, gap) else 0
-        return SPREAD + next_replay + seconds_as_unreachable_leader(record, gap)
+        return spread + seconds_as_unreachable_leader(record, gap)
     next_poll = BUSY_POLL if has_lost_synchronous_standby(record, gap) else 0
-    return SPREAD + next_poll + seconds_until_a_standby_streams(record, gap)
+    return spread + next_poll + seconds_until_a_standby_streams(record, gap)
 
 
 def allowed_spread(record, gap):

@@ -338,6 +338,24 @@ def the_limits_are_far_apart(calm):
     calm.add_outage_entry(9, 12)
 
 
+def poll_at_the_end(calm, delay):
+    """The primary responds to the console with this delay."""
+    the_limits_are_far_apart(calm)
+    begin, address = calm.at + 10, calm.record.console.address
+    calm.record.requests[calm.replica].append(Request(begin, begin, address, "/patroni"))
+    calm.record.requests[calm.primary].append(Request(begin + delay, begin + delay, address, "/patroni"))
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_further_apart_by_the_delay_of_patroni(calm):
+    poll_at_the_end(calm, 1.1)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_further_apart_than_the_delay_of_patroni(calm):
+    poll_at_the_end(calm, 0.9)
+
+
 @violates(outages.outages_are_recorded)
 def the_limits_are_far_apart_for_blocked_commits(calm):
     calm.stop_writes(10)
