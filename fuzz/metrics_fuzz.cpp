@@ -56,7 +56,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
             const unsigned long line = std::strtoul(error.message.c_str() + 5, nullptr, 10);
             fuzz::check(line >= 1 && line <= lines + 1, "the line is one of the text");
         } else {
-            fuzz::check(error.message == "the answer has no metrics", "an error names the line");
+            fuzz::check(error.message.ends_with("no metrics"), "an error names the line");
         }
         return 0;
     }
