@@ -168,11 +168,22 @@ class World(Threads):
         for verb, remedy in (("reboots", self._reboot), ("reinitializes", self._reinitialize)):
             with contextlib.suppress(TimedOut):
                 return self._wait_healed(RECOVERY_LIMIT)
+            if not self.dcs.serving(time.time()):
+                self._restart_dcs()
+                continue
             for host in self.lab.replicas():
                 if self.postgres.state(host, time.time()) != STREAMING:
                     self.timeline.add(f"the lab {verb} {host}, which has not recovered")
                     remedy(host)
         return self._wait_healed(2 * RECOVERY_LIMIT)
+
+    def _restart_dcs(self):
+        """ZooKeeper can stay hung after all its nodes were frozen."""
+        self.timeline.add("the lab restarts the DCS, which has not recovered")
+        with self._hosts_lock:
+            for host in DB_HOSTS:
+                if self.lab.is_running(host, "dcs"):
+                    self.lab.signal(host, "dcs", "KILL")
 
     def _reboot(self, host):
         with self._hosts_lock:
