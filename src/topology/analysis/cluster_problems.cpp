@@ -31,8 +31,12 @@ struct Standbys {
     std::vector<std::string> unconfirmed;
     /// Patroni has chosen them, but they are not connected. Commits wait until its next HA loop.
     std::vector<std::string> disconnected;
+    /// They confirm commits, but Patroni has not named them in the DCS yet.
+    std::vector<std::string> unnamed;
 
-    std::size_t count() const { return working.size() + stalled.size() + unconfirmed.size(); }
+    std::size_t count() const {
+        return working.size() + stalled.size() + unconfirmed.size() + unnamed.size();
+    }
 };
 
 /// After a promotion the `sync` key still names the former leader. In quorum mode, the new primary
@@ -46,18 +50,27 @@ std::vector<std::string> chosen_standbys(const SyncSummary& sync, const std::str
     return names;
 }
 
+bool is_listed(const MemberHealth& primary, const std::string& name) {
+    return std::ranges::any_of(primary.replication, [&](const ReplicationConnection& standby) {
+        return confirms_commits(standby) && equals_ignoring_case(name, standby.application_name);
+    });
+}
+
 Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary) {
     Standbys found;
-    if (!cluster.sync) {
-        return found;
+    const auto chosen =
+        cluster.sync ? chosen_standbys(*cluster.sync, primary.name) : std::vector<std::string>();
+    // Patroni names a standby only after it has caught up. Commits wait for it before that.
+    for (const MemberHealth& member : cluster.members) {
+        const auto is_member = [&](const std::string& name) {
+            return equals_ignoring_case(name, member.name);
+        };
+        if (is_listed(primary, member.name) && std::ranges::none_of(chosen, is_member)) {
+            (member.is_stalled == true ? found.stalled : found.unnamed).push_back(member.name);
+        }
     }
-    for (const std::string& name : chosen_standbys(*cluster.sync, primary.name)) {
-        const bool is_listed =
-            std::ranges::any_of(primary.replication, [&](const ReplicationConnection& standby) {
-                return confirms_commits(standby) &&
-                       equals_ignoring_case(name, standby.application_name);
-            });
-        if (!is_listed) {
+    for (const std::string& name : chosen) {
+        if (!is_listed(primary, name)) {
             if (cluster.sync->leader == primary.name || cluster.sync->quorum_mode) {
                 found.disconnected.push_back(name);
             }
@@ -150,12 +163,12 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     const Standbys standbys = find_standbys(cluster, *leader);
     const bool commits_wait = codec::commits_wait_for_standby(published.config());
     const std::size_t needed = commits_wait ? needed_standbys(standbys, published.config()) : 0;
-    if (standbys.working.size() + standbys.unconfirmed.size() < needed) {
+    if (standbys.count() - standbys.stalled.size() < needed) {
         return {{problem_kind::writes_wait, standbys.stalled.front(),
                  "is a synchronous standby and receives no WAL, so commits are blocked. Unless its "
                  "connection recovers, PostgreSQL closes it after wal_sender_timeout"}};
     }
-    if (standbys.working.size() < needed) {
+    if (standbys.working.size() + standbys.unnamed.size() < needed) {
         return {{problem_kind::not_synchronous, "",
                  "the synchronous standby " + standbys.unconfirmed.front() +
                      " is not known to receive WAL. If it is hung, commits are blocked"}};

@@ -94,6 +94,17 @@ TEST(SyncProblems, CommitsWaitForAChosenStandbyThatIsNotConnected) {
     EXPECT_THAT(message_of(picture.only(), "not_synchronous"), HasSubstr("r is not connected"));
 }
 
+// Found by tests/chaos, seed 291219.
+TEST(SyncProblems, CommitsWaitForAStalledStandbyThatTheDcsDoesNotNameYet) {
+    auto picture =
+        two_members(R"({"synchronous_mode": true})", primary_with_standby("streaming", "sync"));
+    EXPECT_THAT(problem_kinds(picture.only()), Not(Contains("writes_wait r")));
+    picture.observations.back().is_stalled = true;
+    EXPECT_THAT(problem_kinds(picture.only()), Contains("writes_wait r"));
+    cluster_in(picture).sync = SyncState{"p", {}, {}};
+    EXPECT_THAT(problem_kinds(picture.only()), Contains("writes_wait r"));
+}
+
 // Found by tests/chaos, seed 304.
 TEST(SyncProblems, ANewPrimaryWaitsForTheFormerQuorum) {
     const auto after_promotion = [](const char* mode) {
