@@ -11,7 +11,14 @@ import faults
 from clients import Clients
 from documents import Incident
 from hosts.machines import DB_HOSTS, call
-from hosts.observer import STREAMING, History, PostgresObserver, Session, Threads, moments
+from hosts.observer import (
+    STREAMING,
+    History,
+    PostgresObserver,
+    Session,
+    Threads,
+    moments,
+)
 from lab.waiting import TimedOut, wait_until
 from limits import NO_RESPONSE, RECOVERY
 from on_duty import Operator
