@@ -8,8 +8,8 @@ inside() { # COMMAND
     # shellcheck disable=SC2016
     unshare --mount --pid --fork --kill-child bash -c '
         mount -t proc proc "$0/proc" && mount --rbind /dev "$0/dev" && mount --make-rslave "$0/dev" &&
-            mkdir -p "$0/root/.cache/ccache" && mount --bind "$2" "$0/root/.cache/ccache" &&
-            exec env -i HOME=/root TERM=dumb PATH=/usr/sbin:/usr/bin:/sbin:/bin chroot "$0" bash -c "cd /libpatroni && $1"' \
+            mkdir -p "$0/ccache" && mount --bind "$2" "$0/ccache" &&
+            exec env -i HOME=/root CCACHE_DIR=/ccache TERM=dumb PATH=/usr/sbin:/usr/bin:/sbin:/bin chroot "$0" bash -c "cd /libpatroni && $1"' \
         "$debian" "$1" "$compiler_cache"
 }
 is_this_release() { [ "$1" = "$(. /etc/os-release && echo "$VERSION_CODENAME")" ]; } # RELEASE
