@@ -65,8 +65,13 @@ Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary
         const auto is_member = [&](const std::string& name) {
             return equals_ignoring_case(name, member.name);
         };
-        if (is_listed(primary, member.name) && std::ranges::none_of(chosen, is_member)) {
-            (member.is_stalled == true ? found.stalled : found.unnamed).push_back(member.name);
+        if (!is_listed(primary, member.name) || std::ranges::any_of(chosen, is_member)) {
+            continue;
+        }
+        if (member.is_stalled == true) {
+            found.stalled.push_back(member.name);
+        } else {
+            found.unnamed.push_back(member.name);
         }
     }
     for (const std::string& name : chosen) {
