@@ -313,7 +313,10 @@ private:
         add(find_schedule_problems);
         if (status_.leader() != nullptr) {
             add(find_sync_problems);
-            if (waits_for_unconfirmed_standby(status_)) {
+            if (waits_for_unconfirmed_standby(status_, view_)) {
+                if (!status_.sync) {  // Patroni has not published its choice yet.
+                    status_.sync.emplace().commits_wait = true;
+                }
                 status_.sync->may_block_commits = true;
             }
             add(find_candidate_problems);

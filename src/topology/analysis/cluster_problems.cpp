@@ -56,6 +56,22 @@ bool is_listed(const MemberHealth& primary, const std::string& name) {
     });
 }
 
+/// Adds a standby that the primary lists. Only its own response shows that it receives WAL.
+void add_listed(Standbys& found, const ClusterStatus& cluster, const std::string& name,
+                std::vector<std::string>& if_receiving) {
+    const auto member = std::ranges::find_if(cluster.members, [&](const MemberHealth& one) {
+        return one.role_source == FactSource::live && equals_ignoring_case(one.name, name);
+    });
+    if (member != cluster.members.end() && member->is_stalled == true) {
+        found.stalled.push_back(member->name);
+    } else if (member != cluster.members.end() && member->is_stalled == false &&
+               !member->has_reason(problem_kind::not_streaming)) {
+        if_receiving.push_back(member->name);
+    } else {
+        found.unconfirmed.push_back(name);
+    }
+}
+
 Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary) {
     Standbys found;
     const auto chosen =
@@ -65,32 +81,15 @@ Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary
         const auto is_member = [&](const std::string& name) {
             return equals_ignoring_case(name, member.name);
         };
-        if (!is_listed(primary, member.name) || std::ranges::any_of(chosen, is_member)) {
-            continue;
-        }
-        if (member.is_stalled == true) {
-            found.stalled.push_back(member.name);
-        } else {
-            found.unnamed.push_back(member.name);
+        if (is_listed(primary, member.name) && std::ranges::none_of(chosen, is_member)) {
+            add_listed(found, cluster, member.name, found.unnamed);
         }
     }
     for (const std::string& name : chosen) {
-        if (!is_listed(primary, name)) {
-            if (cluster.sync->leader == primary.name || cluster.sync->quorum_mode) {
-                found.disconnected.push_back(name);
-            }
-            continue;
-        }
-        const auto member = std::ranges::find_if(cluster.members, [&](const MemberHealth& one) {
-            return one.role_source == FactSource::live && equals_ignoring_case(one.name, name);
-        });
-        if (member != cluster.members.end() && member->is_stalled == true) {
-            found.stalled.push_back(member->name);
-        } else if (member != cluster.members.end() && member->is_stalled == false &&
-                   !member->has_reason(problem_kind::not_streaming)) {
-            found.working.push_back(member->name);
-        } else {
-            found.unconfirmed.push_back(name);
+        if (is_listed(primary, name)) {
+            add_listed(found, cluster, name, found.working);
+        } else if (cluster.sync->leader == primary.name || cluster.sync->quorum_mode) {
+            found.disconnected.push_back(name);
         }
     }
     return found;
@@ -202,9 +201,9 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
                  shared_names_text(*leader)}};
 }
 
-bool waits_for_unconfirmed_standby(const ClusterStatus& cluster) {
+bool waits_for_unconfirmed_standby(const ClusterStatus& cluster, const PublishedView& published) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
-    if (primary == nullptr || !cluster.sync || cluster.sync->commits_wait == false ||
+    if (primary == nullptr || !codec::commits_wait_for_standby(published.config()) ||
         std::ranges::count(cluster.problems, problem_kind::not_synchronous,
                            &ClusterProblem::kind) == 0) {
         return false;

@@ -19,7 +19,7 @@ Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedVi
 /// `writes_wait`, `not_synchronous`: in synchronous mode, too few standbys are known to work.
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// True if `not_synchronous` is about a standby that commits still wait for.
-bool waits_for_unconfirmed_standby(const ClusterStatus& cluster);
+bool waits_for_unconfirmed_standby(const ClusterStatus& cluster, const PublishedView& published);
 /// `switchover_overdue`, `switchover_waits`
 Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// `shared_address`: members publish the same address of PostgreSQL.

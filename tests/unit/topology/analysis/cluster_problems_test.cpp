@@ -105,6 +105,18 @@ TEST(SyncProblems, CommitsWaitForAStalledStandbyThatTheDcsDoesNotNameYet) {
     EXPECT_THAT(problem_kinds(picture.only()), Contains("writes_wait r"));
 }
 
+TEST(SyncProblems, WritesAreUnknownIfAStandbyThatTheDcsDoesNotNameYetIsSilent) {
+    auto picture =
+        two_members(R"({"synchronous_mode": true})", primary_with_standby("streaming", "sync"));
+    EXPECT_FALSE(picture.only().sync.has_value());
+    picture.observations.back().answer = Error{.kind = ErrorKind::timeout};
+    EXPECT_TRUE(picture.only().sync.value().may_block_commits);
+    cluster_in(picture).sync = SyncState{"p", {}, {}};
+    EXPECT_TRUE(picture.only().sync.value().may_block_commits);
+    EXPECT_THAT(message_of(picture.only(), "not_synchronous"),
+                HasSubstr("r is not known to receive"));
+}
+
 // Found by tests/chaos, seed 304.
 TEST(SyncProblems, ANewPrimaryWaitsForTheFormerQuorum) {
     const auto after_promotion = [](const char* mode) {
