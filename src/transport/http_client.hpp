@@ -35,7 +35,7 @@ class SpentConnection;
 struct Deadlines {
     /// Includes the time in the queue. An earlier deadline of Call::budget takes precedence.
     SteadyTime total = SteadyTime::max();
-    /// For each step: name resolution, connecting to one address, TLS handshake.
+    /// For each step: name resolution, connecting to one address, TLS handshake; 0: no limit.
     std::chrono::milliseconds connect{1000};
     std::chrono::milliseconds first_byte{0};  ///< After the request was sent; 0: no limit.
     /// The maximum time in which less than 4 KiB of a response arrive; 0: no limit.

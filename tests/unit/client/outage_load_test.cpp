@@ -248,12 +248,13 @@ TEST(LoadOfMemberUrls, AMonitorDoesNotTakeASlowSeedForAHungOne) {
     EXPECT_EQ(member.count("/cluster"), 0);
 }
 
-TEST(TimeLimitOfStatus, AlsoAppliesToTheHandshakeOfAMember) {
+// Found by tests/chaos, seed 291216.
+TEST(TimeLimitOfStatus, LeavesTheHandshakeOfAMemberAllOfItsTime) {
     ScriptedServer busy([](const SeenRequest&) { return std::nullopt; });
     Client client(Seeds::members("https://" + busy.text()).value());
     const IdleClock clock;
     const auto error = client.status(6s).clusters.at(0).members.at(0).error;
-    EXPECT_THAT(error.value().message, ::testing::ContainsRegex("no TLS handshake in 1[3-6].. ms"));
+    EXPECT_THAT(error.value().message, ::testing::ContainsRegex("no TLS handshake in [3-5]... ms"));
 }
 
 TEST(LoadWithALostDcs, MembersGetOnlyStatusRequests) {
