@@ -187,7 +187,10 @@ def distributions(_options: Options) -> list[Step]:
 
 def installs(_options: Options) -> list[Step]:
     """each package on a bare Debian, with several versions of Python and Go; Conan; arm64 under QEMU"""
-    return [Step("installs", "tests/installs/run", Load.COMPILES, (needs.PROGRAMS, needs.RELEASE), (*PACKAGED_FILES, "tests/installs/*"))]
+    files = (*PACKAGED_FILES, "tests/installs/*")
+    return [Step("installs/debian", "tests/installs/run bookworm trixie", Load.COMPILES, (needs.PROGRAMS, needs.RELEASE), files),
+            Step("installs/conan", "tests/installs/run conan", Load.COMPILES, (needs.PROGRAMS,), files),
+            Step("installs/arm64", "tests/installs/run arm64", Load.COMPILES, (needs.PROGRAMS,), files)]
 
 
 # ---------------------------------------------------------------- parts that wait
