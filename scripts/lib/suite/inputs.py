@@ -12,8 +12,9 @@ from jobs import Job, Step
 # Only a step that names one of these files depends on it. Every step depends on all other files.
 # So a new directory causes needless runs at worst. In a pattern, * also matches a slash.
 SPECIFIC = (
-    "*.md", ".ci/*", ".github/*", "bench/*", "bindings/*", "fuzz/*",
-    "scripts/lib/suite/needs.py", "scripts/lib/suite/parts.py", "scripts/lib/tidy", "scripts/lint", "scripts/release", "scripts/test",
+    "*.md", ".ci/*", ".github/*", "bench/*", "bindings/*", "conanfile.py", "fuzz/*",
+    "scripts/api-reference", "scripts/fuzz", "scripts/lint", "scripts/package*", "scripts/release", "scripts/test",
+    "scripts/lib/debian_root.bash", "scripts/lib/packaging.bash", "scripts/lib/suite/needs.py", "scripts/lib/suite/parts.py", "scripts/lib/tidy",
     "tests/browser/*", "tests/chaos/*", "tests/compat/*", "tests/conan/*", "tests/distributions/*", "tests/docs/check_*", "tests/examples/*",
     "tests/golden/*", "tests/headers/*", "tests/hosts/*", "tests/incidents/*", "tests/installs/*", "tests/integration/test_*", "tests/lease/*",
     "tests/oracle/*", "tests/packages/*", "tests/scripts/*", "tests/support/*", "tests/truth/*", "tests/unit/*",

@@ -17,8 +17,8 @@ TOURS = "$PWD/build/test-results/tours"
 EVERYTHING = ("*",)
 UNIT_FILES = ("*.md", "fuzz/*", "tests/compat/*", "tests/docs/*", "tests/support/*", "tests/unit/*")
 INTEGRATION_FILES = ("bench/*.cpp", "docs/*", "tests/compat/*", "tests/docs/*", "tests/hosts/*", "tests/integration/*.py")
-HOST_FILES = ("bindings/*", "docs/*", "tests/hosts/*")
-PACKAGED_FILES = ("*.md", "bindings/*", "tests/conan/*", "tests/examples/*")
+HOST_FILES = ("bindings/*", "tests/hosts/*")
+PACKAGED_FILES = ("README.md", "bindings/*", "conanfile.py", "scripts/lib/*.bash", "scripts/package*", "tests/conan/*", "tests/examples/*")
 
 # The unit tests that do not apply to a build. Each one runs elsewhere: with another Patroni, on Debian 13, or in another build.
 UNIT_SKIPS = ("*: 0.90 has no standby clusters", "*: needs libpq 16")
@@ -145,7 +145,7 @@ def descriptors(_options: Options) -> list[Step]:
 def headers(_options: Options) -> list[Step]:
     """each public header by itself, with GCC and clang; the API reference"""
     return [Step("headers/alone", "tests/headers/run g++ clang++-19", Load.COMPILES, reads=("tests/headers/*",)),
-            Step("headers/reference", "scripts/api-reference", Load.COMPILES, reads=("*.md",))]
+            Step("headers/reference", "scripts/api-reference", Load.COMPILES, reads=("*.md", "scripts/api-reference"))]
 
 
 def release(_options: Options) -> list[Step]:
@@ -176,7 +176,7 @@ def portable(_options: Options) -> list[Step]:
 
 def fuzz(_options: Options) -> list[Step]:
     """each fuzzer for 20 s (longer: scripts/fuzz). The results are random, so a change can fail because of an older defect"""
-    return [Step("fuzz", f"{OFFLINE} scripts/fuzz --seconds 20", Load.COMPILES, (needs.build("fuzz", targets="fuzzers"),), ("fuzz/*",))]
+    return [Step("fuzz", f"{OFFLINE} scripts/fuzz --seconds 20", Load.COMPILES, (needs.build("fuzz", targets="fuzzers"),), ("fuzz/*", "scripts/fuzz"))]
 
 
 def distributions(_options: Options) -> list[Step]:
