@@ -8,10 +8,15 @@ import limits
 from hosts.observer import INTERVAL, moments
 
 WINDOW = 20  # the budget is checked in each span of so many seconds
+SWITCHING_COMMANDS = ("switchover", "failover", "drain", "restart")
 
 
 def lock_changes(dcs, begin, end):
     return len(list(itertools.groupby(holder for _, holder in dcs.reads(begin, end)))) - 1
+
+
+def switchover_requests(commands, begin, end):
+    return sum(one.words.split()[0] in SWITCHING_COMMANDS and one.begin < end and begin < one.end for one in commands)
 
 
 def is_waiting(client, at):
@@ -21,22 +26,22 @@ def is_waiting(client, at):
     return at - client.rows.last(at)[0] > 2 * INTERVAL
 
 
-def budget_of(client, begin, changes):
+def budget_of(client, begin, changes, switchovers):
     """Returns the number of requests that a client may send in the window from `begin` on. `changes` counts those of the leader lock."""
     starts = len(client.starts.between(begin - WINDOW, begin + WINDOW))
     if client.kind == "console":
         rounds = WINDOW / limits.CONSOLE_POLL + WINDOW / limits.EARLY_POLL + starts
-        return limits.CONSOLE_ROUND * rounds + limits.CONSOLE_BURST * changes
+        return limits.CONSOLE_ROUND * rounds + limits.CONSOLE_BURST * (changes + switchovers)
     bursts = 1 + changes + starts
     waiting = INTERVAL * sum(is_waiting(client, at) for at in moments(begin, begin + WINDOW))
     overdraft = 0 if client.source == "dcs" else limits.OVERDRAFT
     return limits.IDLE_RATE * (WINDOW - waiting) + limits.WAITING_RATE * waiting + limits.BURST * bursts + overdraft
 
 
-def excesses(requests, clients, dcs):
+def excesses(requests, clients, dcs, commands=()):
     """Returns (time, text) of each span in which a ClientRecord has exceeded its budget.
 
-    `requests` has a list for each member. `dcs` has the reads of the leader lock.
+    `requests` has a list for each member. `dcs` has the reads of the leader lock, and `commands` each Change of the operator.
     """
     sent = collections.defaultdict(list)
     for request in itertools.chain(*requests.values()):
@@ -49,6 +54,7 @@ def excesses(requests, clients, dcs):
             if count <= limits.IDLE_RATE * WINDOW + limits.BURST:
                 continue
             changes = max(0, lock_changes(dcs, begin - WINDOW, begin + WINDOW))
-            if count > (budget := budget_of(client, begin, changes)):
+            switchovers = switchover_requests(commands, begin - WINDOW, begin + WINDOW)
+            if count > (budget := budget_of(client, begin, changes, switchovers)):
                 found.append((begin, f"{client.name} sent {count} requests in {WINDOW} s; its budget is {budget:.0f}"))
     return found

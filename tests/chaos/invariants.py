@@ -94,7 +94,8 @@ def requests_and_logins_were_counted(record):
 
 @invariant("no harm")
 def requests_within_budget(record):
-    return first_of_each_round(record, budget.excesses(record.requests, record.clients.values(), record.dcs))
+    commands = [change for _, change in record.changes.between(*whole_run(record))]
+    return first_of_each_round(record, budget.excesses(record.requests, record.clients.values(), record.dcs, commands))
 
 
 @invariant("no harm")

@@ -132,6 +132,12 @@ def the_console_sends_a_burst_without_a_change_of_the_lock(calm):
     calm.record.requests["db1"] += [Request(at, at, calm.record.console.address, "/patroni") for at in moments(calm.at, calm.at + 8)[:28]] * 4
 
 
+@is_allowed_by(invariants.requests_within_budget)
+def the_console_sends_a_burst_after_a_request_for_a_switchover(calm):
+    the_console_sends_a_burst_without_a_change_of_the_lock(calm)
+    calm.add_change()
+
+
 @violates(invariants.logins_within_budget)
 def each_program_logs_in_twice(calm):
     insert(calm.record.dcs._logins["db1"], calm.at, 2 * (len(calm.record.clients) + len(DB_HOSTS)))
