@@ -65,12 +65,23 @@ def recorded_entries(record):
     return entries
 
 
-def gap_of(entry, gaps):
-    """Returns the gap that overlaps most with an entry, or the nearest one, or None. An entry without an upper limit gets the longest one nearby."""
+def end_of_cut(record, begin):
+    """Returns until when the console was cut off, if that began with its last poll or soon after it."""
+    times = moments(begin + BUSY_POLL + PRECISION, whole_run(record)[1])
+    return max(itertools.takewhile(lambda at: is_console_cut_off(record, at), times), default=begin)
+
+
+def gap_of(record, entry, gaps):
+    """Returns the gap that overlaps most with an entry, or the nearest one, or None.
+
+    An entry without an upper limit gets the longest one nearby. It begins with the last write that the console has seen.
+    """
     def overlap(gap):
         return min(gap.end, entry.end) - max(gap.begin, entry.begin)
     if entry.at_most is None:
-        return max((gap for gap in gaps if overlap(gap) >= -SEARCH), key=lambda gap: gap.seconds, default=None)
+        latest = max(entry.end + SEARCH, end_of_cut(record, entry.begin))
+        nearby = [gap for gap in gaps if entry.begin - SEARCH <= gap.end and gap.begin <= latest]
+        return max(nearby, key=lambda gap: gap.seconds, default=None)
     return max((gap for gap in gaps if overlap(gap) >= -SPREAD), key=overlap, default=None)
 
 
@@ -181,7 +192,7 @@ def pairs_of(record):
     """Returns each (gap, entries). An entry without an outage has the gap None."""
     recorded = recorded_entries(record)
     gaps = joined(true_gaps(record), recorded)
-    matches = [(gap_of(entry, gaps), entry) for entry in recorded]
+    matches = [(gap_of(record, entry, gaps), entry) for entry in recorded]
     pairs = [(gap, [entry for match, entry in matches if match == gap]) for gap in gaps]
     pairs = [(gap, entries) for gap, entries in pairs if entries or gap.seconds > PRECISION]  # In a split brain, the server alternates.
     return pairs + [(None, [entry]) for gap, entry in matches if not gap]

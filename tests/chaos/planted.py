@@ -9,7 +9,7 @@ import limits
 import outages
 import paging
 from documents import Incident, Operation, Status
-from faults import PowerLoss, ServiceFault
+from faults import Cut, PowerLoss, ServiceFault
 from hosts.machines import DB_HOSTS
 from hosts.observer import History, moments
 from record import Change, Page, Row, Usage
@@ -418,6 +418,18 @@ def an_outage_has_no_upper_limit_after_a_start_of_the_console_without_a_dcs(calm
     an_outage_has_no_upper_limit_after_a_short_restart_of_the_console(calm)
     for reads in calm.record.dcs._reads.values():
         remove(reads, calm.at, calm.at + 10)
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_begins_long_before_its_outage(calm):
+    calm.stop_writes(10, seconds_later=15)
+    calm.add_outage_entry(0, None)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_entry_begins_long_before_its_outage_while_the_console_is_cut_off(calm):
+    an_entry_begins_long_before_its_outage(calm)
+    calm.add_fault(Cut("the primary", "all hosts", "both directions"))
 
 
 @violates(outages.outages_are_recorded)
