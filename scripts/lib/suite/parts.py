@@ -15,9 +15,10 @@ TOURS = "$PWD/build/test-results/tours"
 
 # What steps read, beside the files on which every step depends (inputs.py).
 EVERYTHING = ("*",)
-UNIT_FILES = ("*.md", "fuzz/*", "tests/compat/*", "tests/docs/*", "tests/support/*", "tests/unit/*")
-INTEGRATION_FILES = ("bench/*.cpp", "docs/*", "tests/compat/*", "tests/docs/*", "tests/hosts/*", "tests/integration/*.py")
-HOST_FILES = ("bindings/*", "tests/hosts/*")
+LAB_FILES = ("tests/integration/lab/*",)
+UNIT_FILES = ("README.md", "docs/*", "fuzz/*", "tests/compat/*", "tests/docs/*", "tests/support/*", "tests/unit/*")
+INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "docs/*", "tests/compat/*", "tests/docs/*", "tests/hosts/*", "tests/integration/*.py")
+HOST_FILES = (*LAB_FILES, "bindings/*", "tests/hosts/*")
 PACKAGED_FILES = ("README.md", "bindings/*", "conanfile.py", "scripts/lib/*.bash", "scripts/package*", "tests/conan/*", "tests/examples/*")
 
 # The unit tests that do not apply to a build. Each one runs elsewhere: with another Patroni, on Debian 13, or in another build.
@@ -90,11 +91,12 @@ def unit(options: Options) -> list[Step]:
 def recorded(options: Options) -> list[Step]:
     """recorded runs of patronictl and check_patroni; the manual; promises of releases; predictions, judged by Patroni's code"""
     built = (options.short_build,)
-    return [Step("recorded/patronictl", f"{options.offline} tests/golden/run --jobs 4", Load.WAITS, built, ("tests/golden/*",)),
+    golden, oracle = (*LAB_FILES, "tests/golden/*"), (*LAB_FILES, "tests/oracle/*")
+    return [Step("recorded/patronictl", f"{options.offline} tests/golden/run --jobs 4", Load.WAITS, built, golden),
             Step("recorded/documents", f"{options.offline} CXX=clang++-19 tests/docs/run", Load.WAITS, built, EVERYTHING),
-            Step("recorded/oracle", f"{options.offline} tests/oracle/run --count 100", Load.WAITS, (*built, needs.SERVERS), ("tests/oracle/*",)),
+            Step("recorded/oracle", f"{options.offline} tests/oracle/run --count 100", Load.WAITS, (*built, needs.SERVERS), oracle),
             Step("recorded/promises", f"{options.offline} tests/compat/run", Load.WAITS, built, EVERYTHING),
-            Step("recorded/check_patroni", f"{options.offline} tests/golden/run_check_patroni", Load.WAITS, built, ("tests/golden/*",))]
+            Step("recorded/check_patroni", f"{options.offline} tests/golden/run_check_patroni", Load.WAITS, built, golden)]
 
 
 def story(options: Options) -> list[Step]:
@@ -127,7 +129,8 @@ def demo(options: Options) -> list[Step]:
     """scripts/demo, and the output that the README shows"""
     offline, needed = f"{OFFLINE} env PATRONI_PRESET={options.preset}", (options.whole_build, needs.SERVERS)
     compared = f"{offline} python3 -B tests/docs/readme_output.py scripts/demo"
-    return [Step("demo", f"{offline} scripts/demo && {compared} examples/01_status.cpp && {compared} failover", Load.WAITS, needed, ("README.md",))]
+    command = f"{offline} scripts/demo && {compared} examples/01_status.cpp && {compared} failover"
+    return [Step("demo", command, Load.WAITS, needed, (*LAB_FILES, "README.md"))]
 
 
 def lint(_options: Options) -> list[Step]:
@@ -181,8 +184,8 @@ def fuzz(_options: Options) -> list[Step]:
 
 def distributions(_options: Options) -> list[Step]:
     """the commands of the README on a bare Debian 12 and 13"""
-    return [Step(f"distributions/{name}", f"tests/distributions/run {name}", Load.COMPILES, reads=(*UNIT_FILES, "scripts/*", "tests/distributions/*"))
-            for name in ("bookworm", "trixie")]
+    files = (*UNIT_FILES, "scripts/lib/*", "scripts/package", "scripts/test", "tests/distributions/*")
+    return [Step(f"distributions/{name}", f"tests/distributions/run {name}", Load.COMPILES, reads=files) for name in ("bookworm", "trixie")]
 
 
 def installs(_options: Options) -> list[Step]:
@@ -238,7 +241,8 @@ def truth(_options: Options) -> list[Step]:
     offline, needed = offline_with("dev"), (needs.PROGRAMS, needs.HOSTS)
     steps = [Step(f"truth/{version}", f"{offline} tests/truth/run --patroni {version} {' '.join(situations)}", Load.LAB, needed, (*HOST_FILES, "tests/truth/*"))
              for version, situations in chosen.items()]
-    return [*steps, Step("truth/oracle", f"{offline} tests/oracle/run --patroni {needs.OLDER_PATRONI}", Load.WAITS, needed, ("tests/oracle/*",))]
+    oracle = f"{offline} tests/oracle/run --patroni {needs.OLDER_PATRONI}"
+    return [*steps, Step("truth/oracle", oracle, Load.WAITS, needed, (*LAB_FILES, "tests/oracle/*"))]
 
 
 def incidents(_options: Options) -> list[Step]:
