@@ -69,6 +69,7 @@ RESTLESS = stated(3, ALERTS, "the primary fails {} times within an hour")
 
 SPREAD = stated(2, CONSOLE, "a busy primary stops or is hung, and its host responds | within {} s")
 BUSY_POLL = stated(2, LOAD, "While commits arrive, it does so every {} s")
+POLL_TIMEOUT = stated(3, LOAD, "and {} s for the console")
 ABSENCE = stated(5, CONSOLE, "the console misses more than {} s of the time between two writes")
 stated(None, CONSOLE, "That time is unknown: it proves neither an outage nor writes")
 stated(None, CONSOLE, "the time until its first poll, which is some seconds if the DCS is down")

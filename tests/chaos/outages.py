@@ -9,7 +9,7 @@ from faults import Cut, PowerLoss
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import faults_at, invariant, leader_changes, primaries, whole_run
-from limits import ABSENCE, BUSY_POLL, LATE_STAMP, NO_RESPONSE, PRECISION, SPREAD
+from limits import ABSENCE, BUSY_POLL, LATE_STAMP, NO_RESPONSE, POLL_TIMEOUT, PRECISION, SPREAD
 from paging import is_console_cut_off
 from witnesses import NOBODY
 
@@ -146,15 +146,22 @@ def seconds_until_a_standby_streams(record, gap):
 
 
 def delay_of_new_primary(record, gap):
-    """Returns the longest time from a poll near the end of the outage until the next response of that Patroni to the console."""
+    """Returns the longest time for which a poll of the console waited for that Patroni, near the end of the outage."""
     polls = {host: [one for one in requests if one.address == record.console.address] for host, requests in record.requests.items()}
-    begins = [one.begin for one in itertools.chain(*polls.values()) if abs(one.begin - gap.end) <= SPREAD]
-    responses = sorted(one.end for one in polls[gap.new])
-    return max((next((at for at in responses if at >= begin - SAME_POLL), begin) - begin for begin in begins), default=0)
+    responses = sorted((one.begin, one.end) for one in polls[gap.new])
+    delays = [0]
+    for poll in itertools.chain(*polls.values()):
+        response = next((end for begin, end in responses if begin >= poll.begin - SAME_POLL), poll.begin)
+        is_near_the_end = poll.begin <= gap.end + SPREAD and response >= gap.end - SPREAD
+        # A poll that began much earlier has ended without a response.
+        has_waited = abs(poll.begin - gap.end) <= SPREAD or response - poll.begin <= POLL_TIMEOUT
+        if is_near_the_end and has_waited and record.patroni_responds(gap.new, poll.begin):
+            delays.append(response - poll.begin)
+    return max(delays)
 
 
 def spread_while_observed(record, gap):
-    spread = SPREAD + max(delay_of_new_primary(record, gap), 0)
+    spread = SPREAD + delay_of_new_primary(record, gap)
     if record.mode == "asynchronous":
         return spread + seconds_as_unreachable_leader(record, gap)
     next_poll = BUSY_POLL if has_lost_synchronous_standby(record, gap) else 0

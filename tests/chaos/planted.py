@@ -344,10 +344,10 @@ def the_limits_are_far_apart(calm):
     calm.add_outage_entry(9, 12)
 
 
-def poll_at_the_end(calm, delay):
+def poll_at_the_end(calm, delay, seconds_earlier=0):
     """The primary responds to the console with this delay."""
     the_limits_are_far_apart(calm)
-    begin, address = calm.at + 10, calm.record.console.address
+    begin, address = calm.at + 10 - seconds_earlier, calm.record.console.address
     calm.record.requests[calm.replica].append(Request(begin, begin, address, "/patroni"))
     calm.record.requests[calm.primary].append(Request(begin + delay, begin + delay, address, "/patroni"))
 
@@ -360,6 +360,16 @@ def the_limits_are_further_apart_by_the_delay_of_patroni(calm):
 @violates(outages.outages_are_recorded)
 def the_limits_are_further_apart_than_the_delay_of_patroni(calm):
     poll_at_the_end(calm, 0.9)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_further_apart_by_a_poll_that_waits_until_the_end(calm):
+    poll_at_the_end(calm, 2.8, seconds_earlier=2.5)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_after_a_poll_that_has_timed_out(calm):
+    poll_at_the_end(calm, 4, seconds_earlier=4)
 
 
 @violates(outages.outages_are_recorded)
