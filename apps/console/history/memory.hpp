@@ -18,7 +18,8 @@ public:
     /// `history` must outlive this object.
     void use(EventHistory& history);
 
-    /// Call it for each visible change. A cluster is unchanged until the last `save` of its DCS.
+    /// Call it for each visible change, and during an outage. A cluster is unchanged until the last
+    /// `save` of its DCS.
     void save(const std::string& store, const WatchedCluster& cluster, patroni::WallTime now);
     /// Call it about once a second. It writes only changed alerts, and twice a minute.
     void save(const std::string& store, StoreMemory memory);

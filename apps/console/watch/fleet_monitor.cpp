@@ -3,6 +3,7 @@
 #include "base/certificate_expiry.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
+#include "console/watch/poll_pace.hpp"
 
 #include <algorithm>
 #include <array>
@@ -249,7 +250,20 @@ void FleetMonitor::update_alerts() {
             memory_.save(name, {now, store->selection(), alerts->second.firing()});
         }
     }
+    save_outages(now);
     alert_timer_.start(std::chrono::seconds(1), [this] { update_alerts(); });
+}
+
+/// Each poll of an outage raises its lower limit, although nothing visible changes.
+void FleetMonitor::save_outages(patroni::WallTime now) {
+    for (const auto& store : stores_) {
+        for (const auto& [name, cluster] : store->clusters()) {
+            if (is_measuring_outage(*cluster, now) && cluster->checked_at() > outages_saved_at_) {
+                memory_.save(store->name(), *cluster, now);
+            }
+        }
+    }
+    outages_saved_at_ = now;
 }
 
 void FleetMonitor::update_lost_hosts() {

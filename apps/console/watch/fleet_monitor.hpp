@@ -96,6 +96,7 @@ private:
     void restore(const WatchedStore& store, WatchedCluster& cluster);
     void update_lost_hosts();
     void update_alerts();
+    void save_outages(patroni::WallTime now);
     StoreState state_of(const WatchedStore& store) const;
 
     patroni::Runtime& runtime_;
@@ -107,6 +108,7 @@ private:
     std::map<std::string, Alerts> alerts_;
     patroni::transport::LoopTimer alert_timer_;
     patroni::WallTime started_at_{};
+    patroni::WallTime outages_saved_at_{};
     std::function<std::optional<patroni::ValidityPeriod>()> own_certificate_;
 };
 
