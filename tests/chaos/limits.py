@@ -76,6 +76,7 @@ stated(None, CONSOLE, "the time until its first poll, which is some seconds if t
 stated(None, CONSOLE, "writes resume only between two polls | both outages get one entry")
 stated(None, CONSOLE, "commits resume before the synchronous standby streams | apart by that time")
 stated(None, CONSOLE, "the Patroni of the new primary responds late | further apart by that delay")
+stated(None, CONSOLE, "no synchronous standby responds, but one may still confirm commits | the lower limit can be 0")
 stated(None, CONSOLE, "outage lies between two polls")
 stated(None, CONSOLE, "so the lower limit begins when the lock expires")
 stated(None, CONSOLE, "the synchronous standby of a busy primary is lost | up to a poll interval further apart")

@@ -145,6 +145,13 @@ def seconds_until_a_standby_streams(record, gap):
     return next((at for at in times if any(record.postgres.state(host, at) == STREAMING for host in DB_HOSTS)), times[-1]) - gap.end
 
 
+def seconds_with_a_silent_standby(record, gap):
+    """Returns for how long a standby streamed without its Patroni. The record does not show which standby is synchronous."""
+    def is_silent(host, at):
+        return record.postgres.state(host, at) == STREAMING and not record.patroni_responds(host, at + NO_RESPONSE)
+    return INTERVAL * sum(any(is_silent(host, at) for host in DB_HOSTS) for at in moments(gap.begin, gap.end))
+
+
 def delay_of_new_primary(record, gap):
     """Returns the longest time for which a poll of the console waited for that Patroni, near the end of the outage."""
     polls = {host: [one for one in requests if one.address == record.console.address] for host, requests in record.requests.items()}
@@ -164,6 +171,8 @@ def spread_while_observed(record, gap):
     spread = SPREAD + delay_of_new_primary(record, gap)
     if record.mode == "asynchronous":
         return spread + seconds_as_unreachable_leader(record, gap)
+    if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
+        return spread + in_doubt + BUSY_POLL
     next_poll = BUSY_POLL if has_lost_synchronous_standby(record, gap) else 0
     return spread + next_poll + seconds_until_a_standby_streams(record, gap)
 

@@ -454,6 +454,27 @@ def an_entry_without_an_outage_has_a_high_upper_limit(calm):
     calm.add_outage_entry(0, 24)
 
 
+def silence_standby(calm, mode, seconds):
+    calm.record.mode = mode
+    an_entry_without_an_outage_has_a_high_upper_limit(calm)
+    remove(calm.record.liveness_responses[calm.replica], calm.at, calm.at + seconds)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_is_unknown_while_the_patroni_of_a_synchronous_standby_is_silent(calm):
+    silence_standby(calm, "synchronous", 30)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_is_unknown_for_longer_than_that_patroni_is_silent(calm):
+    silence_standby(calm, "synchronous", 15)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_is_unknown_while_the_patroni_of_an_asynchronous_standby_is_silent(calm):
+    silence_standby(calm, "asynchronous", 30)
+
+
 # ---- true postmortem, recovery
 
 
