@@ -90,6 +90,7 @@ Value leadership_row(const Leadership::Memory& memory) {
                           {"estimate", memory.writes.is_estimate},
                           {"confirmed_write_at", or_null(memory.writes.confirmed_write_at)},
                           {"quiet_since", or_null(memory.writes.quiet_since)},
+                          {"busy_at", or_null(memory.writes.busy_at)},
                           {"unseen_since", or_null(memory.writes.unseen_since)},
                           {"unseen_ms", std::int64_t{memory.writes.unseen.count()}},
                           {"unseen_until", to_iso(memory.writes.unseen_until)},
@@ -120,6 +121,7 @@ Leadership::Memory leadership_of(const Value& row) {
                        .is_estimate = patroni::codec::flag_field(row, "estimate"),
                        .confirmed_write_at = read_time(row, "confirmed_write_at"),
                        .quiet_since = read_time(row, "quiet_since"),
+                       .busy_at = read_time(row, "busy_at"),
                        .proven = {time_in(row, "proven_from"), time_in(row, "proven_until")},
                        .unseen_since = read_time(row, "unseen_since"),
                        .unseen = std::chrono::milliseconds(std::max<std::int64_t>(

@@ -297,6 +297,16 @@ void WriteMeter::set_length(Outage& outage, WallTime end) const {
     }
 }
 
+/// True if the commits of a busy primary have stopped before its last response. They may have
+/// waited since then, whatever has failed afterwards.
+bool WriteMeter::has_gone_quiet() const {
+    if (!state_.quiet_since || !state_.busy_at || !state_.last_write_at) {
+        return false;
+    }
+    return *state_.last_write_at - *state_.quiet_since > k_margin &&
+           *state_.last_write_at - *state_.busy_at < k_max_doubt;
+}
+
 /// If only the confirmations of a standby are lost, commits wait although the cluster looks idle.
 void WriteMeter::include_quiet_time(Outage& outage, WallTime end) const {
     if (outage.limits.at_most && state_.quiet_since) {
@@ -337,7 +347,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
             }
             end = std::min(end, resumed_at_.value_or(end));
             set_length(*outage, end);
-            if (have_commits_waited && !has_stopped) {
+            if ((have_commits_waited && !has_stopped) || has_gone_quiet()) {
                 include_quiet_time(*outage, end);
             }
         }
@@ -345,6 +355,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
     // The state may be as old as the request.
     const WallTime asked_at = now - primary.round_trip.value_or(std::chrono::microseconds(0));
     const WallTime earliest_wait = outage ? asked_at : state_.quiet_since.value_or(WallTime());
+    const auto busy_at = state_.busy_at;
     state_ = {.primary = primary.name,
               .primary_started_at = time_of(primary.postmaster_start_time),
               .last_write_at = asked_at,
@@ -354,6 +365,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
               .clock_lag = primary.clock_lag.value_or(std::chrono::seconds(0)),
               .standbys = needed_standbys(status)};
     state_.is_busy = has_fresh_commit(status);
+    state_.busy_at = state_.is_busy ? asked_at : busy_at;
     if (!state_.standbys.empty()) {
         state_.quiet_since = std::max<WallTime>(
             {earliest_wait, last_commit(status).value_or(earliest_wait), asked_at - k_max_doubt});

@@ -36,7 +36,8 @@ public:
         std::optional<patroni::WallTime> confirmed_write_at = {};
         /// In synchronous mode: since when commits can have waited without a sign in the polls.
         std::optional<patroni::WallTime> quiet_since = {};
-        ProvenDowntime::Span proven = {};  ///< The lower limit of the current outage.
+        std::optional<patroni::WallTime> busy_at = {};  ///< The last poll at which it was busy.
+        ProvenDowntime::Span proven = {};               ///< The lower limit of the current outage.
         /// The begin of an absence of the console, until the next poll.
         std::optional<patroni::WallTime> unseen_since = {};
         std::chrono::milliseconds unseen{0};  ///< The sum of the absences since `last_write_at`.
@@ -84,6 +85,7 @@ private:
         const patroni::ClusterStatus& status) const;
     void end_absence(patroni::WallTime now);
     void set_length(Outage& outage, patroni::WallTime end) const;
+    bool has_gone_quiet() const;
     void include_quiet_time(Outage& outage, patroni::WallTime end) const;
     ProvenDowntime::Primary last_primary() const;
 

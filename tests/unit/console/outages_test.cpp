@@ -249,6 +249,26 @@ TEST_F(Outages, OfALostStandbyMayHaveBegunAtTheLastCommit) {
     }
 }
 
+// Found by tests/chaos, seed 291236.
+TEST_F(Outages, OfAFailedPrimaryMayHaveBegunWhenItsCommitsStopped) {
+    const auto failover_after_quiet = [&](int quiet_seconds) {
+        script = healthy_cluster();
+        begin_busy_synchronous_mode();
+        poll_each_second(quiet_seconds);
+        restart_console();
+        fail_over("pg1", "pg2");
+        script.remove("sync");
+        script.advance(seconds(3));
+        return only_outage();
+    };
+    const Outage outage = failover_after_quiet(10);
+    EXPECT_EQ(outage.length, seconds(3) + WriteMeter::k_margin);
+    EXPECT_EQ(outage.limits.at_most, seconds(13) + WriteMeter::k_margin);
+    EXPECT_TRUE(outage.is_estimate);
+    EXPECT_EQ(failover_after_quiet(100).limits.at_most, seconds(3) + WriteMeter::k_margin)
+        << "PostgreSQL would have closed the connection of a lost standby";
+}
+
 TEST_F(Outages, AreNotShortenedByClientsThatBeginToWaitLater) {
     begin_busy_synchronous_mode();
     script.respond("pg2", "");
