@@ -71,7 +71,7 @@ def end_of_cut(record, begin):
     return max(itertools.takewhile(lambda at: is_console_cut_off(record, at), times), default=begin)
 
 
-def gap_of(record, entry, gaps):
+def gap_of(record, entry, entries, gaps):
     """Returns the gap that overlaps most with an entry, or the nearest one, or None.
 
     An entry without an upper limit gets the longest one nearby. It begins with the last write that the console has seen.
@@ -79,7 +79,8 @@ def gap_of(record, entry, gaps):
     def overlap(gap):
         return min(gap.end, entry.end) - max(gap.begin, entry.begin)
     if entry.at_most is None:
-        latest = max(entry.end + SEARCH, end_of_cut(record, entry.begin))
+        next_entry = min((one.begin for one in entries if one.begin > entry.begin), default=math.inf)
+        latest = min(max(entry.end + SEARCH, end_of_cut(record, entry.begin)), next_entry)
         nearby = [gap for gap in gaps if entry.begin - SEARCH <= gap.end and gap.begin <= latest]
         return max(nearby, key=lambda gap: gap.seconds, default=None)
     return max((gap for gap in gaps if overlap(gap) >= -SPREAD), key=overlap, default=None)
@@ -208,7 +209,7 @@ def pairs_of(record):
     """Returns each (gap, entries). An entry without an outage has the gap None."""
     recorded = recorded_entries(record)
     gaps = joined(true_gaps(record), recorded)
-    matches = [(gap_of(record, entry, gaps), entry) for entry in recorded]
+    matches = [(gap_of(record, entry, recorded, gaps), entry) for entry in recorded]
     pairs = [(gap, [entry for match, entry in matches if match == gap]) for gap in gaps]
     pairs = [(gap, entries) for gap, entries in pairs if entries or gap.seconds > PRECISION]  # In a split brain, the server alternates.
     return pairs + [(None, [entry]) for gap, entry in matches if not gap]

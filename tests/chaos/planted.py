@@ -96,8 +96,8 @@ class Calm:
         for at in moments(self.at, self.at + seconds):
             insert(self.record.statuses, at + 0.1, status._replace(begin=at))
 
-    def add_outage_entry(self, at_least, at_most):
-        began = datetime.datetime.fromtimestamp(self.at, datetime.UTC).isoformat()
+    def add_outage_entry(self, at_least, at_most, seconds_later=0):
+        began = datetime.datetime.fromtimestamp(self.at + seconds_later, datetime.UTC).isoformat()
         self.record.outages.insert(0, {"began": began, "at_least_seconds": at_least, "at_most_seconds": at_most,
                                        "old_leader": self.primary, "new_leader": self.primary, "planned": None, "cause": None})
 
@@ -440,6 +440,15 @@ def an_entry_begins_long_before_its_outage(calm):
 def an_entry_begins_long_before_its_outage_while_the_console_is_cut_off(calm):
     an_entry_begins_long_before_its_outage(calm)
     calm.add_fault(Cut("the primary", "all hosts", "both directions"))
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def a_longer_outage_follows_one_without_an_upper_limit(calm):
+    calm.add_fault(Cut("the primary", "all hosts", "both directions"))
+    calm.stop_writes(3)
+    calm.add_outage_entry(0, None)
+    calm.stop_writes(10, seconds_later=15)
+    calm.add_outage_entry(9, 11, seconds_later=14.5)
 
 
 @violates(outages.outages_are_recorded)
