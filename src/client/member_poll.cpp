@@ -373,9 +373,6 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
 rest::MemberAccess MemberPoll::access(std::size_t index, transport::SteadyTime deadline) const {
     transport::Deadlines deadlines{.total = deadline};
     transport::extend_connect_limit(deadlines);
-    // A busy Patroni delays the TLS handshake as it delays a response, so both get the whole time.
-    deadlines.tcp = deadlines.connect;
-    deadlines.connect = std::chrono::milliseconds(0);
     return {.origin = discovery_.members[index].api.value_or(Origin()),
             .tls = request_.member_tls,
             .deadlines = deadlines,

@@ -32,6 +32,14 @@ bool must_check_port(const Result<MemberStatus>& response) {
                : topology::is_silent(response.error()) || response.error().kind == ErrorKind::tls;
 }
 
+/// A busy Patroni delays the TLS handshake as it delays a response, so both get the whole time.
+void extend_handshake_limit(transport::Deadlines& deadlines) {
+    if (deadlines.tcp == milliseconds(0)) {
+        deadlines.tcp = deadlines.connect;
+    }
+    deadlines.connect = milliseconds(0);
+}
+
 /// `step` has the running operation.
 void query(transport::HttpClient& http, const std::optional<Origin>& api,
            const std::optional<HostPort>& port, rest::MemberAccess access,
@@ -57,6 +65,7 @@ void query(transport::HttpClient& http, const std::optional<Origin>& api,
     if (api) {
         access.origin = *api;
         access.by_our_clock = access.is_polling = true;
+        extend_handshake_limit(access.deadlines);
         *step = rest::get_status(http, access, std::move(on_response));
     } else {
         *step = http.wait(milliseconds(0), [on_response = std::move(on_response)]() mutable {
