@@ -259,6 +259,9 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
         is_in_doubt && is_seen && (have_commits_stopped || !has_connected_standby(*primary));
     was_blocked_ =
         was_blocked_ || is_in_doubt || status.has_problem(patroni::problem_kind::writes_wait);
+    if (is_in_doubt && has_other) {
+        blocked_successor_ = status.primary.value_or("");
+    }
     if (state_.primary.empty() || commits || !(is_down || is_hung || is_demoted || is_blocked)) {
         return;
     }
@@ -341,7 +344,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
             // The DCS and the progress of a standby can be newer than the primary's response.
             WallTime end = now;
             const bool have_commits_waited = is_same && (was_blocked || was_blocked_);
-            if (have_commits_waited) {
+            if (have_commits_waited || primary.name == blocked_successor_) {
                 end = has_fresh_commit(status) ? std::max(now, sync_changed_at_.value_or(now))
                                                : poll_end;
             }
@@ -373,6 +376,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
     downtime_ = {last_primary(), asked_at};
     waiting_commit_.reset();
     resumed_at_.reset();
+    blocked_successor_.clear();
     needed_restart_ = primary.pending_restart == true;
     has_lost_lock_ = has_stopped_ = was_blocked_ = false;
     return outage;

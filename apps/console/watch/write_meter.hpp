@@ -96,6 +96,7 @@ private:
     /// The last commit on any standby, when a synchronous one was first missing.
     std::optional<patroni::WallTime> waiting_commit_;
     bool was_blocked_ = false;
+    std::string blocked_successor_;  ///< A new primary whose commits were seen to wait.
     bool needed_restart_ = false;
     bool has_lost_lock_ = false;
     bool has_stopped_ = false;

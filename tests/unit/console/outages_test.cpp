@@ -343,6 +343,19 @@ TEST_F(Outages, AreProvenWhileANewPrimaryWaitsForItsQuorum) {
     EXPECT_EQ(only_outage().limits.at_least, seconds(3));
 }
 
+// Found by tests/chaos, seed 291243.
+TEST_F(Outages, DoNotEndWithAResponseFromBeforeTheEndOfTheWaitForAQuorum) {
+    script.key("config", R"({"synchronous_mode":"quorum"})");
+    script.key("sync", R"({"leader":"pg2","sync_standby":"pg1","quorum":0})");
+    fail_over("pg1", "pg2");
+    script.respond("pg1", "stopped");
+    script.advance();
+    script.key("sync", R"({"leader":"pg2","quorum":0})");
+    script.set_delay("pg2", seconds(-2));
+    script.advance();
+    EXPECT_EQ(only_outage().limits.at_most, seconds(10) + WriteMeter::k_margin);
+}
+
 TEST_F(Outages, ThreeCrashesBetweenPollsAreAProblem) {
     script.start_primary();
     script.advance();
