@@ -146,6 +146,12 @@ def seconds_until_a_standby_streams(record, gap):
     return next((at for at in times if any(record.postgres.state(host, at) == STREAMING for host in DB_HOSTS)), times[-1]) - gap.end
 
 
+def seconds_without_a_quorum(record, gap):
+    if record.mode != "quorum" or gap.old == gap.new:
+        return 0
+    return INTERVAL * sum(record.postgres.state(gap.new, at) == BLOCKED for at in moments(gap.begin, gap.end))
+
+
 def seconds_with_a_silent_standby(record, gap):
     """Returns for how long a standby streamed without its Patroni. The record does not show which standby is synchronous."""
     def is_silent(host, at):
@@ -175,7 +181,7 @@ def spread_while_observed(record, gap):
     if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
         return spread + in_doubt + BUSY_POLL
     next_poll = BUSY_POLL if has_lost_synchronous_standby(record, gap) else 0
-    return spread + next_poll + seconds_until_a_standby_streams(record, gap)
+    return spread + next_poll + seconds_without_a_quorum(record, gap) + seconds_until_a_standby_streams(record, gap)
 
 
 def allowed_spread(record, gap):
