@@ -56,6 +56,16 @@ std::vector<WallTime> commit_times(const ClusterStatus& status,
     return times;
 }
 
+/// Returns until when a poll shows the state of the primary. If its commits may be blocked, a slow
+/// standby can already report one that was made after they have resumed.
+WallTime end_of_evidence(const ClusterStatus& status, const MemberHealth* primary, WallTime now) {
+    if (!status.sync || !status.sync->may_block_commits || primary == nullptr ||
+        !primary->observed_at) {
+        return now;
+    }
+    return std::min<WallTime>(now, *primary->observed_at + WriteMeter::k_margin);
+}
+
 /// A standby that Patroni stops gets the nosync tag first, and is replaced without an outage.
 std::vector<std::string> needed_standbys(const ClusterStatus& status) {
     std::vector<std::string> names;
@@ -239,14 +249,15 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     const bool has_other = std::ranges::any_of(
         status.primaries_seen, [&](const std::string& name) { return name != state_.primary; });
     const bool may_be_of_other = changed_at ? state_.unseen.count() > 0 : has_other;
+    const MemberHealth* primary = status.find(state_.primary);
+    const WallTime seen_until = end_of_evidence(status, primary, now);
     const auto commit =
-        may_be_of_other ? std::nullopt : note_commit(status, changed_at.value_or(now));
+        may_be_of_other ? std::nullopt : note_commit(status, changed_at.value_or(seen_until));
     const bool have_commits_stopped = !has_other && note_waiting_commit(status);
     note_resumed_commits(status);
     downtime_.on_poll(status, is_down, now);
     downtime_.forget_until(state_.last_write_at.value_or(now));
     state_.proven = downtime_.longest();
-    const MemberHealth* primary = status.find(state_.primary);
     const bool is_seen = primary != nullptr && primary->observed_at;
     // Sessions go on while Patroni or the postmaster is hung, even without a lock.
     const bool commits = (!is_seen || primary->state == "unknown") &&
@@ -265,7 +276,7 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     if (state_.primary.empty() || commits || !(is_down || is_hung || is_demoted || is_blocked)) {
         return;
     }
-    state_.down_since = state_.down_since.value_or(now);
+    state_.down_since = state_.down_since.value_or(seen_until);
     has_stopped_ =
         has_stopped_ || (is_seen && primary->state != "running" && primary->state != "unknown");
     has_lost_lock_ = has_lost_lock_ || status.lock_holder != state_.primary;

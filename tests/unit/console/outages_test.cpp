@@ -281,6 +281,19 @@ TEST_F(Outages, AreNotShortenedByClientsThatBeginToWaitLater) {
     EXPECT_EQ(only_outage().length, seconds(20) + WriteMeter::k_margin);
 }
 
+// Found by tests/chaos, seed 291245.
+TEST_F(Outages, AreNotShortenedByCommitsThatResumeDuringASlowPoll) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "");
+    script.set_delay("pg1", seconds(-3));
+    script.advance(seconds(5));
+    script.commit(script.now() - seconds(1));
+    script.respond("pg2", "replica");
+    script.set_delay("pg1", seconds(0));
+    script.advance(seconds(1));
+    EXPECT_EQ(only_outage().limits.at_most, seconds(6) + WriteMeter::k_margin);
+}
+
 TEST_F(Outages, IncludeARestartOfTheSynchronousStandby) {
     begin_busy_synchronous_mode();
     script.respond("pg2", "");
