@@ -74,6 +74,7 @@ ABSENCE = stated(5, CONSOLE, "the console misses more than {} s of the time betw
 stated(None, CONSOLE, "That time is unknown: it proves neither an outage nor writes")
 stated(None, CONSOLE, "the time until its first poll, which is some seconds if the DCS is down")
 stated(None, CONSOLE, "writes resume only between two polls | both outages get one entry")
+stated(None, CONSOLE, "the old primary accepts commits without the leader lock | further apart by that time")
 stated(None, CONSOLE, "in quorum mode, a new primary waits for a standby | further apart by that wait")
 stated(None, CONSOLE, "commits resume before the synchronous standby streams | apart by that time")
 stated(None, CONSOLE, "the Patroni of the new primary responds late | further apart by that delay")

@@ -146,6 +146,11 @@ def seconds_until_a_standby_streams(record, gap):
     return next((at for at in times if any(record.postgres.state(host, at) == STREAMING for host in DB_HOSTS)), times[-1]) - gap.end
 
 
+def seconds_of_commits_without_the_lock(record, gap):
+    commits = record.postgres.commits(gap.begin, gap.end)
+    return INTERVAL * sum(host == gap.old and not may_write(record, host, at) for at, host in commits)
+
+
 def seconds_without_a_quorum(record, gap):
     if record.mode != "quorum" or gap.old == gap.new:
         return 0
@@ -175,7 +180,7 @@ def delay_of_new_primary(record, gap):
 
 
 def spread_while_observed(record, gap):
-    spread = SPREAD + delay_of_new_primary(record, gap)
+    spread = SPREAD + delay_of_new_primary(record, gap) + seconds_of_commits_without_the_lock(record, gap)
     if record.mode == "asynchronous":
         return spread + seconds_as_unreachable_leader(record, gap)
     if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):

@@ -35,6 +35,17 @@ std::vector<std::string> standbys_of(const Cluster& cluster) {
     return cluster.sync ? cluster.sync->standbys : std::vector<std::string>();
 }
 
+/// A primary whose Patroni is gone accepts commits after its lock has expired, but careful clients
+/// send none.
+void include_time_without_lock(Outage& outage, WallTime lock_lost_at) {
+    const auto earlier = std::chrono::ceil<std::chrono::milliseconds>(outage.began - lock_lost_at);
+    if (outage.length && outage.limits.at_most && earlier.count() > 0) {
+        outage.limits.at_most =
+            std::max(*outage.limits.at_most, *outage.length + earlier + WriteMeter::k_margin);
+        outage.is_estimate = true;
+    }
+}
+
 }  // namespace
 
 void Leadership::restore(Memory memory, WallTime watched_until) {
@@ -195,6 +206,9 @@ void Leadership::finish_change(std::optional<Outage> outage) {
     ++change_count_;
     if (change.is_planned == false) {
         failures_.push_back(change.at);
+    }
+    if (outage) {
+        include_time_without_lock(*outage, change.at - change.gap);
     }
     change.outage = std::move(outage);
     finished_changes_.push_back(change);

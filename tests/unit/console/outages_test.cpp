@@ -153,6 +153,24 @@ TEST_F(Outages, AreNotProvenWhileCommitsArrive) {
     EXPECT_EQ(only_outage().limits.at_least, milliseconds(3'900));
 }
 
+// Found by tests/chaos, seed 291246.
+TEST_F(Outages, MayHaveBegunWhenTheLockOfAWorkingPrimaryExpired) {
+    script.commit(script.now() + seconds(5));
+    script.advance();
+    script.respond("pg1", "");
+    script.remove("leader");
+    for (int round = 0; round < 3; ++round) {
+        script.commit(script.now() + seconds(1));
+        script.advance(seconds(1));
+    }
+    script.member("pg2", "primary");
+    script.key("leader", "pg2");
+    script.advance(seconds(2));
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, seconds(2) + WriteMeter::k_margin);
+    EXPECT_EQ(outage.limits.at_most, seconds(4) + WriteMeter::k_margin);
+}
+
 TEST_F(Outages, AreNotProvenByStandbysThatHaveNotReconnected) {
     script.commit(script.now() + seconds(5));
     script.advance();
