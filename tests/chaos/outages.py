@@ -137,7 +137,13 @@ def seconds_as_unreachable_leader(record, gap):
 
 
 def has_lost_synchronous_standby(record, gap):
-    return record.mode != "asynchronous" and record.postgres.state(gap.old, gap.begin + STALE + INTERVAL) == BLOCKED
+    if record.mode == "asynchronous":
+        return False
+    if gap.seconds > STALE + INTERVAL:
+        return record.postgres.state(gap.old, gap.begin + STALE + INTERVAL) == BLOCKED
+    # A short wait does not show in the state of the primary.
+    down = [host for host in DB_HOSTS if record.postgres.state(host, gap.begin + PRECISION) == DOWN]
+    return bool(down) and gap.old not in down
 
 
 def seconds_until_a_standby_streams(record, gap):
