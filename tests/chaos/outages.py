@@ -114,7 +114,11 @@ def has_console_missed(record, gap):
     pauses = [until - since for since, until in itertools.pairwise(scrapes) if since < gap.end + SPREAD and until > gap.begin - SPREAD]
     starts = [at for at, _ in record.console.starts.between(gap.begin - SPREAD, gap.end + SPREAD)]
     has_started_without_dcs = any(not record.dcs.serving(at) for start in starts for at in moments(start, start + ABSENCE))
-    return was_console_cut_off(record, gap) or has_started_without_dcs or (bool(starts) and max(pauses, default=math.inf) > ABSENCE)
+    if was_console_cut_off(record, gap) or has_started_without_dcs:
+        return True
+    has_waited = any(not record.patroni_responds(host, start + POLL_TIMEOUT) for start in starts for host in DB_HOSTS)
+    first_poll = POLL_TIMEOUT if has_waited else 0
+    return bool(starts) and max(pauses, default=math.inf) + first_poll > ABSENCE
 
 
 def was_dcs_down(record, gap):
