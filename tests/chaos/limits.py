@@ -80,7 +80,7 @@ stated(None, CONSOLE, "commits resume before the synchronous standby streams | a
 stated(None, CONSOLE, "the Patroni of the new primary responds late | further apart by that delay")
 stated(None, CONSOLE, "no synchronous standby responds, but one may still confirm commits | the lower limit can be 0")
 stated(None, CONSOLE, "outage lies between two polls")
-stated(None, CONSOLE, "so the lower limit begins when the lock expires")
+AFTER_EXPIRY = stated(1, CONSOLE, "so the lower limit begins {} s after the lock has expired")
 stated(None, CONSOLE, "the synchronous standby of a busy primary is lost | up to a poll interval further apart")
 stated(None, CONSOLE, "cut off from its standbys, or the DCS is down | apart by")
 

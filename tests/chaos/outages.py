@@ -9,7 +9,7 @@ from faults import Cut, PowerLoss
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import faults_at, invariant, leader_changes, primaries, whole_run
-from limits import ABSENCE, BUSY_POLL, LATE_STAMP, NO_RESPONSE, POLL_TIMEOUT, PRECISION, SPREAD
+from limits import ABSENCE, AFTER_EXPIRY, BUSY_POLL, LATE_STAMP, NO_RESPONSE, POLL_TIMEOUT, PRECISION, SPREAD
 from paging import is_console_cut_off
 from witnesses import NOBODY
 
@@ -134,10 +134,12 @@ def had_no_standby(record, gap):
 def seconds_as_unreachable_leader(record, gap):
     """Returns for how long the old primary kept the leader lock after its host had stopped responding."""
     def is_unreachable_leader(at):
-        is_lost = record.postgres.state(gap.old, at) == DOWN and not record.patroni_responds(gap.old, at + NO_RESPONSE)
+        is_lost = record.postgres.state(gap.old, at + STALE) == DOWN and not record.patroni_responds(gap.old, at + NO_RESPONSE)
         return is_lost and record.dcs.holder(at) == gap.old
     has_lost_power = any(isinstance(fault, PowerLoss) for fault in faults_at(record, gap.begin + PRECISION))
-    return INTERVAL * sum(map(is_unreachable_leader, moments(gap.begin, gap.end))) if has_lost_power else 0
+    if not has_lost_power:
+        return 0
+    return INTERVAL * sum(map(is_unreachable_leader, moments(gap.begin, gap.end))) + AFTER_EXPIRY
 
 
 def has_lost_synchronous_standby(record, gap):
