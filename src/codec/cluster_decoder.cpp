@@ -228,11 +228,11 @@ private:
         const bool is_first = history.empty() && cluster_.leader;
         const auto former = former_leaders(history, cluster_.leader);
         for (GoneMember& member : cluster_.gone) {
+            const auto is_member = [&](const std::string& name) {
+                return slot_name_from_member_name(name) == slot_name_from_member_name(member.name);
+            };
             member.may_have_led =
-                !is_first && (!former || std::ranges::any_of(*former, [&](const std::string& name) {
-                    return slot_name_from_member_name(name) ==
-                           slot_name_from_member_name(member.name);
-                }));
+                !is_first && (former.has_unknown || std::ranges::any_of(former.names, is_member));
         }
     }
 

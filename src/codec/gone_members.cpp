@@ -25,33 +25,32 @@ std::optional<WallTime> time_of(const HistoryEntry& entry) {
     return time ? time->time : std::nullopt;
 }
 
-std::optional<std::set<std::string>> former_leaders(const std::vector<HistoryEntry>& history,
-                                                    const std::optional<std::string>& leader) {
-    std::set<std::string> leaders;
-    std::optional<WallTime> last;
-    for (auto entry = history.rbegin(); entry != history.rend(); ++entry) {
-        if (entry->new_leader && entry->new_leader == leader) {
-            continue;
+FormerLeaders former_leaders(const std::vector<HistoryEntry>& history,
+                             const std::optional<std::string>& leader) {
+    FormerLeaders former;
+    std::optional<WallTime> replaced_at;  // The end of the leadership that is looked at.
+    const auto is_too_old = [&] {
+        if (former.names.empty()) {
+            return false;
         }
-        const auto time = time_of(*entry);
-        if (!leaders.empty() && !(last && time && *last - *time <= k_lately)) {
-            return leaders;
+        const auto changed_at = time_of(history.back());
+        return !changed_at || !replaced_at || *changed_at - *replaced_at > k_lately;
+    };
+    for (auto entry = history.rbegin(); entry != history.rend() && entry->new_leader; ++entry) {
+        if (entry->new_leader != leader && !is_too_old()) {
+            former.names.insert(*entry->new_leader);
         }
-        if (!entry->new_leader) {
-            return leaders.empty() ? std::nullopt : std::optional(std::move(leaders));
-        }
-        last = last ? last : time;
-        leaders.insert(*entry->new_leader);
+        replaced_at = time_of(*entry);
     }
-    return leaders.empty() ? std::nullopt : std::optional(std::move(leaders));
+    former.has_unknown = !is_too_old();
+    return former;
 }
 
 std::set<std::string> recent_leaders(const std::vector<HistoryEntry>& history,
                                      const std::optional<std::string>& leader, WallTime now) {
     const auto changed = history.empty() ? std::nullopt : time_of(history.back());
-    return changed && now - *changed <= k_lately
-               ? former_leaders(history, leader).value_or(std::set<std::string>())
-               : std::set<std::string>();
+    return changed && now - *changed <= k_lately ? former_leaders(history, leader).names
+                                                 : std::set<std::string>();
 }
 
 void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntry>& history,

@@ -20,12 +20,18 @@ namespace patroni::codec {
 /// Returns when the promotion was; nullopt if Patroni has not recorded it.
 std::optional<WallTime> time_of(const HistoryEntry& entry);
 
-/// The previous leader and those in the hour before: if one vanished, it can still run as primary.
-/// nullopt if unknown (Patroni < 2.1.1).
-std::optional<std::set<std::string>> former_leaders(const std::vector<HistoryEntry>& history,
-                                                    const std::optional<std::string>& leader);
+struct FormerLeaders {
+    std::set<std::string> names;
+    /// The history names neither the first leader of a cluster, nor any before Patroni 2.1.1.
+    bool has_unknown = false;
+};
 
-/// The same, or none if the last leader change is more than an hour ago.
+/// The previous leader, and those that were replaced in the hour before the last change. If one
+/// has vanished, it can still run as primary.
+FormerLeaders former_leaders(const std::vector<HistoryEntry>& history,
+                             const std::optional<std::string>& leader);
+
+/// Their names, or none if the last leader change is more than an hour ago.
 std::set<std::string> recent_leaders(const std::vector<HistoryEntry>& history,
                                      const std::optional<std::string>& leader, WallTime now);
 

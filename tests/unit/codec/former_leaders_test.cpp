@@ -25,13 +25,13 @@ ClusterOverview led_by_pg3() {
 }
 
 const std::vector<HistoryEntry> k_history = {
-    change("2026-12-20T01:00:00+00:00", "pg9"), change("2026-12-20T09:30:00+00:00", "pg1"),
+    change("2026-12-20T01:00:00+00:00", "pg9"), change("2026-12-20T08:30:00+00:00", "pg1"),
     change("2026-12-20T09:40:00+00:00", "pg2"), change("2026-12-20T10:00:00+00:00", "pg3")};
 
 TEST(FormerLeaders, ListsLeadersOfTheLastHour) {
     auto overview = led_by_pg3();
     add_former_leaders(overview, k_history, at("2026-12-20T10:01:00+00:00"));
-    ASSERT_EQ(overview.gone.size(), 1U);  // pg2 is listed, and pg9 was leader long before.
+    ASSERT_EQ(overview.gone.size(), 1U);  // pg2 is listed, and pg9 was replaced long before.
     EXPECT_EQ(overview.gone[0].name, "pg1");
     EXPECT_TRUE(overview.gone[0].may_have_led);
 }
@@ -56,10 +56,22 @@ TEST(FormerLeaders, IgnoresOldLeaderChanges) {
     EXPECT_TRUE(overview.gone.empty());
 }
 
+// Found by tests/chaos, seed 291253.
+TEST(FormerLeaders, IncludeTheUnnamedFirstLeaderAfterASecondChange) {
+    const auto after_second_change = [](const char* time) {
+        return former_leaders({change("2026-12-20T10:00:00+00:00", "pg3"), change(time, "pg2")},
+                              "pg2");
+    };
+    const FormerLeaders soon = after_second_change("2026-12-20T10:00:05+00:00");
+    EXPECT_EQ(soon.names, std::set<std::string>{"pg3"});
+    EXPECT_TRUE(soon.has_unknown);
+    EXPECT_FALSE(after_second_change("2026-12-20T12:00:00+00:00").has_unknown);
+}
+
 TEST(FormerLeaders, UnknownBeforePatroni211) {
     const std::vector<HistoryEntry> old = {
         {.timeline = 1, .lsn = {}, .reason = {}, .timestamp = {}, .new_leader = {}}};
-    EXPECT_EQ(former_leaders(old, "pg3"), std::nullopt);
+    EXPECT_TRUE(former_leaders(old, "pg3").has_unknown);
 }
 
 std::vector<std::string> names_of(const std::vector<GoneMember>& gone) {
