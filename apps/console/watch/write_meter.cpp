@@ -20,6 +20,8 @@ constexpr std::chrono::seconds k_max_unnoticed{40};
 /// one, an upper limit would count a time as an outage of which nothing is known.
 constexpr std::chrono::seconds k_max_absence{5};
 constexpr std::chrono::milliseconds k_fresh_commit{1500};
+/// `clock_lag` has whole seconds, and omits a small difference.
+constexpr std::chrono::seconds k_max_clock_error{2};
 /// The default of wal_sender_timeout has then closed the connection of a lost standby.
 constexpr std::chrono::seconds k_max_doubt{70};
 
@@ -213,6 +215,19 @@ bool WriteMeter::has_restarted(const MemberHealth& primary) const {
            *started - *state_.primary_started_at > std::chrono::milliseconds(1);
 }
 
+/// Returns the start of a primary that has been restarted before the last evidence of a write. Its
+/// standbys have reported those commits while it did not respond.
+std::optional<WallTime> WriteMeter::missed_restart(const MemberHealth& primary) const {
+    if (primary.name != state_.primary || !has_restarted(primary) || state_.down_since) {
+        return std::nullopt;
+    }
+    const WallTime started = *time_of(primary.postmaster_start_time) + state_.clock_lag;
+    if (started + k_max_clock_error >= state_.last_write_at) {
+        return std::nullopt;
+    }
+    return started;
+}
+
 /// Then commits have waited from its failure until Patroni has replaced it.
 bool WriteMeter::has_lost_standby(const ClusterStatus& status) const {
     const auto is_lost = [&](const std::string& name) { return !receives_wal(status.find(name)); };
@@ -351,7 +366,9 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
                               state_.is_planned != true,
                   .is_estimate = state_.is_estimate,
                   .limits = {.at_least = state_.proven.length()}};
-        if (state_.unseen <= k_max_absence) {
+        if (const auto started = missed_restart(primary)) {
+            outage->began = *started - k_margin;
+        } else if (state_.unseen <= k_max_absence) {
             // The DCS and the progress of a standby can be newer than the primary's response.
             WallTime end = now;
             const bool have_commits_waited = is_same && (was_blocked || was_blocked_);

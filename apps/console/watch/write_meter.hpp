@@ -80,6 +80,7 @@ private:
     bool has_fresh_commit(const patroni::ClusterStatus& status) const;
     bool has_lost_standby(const patroni::ClusterStatus& status) const;
     bool has_restarted(const patroni::MemberHealth& primary) const;
+    std::optional<patroni::WallTime> missed_restart(const patroni::MemberHealth& primary) const;
     void note_resumed_commits(const patroni::ClusterStatus& status);
     std::optional<patroni::WallTime> report_of_new_commit(
         const patroni::ClusterStatus& status) const;

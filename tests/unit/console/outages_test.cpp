@@ -399,6 +399,23 @@ TEST_F(Outages, ThreeCrashesBetweenPollsAreAProblem) {
     EXPECT_THAT(script.open(), testing::ElementsAre("restless"));
 }
 
+// Found by tests/chaos, seed 291253.
+TEST_F(Outages, OfARestartBeforeTheLastCommitHaveNoLength) {
+    script.start_primary();
+    script.advance();
+    script.respond("pg1", "");
+    script.advance();
+    script.start_primary();
+    const patroni::WallTime started = script.now();
+    script.commit(started + seconds(10));
+    script.advance(seconds(10));
+    script.respond("pg1", "primary");
+    script.advance(seconds(3));
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.began, started - WriteMeter::k_margin);
+    EXPECT_EQ(outage.limits.at_most, std::nullopt);
+}
+
 TEST_F(Outages, LastThroughARestartOfTheConsole) {
     script.respond("pg1", "replica");
     script.remove("leader");
