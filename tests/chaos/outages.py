@@ -135,7 +135,7 @@ def seconds_as_unreachable_leader(record, gap):
     """Returns for how long the old primary kept the leader lock after its host had stopped responding."""
     def is_unreachable_leader(at):
         is_lost = record.postgres.state(gap.old, at + STALE) == DOWN and not record.patroni_responds(gap.old, at + NO_RESPONSE)
-        return is_lost and record.dcs.holder(at) == gap.old
+        return is_lost and record.dcs.holder(at) in (gap.old, None)  # The DCS may be electing a leader.
     has_lost_power = any(isinstance(fault, PowerLoss) for fault in faults_at(record, gap.begin + PRECISION))
     if not has_lost_power:
         return 0
