@@ -69,6 +69,7 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
     done_ = std::move(done);
     started_at_ = steady_clock::now();
     memory_.further_requests = 0;
+    memory_.responses = 0;
     if (request_.known && wall_now() - request_.known->found_at > k_max_leaderless_gap) {
         request_.known->promotions_due.clear();
     }
@@ -360,6 +361,9 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
             http_, member.api, postgres_of(member), access(index, deadline),
             {.for_hang = needs_hang_check(member), .after_failure = member.postgres.has_value()},
             [this, owner = owner_.lock(), index](topology::Observation&& seen) {
+                if (seen.answer && request_.seeds.kind == Seeds::Kind::api) {
+                    ++memory_.responses;
+                }
                 on_observation(index, std::move(seen));
             }));
     }
@@ -405,8 +409,7 @@ void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen)
     has_ended_[index] = true;
     if (--pending_ == 0) {
         if (request_.seeds.kind == Seeds::Kind::api) {
-            memory_.further_requests +=
-                memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);
+            memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);
         }
         const bool is_silent = std::ranges::none_of(
             observations_, [](const auto& one) { return one.answer.has_value(); });

@@ -41,8 +41,13 @@ std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
         }
         return member.observed_at || (member.error && member.error->delivery != Delivery::not_sent);
     });
+    const auto rows = static_cast<std::size_t>(std::ranges::count_if(
+        cluster.members,
+        [](const MemberHealth& member) { return member.observed_at.has_value(); }));
+    const std::size_t duplicates = poll.responses - std::min(rows, poll.responses);
     return std::max<std::size_t>(
-        static_cast<std::size_t>(reached) + overview_requests + poll.further_requests, 1);
+        static_cast<std::size_t>(reached) + duplicates + overview_requests + poll.further_requests,
+        1);
 }
 
 OverviewSchedule* RoundMemory::schedule_of(const std::string& scope) {

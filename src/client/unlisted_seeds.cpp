@@ -6,9 +6,9 @@
 
 namespace patroni {
 
-std::size_t UnlistedSeeds::note(const std::vector<Origin>& seeds,
-                                const std::vector<DiscoveredMember>& members,
-                                const std::vector<topology::Observation>& observations) {
+void UnlistedSeeds::note(const std::vector<Origin>& seeds,
+                         const std::vector<DiscoveredMember>& members,
+                         const std::vector<topology::Observation>& observations) {
     std::map<topology::Server, const DiscoveredMember*> listed;
     std::set<std::optional<Origin>> failed;  // The seed may be the only way to such a member.
     for (std::size_t index = 0; index < members.size(); ++index) {
@@ -20,7 +20,6 @@ std::size_t UnlistedSeeds::note(const std::vector<Origin>& seeds,
             listed.emplace(*server, &members[index]);
         }
     }
-    std::size_t duplicates = 0;
     for (const Origin& seed : seeds) {
         Known& known = known_[seed];
         if (failed.contains(known.published)) {
@@ -34,10 +33,8 @@ std::size_t UnlistedSeeds::note(const std::vector<Origin>& seeds,
         const auto server = topology::server_of(observations[index]);
         if (const auto same = server ? listed.find(*server) : listed.end(); same != listed.end()) {
             known = {same->second->api, same->second->postgres};
-            duplicates += same->second->api != seed ? 1 : 0;
         }
     }
-    return duplicates;
 }
 
 bool UnlistedSeeds::is_alias(const Origin& seed, const std::set<Origin>& listed) const {

@@ -18,10 +18,9 @@ namespace patroni {
 /// belong to a member whose key has expired.
 class UnlistedSeeds {
 public:
-    /// `observations` has one element for each member. Returns the number of servers that have
-    /// responded at two addresses.
-    std::size_t note(const std::vector<Origin>& seeds, const std::vector<DiscoveredMember>& members,
-                     const std::vector<topology::Observation>& observations);
+    /// `observations` has one element for each member.
+    void note(const std::vector<Origin>& seeds, const std::vector<DiscoveredMember>& members,
+              const std::vector<topology::Observation>& observations);
 
     /// True if the seed's server has last responded at one of these addresses too.
     bool is_alias(const Origin& seed, const std::set<Origin>& listed) const;

@@ -201,6 +201,7 @@ public:
         context_.run();
         return cost;
     }
+    std::size_t overview_requests() const { return memory_->overview_requests; }
 
 private:
     IdleClock idle_clock_;
@@ -232,6 +233,26 @@ TEST(LoadOfMemberUrls, BothAddressesOfAKnownMemberCount) {
     const std::size_t counted = cost.next(60s, Error{.kind = ErrorKind::timeout});
     ASSERT_GE(sim.traffic("pg2").requests - before, 2U);
     EXPECT_EQ(counted, 4U);
+}
+
+TEST(LoadOfMemberUrls, EachResponseCountsWhileTheDcsIsDown) {
+    Simulator sim;
+    sim.add_cluster({});
+    const auto alias = [&](const char* name) {
+        return "http://localhost:" + std::to_string(sim.api(name).port);
+    };
+    const auto requests = [&] { return sim.traffic("pg2").requests + sim.traffic("pg3").requests; };
+    CostOfARound cost(Seeds::api(alias("pg1") + "," + alias("pg2") + "," + alias("pg3")).value());
+    cost.next(60s);
+    cost.next(60s);
+    sim.etcd_quorum(false);
+    sim.kill("pg1");
+    sim.advance(60s);
+    for (int round = 0; round < 5; ++round) {
+        const auto before = requests();
+        const std::size_t counted = cost.next(5s);
+        EXPECT_GE(counted + cost.overview_requests(), requests() - before) << "round " << round;
+    }
 }
 
 TEST(LoadOfMemberUrls, AMonitorDoesNotTakeASlowSeedForAHungOne) {
