@@ -25,6 +25,8 @@ PACKAGED_FILES = ("README.md", "bindings/*", "conanfile.py", "scripts/lib/*.bash
 UNIT_SKIPS = ("*: 0.90 has no standby clusters", "*: needs libpq 16")
 ASAN_SKIPS = (*UNIT_SKIPS, "*: the address sanitizer opens descriptors itself")
 TSAN_SKIPS = (*UNIT_SKIPS, "*: ThreadSanitizer allows no thread after a fork")
+# The same for the long integration tests. They run with Patroni 4.1, and with the other kinds of DCS.
+INTEGRATION_SKIPS = ("*Tour33.test_5_demote_and_promote *: needs Patroni 4.1", "*: a kubeconfig has only one server")
 
 
 @dataclass(frozen=True)
@@ -66,7 +68,8 @@ def integration_step(module: str, options: Options) -> Step:
     command = f"{options.offline} LAB_TOUR={TOURS} tests/integration/run {module}"
     needed = (options.whole_build, needs.SERVERS)
     if options.is_full and module != "test_tour":  # With --full, that module has only the tours of the part patronis.
-        return Step(f"servers/{module}", f"{command} --full", Load.WAITS, (*needed, needs.HOSTS, needs.FURTHER_DCS), INTEGRATION_FILES)
+        needed_for_all = (*needed, needs.HOSTS, needs.FURTHER_DCS)
+        return Step(f"servers/{module}", f"{command} --full", Load.WAITS, needed_for_all, INTEGRATION_FILES, INTEGRATION_SKIPS)
     return Step(f"servers/{module}", command, Load.WAITS, needed, INTEGRATION_FILES)
 
 
