@@ -9,7 +9,16 @@ from faults import Cut, PowerLoss
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import faults_at, invariant, leader_changes, primaries, whole_run
-from limits import ABSENCE, AFTER_EXPIRY, BUSY_POLL, LATE_STAMP, NO_RESPONSE, POLL_TIMEOUT, PRECISION, SPREAD
+from limits import (
+    ABSENCE,
+    AFTER_EXPIRY,
+    BUSY_POLL,
+    LATE_STAMP,
+    NO_RESPONSE,
+    POLL_TIMEOUT,
+    PRECISION,
+    SPREAD,
+)
 from paging import is_console_cut_off
 from witnesses import NOBODY
 
