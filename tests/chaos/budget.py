@@ -8,7 +8,6 @@ import limits
 from hosts.observer import INTERVAL, moments
 
 WINDOW = 20  # the budget is checked in each span of so many seconds
-SWITCHING_COMMANDS = ("switchover", "failover", "drain", "restart")
 
 
 def lock_changes(dcs, begin, end):
@@ -16,7 +15,8 @@ def lock_changes(dcs, begin, end):
 
 
 def switchover_requests(commands, begin, end):
-    return sum(one.words.split()[0] in SWITCHING_COMMANDS and one.begin < end and begin < one.end for one in commands)
+    near = [command for command in commands if command.begin < end and begin < command.end]
+    return sum(operation.is_leader_change for command in near for operation in command.operations)
 
 
 def is_waiting(client, at):

@@ -142,13 +142,14 @@ def had_no_standby(record, gap):
 
 def seconds_as_unreachable_leader(record, gap):
     """Returns for how long the old primary kept the leader lock after its host had stopped responding."""
-    def is_unreachable_leader(at):
-        is_lost = record.postgres.state(gap.old, at + STALE) == DOWN and not record.patroni_responds(gap.old, at + NO_RESPONSE)
-        return is_lost and record.dcs.holder(at) in (gap.old, None)  # The DCS may be electing a leader.
+    def is_unreachable(at):
+        return record.postgres.state(gap.old, at + STALE) == DOWN and not record.patroni_responds(gap.old, at + NO_RESPONSE)
     has_lost_power = any(isinstance(fault, PowerLoss) for fault in faults_at(record, gap.begin + PRECISION))
     if not has_lost_power:
         return 0
-    return INTERVAL * sum(map(is_unreachable_leader, moments(gap.begin, gap.end))) + AFTER_EXPIRY
+    # During an election of the DCS, the holder is unknown. Only a later read proves that the lock was kept.
+    kept_until = max((at for at in moments(gap.begin, gap.end) if record.dcs.holder(at) == gap.old), default=gap.begin)
+    return INTERVAL * sum(map(is_unreachable, moments(gap.begin, kept_until))) + AFTER_EXPIRY
 
 
 def has_lost_synchronous_standby(record, gap):

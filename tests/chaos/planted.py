@@ -138,6 +138,12 @@ def the_console_sends_a_burst_after_a_request_for_a_switchover(calm):
     calm.add_change()
 
 
+@violates(invariants.requests_within_budget)
+def the_console_sends_a_burst_after_a_refused_switchover(calm):
+    the_console_sends_a_burst_without_a_change_of_the_lock(calm)
+    insert(calm.record.changes, calm.at + 5, Change(calm.at - 1, calm.at + 5, "switchover", None, 1, []))
+
+
 @violates(invariants.logins_within_budget)
 def each_program_logs_in_twice(calm):
     insert(calm.record.dcs._logins["db1"], calm.at, 2 * (len(calm.record.clients) + len(DB_HOSTS)))
