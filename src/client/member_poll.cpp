@@ -68,7 +68,7 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
     owner_ = std::move(owner);
     done_ = std::move(done);
     started_at_ = steady_clock::now();
-    memory_.further_requests = 0;
+    memory_.stall_requests = 0;
     memory_.responses = 0;
     if (request_.known && wall_now() - request_.known->found_at > k_max_leaderless_gap) {
         request_.known->promotions_due.clear();
@@ -432,7 +432,7 @@ void MemberPoll::check_stalls() {
         http_, access(behind.front(), part_of(request_.deadline, k_members_percent)),
         discovery_.members, observations_, behind,
         [this, owner = owner_.lock()](std::size_t requests) {
-            memory_.further_requests += requests;
+            memory_.stall_requests += requests;
             end(std::nullopt);
         }));
 }

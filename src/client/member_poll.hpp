@@ -32,7 +32,7 @@ struct PollMemory {
     std::map<Origin, DiscoveredMember> published = {};
     bool checks_stalls = false;  ///< For a report about the health of the cluster.
     /// Of the last poll: the requests of the check for stalled standbys.
-    std::size_t further_requests = 0;
+    std::size_t stall_requests = 0;
     /// Of the last poll with member URLs. A server that has two addresses responds twice.
     std::size_t responses = 0;
     /// Of the last poll: the members that got a request, but responded too late or never.

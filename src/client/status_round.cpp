@@ -46,7 +46,7 @@ std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
         [](const MemberHealth& member) { return member.observed_at.has_value(); }));
     const std::size_t duplicates = poll.responses - std::min(rows, poll.responses);
     return std::max<std::size_t>(
-        static_cast<std::size_t>(reached) + duplicates + overview_requests + poll.further_requests,
+        static_cast<std::size_t>(reached) + duplicates + overview_requests + poll.stall_requests,
         1);
 }
 

@@ -35,8 +35,8 @@ std::vector<std::string> standbys_of(const Cluster& cluster) {
     return cluster.sync ? cluster.sync->standbys : std::vector<std::string>();
 }
 
-/// A primary whose Patroni is gone accepts commits after its lock has expired, but careful clients
-/// send none.
+/// A primary whose Patroni is gone accepts commits after its lock has expired. The router and
+/// the pools send none.
 void include_time_without_lock(Outage& outage, WallTime lock_lost_at) {
     const auto earlier = std::chrono::ceil<std::chrono::milliseconds>(outage.began - lock_lost_at);
     if (outage.length && outage.limits.at_most && earlier.count() > 0) {
