@@ -1,0 +1,178 @@
+// Outages in synchronous mode, where commits can wait although the primary responds.
+#include "outages_fixture.hpp"
+
+#include <gmock/gmock.h>
+
+namespace console {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+TEST_F(Outages, OfAnUnreachablePrimaryAreProvenByItsSynchronousStandby) {
+    begin_busy_synchronous_mode();
+    EXPECT_EQ(failover_after("").limits.at_least, milliseconds(20'800));
+}
+
+TEST_F(Outages, IncludeTheTimeInWhichTheNewPrimaryCannotCommit) {
+    script.key("config", R"({"synchronous_mode":true,"synchronous_mode_strict":true})");
+    fail_over("pg1", "pg2");
+    script.advance();
+    ASSERT_TRUE(script.cluster.status().has_problem("writes_wait"));
+    script.key("config", "{}");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
+}
+
+TEST_F(Outages, IncludeTheWaitForALostSynchronousStandby) {
+    script.key("config", R"({"synchronous_mode":true})");
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg2"})");
+    script.advance();
+    script.respond("pg2", "");
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+    script.advance(seconds(25));
+    EXPECT_EQ(only_outage().length, seconds(25) + WriteMeter::k_margin);
+    script.key("sync", R"({"leader":"pg1"})");
+    script.advance();
+    EXPECT_THAT(changes(), testing::IsEmpty()) << "pg3 was running when it was replaced";
+}
+
+TEST_F(Outages, OfALostStandbyBeginWhenAllClientsWait) {
+    begin_busy_synchronous_mode();
+    script.commit(script.now() + seconds(20));
+    script.respond("pg2", "");
+    script.advance(seconds(25));
+    restart_console();
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+    script.advance();
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.length, seconds(10) + WriteMeter::k_margin);
+    EXPECT_EQ(outage.limits.at_most, seconds(30) + WriteMeter::k_margin);
+    EXPECT_TRUE(outage.is_estimate)
+        << "the last client may have begun to wait long after the first";
+}
+
+// If only the confirmations of a standby are lost, the cluster looks idle and healthy.
+TEST_F(Outages, OfALostStandbyMayHaveBegunAtTheLastCommit) {
+    for (const int quiet_seconds : {10, 100}) {
+        begin_busy_synchronous_mode();
+        poll_each_second(quiet_seconds);
+        restart_console();
+        script.respond("pg2", "");
+        script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+        script.advance(seconds(5));
+        const Outage outage = only_outage();
+        EXPECT_EQ(outage.length, seconds(5) + WriteMeter::k_margin);
+        EXPECT_EQ(outage.limits.at_most,
+                  seconds(5 + std::min(quiet_seconds, 70)) + WriteMeter::k_margin);
+        EXPECT_TRUE(outage.is_estimate) << "otherwise the length would be an upper limit";
+        script.respond("pg2", "replica");
+    }
+}
+
+// Found by tests/chaos, seed 291236.
+TEST_F(Outages, OfAFailedPrimaryMayHaveBegunWhenItsCommitsStopped) {
+    const auto failover_after_quiet = [&](int quiet_seconds) {
+        script = healthy_cluster();
+        begin_busy_synchronous_mode();
+        poll_each_second(quiet_seconds);
+        restart_console();
+        fail_over("pg1", "pg2");
+        script.remove("sync");
+        script.advance(seconds(3));
+        return only_outage();
+    };
+    const Outage outage = failover_after_quiet(10);
+    EXPECT_EQ(outage.length, seconds(3) + WriteMeter::k_margin);
+    EXPECT_EQ(outage.limits.at_most, seconds(13) + WriteMeter::k_margin);
+    EXPECT_TRUE(outage.is_estimate);
+    EXPECT_EQ(failover_after_quiet(100).limits.at_most, seconds(3) + WriteMeter::k_margin)
+        << "PostgreSQL would have closed the connection of a lost standby";
+}
+
+TEST_F(Outages, AreNotShortenedByClientsThatBeginToWaitLater) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "");
+    for (int round = 0; round < 3; ++round) {
+        script.commit(script.now() + seconds(5));
+        script.advance();
+    }
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(20) + WriteMeter::k_margin);
+}
+
+// Found by tests/chaos, seed 291245.
+TEST_F(Outages, AreNotShortenedByCommitsThatResumeDuringASlowPoll) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "");
+    script.set_delay("pg1", seconds(-3));
+    script.advance(seconds(5));
+    script.commit(script.now() - seconds(1));
+    script.respond("pg2", "replica");
+    script.set_delay("pg1", seconds(0));
+    script.advance(seconds(1));
+    EXPECT_EQ(only_outage().limits.at_most, seconds(6) + WriteMeter::k_margin);
+}
+
+TEST_F(Outages, IncludeARestartOfTheSynchronousStandby) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "");
+    script.advance();
+    script.respond("pg2", "replica");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
+}
+
+TEST_F(Outages, IncludeAHungSynchronousStandbyUnlessCommitsArrive) {
+    begin_busy_synchronous_mode();
+    for (const bool do_commits_stop : {false, true}) {
+        script.respond("pg2", "hung");
+        script.commit(script.now() + seconds(do_commits_stop ? 1 : 5));
+        script.advance();
+        script.respond("pg2", "replica");
+        script.commit(script.now() + seconds(5));
+        script.advance();
+        EXPECT_EQ(changes().size(), do_commits_stop ? 1U : 0U);
+    }
+}
+
+TEST_F(Outages, LastUntilTheStandbyOfTheNewPrimaryIsConnected) {
+    script.key("config", R"({"synchronous_mode":true})");
+    script.key("sync", R"({"leader":"pg2","sync_standby":"pg3"})");
+    fail_over("pg1", "pg2");
+    script.respond("pg3", "");
+    script.advance();
+    script.respond("pg3", "replica");
+    script.advance();
+    EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
+}
+
+TEST_F(Outages, AreProvenWhileANewPrimaryWaitsForItsQuorum) {
+    script.key("config", R"({"synchronous_mode":"quorum"})");
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg2,pg3","quorum":1})");
+    script.advance();
+    fail_over("pg1", "pg2");
+    script.respond("pg1", "stopped");
+    script.respond("pg3", "");
+    poll_each_second(4);
+    script.respond("pg3", "replica");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, seconds(3));
+}
+
+// Found by tests/chaos, seed 291243.
+TEST_F(Outages, DoNotEndWithAResponseFromBeforeTheEndOfTheWaitForAQuorum) {
+    script.key("config", R"({"synchronous_mode":"quorum"})");
+    script.key("sync", R"({"leader":"pg2","sync_standby":"pg1","quorum":0})");
+    fail_over("pg1", "pg2");
+    script.respond("pg1", "stopped");
+    script.advance();
+    script.key("sync", R"({"leader":"pg2","quorum":0})");
+    script.set_delay("pg2", seconds(-2));
+    script.advance();
+    EXPECT_EQ(only_outage().limits.at_most, seconds(10) + WriteMeter::k_margin);
+}
+
+}  // namespace
+}  // namespace console
