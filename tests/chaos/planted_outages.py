@@ -1,0 +1,197 @@
+"""The planted cases for the invariant "true outages"."""
+
+
+import outages
+from faults import Cut, PowerLoss, ServiceFault
+from planting import insert, is_allowed_by, overwrite, remove, violates
+from witnesses import Request
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_lies_between_its_limits(calm):
+    calm.stop_writes(10)
+    calm.add_outage_entry(9, 11)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_no_entry(calm):
+    calm.stop_writes(10)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_two_entries(calm):
+    an_outage_lies_between_its_limits(calm)
+    calm.add_outage_entry(9, 11)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def one_entry_covers_writes_between_two_polls(calm):
+    calm.stop_writes(5)
+    calm.stop_writes(5, seconds_later=6)
+    calm.add_outage_entry(9.5, 11.5)
+
+
+@violates(outages.outages_are_recorded)
+def one_entry_covers_writes_that_a_poll_must_see(calm):
+    calm.stop_writes(5)
+    calm.stop_writes(5, seconds_later=8)
+    calm.add_outage_entry(9.5, 11.5)
+
+
+@violates(outages.outages_are_recorded)
+def the_lower_limit_is_too_high(calm):
+    calm.stop_writes(10)
+    calm.add_outage_entry(11, 12)
+
+
+@violates(outages.outages_are_recorded)
+def the_upper_limit_is_too_low(calm):
+    calm.stop_writes(10)
+    calm.add_outage_entry(8, 9)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart(calm):
+    calm.stop_writes(10)
+    calm.record.mode = "asynchronous"
+    calm.add_outage_entry(9, 12)
+
+
+def poll_at_the_end(calm, delay, seconds_earlier=0):
+    """The primary responds to the console with this delay."""
+    the_limits_are_far_apart(calm)
+    begin, address = calm.at + 10 - seconds_earlier, calm.record.console.address
+    calm.record.requests[calm.replica].append(Request(begin, begin, address, "/patroni"))
+    calm.record.requests[calm.primary].append(Request(begin + delay, begin + delay, address, "/patroni"))
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_further_apart_by_the_delay_of_patroni(calm):
+    poll_at_the_end(calm, 1.1)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_further_apart_than_the_delay_of_patroni(calm):
+    poll_at_the_end(calm, 0.9)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_further_apart_by_a_poll_that_waits_until_the_end(calm):
+    poll_at_the_end(calm, 2.8, seconds_earlier=2.5)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_after_a_poll_that_has_timed_out(calm):
+    poll_at_the_end(calm, 4, seconds_earlier=4)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_for_blocked_commits(calm):
+    calm.stop_writes(10)
+    calm.record.mode = "synchronous"
+    calm.add_outage_entry(6, 11)
+
+
+def lose_power(calm, mode):
+    """The primary keeps its lock, and its host is back after 10 s."""
+    calm.record.mode = mode
+    calm.add_fault(PowerLoss("the primary"))
+    calm.stop_writes(10)
+    overwrite(calm.record.postgres._states[calm.primary], calm.at, calm.at + 10, None)
+    remove(calm.record.liveness_responses[calm.primary], calm.at, calm.at + 10)
+    calm.add_outage_entry(6, 11)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_far_apart_after_a_power_loss_in_asynchronous_mode(calm):
+    lose_power(calm, "asynchronous")
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_after_a_power_loss_in_synchronous_mode(calm):
+    lose_power(calm, "synchronous")
+
+
+@violates(outages.outages_are_recorded)
+def the_upper_limit_is_too_low_after_a_restart_of_the_console(calm):
+    the_upper_limit_is_too_low(calm)
+    insert(calm.record.console.starts, calm.at + 5, True)
+
+
+@violates(outages.outages_are_recorded)
+def an_observed_outage_has_no_upper_limit(calm):
+    calm.stop_writes(10)
+    calm.add_outage_entry(9, None)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_no_upper_limit_after_a_short_restart_of_the_console(calm):
+    an_observed_outage_has_no_upper_limit(calm)
+    insert(calm.record.console.starts, calm.at + 8, True)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_has_no_upper_limit_after_a_long_stop_of_the_console(calm):
+    an_outage_has_no_upper_limit_after_a_short_restart_of_the_console(calm)
+    remove(calm.record.alerts, calm.at + 2, calm.at + 8)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_has_no_upper_limit_after_a_start_of_the_console_without_a_dcs(calm):
+    an_outage_has_no_upper_limit_after_a_short_restart_of_the_console(calm)
+    for reads in calm.record.dcs._reads.values():
+        remove(reads, calm.at, calm.at + 10)
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_begins_long_before_its_outage(calm):
+    calm.stop_writes(10, seconds_later=15)
+    calm.add_outage_entry(0, None)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_entry_begins_long_before_its_outage_while_the_console_is_cut_off(calm):
+    an_entry_begins_long_before_its_outage(calm)
+    calm.add_fault(Cut("the primary", "all hosts", "both directions"))
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def a_longer_outage_follows_one_without_an_upper_limit(calm):
+    calm.add_fault(Cut("the primary", "all hosts", "both directions"))
+    calm.stop_writes(3)
+    calm.add_outage_entry(0, None)
+    calm.stop_writes(10, seconds_later=15)
+    calm.add_outage_entry(9, 11, seconds_later=14.5)
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_has_no_outage(calm):
+    calm.add_fault(ServiceFault("DCS", "frozen", "replica 1"))
+    calm.add_outage_entry(2, 3)
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_without_an_outage_has_a_high_upper_limit(calm):
+    calm.add_fault(ServiceFault("Patroni", "frozen", "replica 1"))
+    calm.add_outage_entry(0, 24)
+
+
+def silence_standby(calm, mode, seconds):
+    calm.record.mode = mode
+    an_entry_without_an_outage_has_a_high_upper_limit(calm)
+    remove(calm.record.liveness_responses[calm.replica], calm.at, calm.at + seconds)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_is_unknown_while_the_patroni_of_a_synchronous_standby_is_silent(calm):
+    silence_standby(calm, "synchronous", 30)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_is_unknown_for_longer_than_that_patroni_is_silent(calm):
+    silence_standby(calm, "synchronous", 15)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_is_unknown_while_the_patroni_of_an_asynchronous_standby_is_silent(calm):
+    silence_standby(calm, "asynchronous", 30)
