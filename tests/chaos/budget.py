@@ -16,7 +16,7 @@ def lock_changes(dcs, begin, end):
 
 def switchover_requests(commands, begin, end):
     near = [command for command in commands if command.begin < end and begin < command.end]
-    return sum(operation.is_leader_change for command in near for operation in command.operations)
+    return sum(operation.is_leader_change and not operation.refusals for command in near for operation in command.operations)
 
 
 def is_waiting(client, at):

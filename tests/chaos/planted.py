@@ -58,6 +58,12 @@ def the_console_sends_a_burst_after_a_refused_switchover(calm):
     insert(calm.record.changes, calm.at + 5, Change(calm.at - 1, calm.at + 5, "switchover", None, 1, []))
 
 
+@violates(invariants.requests_within_budget)
+def the_console_sends_a_burst_after_a_request_that_patroni_has_rejected(calm):
+    the_console_sends_a_burst_without_a_change_of_the_lock(calm)
+    calm.add_change(refusals=["no_good_candidates"], code=1)
+
+
 @violates(invariants.logins_within_budget)
 def each_program_logs_in_twice(calm):
     insert(calm.record.dcs._logins["db1"], calm.at, 2 * (len(calm.record.clients) + len(DB_HOSTS)))
