@@ -125,7 +125,7 @@ def has_console_missed(record, gap):
     has_started_without_dcs = any(not record.dcs.serving(at) for start in starts for at in moments(start, start + ABSENCE))
     if was_console_cut_off(record, gap) or has_started_without_dcs:
         return True
-    has_waited = any(not record.patroni_responds(host, start + POLL_TIMEOUT) for start in starts for host in DB_HOSTS)
+    has_waited = any(waits.between(start - NO_RESPONSE, start + NO_RESPONSE) for start in starts for waits in record.liveness_waits.values())
     first_poll = POLL_TIMEOUT if has_waited else 0
     return bool(starts) and max(pauses, default=math.inf) + first_poll > ABSENCE
 
@@ -149,7 +149,8 @@ def seconds_as_unreachable_leader(record, gap):
         return 0
     # During an election of the DCS, the holder is unknown. Only a later read proves that the lock was kept.
     kept_until = max((at for at in moments(gap.begin, gap.end) if record.dcs.holder(at) == gap.old), default=gap.begin)
-    return INTERVAL * sum(map(is_unreachable, moments(gap.begin, kept_until))) + AFTER_EXPIRY
+    seconds = INTERVAL * sum(map(is_unreachable, moments(gap.begin, kept_until)))
+    return seconds + AFTER_EXPIRY if seconds else 0
 
 
 def has_lost_synchronous_standby(record, gap):
@@ -158,8 +159,9 @@ def has_lost_synchronous_standby(record, gap):
     if gap.seconds > STALE + INTERVAL:
         return record.postgres.state(gap.old, gap.begin + STALE + INTERVAL) == BLOCKED
     # A short wait does not show in the state of the primary.
-    down = [host for host in DB_HOSTS if record.postgres.state(host, gap.begin + PRECISION) == DOWN]
-    return bool(down) and gap.old not in down
+    standbys = record.synchronous_standbys[gap.old].last(gap.begin - PRECISION)[1] or []
+    is_lost = any(record.postgres.state(host, gap.begin + PRECISION) != STREAMING for host in standbys)
+    return is_lost and record.postgres.state(gap.old, gap.begin + PRECISION) != DOWN
 
 
 def seconds_until_a_standby_streams(record, gap):
@@ -180,10 +182,12 @@ def seconds_without_a_quorum(record, gap):
 
 
 def seconds_with_a_silent_standby(record, gap):
-    """Returns for how long a standby streamed without its Patroni. The record does not show which standby is synchronous."""
-    def is_silent(host, at):
-        return record.postgres.state(host, at) == STREAMING and not record.patroni_responds(host, at + NO_RESPONSE)
-    return INTERVAL * sum(any(is_silent(host, at) for host in DB_HOSTS) for at in moments(gap.begin, gap.end))
+    """Returns for how long no synchronous standby responded, although one was streaming."""
+    def is_in_doubt(at):
+        standbys = record.synchronous_standbys[gap.old].last(at)[1] or []
+        streaming = [host for host in standbys if record.postgres.state(host, at) == STREAMING]
+        return bool(streaming) and not any(record.patroni_responds(host, at + NO_RESPONSE) for host in streaming)
+    return INTERVAL * sum(map(is_in_doubt, moments(gap.begin, gap.end)))
 
 
 def delay_of_new_primary(record, gap):

@@ -176,22 +176,28 @@ def an_entry_without_an_outage_has_a_high_upper_limit(calm):
     calm.add_outage_entry(0, 24)
 
 
-def silence_standby(calm, mode, seconds):
+def silence_standby(calm, mode, seconds, synchronous):
     calm.record.mode = mode
+    overwrite(calm.record.synchronous_standbys[calm.primary], calm.begin, calm.end, synchronous)
     an_entry_without_an_outage_has_a_high_upper_limit(calm)
     remove(calm.record.liveness_responses[calm.replica], calm.at, calm.at + seconds)
 
 
 @is_allowed_by(outages.outages_are_recorded)
 def an_outage_is_unknown_while_the_patroni_of_a_synchronous_standby_is_silent(calm):
-    silence_standby(calm, "synchronous", 30)
+    silence_standby(calm, "synchronous", 30, [calm.replica])
 
 
 @violates(outages.outages_are_recorded)
 def an_outage_is_unknown_for_longer_than_that_patroni_is_silent(calm):
-    silence_standby(calm, "synchronous", 15)
+    silence_standby(calm, "synchronous", 15, [calm.replica])
 
 
 @violates(outages.outages_are_recorded)
 def an_outage_is_unknown_while_the_patroni_of_an_asynchronous_standby_is_silent(calm):
-    silence_standby(calm, "asynchronous", 30)
+    silence_standby(calm, "synchronous", 30, [calm.other_replica])
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_is_unknown_while_another_standby_of_the_quorum_responds(calm):
+    silence_standby(calm, "quorum", 30, [calm.replica, calm.other_replica])

@@ -50,7 +50,7 @@ class Calm:
         self.begin, self.end = last.end, last.end + 120
         self.at = self.begin + 40  # when the planted event happens
         self.primary = record.dcs.holder(last.end)
-        self.replica = next(host for host in DB_HOSTS if host != self.primary)
+        self.replica, self.other_replica = (host for host in DB_HOSTS if host != self.primary)
         record.rounds.append(last._replace(begin=self.begin, faults=[], repaired=self.begin, healed=self.begin, end=self.end, usage=dict(last.usage)))
         for history in (*record.postgres._states.values(), *record.postgres._commits.values(), *record.dcs._reads.values(),
                         *record.liveness_responses.values(), record.is_healthy, *(one.rows for one in record.clients_of("writer")),

@@ -83,6 +83,7 @@ class Record:
 
     # The servers.
     postgres: PostgresRecord
+    synchronous_standbys: dict  # {host: History}, as its PostgreSQL lists them
     dcs: DcsRecord
     is_healthy: History
     liveness_responses: dict  # {host: History}

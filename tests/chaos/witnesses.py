@@ -1,4 +1,4 @@
-"""What the DCS and Patroni report, independently of the programs under test. No cut link affects these observers."""
+"""What the DCS, Patroni and the primary report, independently of the programs under test. No cut link affects these observers."""
 
 import base64
 import http.client
@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from hosts.layout import DCS_PORT, PASSWORD
 from hosts.machines import ADDRESS, DB_HOSTS
-from hosts.observer import History, Threads
+from hosts.observer import History, Session, Threads
 from lab import zookeeper
 
 NOBODY = ""
@@ -125,6 +125,22 @@ class DcsObserver(Threads, DcsRecord):
     def _read(self, host):
         if (holder := self.nodes[host].read(self.key)) is not None:
             self._reads[host].add(holder)
+
+
+class SyncObserver(Threads):
+    """`standbys` has for each host the standbys that its PostgreSQL lists as synchronous, or None if it does not respond."""
+
+    QUERY = "SELECT coalesce(array_agg(application_name), '{}') FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')"
+
+    def __init__(self):
+        super().__init__()
+        self.standbys = {host: History() for host in DB_HOSTS}
+        for host in DB_HOSTS:
+            self.repeat(0.5, self._ask, host, Session(host, "monitor"))
+
+    def _ask(self, host, session):
+        row = session.row(self.QUERY)
+        self.standbys[host].add(row and row[0])
 
 
 class Request(NamedTuple):

@@ -24,7 +24,7 @@ from limits import NO_RESPONSE, RECOVERY
 from on_duty import Operator
 from pager import Pager
 from record import Played, Record
-from witnesses import DcsObserver, LivenessObserver, requests_to_members
+from witnesses import DcsObserver, LivenessObserver, SyncObserver, requests_to_members
 
 CALM = 20  # seconds without faults after the servers have recovered
 SECOND_QUESTION = RECOVERY - 2  # seconds after the recovery
@@ -36,6 +36,7 @@ class World(Threads):
         super().__init__()
         self.lab, self.plan, self.timeline = lab, plan, timeline
         self.postgres, self.dcs, self.liveness = PostgresObserver(lab), DcsObserver(lab), LivenessObserver(lab)
+        self.sync = SyncObserver()
         self.clients = Clients(lab, plan, timeline)
         self.operator = Operator(self)
         self.pager = Pager(lab, timeline)
@@ -57,7 +58,7 @@ class World(Threads):
         if self.has_ended.is_set():
             return
         with self._hosts_lock:
-            for threads in (super(), self.postgres, self.dcs, self.liveness, self.clients, self.pager):
+            for threads in (super(), self.postgres, self.dcs, self.liveness, self.sync, self.clients, self.pager):
                 threads.end()
 
     def start(self):
@@ -226,7 +227,7 @@ class World(Threads):
             title=f"seed {self.plan.seed}: {self.plan}", begin=self.timeline.begin, mode=self.plan.mode, has_failsafe=self.plan.has_failsafe,
             dcs_kind=self.lab.setup.dcs, rounds=self.rounds, errors=self.errors,
             postgres=self.postgres.record(), dcs=self.dcs.record(), is_healthy=self.is_healthy, liveness_responses=self.liveness.responses,
-            liveness_waits=self.liveness.waits, requests=requests_to_members(self.lab), kept_rows=self._kept_rows(),
+            liveness_waits=self.liveness.waits, requests=requests_to_members(self.lab), kept_rows=self._kept_rows(), synchronous_standbys=self.sync.standbys,
             clients={name: client.record() for name, client in clients.by_name.items()}, statuses=clients.statuses,
             alerts=clients.console.alerts, outages=outages, pages=self.pager.pages, firing=self.pager.firing, incidents=self._incidents(),
             commands=clients.commands, advice=operator.advice, changes=operator.changes, reboots=operator.reboots,
