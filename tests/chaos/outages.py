@@ -255,7 +255,9 @@ def pairs_of(record):
 def error_without_outage(record, entry):
     if entry.at_least > PRECISION:
         return "an entry has a lower limit, but no outage"
-    if leader_changes(record, entry.begin - SEARCH, entry.end + SEARCH) < 1 and not faults_at(record, entry.end):
+    # An entry without an upper limit has only the time of the last write that the console has seen.
+    has_fault = faults_at(record, entry.end) or (entry.at_most is None and faults_at(record, entry.end + BUSY_POLL + PRECISION))
+    if leader_changes(record, entry.begin - SEARCH, entry.end + SEARCH) < 1 and not has_fault:
         return "an entry has no outage, no leader change and no fault"  # A fault can cause a gap that is too short to be seen.
     claimed = Gap(entry.begin, entry.end, entry.leader, entry.leader)
     if (spread := claimed.seconds - entry.at_least) > allowed_spread(record, claimed):

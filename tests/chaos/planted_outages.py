@@ -170,6 +170,18 @@ def an_entry_has_no_outage(calm):
     calm.add_outage_entry(2, 3)
 
 
+@is_allowed_by(outages.outages_are_recorded)
+def an_entry_without_limits_begins_one_poll_before_a_fault(calm):
+    calm.add_fault(ServiceFault("Patroni", "killed", "replica 1"))
+    calm.add_outage_entry(0, None, seconds_later=-3)
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_without_limits_begins_long_before_a_fault(calm):
+    calm.add_fault(ServiceFault("Patroni", "killed", "replica 1"))
+    calm.add_outage_entry(0, None, seconds_later=-6)
+
+
 @violates(outages.outages_are_recorded)
 def an_entry_without_an_outage_has_a_high_upper_limit(calm):
     calm.add_fault(ServiceFault("Patroni", "frozen", "replica 1"))
