@@ -81,7 +81,7 @@ stated(None, CONSOLE, "the Patroni of the new primary responds late | further ap
 stated(None, CONSOLE, "no synchronous standby responds, but one may still confirm commits | the lower limit can be 0")
 stated(None, CONSOLE, "outage lies between two polls")
 AFTER_EXPIRY = stated(1, CONSOLE, "so the lower limit begins {} s after the lock has expired")
-stated(None, CONSOLE, "the synchronous standby of a busy primary is lost | up to a poll interval further apart")
+stated(None, CONSOLE, "the synchronous standby of a busy primary is lost | up to a poll interval further apart, plus the time that a poll waits for a standby")
 stated(None, CONSOLE, "cut off from its standbys, or the DCS is down | apart by")
 
 # ---- recovery

@@ -190,29 +190,30 @@ def seconds_with_a_silent_standby(record, gap):
     return INTERVAL * sum(map(is_in_doubt, moments(gap.begin, gap.end)))
 
 
-def delay_of_new_primary(record, gap):
-    """Returns the longest time for which a poll of the console waited for that Patroni, near the end of the outage."""
+def delay_of_patroni(record, gap, member):
+    """Returns the longest time for which a poll of the console waited for this member, near the end of the outage."""
     polls = {host: [one for one in requests if one.address == record.console.address] for host, requests in record.requests.items()}
-    responses = sorted((one.begin, one.end) for one in polls[gap.new])
+    responses = sorted((one.begin, one.end) for one in polls[member])
     delays = [0]
     for poll in itertools.chain(*polls.values()):
         response = next((end for begin, end in responses if begin >= poll.begin - SAME_POLL), poll.begin)
         is_near_the_end = poll.begin <= gap.end + SPREAD and response >= gap.end - SPREAD
         # A poll that began much earlier has ended without a response.
         has_waited = abs(poll.begin - gap.end) <= SPREAD or response - poll.begin <= POLL_TIMEOUT
-        if is_near_the_end and has_waited and record.patroni_responds(gap.new, poll.begin):
+        if is_near_the_end and has_waited and record.patroni_responds(member, poll.begin):
             delays.append(response - poll.begin)
     return max(delays)
 
 
 def spread_while_observed(record, gap):
-    spread = SPREAD + delay_of_new_primary(record, gap) + seconds_of_commits_without_the_lock(record, gap)
+    spread = SPREAD + delay_of_patroni(record, gap, gap.new) + seconds_of_commits_without_the_lock(record, gap)
     if record.mode == "asynchronous":
         return spread + seconds_as_unreachable_leader(record, gap)
     if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
         return spread + in_doubt + BUSY_POLL
-    next_poll = BUSY_POLL if has_lost_synchronous_standby(record, gap) else 0
-    return spread + next_poll + seconds_without_a_quorum(record, gap) + seconds_until_a_standby_streams(record, gap)
+    if has_lost_synchronous_standby(record, gap):
+        spread += BUSY_POLL + max(delay_of_patroni(record, gap, host) for host in DB_HOSTS if host != gap.new)
+    return spread + seconds_without_a_quorum(record, gap) + seconds_until_a_standby_streams(record, gap)
 
 
 def allowed_spread(record, gap):
