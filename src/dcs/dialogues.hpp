@@ -123,6 +123,8 @@ public:
     // For dialogues that Read.
     virtual std::unique_ptr<ReadDialogue> reader() const { return nullptr; }
     virtual WatchStep on_read(Snapshot) { return {}; }
+    /// Another stream of the same watch has missed changes.
+    virtual WatchStep on_gap() { return {}; }
 
     // For dialogues that Open a stream.
     virtual WatchStep on_opened(const protocol::Response&) { return {}; }

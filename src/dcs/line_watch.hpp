@@ -45,6 +45,7 @@ public:
 
     WatchStep start(const std::string& endpoint) final;
     WatchStep on_read(Snapshot snapshot) final;
+    WatchStep on_gap() final { return read_again(); }
     WatchStep on_received(std::string_view bytes) final;
     WatchStep on_ended() final;
     std::unique_ptr<ReadDialogue> probe() final;

@@ -30,6 +30,8 @@ public:
         max_retry_ = std::chrono::seconds(3);
     }
     void start();
+    /// For one of several streams of a watch, after its first snapshot. A new snapshot follows.
+    void on_gap() { handle(dialogue_->on_gap()); }
     /// The last event, WatchEnded with `cancelled`, comes from the loop.
     void cancel();
     /// Ends without an event, and releases the HttpClient.

@@ -144,10 +144,24 @@ void JoinedWatch::on_snapshot(Stream& stream, WatchSnapshot snapshot) {
         std::string key = entry.key;
         stream.part->entries.emplace(std::move(key), std::move(entry));
     }
+    if (snapshot.gap && are_all(&Stream::is_complete)) {
+        read_others_again(stream);
+    }
     stream.is_complete = true;
     snapshot.gap = snapshot.gap || (waiting_ && waiting_->gap);
     waiting_ = std::move(snapshot);
     settle();
+}
+
+/// A stream that has resumed may still lack old changes, and nothing shows when it has them all.
+void JoinedWatch::read_others_again(const Stream& current) {
+    for (const auto& stream : streams_) {
+        const auto runner = stream->runner.lock();
+        if (stream.get() != &current && runner && !stream->part->forbidden) {
+            stream->is_complete = false;
+            runner->on_gap();
+        }
+    }
 }
 
 /// Publishes the state when all streams are complete and connected. The first time, complete is

@@ -43,6 +43,7 @@ private:
     void on_lost(Stream& stream, WatchLost event);
     void on_ended(Stream& stream, WatchEnded event);
     void on_snapshot(Stream& stream, WatchSnapshot snapshot);
+    void read_others_again(const Stream& current);
     void on_changes(Stream& stream, WatchChanges changes);
     void settle();
     void publish_snapshot();

@@ -39,7 +39,9 @@ public:
     std::atomic<bool> has_hippo = false;  ///< A cluster of another operator, in Endpoints.
     std::atomic<bool> forbids_endpoints = false;
     std::atomic<bool> forbids_apps = false;
-    std::atomic<bool> ends_streams = false;  ///< Immediately.
+    std::atomic<bool> ends_streams = false;        ///< Immediately.
+    std::atomic<bool> forgets_configmaps = false;  ///< Their history.
+    std::atomic<bool> has_pods = true;
     std::size_t count() const { return server_.requests().size(); }
 
 private:
@@ -54,6 +56,12 @@ private:
             (forbids_apps && has("/apps/"))) {
             const auto forbidden = store_sample("kubernetes-auth-forbidden", 0);
             return http_answer(forbidden.status, forbidden.body);
+        }
+        if (has("watch=true") && has("/configmaps") && forgets_configmaps) {
+            return http_answer(410, "");
+        }
+        if (!has("watch=true") && has("/pods") && !has_pods) {
+            return http_answer(200, k_nothing);
         }
         if (has("watch=true") && ends_streams) {
             return http_answer(200, "");
@@ -211,6 +219,23 @@ TEST_F(KubernetesBackend, AnOutageOfBothStreamsIsOneLoss) {
     server.ends_streams = true;
     server.fails = false;
     EXPECT_TRUE(next<WatchConnected>());
+}
+
+TEST_F(KubernetesBackend, AfterAGapInOneStreamThePodsAreReadToo) {
+    server.forgets_configmaps = true;
+    watch();
+    const auto* snapshot = next<WatchSnapshot>();
+    ASSERT_TRUE(snapshot);
+    ASSERT_NE(value_of(snapshot->now, "/default/demo/members/demo-2"), "");
+
+    server.has_pods = false;
+    ASSERT_TRUE(next<WatchSnapshot>());  // Its reads may have begun before.
+    snapshot = next<WatchSnapshot>();
+    ASSERT_TRUE(snapshot);
+    EXPECT_TRUE(snapshot->gap);
+    EXPECT_EQ(
+        std::ranges::count(snapshot->now.entries, "/default/demo/members/demo-2", &dcs::Entry::key),
+        0);
 }
 
 TEST_F(KubernetesBackend, StreamsThatAlwaysEndAreNoFlood) {
