@@ -208,7 +208,7 @@ void Leadership::finish_change(std::optional<Outage> outage) {
         failures_.push_back(change.at);
     }
     if (outage) {
-        include_time_without_lock(*outage, change.at - change.gap);
+        include_time_without_lock(*outage, std::max(change.at - change.gap, lock_waived_at_));
     }
     change.outage = std::move(outage);
     finished_changes_.push_back(change);
@@ -217,6 +217,10 @@ void Leadership::finish_change(std::optional<Outage> outage) {
 void Leadership::on_poll(const ClusterStatus& status, bool is_down, WallTime now) {
     writes_.on_poll(status, is_down, now,
                     is_changing_ ? std::optional(changes_.back().at) : std::nullopt);
+    if (leaderless_since_ && !status.primaries_seen.empty() &&
+        (status.failsafe == true || status.paused == true)) {
+        lock_waived_at_ = now;
+    }
     const bool may_be_blocked = writes_.may_be_blocked(status, now);
     const auto* leader = is_changing_ ? status.find(changes_.back().to) : status.leader();
     if (leader == nullptr || !leader->observed_at || leader->state != "running") {

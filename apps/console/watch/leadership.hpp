@@ -105,6 +105,8 @@ private:
     std::optional<patroni::WallTime> changed_at_;  ///< When the lock was last taken.
     std::optional<std::string> last_leader_;
     std::optional<patroni::WallTime> leaderless_since_;
+    /// The last poll at which the primary needed no lock: in failsafe mode, or in a pause.
+    patroni::WallTime lock_waived_at_{};
     bool is_switchover_ = false;
     std::optional<patroni::WallTime> requested_at_;
 };

@@ -111,6 +111,19 @@ TEST_F(Outages, MayHaveBegunWhenTheLockOfAWorkingPrimaryExpired) {
     EXPECT_EQ(outage.limits.at_most, seconds(4) + WriteMeter::k_margin);
 }
 
+TEST_F(Outages, DoNotIncludeTheTimeOfAPausedPrimaryWithoutItsLock) {
+    script.key("config", R"({"pause":true})");
+    script.remove("leader");
+    for (int round = 0; round < 20; ++round) {
+        script.commit(script.now() + seconds(5));
+        script.advance();
+    }
+    script.key("config", "{}");
+    fail_over("pg1", "pg2");
+    script.advance(seconds(2));
+    EXPECT_LE(only_outage().limits.at_most.value(), seconds(3));
+}
+
 TEST_F(Outages, AreNotProvenByStandbysThatHaveNotReconnected) {
     script.commit(script.now() + seconds(5));
     script.advance();
