@@ -90,6 +90,19 @@ TEST_F(Outages, OfAFailedPrimaryMayHaveBegunWhenItsCommitsStopped) {
         << "PostgreSQL would have closed the connection of a lost standby";
 }
 
+TEST_F(Outages, OfASwitchoverDoNotIncludeTheQuietTimeBeforeIt) {
+    begin_busy_synchronous_mode();
+    poll_each_second(30);
+    script.key("failover", R"({"leader":"pg1","member":"pg2"})");
+    poll_each_second(1);
+    fail_over("pg1", "pg2");
+    script.remove("sync");
+    script.advance(seconds(3));
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.is_planned, true);
+    EXPECT_EQ(outage.limits.at_most, seconds(3) + WriteMeter::k_margin);
+}
+
 TEST_F(Outages, AreNotShortenedByClientsThatBeginToWaitLater) {
     begin_busy_synchronous_mode();
     script.respond("pg2", "");
