@@ -14,4 +14,7 @@ namespace patroni::topology {
 void set_cluster_facts(ClusterStatus& cluster, const PublishedView& published,
                        const std::vector<const MemberStatus*>& responses, bool is_store_silent);
 
+/// For a cluster in synchronous mode whose Patroni has not published its choice yet.
+SyncSummary sync_without_standbys(const Value& config);
+
 }  // namespace patroni::topology

@@ -314,8 +314,8 @@ private:
         if (status_.leader() != nullptr) {
             add(find_sync_problems);
             if (waits_for_unconfirmed_standby(status_, view_)) {
-                if (!status_.sync) {  // Patroni has not published its choice yet.
-                    status_.sync.emplace().commits_wait = true;
+                if (!status_.sync) {
+                    status_.sync = sync_without_standbys(view_.config());
                 }
                 status_.sync->may_block_commits = true;
             }

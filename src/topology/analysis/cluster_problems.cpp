@@ -34,9 +34,8 @@ struct Standbys {
     /// They confirm commits, but Patroni has not named them in the DCS yet.
     std::vector<std::string> unnamed;
 
-    std::size_t count() const {
-        return working.size() + stalled.size() + unconfirmed.size() + unnamed.size();
-    }
+    std::size_t receiving() const { return working.size() + unnamed.size(); }
+    std::size_t count() const { return receiving() + stalled.size() + unconfirmed.size(); }
 };
 
 /// After a promotion the `sync` key still names the former leader. In quorum mode, the new primary
@@ -172,7 +171,7 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
                  "is a synchronous standby and receives no WAL, so commits are blocked. Unless its "
                  "connection recovers, PostgreSQL closes it after wal_sender_timeout"}};
     }
-    if (standbys.working.size() + standbys.unnamed.size() < needed) {
+    if (standbys.receiving() < needed) {
         return {{problem_kind::not_synchronous, "",
                  "the synchronous standby " + standbys.unconfirmed.front() +
                      " is not known to receive WAL. If it is hung, commits are blocked"}};
@@ -209,7 +208,8 @@ bool waits_for_unconfirmed_standby(const ClusterStatus& cluster, const Published
         return false;
     }
     const Standbys standbys = find_standbys(cluster, *primary);
-    return !standbys.unconfirmed.empty() || !standbys.disconnected.empty();
+    return standbys.receiving() < needed_standbys(standbys, published.config()) ||
+           !standbys.disconnected.empty();
 }
 
 Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published) {

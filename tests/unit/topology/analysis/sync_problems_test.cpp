@@ -83,6 +83,23 @@ TEST(SyncProblems, WritesAreUnknownIfAStandbyThatTheDcsDoesNotNameYetIsSilent) {
                 HasSubstr("r is not known to receive"));
 }
 
+TEST(SyncProblems, OneUnnamedStandbyOfAQuorumIsEnough) {
+    auto primary = primary_with_standby("streaming", "quorum");
+    primary.replication.push_back({"silent", "replicator", "10.0.0.3", "streaming", "quorum", 1});
+    auto picture =
+        two_members(R"({"synchronous_mode":"quorum","synchronous_mode_strict":true})", primary);
+    cluster_in(picture).members.push_back(published("silent", Role::replica, 0));
+    picture.answers("silent", replica_at(1000, 1000));
+    picture.observations[2].answer = Error{.kind = ErrorKind::timeout};
+    EXPECT_FALSE(picture.only().sync.has_value());
+
+    picture.observations[1].answer = Error{.kind = ErrorKind::timeout};
+    const SyncSummary sync = picture.only().sync.value();
+    EXPECT_TRUE(sync.may_block_commits);
+    EXPECT_TRUE(sync.quorum_mode);
+    EXPECT_TRUE(sync.strict);
+}
+
 // Found by tests/chaos, seed 304.
 TEST(SyncProblems, ANewPrimaryWaitsForTheFormerQuorum) {
     const auto after_promotion = [](const char* mode) {
