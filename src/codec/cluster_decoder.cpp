@@ -226,7 +226,7 @@ private:
         cluster_.gone = std::move(gone).members();
         // The very first leader is in no history entry and had no predecessor.
         const bool is_first = history.empty() && cluster_.leader;
-        const auto former = former_leaders(history, cluster_.leader);
+        const auto former = former_leaders(history, cluster_.leader, wall_now());
         for (GoneMember& member : cluster_.gone) {
             const auto is_member = [&](const std::string& name) {
                 return slot_name_from_member_name(name) == slot_name_from_member_name(member.name);

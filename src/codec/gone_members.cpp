@@ -26,14 +26,15 @@ std::optional<WallTime> time_of(const HistoryEntry& entry) {
 }
 
 FormerLeaders former_leaders(const std::vector<HistoryEntry>& history,
-                             const std::optional<std::string>& leader) {
+                             const std::optional<std::string>& leader, WallTime now) {
+    const bool is_recorded = !history.empty() && history.back().new_leader == leader;
+    const auto changed_at = is_recorded ? time_of(history.back()) : now;
     FormerLeaders former;
     std::optional<WallTime> replaced_at;  // The end of the leadership that is looked at.
     const auto is_too_old = [&] {
         if (former.names.empty()) {
             return false;
         }
-        const auto changed_at = time_of(history.back());
         return !changed_at || !replaced_at || *changed_at - *replaced_at > k_lately;
     };
     for (auto entry = history.rbegin(); entry != history.rend() && entry->new_leader; ++entry) {
@@ -49,7 +50,7 @@ FormerLeaders former_leaders(const std::vector<HistoryEntry>& history,
 std::set<std::string> recent_leaders(const std::vector<HistoryEntry>& history,
                                      const std::optional<std::string>& leader, WallTime now) {
     const auto changed = history.empty() ? std::nullopt : time_of(history.back());
-    return changed && now - *changed <= k_lately ? former_leaders(history, leader).names
+    return changed && now - *changed <= k_lately ? former_leaders(history, leader, now).names
                                                  : std::set<std::string>();
 }
 

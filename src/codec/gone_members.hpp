@@ -27,9 +27,10 @@ struct FormerLeaders {
 };
 
 /// The previous leader, and those that were replaced in the hour before the last change. If one
-/// has vanished, it can still run as primary.
+/// has vanished, it can still run as primary. If the history does not end with `leader`, the last
+/// change is happening `now`.
 FormerLeaders former_leaders(const std::vector<HistoryEntry>& history,
-                             const std::optional<std::string>& leader);
+                             const std::optional<std::string>& leader, WallTime now);
 
 /// Their names, or none if the last leader change is more than an hour ago.
 std::set<std::string> recent_leaders(const std::vector<HistoryEntry>& history,

@@ -60,7 +60,7 @@ TEST(FormerLeaders, IgnoresOldLeaderChanges) {
 TEST(FormerLeaders, IncludeTheUnnamedFirstLeaderAfterASecondChange) {
     const auto after_second_change = [](const char* time) {
         return former_leaders({change("2026-12-20T10:00:00+00:00", "pg3"), change(time, "pg2")},
-                              "pg2");
+                              "pg2", at(time));
     };
     const FormerLeaders soon = after_second_change("2026-12-20T10:00:05+00:00");
     EXPECT_EQ(soon.names, std::set<std::string>{"pg3"});
@@ -68,10 +68,17 @@ TEST(FormerLeaders, IncludeTheUnnamedFirstLeaderAfterASecondChange) {
     EXPECT_FALSE(after_second_change("2026-12-20T12:00:00+00:00").has_unknown);
 }
 
+TEST(FormerLeaders, OfAFreeLockDoNotIncludeThoseOfAnOldChange) {
+    const FormerLeaders former =
+        former_leaders(k_history, std::nullopt, at("2027-03-01T00:00:00+00:00"));
+    EXPECT_EQ(former.names, std::set<std::string>{"pg3"});
+    EXPECT_FALSE(former.has_unknown);
+}
+
 TEST(FormerLeaders, UnknownBeforePatroni211) {
     const std::vector<HistoryEntry> old = {
         {.timeline = 1, .lsn = {}, .reason = {}, .timestamp = {}, .new_leader = {}}};
-    EXPECT_TRUE(former_leaders(old, "pg3").has_unknown);
+    EXPECT_TRUE(former_leaders(old, "pg3", WallTime()).has_unknown);
 }
 
 std::vector<std::string> names_of(const std::vector<GoneMember>& gone) {
