@@ -236,9 +236,7 @@ void MemberProber::get_status(const TopologyMember& member, milliseconds connect
     const bool is_probed = probe_ && probe_->member == member.name;
     observe_member(http_, member.api, member.postgres,
                    {.tls = tls_,
-                    .deadlines = {.total = started_at + k_response_timeout,
-                                  .connect = k_response_timeout,
-                                  .tcp = connect_timeout},
+                    .deadlines = {.total = started_at + k_response_timeout, .tcp = connect_timeout},
                     .spent = is_probed ? spent_ : nullptr},
                    {.for_hang = !unchecked_.contains(member.api), .after_failure = false},
                    [this, alive = std::weak_ptr(alive_), name = member.name, api = member.api,

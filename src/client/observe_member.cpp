@@ -7,6 +7,7 @@
 #include "client/postgres_port.hpp"
 #include "rest/member_api.hpp"
 #include "topology/member_health.hpp"
+#include "transport/connect_limit.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -30,14 +31,6 @@ bool must_check_port(const Result<MemberStatus>& response) {
     return response
                ? response->state == "unknown"
                : topology::is_silent(response.error()) || response.error().kind == ErrorKind::tls;
-}
-
-/// A busy Patroni delays the TLS handshake as it delays a response, so both get the whole time.
-void extend_handshake_limit(transport::Deadlines& deadlines) {
-    if (deadlines.tcp == milliseconds(0)) {
-        deadlines.tcp = deadlines.connect;
-    }
-    deadlines.connect = milliseconds(0);
 }
 
 /// `step` has the running operation.
@@ -65,7 +58,7 @@ void query(transport::HttpClient& http, const std::optional<Origin>& api,
     if (api) {
         access.origin = *api;
         access.by_our_clock = access.is_polling = true;
-        extend_handshake_limit(access.deadlines);
+        transport::extend_handshake_limit(access.deadlines);
         *step = rest::get_status(http, access, std::move(on_response));
     } else {
         *step = http.wait(milliseconds(0), [on_response = std::move(on_response)]() mutable {

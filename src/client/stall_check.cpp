@@ -3,6 +3,7 @@
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "rest/member_api.hpp"
+#include "transport/connect_limit.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -37,6 +38,7 @@ public:
           observations_(observations),
           done_(std::move(done)) {
         access_.is_polling = true;
+        transport::extend_handshake_limit(access_.deadlines);
     }
 
     void query(const std::vector<std::size_t>& standbys) {

@@ -19,4 +19,13 @@ inline void extend_connect_limit(Deadlines& deadlines) {
     }
 }
 
+/// A busy Patroni delays the TLS handshake as it delays a response, so both get the whole time.
+inline void extend_handshake_limit(Deadlines& deadlines) {
+    using std::chrono::milliseconds;
+    if (deadlines.tcp == milliseconds(0)) {
+        deadlines.tcp = deadlines.connect;
+    }
+    deadlines.connect = milliseconds(0);
+}
+
 }  // namespace patroni::transport
