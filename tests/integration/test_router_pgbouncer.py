@@ -111,6 +111,19 @@ class AnnouncedSwitchover(LabTestCase):
             config.write_text(before)
             self.run_command("reload")
 
+    @contextlib.contextmanager
+    def loop_wait(self, seconds):
+        """Patroni saves its settings after it has applied them."""
+        def apply(value):
+            self.cluster.primary().request("PATCH", "/config", json.dumps({"loop_wait": value}))
+            files = [member.data / "patroni.dynamic.json" for member in self.cluster.members]
+            wait_until(f"loop_wait is {value}", lambda: all(json.loads(file.read_text())["loop_wait"] == value for file in files), 60)
+        apply(seconds)
+        try:
+            yield
+        finally:
+            apply(1)
+
     def console(self, command):
         return psql.ask(self.pooler, command, user="pgbouncer", database="pgbouncer").stdout
 
@@ -213,11 +226,12 @@ class AnnouncedSwitchover(LabTestCase):
         """Patroni sleeps until it is due, and does not read the key again. Clients wait even if the checkpoint before the stop takes long."""
         self.cluster.wait_until_healthy()
         before = self.cluster.primary()
-        at = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=3)
-        with self.clients(12):
+        with self.loop_wait(10), self.planned_hold("7s"), self.clients(24):
+            at = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=10)
             before.request("POST", "/switchover", json.dumps({"leader": before.name, "scheduled_at": at.isoformat()}))
             wait_until("clients wait", self.is_paused, 10, 0.05)
             result = self.patctl("flush", f"etcd3://{self.etcd.address}", "demo", "switchover", "--yes", *self.login_of_members())
+            self.assertLess(datetime.datetime.now(datetime.UTC), at, "a later cancellation looks like a refusal by Patroni")
             self.assert_exit(result, 4)
             self.assertIn("may happen anyway", result.out)
             with before.checkpoints_held_back():
