@@ -8,7 +8,14 @@ from documents import time_of
 from faults import Cut, PowerLoss
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
-from invariants import faults_at, invariant, leader_changes, primaries, whole_run
+from invariants import (
+    faults_at,
+    invariant,
+    leader_changes,
+    looks_idle,
+    primaries,
+    whole_run,
+)
 from limits import (
     ABSENCE,
     AFTER_EXPIRY,
@@ -190,6 +197,17 @@ def seconds_with_a_silent_standby(record, gap):
     return INTERVAL * sum(map(is_in_doubt, moments(gap.begin, gap.end)))
 
 
+def seconds_of_lost_confirmations(record, gap):
+    """Returns the time until the console's first poll at which the cluster no longer looked idle."""
+    statuses = record.statuses.between(gap.begin, gap.end)
+    idle_at = max((end for end, status in statuses if looks_idle(record, status, gap.old)), default=None)
+    if idle_at is None:
+        return 0
+    visible_at = min((end for end, _ in statuses if end > idle_at), default=gap.end)
+    polls = [one.begin for one in record.requests[gap.old] if one.address == record.console.address and one.begin > visible_at]
+    return min([*polls, gap.end]) - gap.begin
+
+
 def delay_of_patroni(record, gap, member):
     """Returns the longest time for which a poll of the console waited for this member, near the end of the outage."""
     polls = {host: [one for one in requests if one.address == record.console.address] for host, requests in record.requests.items()}
@@ -209,6 +227,7 @@ def spread_while_observed(record, gap):
     spread = SPREAD + delay_of_patroni(record, gap, gap.new) + seconds_of_commits_without_the_lock(record, gap)
     if record.mode == "asynchronous":
         return spread + seconds_as_unreachable_leader(record, gap)
+    spread += seconds_of_lost_confirmations(record, gap)
     if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
         return spread + in_doubt + BUSY_POLL
     if has_lost_synchronous_standby(record, gap):

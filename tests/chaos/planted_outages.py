@@ -2,6 +2,7 @@
 
 
 import outages
+from documents import Status
 from faults import Cut, PowerLoss, ServiceFault
 from planting import insert, is_allowed_by, overwrite, remove, violates
 from witnesses import Request
@@ -55,6 +56,24 @@ def the_limits_are_far_apart(calm):
     calm.stop_writes(10)
     calm.record.mode = "asynchronous"
     calm.add_outage_entry(9, 12)
+
+
+def lose_confirmations(calm, standby_lag):
+    calm.record.mode = "synchronous"
+    calm.add_fault(Cut("replica 1", "the primary", "one direction"))
+    calm.stop_writes(30)
+    calm.add_status(Status(0, "ok", [], standby_lags=(standby_lag,)), 20)
+    calm.add_outage_entry(8, 31)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_far_apart_while_lost_confirmations_look_idle(calm):
+    lose_confirmations(calm, standby_lag=0)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_although_the_standby_lacks_wal(calm):
+    lose_confirmations(calm, standby_lag=100)
 
 
 def poll_at_the_end(calm, delay, seconds_earlier=0):
