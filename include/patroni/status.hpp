@@ -120,6 +120,9 @@ struct MemberHealth {
     /// True if its PostgreSQL accepts connections but does not respond. Patroni was not queried
     /// then, because the request would block its REST API. False if that was not checked.
     bool is_postgres_hung = false;
+    /// Like `is_stalled`, for WAL that this synchronous standby has received but does not replay.
+    /// Commits wait for that if `synchronous_commit` is `remote_apply`.
+    std::optional<bool> is_replay_stalled = false;
 
     /// True if `reasons` has this constant of `problem_kind`.
     bool has_reason(std::string_view reason) const noexcept;

@@ -424,12 +424,12 @@ void MemberPoll::check_stalls() {
     // A repeated poll has the results of the first one.
     const auto behind = memory_.checks_stalls && !is_cancelled_ && earlier_.empty()
                             ? standbys_behind(discovery_.members, observations_)
-                            : std::vector<std::size_t>();
+                            : std::vector<StandbyBehind>();
     if (behind.empty()) {
         return end(std::nullopt);
     }
     operations_.push_back(check_for_stalls(
-        http_, access(behind.front(), part_of(request_.deadline, k_members_percent)),
+        http_, access(behind.front().index, part_of(request_.deadline, k_members_percent)),
         discovery_.members, observations_, behind,
         [this, owner = owner_.lock()](std::size_t requests) {
             memory_.stall_requests += requests;

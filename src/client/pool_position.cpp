@@ -1,6 +1,7 @@
 #include "client/pool_position.hpp"
 
 #include "base/text.hpp"
+#include "base/wal_page.hpp"
 
 #include <algorithm>
 
@@ -9,7 +10,6 @@ namespace {
 
 constexpr std::size_t k_wal_file_name_size = 24;
 constexpr std::size_t k_timeline_digits = 8;
-constexpr std::uint64_t k_wal_page_bytes = 8192;
 constexpr std::uint64_t k_wal_page_header_bytes = 24;
 
 }  // namespace

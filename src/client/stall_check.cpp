@@ -2,6 +2,7 @@
 
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
+#include "base/wal_page.hpp"
 #include "rest/member_api.hpp"
 #include "transport/connect_limit.hpp"
 
@@ -27,6 +28,19 @@ bool waits_for(const MemberStatus& primary, const std::string& standby) {
     });
 }
 
+bool lacks_replay(const Observation& seen) {
+    const MemberStatus& standby = *seen.answer;
+    const Lsn received = *standby.received_location;
+    // Without a commit, the primary sends only whole pages, so the last record can be incomplete.
+    if (standby.replayed_location.value_or(received) >= received ||
+        received.bytes() % k_wal_page_bytes == 0) {
+        return false;
+    }
+    const auto commit =
+        standby.replayed_timestamp ? standby.replayed_timestamp->time : std::nullopt;
+    return !commit || std::chrono::abs(seen.at - *commit) >= k_stall_time;
+}
+
 class StallCheck : public std::enable_shared_from_this<StallCheck> {
 public:
     StallCheck(transport::HttpClient& http, rest::MemberAccess access,
@@ -41,17 +55,17 @@ public:
         transport::extend_handshake_limit(access_.deadlines);
     }
 
-    void query(const std::vector<std::size_t>& standbys) {
-        pending_ = standbys.size();
-        requests_ += standbys.size();
-        for (const std::size_t index : standbys) {
-            access_.origin = *members_[index].api;
-            operations_.push_back(rest::get_status(
-                http_, access_,
-                [self = shared_from_this(), index](const Result<MemberStatus>& response) {
-                    self->on_response(index, response);
-                }));
+    void start(const std::vector<StandbyBehind>& standbys) {
+        for (const StandbyBehind& standby : standbys) {
+            if (standby.lacks_wal) {
+                observations_[standby.index].is_stalled.reset();
+            }
+            if (standby.lacks_replay) {
+                observations_[standby.index].is_replay_stalled.reset();
+            }
+            undecided_.push_back(standby.index);
         }
+        query_undecided();
     }
 
     void cancel() {
@@ -62,15 +76,35 @@ public:
     }
 
 private:
+    void query_undecided() {
+        pending_ = undecided_.size();
+        requests_ += undecided_.size();
+        for (const std::size_t index : std::exchange(undecided_, {})) {
+            access_.origin = *members_[index].api;
+            operations_.push_back(rest::get_status(
+                http_, access_,
+                [self = shared_from_this(), index](const Result<MemberStatus>& response) {
+                    self->on_response(index, response);
+                }));
+        }
+    }
+
+    void decide(std::optional<bool>& is_stalled, bool has_moved) const {
+        if (!is_stalled.has_value() && (has_moved || waited_ >= k_stall_time)) {
+            is_stalled = !has_moved;
+        }
+    }
+
     void on_response(std::size_t index, const Result<MemberStatus>& response) {
-        Observation& first = observations_[index];
-        first.is_stalled = std::nullopt;
-        if (response && response->received_location != first.answer->received_location) {
-            first.is_stalled = false;
-        } else if (response && waited_ >= k_stall_time) {
-            first.is_stalled = true;
-        } else if (response) {
-            unchanged_.push_back(index);
+        if (response) {
+            Observation& first = observations_[index];
+            decide(first.is_stalled,
+                   response->received_location != first.answer->received_location);
+            decide(first.is_replay_stalled,
+                   response->replayed_location != first.answer->replayed_location);
+            if (!first.is_stalled.has_value() || !first.is_replay_stalled.has_value()) {
+                undecided_.push_back(index);
+            }
         }
         if (--pending_ > 0) {
             return;
@@ -78,7 +112,7 @@ private:
         // With less time, a working standby can still show its progress.
         const auto left = access_.deadlines.total - std::chrono::steady_clock::now();
         const auto delay = std::min(k_stall_time, std::chrono::floor<milliseconds>(left * 3 / 4));
-        if (unchanged_.empty() || waited_.count() > 0 || is_cancelled_ || delay.count() <= 0) {
+        if (undecided_.empty() || waited_.count() > 0 || is_cancelled_ || delay.count() <= 0) {
             return done_(requests_);
         }
         operations_.push_back(http_.wait(delay, [self = shared_from_this(), delay] {
@@ -86,7 +120,7 @@ private:
                 return self->done_(self->requests_);
             }
             self->waited_ = delay;
-            self->query(std::exchange(self->unchanged_, {}));
+            self->query_undecided();
         }));
     }
 
@@ -96,7 +130,7 @@ private:
     std::vector<Observation>& observations_;
     Callback<void(std::size_t)> done_;
     std::vector<Operation> operations_;
-    std::vector<std::size_t> unchanged_;
+    std::vector<std::size_t> undecided_;
     std::size_t pending_ = 0;
     std::size_t requests_ = 0;
     milliseconds waited_{0};
@@ -105,8 +139,8 @@ private:
 
 }  // namespace
 
-std::vector<std::size_t> standbys_behind(const std::vector<DiscoveredMember>& members,
-                                         const std::vector<Observation>& observations) {
+std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& members,
+                                           const std::vector<Observation>& observations) {
     const auto cluster_of = [](const MemberStatus& status) {
         return std::pair(status.scope, status.system_identifier);
     };
@@ -116,17 +150,23 @@ std::vector<std::size_t> standbys_behind(const std::vector<DiscoveredMember>& me
             primaries.emplace(cluster_of(*seen.answer), &*seen.answer);
         }
     }
-    std::vector<std::size_t> behind;
+    std::vector<StandbyBehind> behind;
     for (std::size_t index = 0; index < observations.size(); ++index) {
         const auto& standby = observations[index].answer;
         if (!standby || !standby->received_location || standby->replication_state != "streaming") {
             continue;
         }
         const auto primary = primaries.find(cluster_of(*standby));
-        if (primary != primaries.end() &&
-            *standby->received_location < *primary->second->location &&
-            waits_for(*primary->second, standby->name.value_or(members[index].display_name()))) {
-            behind.push_back(index);
+        if (primary == primaries.end() ||
+            !waits_for(*primary->second, standby->name.value_or(members[index].display_name()))) {
+            continue;
+        }
+        const StandbyBehind found{
+            .index = index,
+            .lacks_wal = *standby->received_location < *primary->second->location,
+            .lacks_replay = lacks_replay(observations[index])};
+        if (found.lacks_wal || found.lacks_replay) {
+            behind.push_back(found);
         }
     }
     return behind;
@@ -135,11 +175,11 @@ std::vector<std::size_t> standbys_behind(const std::vector<DiscoveredMember>& me
 Operation check_for_stalls(transport::HttpClient& http, rest::MemberAccess access,
                            const std::vector<DiscoveredMember>& members,
                            std::vector<Observation>& observations,
-                           const std::vector<std::size_t>& behind,
+                           const std::vector<StandbyBehind>& behind,
                            Callback<void(std::size_t)> done) {
     const auto check = std::make_shared<StallCheck>(http, std::move(access), members, observations,
                                                     std::move(done));
-    check->query(behind);
+    check->start(behind);
     return operation_of(check);
 }
 

@@ -13,22 +13,28 @@
 
 namespace patroni {
 
-/// Returns the indices of the synchronous standbys that have less WAL than their primary. Usually
-/// that WAL is only on its way. `observations` has one element for each member.
-std::vector<std::size_t> standbys_behind(const std::vector<DiscoveredMember>& members,
-                                         const std::vector<topology::Observation>& observations);
+struct StandbyBehind {
+    std::size_t index = 0;      ///< Of the member.
+    bool lacks_wal = false;     ///< It has less WAL than its primary.
+    bool lacks_replay = false;  ///< It has received more WAL than it has replayed.
+};
+
+/// Returns the synchronous standbys for which a commit may be waiting. Usually its WAL is only on
+/// its way. `observations` has one element for each member.
+std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& members,
+                                           const std::vector<topology::Observation>& observations);
 
 /// Finds standbys behind a broken connection. They report `streaming` until `wal_receiver_timeout`,
-/// and commits wait for them.
+/// and commits wait for them. Also finds those whose replay has stopped.
 ///
 /// Queries each of `behind`, which is not empty, again, and once more a second later if it has
-/// received nothing. Then sets `Observation::is_stalled`, and calls `done` with the number of
-/// requests. The deadline of `access` can leave the result unknown. Both vectors must live
-/// until then.
+/// made no progress. Then sets `Observation::is_stalled` and `is_replay_stalled`, and calls `done`
+/// with the number of requests. The deadline of `access` can leave the result unknown. `members`
+/// and `observations` must live until then.
 Operation check_for_stalls(transport::HttpClient& http, rest::MemberAccess access,
                            const std::vector<DiscoveredMember>& members,
                            std::vector<topology::Observation>& observations,
-                           const std::vector<std::size_t>& behind,
+                           const std::vector<StandbyBehind>& behind,
                            Callback<void(std::size_t)> done);
 
 }  // namespace patroni

@@ -170,6 +170,10 @@ bool commits_wait_for_standby(const Value& config) {
     return !equals_ignoring_case(level, "local") && parse_bool(level) != false;
 }
 
+bool commits_wait_for_replay(const Value& config) {
+    return equals_ignoring_case(parameters_of(config)["synchronous_commit"], "remote_apply");
+}
+
 bool is_quorum_mode(const Value& config) {
     return lower_text(config.find("synchronous_mode")) == "quorum";
 }

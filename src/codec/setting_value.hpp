@@ -76,6 +76,8 @@ bool is_standby_cluster(const Value& config);
 bool is_synchronous(const Value& config);
 /// False if `synchronous_commit` is `local` or `off`: commits then wait for no standby.
 bool commits_wait_for_standby(const Value& config);
+/// True if `synchronous_commit` is `remote_apply`.
+bool commits_wait_for_replay(const Value& config);
 /// True if `synchronous_mode` is `quorum` (Patroni >= 4.0.0).
 bool is_quorum_mode(const Value& config);
 /// The quorum that the leader's Patroni requires for a switchover: none before 4.0.5, and since

@@ -25,6 +25,7 @@ struct Observation {
     std::optional<Error> mismatch = {};
     bool is_postgres_hung = false;           ///< Then Patroni was not queried.
     std::optional<bool> is_stalled = false;  ///< See `MemberHealth::is_stalled`.
+    std::optional<bool> is_replay_stalled = false;
 };
 
 /// The members of one cluster. Two clusters can have the same scope by mistake; their system

@@ -47,6 +47,7 @@ void set_live_values(MemberHealth& row, const MemberStatus& status, const Observ
     row.observed_at = observation.at;
     row.round_trip = observation.round_trip;
     row.is_stalled = observation.is_stalled;
+    row.is_replay_stalled = observation.is_replay_stalled;
     row.role = live_role(status, published);
     row.role_reported = status.role_reported;
     row.role_source = FactSource::live;

@@ -1,5 +1,7 @@
 """The output of `patctl status` and `explain` for real clusters with problems."""
 
+import concurrent.futures
+import json
 import signal
 
 from lab import cluster, processes
@@ -35,6 +37,25 @@ class Situations(LabTestCase):
             return wait_until(f"output with {texts}", read, limit, 0.5)
         except TimedOut:
             self.fail(f"no output had {texts}. The last one:\n{self.last}")
+
+    def test_0_commits_wait_for_the_replay(self):
+        leader = self.cluster.primary()
+
+        def configure(mode, level):
+            settings = {"synchronous_mode": mode, "postgresql": {"parameters": {"synchronous_commit": level}}}
+            leader.request("PATCH", "/config", json.dumps(settings))
+            wait_until("the level is in effect", lambda: leader.sql("SHOW synchronous_commit") == (level or "on"), 30)
+        self.addCleanup(configure, None, None)
+        configure(True, "remote_apply")
+        self.wait_for_screen("OK  demo", "sync standby")
+        name = leader.sql("SELECT application_name FROM pg_stat_replication WHERE sync_state = 'sync'")
+        standby = next(member for member in self.cluster.replicas() if member.name == name)
+        with concurrent.futures.ThreadPoolExecutor(1) as executor, standby.replay_held_back():
+            commit = executor.submit(leader.sql, "CREATE TABLE applied ()")
+            self.wait_for_screen("but commits are blocked", "remote_apply", limit=20)
+            self.assertFalse(commit.done())
+        commit.result()
+        self.wait_for_screen("OK  demo")
 
     def test_1_the_primary_was_just_killed(self):
         leader = self.cluster.primary()

@@ -55,23 +55,33 @@ bool is_listed(const MemberHealth& primary, const std::string& name) {
     });
 }
 
+/// True if the standby confirms no commits; nullopt if that is unknown.
+std::optional<bool> is_stalled(const MemberHealth& standby, const Value& config) {
+    if (standby.is_stalled == false && codec::commits_wait_for_replay(config)) {
+        return standby.is_replay_stalled;
+    }
+    return standby.is_stalled;
+}
+
 /// Adds a standby that the primary lists. Only its own response shows that it receives WAL.
-void add_listed(Standbys& found, const ClusterStatus& cluster, const std::string& name,
-                std::vector<std::string>& if_receiving) {
+void add_listed(Standbys& found, const ClusterStatus& cluster, const Value& config,
+                const std::string& name, std::vector<std::string>& if_receiving) {
     const auto member = std::ranges::find_if(cluster.members, [&](const MemberHealth& one) {
         return one.role_source == FactSource::live && equals_ignoring_case(one.name, name);
     });
-    if (member != cluster.members.end() && member->is_stalled == true) {
+    const auto stalled =
+        member != cluster.members.end() ? is_stalled(*member, config) : std::nullopt;
+    if (stalled == true) {
         found.stalled.push_back(member->name);
-    } else if (member != cluster.members.end() && member->is_stalled == false &&
-               !member->has_reason(problem_kind::not_streaming)) {
+    } else if (stalled == false && !member->has_reason(problem_kind::not_streaming)) {
         if_receiving.push_back(member->name);
     } else {
         found.unconfirmed.push_back(name);
     }
 }
 
-Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary) {
+Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary,
+                       const Value& config) {
     Standbys found;
     const auto chosen =
         cluster.sync ? chosen_standbys(*cluster.sync, primary.name) : std::vector<std::string>();
@@ -81,12 +91,12 @@ Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary
             return equals_ignoring_case(name, member.name);
         };
         if (is_listed(primary, member.name) && std::ranges::none_of(chosen, is_member)) {
-            add_listed(found, cluster, member.name, found.unnamed);
+            add_listed(found, cluster, config, member.name, found.unnamed);
         }
     }
     for (const std::string& name : chosen) {
         if (is_listed(primary, name)) {
-            add_listed(found, cluster, name, found.working);
+            add_listed(found, cluster, config, name, found.working);
         } else if (cluster.sync->leader == primary.name || cluster.sync->quorum_mode) {
             found.disconnected.push_back(name);
         }
@@ -101,6 +111,16 @@ std::size_t needed_standbys(const Standbys& standbys, const Value& config) {
     }
     const auto configured = codec::number_in_effect(config, "synchronous_node_count");
     return std::min(standbys.count(), static_cast<std::size_t>(configured));
+}
+
+std::string stall_text(const MemberHealth& standby) {
+    if (standby.is_stalled == true) {
+        return "is a synchronous standby and receives no WAL, so commits are blocked. Unless its "
+               "connection recovers, PostgreSQL closes it after wal_sender_timeout";
+    }
+    return "is a synchronous standby and replays no WAL, so commits are blocked "
+           "(synchronous_commit "
+           "is remote_apply). Resume its replay, or end the query that blocks it";
 }
 
 /// Finds addresses such as localhost, the default of `connect_address`. If all members have one,
@@ -163,13 +183,12 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     if (leader == nullptr || !codec::is_synchronous(published.config())) {
         return {};
     }
-    const Standbys standbys = find_standbys(cluster, *leader);
+    const Standbys standbys = find_standbys(cluster, *leader, published.config());
     const bool commits_wait = codec::commits_wait_for_standby(published.config());
     const std::size_t needed = commits_wait ? needed_standbys(standbys, published.config()) : 0;
     if (standbys.count() - standbys.stalled.size() < needed) {
-        return {{problem_kind::writes_wait, standbys.stalled.front(),
-                 "is a synchronous standby and receives no WAL, so commits are blocked. Unless its "
-                 "connection recovers, PostgreSQL closes it after wal_sender_timeout"}};
+        const std::string& name = standbys.stalled.front();
+        return {{problem_kind::writes_wait, name, stall_text(*cluster.find(name))}};
     }
     if (standbys.receiving() < needed) {
         return {{problem_kind::not_synchronous, "",
@@ -207,7 +226,7 @@ bool waits_for_unconfirmed_standby(const ClusterStatus& cluster, const Published
                            &ClusterProblem::kind) == 0) {
         return false;
     }
-    const Standbys standbys = find_standbys(cluster, *primary);
+    const Standbys standbys = find_standbys(cluster, *primary, published.config());
     return standbys.receiving() < needed_standbys(standbys, published.config()) ||
            !standbys.disconnected.empty();
 }

@@ -40,6 +40,23 @@ TEST_F(BlockedCommits, AreReportedIfTheSynchronousStandbyReceivesNothing) {
     EXPECT_THAT(status(), StartsWith("OK"));
 }
 
+TEST_F(BlockedCommits, WaitForTheReplayOnlyWithRemoteApply) {
+    start(SimulatedSync::sync);
+    sim_.advance(std::chrono::minutes(10));
+    sim_.write(100);
+    sim_.pause_replay("pg2");
+    sim_.write(100);
+    EXPECT_THAT(status(), HasSubstr("primary pg1 accepts writes"));
+    ASSERT_EQ(patctl({"edit-config", "etcd3://" + sim_.etcd().text(), "demo", "--yes", "--no-wait",
+                      "postgresql.parameters.synchronous_commit=remote_apply"})
+                  .code,
+              0);
+    EXPECT_THAT(status(), AllOf(HasSubstr("primary pg1, but commits are blocked"),
+                                HasSubstr("replays no WAL")));
+    sim_.pause_replay("pg2", false);
+    EXPECT_THAT(status(), StartsWith("OK"));
+}
+
 TEST_F(BlockedCommits, NeedMoreStalledStandbysInQuorumMode) {
     start(SimulatedSync::quorum);
     sim_.stall_replication("pg2");
