@@ -103,6 +103,7 @@ private:
     Time next_poll_at();
     std::optional<Discovery> known_members() const;
     void on_poll_ended(Result<StatusReport> report, Time started_at);
+    void discard_report(const StatusReport& report);
     void on_report(const StatusReport& report, Time started_at);
     void on_silent_poll(const std::set<Name>& reported, Time started_at);
     void remove_unlisted(const std::set<Name>& reported);

@@ -98,6 +98,9 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
     polled_at_ = steady_clock::now();
     if (!needs_polls()) {
         is_polling_ = false;
+        if (report) {
+            discard_report(*report);
+        }
         return;
     }
     source_budget_.spend(std::max<std::size_t>(poll_memory_->overview_requests, 1), *polled_at_);
@@ -115,6 +118,15 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
     }
     is_polling_ = false;
     schedule_poll();
+}
+
+/// The DCS has come back during the poll. Its requests count all the same.
+void ClusterWatcher::discard_report(const StatusReport& report) {
+    for (const ClusterStatus& status : report.clusters) {
+        if (const auto found = clusters_.find(name_of(status)); found != clusters_.end()) {
+            found->second->budget.spend(poll_memory_->requests_for(status), steady_clock::now());
+        }
+    }
 }
 
 void ClusterWatcher::on_report(const StatusReport& report, Time started_at) {
