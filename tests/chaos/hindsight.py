@@ -30,10 +30,18 @@ def causes_of(fault):
     return {"postgres_crashed"} if isinstance(fault, FullVolume) else set()
 
 
+def kills_both_services(played):
+    killed = [(at, fault) for at, fault in played.faults if isinstance(fault, ServiceFault) and fault.how == "killed"]
+    return any((one.service, other.service) == ("Patroni", "PostgreSQL") and one.group == other.group and abs(at - other_at) < LOOP_WAIT
+               for at, one in killed for other_at, other in killed)
+
+
 def true_causes(record, played):
     causes = set().union(*(causes_of(fault) for _, fault in played.faults))
     for _, change in record.changes.between(played.begin, played.end):
         causes |= OF_COMMAND.get(change.words.split()[0], set())
+    if kills_both_services(played):
+        causes |= {"host_lost"}
     if len(played.faults) > 1 or record.reboots.between(played.begin, played.end):
         causes |= {"dcs_down"}  # Two nodes of the DCS can be gone.
     if any(not record.dcs.serving(at) for at in moments(played.begin, played.healed)):

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from hosts.observer import INTERVAL
 
 LOAD, ALERTS, CONSOLE = "docs/operations/load.md", "docs/operations/alerts.md", "docs/operations/console.md"
-TOPOLOGY, STATUS = "docs/library/topology.md", "docs/reference/status.md"
+TOPOLOGY, STATUS, POSTMORTEM = "docs/library/topology.md", "docs/reference/status.md", "docs/operations/postmortem.md"
 
 
 class Statement(NamedTuple):
@@ -84,6 +84,10 @@ AFTER_EXPIRY = stated(1, CONSOLE, "so the lower limit begins {} s after the lock
 stated(None, CONSOLE, "the synchronous standby of a busy primary is lost | up to a poll interval further apart, plus the time that a poll waits for a standby")
 stated(None, CONSOLE, "only the confirmations of the synchronous standby are lost | the cluster looks idle until that standby lacks WAL. The lower limit begins with the next poll")
 stated(None, CONSOLE, "cut off from its standbys, or the DCS is down | apart by")
+
+# ---- true postmortem
+
+stated(None, POSTMORTEM, "If Patroni and PostgreSQL are killed together, that looks like the end of their container")
 
 # ---- recovery
 

@@ -226,6 +226,21 @@ def postmortem_names_a_wrong_cause(calm):
     calm.record.incidents.append(Incident(calm.at, "host_lost", []))
 
 
+def kill_postgres_too(calm, seconds_later):
+    postmortem_names_a_wrong_cause(calm)
+    calm.record.rounds[-1].faults.append((calm.at - 1 + seconds_later, ServiceFault("PostgreSQL", "killed", "the primary")))
+
+
+@is_allowed_by(hindsight.postmortem_names_no_wrong_cause)
+def postmortem_takes_two_killed_services_for_their_container(calm):
+    kill_postgres_too(calm, 0)
+
+
+@violates(hindsight.postmortem_names_no_wrong_cause)
+def postmortem_names_the_container_although_postgres_ran_on(calm):
+    kill_postgres_too(calm, 10)
+
+
 @violates(invariants.clients_recover)
 def a_writer_does_not_recover(calm):
     calm.record.clients["go"] = calm.record.clients["go"]._replace(rows=History())
