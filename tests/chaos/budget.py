@@ -34,7 +34,7 @@ def budget_of(client, begin, changes, switchovers):
         return limits.CONSOLE_ROUND * rounds + limits.CONSOLE_BURST * (changes + switchovers)
     bursts = 1 + changes + starts
     waiting = INTERVAL * sum(is_waiting(client, at) for at in moments(begin, begin + WINDOW))
-    overdraft = 0 if client.source == "dcs" else limits.OVERDRAFT
+    overdraft = limits.ROUND_OVERDRAFT if client.source == "dcs" else limits.OVERDRAFT
     return limits.IDLE_RATE * (WINDOW - waiting) + limits.WAITING_RATE * waiting + limits.BURST * bursts + overdraft
 
 
