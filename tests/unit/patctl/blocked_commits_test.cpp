@@ -47,7 +47,7 @@ TEST_F(BlockedCommits, WaitForTheReplayOnlyWithRemoteApply) {
     sim_.pause_replay("pg2");
     sim_.write(100);
     EXPECT_THAT(status(), HasSubstr("primary pg1 accepts writes"));
-    ASSERT_EQ(patctl({"edit-config", "etcd3://" + sim_.etcd().text(), "demo", "--yes", "--no-wait",
+    ASSERT_EQ(patctl({"edit-config", "etcd3://" + sim_.etcd().text(), "--yes", "--no-wait",
                       "postgresql.parameters.synchronous_commit=remote_apply"})
                   .code,
               0);
