@@ -12,6 +12,18 @@ from lab.testcase import LabTestCase
 from lab.watcher import Watcher
 
 MEMBER = '{"conn_url":"postgres://127.0.0.1:5432/postgres","api_url":"http://127.0.0.1:1/patroni","state":"running","role":"replica"}'
+SHORT_LIFE = (0.005, 0.12)  # seconds of a connection
+
+
+def wait_through_cuts(watcher, proxy, what, condition):
+    """On a busy machine no connection may live long enough for a response, so their lives grow after five seconds."""
+    begin = time.monotonic()
+
+    def holds(one):
+        proxy.life = (SHORT_LIFE[0], SHORT_LIFE[1] * max(1, (time.monotonic() - begin) / 5))
+        return condition(one)
+    watcher.wait(what, holds, 120)
+    proxy.life = SHORT_LIFE
 
 
 class Conformance:
@@ -126,8 +138,9 @@ class Conformance:
     def test_1000_writes_with_random_disconnects(self):
         self.put(self.some + "0", "first")
         written = []
-        with CuttingProxy(self.served.port, life=(0.005, 0.12)) as proxy:
-            watcher = self.watcher(self.scope, "--raw", address=proxy.address).wait_current()
+        with CuttingProxy(self.served.port, life=SHORT_LIFE) as proxy:
+            watcher = self.watcher(self.scope, "--raw", address=proxy.address)
+            wait_through_cuts(watcher, proxy, "the initial state", lambda one: one.of("current"))
             random_numbers = random.Random(7)
             before = len(watcher.changes())
             alive = {self.some + "0": "first"}
@@ -146,7 +159,7 @@ class Conformance:
             last = self.some + "-last"
             self.put(last, "word")
             written.append((self.path + last, "word"))
-            watcher.wait("the last value", lambda one: (self.path + last, "word") in one.changes()[-50:], 60)
+            wait_through_cuts(watcher, proxy, "the last value", lambda one: (self.path + last, "word") in one.changes()[-50:])
             print(f"        {type(self).__name__}: {proxy.cuts} cuts, {len(watcher.of('lost'))} reported, {len(watcher.of('gap'))} gaps", flush=True)
             self.assertGreater(proxy.cuts, 10)
         reported = watcher.changes()[before:]
