@@ -209,18 +209,21 @@ def seconds_of_lost_confirmations(record, gap):
 
 
 def delay_of_patroni(record, gap, member):
-    """Returns the longest time for which a poll of the console waited for this member, near the end of the outage."""
+    """Returns the longest time for which the console waited for this member without a break, near the end of the outage."""
     polls = {host: [one for one in requests if one.address == record.console.address] for host, requests in record.requests.items()}
     responses = sorted((one.begin, one.end) for one in polls[member])
-    delays = [0]
-    for poll in itertools.chain(*polls.values()):
+    waits = []  # Those of polls that overlap are joined.
+    for poll in sorted(itertools.chain(*polls.values())):
         response = next((end for begin, end in responses if begin >= poll.begin - SAME_POLL), poll.begin)
-        is_near_the_end = poll.begin <= gap.end + SPREAD and response >= gap.end - SPREAD
         # A poll that began much earlier has ended without a response.
         has_waited = abs(poll.begin - gap.end) <= SPREAD or response - poll.begin <= POLL_TIMEOUT
-        if is_near_the_end and has_waited and record.patroni_responds(member, poll.begin):
-            delays.append(response - poll.begin)
-    return max(delays)
+        if not has_waited or not record.patroni_responds(member, poll.begin) or not gap.begin - SPREAD <= poll.begin <= gap.end + SPREAD:
+            continue
+        if waits and poll.begin < waits[-1][1]:
+            waits[-1] = (waits[-1][0], max(response, waits[-1][1]))
+        else:
+            waits.append((poll.begin, response))
+    return max((end - begin for begin, end in waits if end >= gap.end - SPREAD), default=0)
 
 
 def spread_while_observed(record, gap):

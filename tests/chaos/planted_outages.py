@@ -99,6 +99,23 @@ def the_limits_are_further_apart_by_a_poll_that_waits_until_the_end(calm):
     poll_at_the_end(calm, 2.8, seconds_earlier=2.5)
 
 
+def two_slow_polls(calm, seconds_between):
+    """Each of them waits for 0.8 s."""
+    poll_at_the_end(calm, 0.8)
+    begin, address = calm.at + 10 - seconds_between, calm.record.console.address
+    calm.record.requests[calm.primary].append(Request(begin, begin + 0.8, address, "/patroni"))
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_further_apart_by_two_delays_that_overlap(calm):
+    two_slow_polls(calm, 0.5)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_further_apart_by_two_separate_delays(calm):
+    two_slow_polls(calm, 1)
+
+
 @violates(outages.outages_are_recorded)
 def the_limits_are_far_apart_after_a_poll_that_has_timed_out(calm):
     poll_at_the_end(calm, 4, seconds_earlier=4)
