@@ -63,15 +63,6 @@ constexpr Cause k_lag{"no_failover_lag",
                       "maximum_lag_on_failover behind.",
                       "Alert on lag, or turn on synchronous_mode."};
 
-/// A start of the old leader's Patroni before its last heartbeat has nothing to do with the outage.
-const Event* restart_of(const Outage& outage) {
-    const auto found = std::ranges::find_if(outage.during, [&](const Event& event) {
-        return event.kind == Kind::patroni_start && event.member == outage.leader &&
-               is_after(&event, outage.last_heartbeat());
-    });
-    return found != outage.during.end() ? &*found : nullptr;
-}
-
 Causes requested_change(const Outage& outage) {
     const auto last_request = [&](Kind kind) {
         const Event* found = nullptr;
@@ -153,8 +144,8 @@ Causes dcs_failure(const Outage& outage) {
 
 /// The PostgreSQL of the old leader has stopped before there was a new primary.
 Causes stop_failure(const Outage& outage, const Event* stop) {
-    const Event* noticed = outage.own({Kind::postgres_down});
-    const Event* start = restart_of(outage);
+    const Event* noticed = outage.own_since_heartbeat({Kind::postgres_down});
+    const Event* start = outage.own_since_heartbeat({Kind::patroni_start});
     const bool has_restarted = start != nullptr;
     if (outage.own({Kind::disk_full}) != nullptr) {
         return {&k_disk_full};
@@ -257,8 +248,8 @@ std::vector<const Cause*> failures_of(const Outage& outage) {
     }
     const Event* stop = outage.stop();
     const Event* woken = outage.own({Kind::demotes_without_lock});
-    const Event* noticed = outage.own({Kind::postgres_down});
-    const Event* start = restart_of(outage);
+    const Event* noticed = outage.own_since_heartbeat({Kind::postgres_down});
+    const Event* start = outage.own_since_heartbeat({Kind::patroni_start});
     const bool is_late = woken != nullptr && (stop == nullptr || woken->time < stop->time + 2s);
     if (!is_late &&
         (stop != nullptr || (noticed != nullptr && (start == nullptr || noticed < start)))) {

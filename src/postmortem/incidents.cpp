@@ -64,7 +64,7 @@ void measure_two_primaries(const Outage& outage, const Causes& causes, Incident&
     const Event* stop = outage.own_later(
         {Kind::shutdown, Kind::crash, Kind::demotes_without_lock, Kind::interrupted});
     const bool has_stopped =
-        outage.stop() != nullptr || outage.own({Kind::postgres_down}) != nullptr;
+        outage.stop() != nullptr || outage.own_since_heartbeat({Kind::postgres_down}) != nullptr;
     if (outage.end != nullptr && outage.end->kind == Kind::follows &&
         outage.own({Kind::demotes_without_lock}) != nullptr) {
         return;  // The promotion was earlier, but only the missing log has its time.

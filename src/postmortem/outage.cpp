@@ -222,6 +222,13 @@ const Event* Outage::own(Kinds kinds) const {
                  [&](const Event& event) { return event.member == leader && is(event, kinds); });
 }
 
+const Event* Outage::own_since_heartbeat(Kinds kinds) const {
+    const Event* heartbeat = last_heartbeat();
+    return first(during, [&](const Event& event) {
+        return event.member == leader && is(event, kinds) && is_after(&event, heartbeat);
+    });
+}
+
 const Event* Outage::own_later(Kinds kinds) const {
     return first(after,
                  [&](const Event& event) { return event.member == leader && is(event, kinds); });

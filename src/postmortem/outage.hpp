@@ -37,6 +37,8 @@ struct Outage {
 
     /// Of the old leader, until the end.
     const Event* own(Kinds kinds) const;
+    /// The same, after its last heartbeat. It had recovered from what happened before that.
+    const Event* own_since_heartbeat(Kinds kinds) const;
     /// Of the old leader, after the end.
     const Event* own_later(Kinds kinds) const;
     /// Of the old leader, after the first sign.

@@ -20,5 +20,21 @@ TEST(Incidents, AFailoverHasNoWaitOfAnEarlierSwitchover) {
                 ::testing::Not(::testing::HasSubstr("No replica was eligible")));
 }
 
+// Found by tests/chaos, seed 876535.
+TEST(Incidents, ARestartBeforeTheLastHeartbeatIsNoCause) {
+    const auto at = [](std::chrono::milliseconds time) { return WallTime(400'000h + time); };
+    const auto report = find_incidents({{Kind::leads, at(100ms), true, "a"},
+                                        {Kind::shutdown, at(1100ms), true, "a"},
+                                        {Kind::ready, at(10'100ms), true, "a"},
+                                        {Kind::postgres_down, at(10'600ms), true, "a"},
+                                        {Kind::leads, at(38'100ms), true, "a"},
+                                        {Kind::lock_free, at(58'100ms), true, "b"},
+                                        {Kind::ready, at(61'100ms), true, "b"},
+                                        {Kind::patroni_start, at(100'100ms), true, "a"},
+                                        {Kind::recovers, at(101'100ms), true, "a"}});
+    ASSERT_EQ(report.incidents.size(), 2U);
+    EXPECT_EQ(report.incidents[1].cause, "host_lost");
+}
+
 }  // namespace
 }  // namespace patroni::postmortem
