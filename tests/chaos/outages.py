@@ -304,7 +304,7 @@ def error_of_limits(record, gap, entry):
 def error_of(record, gap, entries):
     """Returns what is wrong with the entries of a gap, or None."""
     if not entries:
-        return "an outage has no entry" if gap.seconds > BUSY_POLL else None
+        return "an outage has no entry" if gap.seconds - seconds_of_lost_confirmations(record, gap) > BUSY_POLL else None
     if len(entries) > 1:
         return "an outage has several entries"
     if not gap:

@@ -76,6 +76,19 @@ def the_limits_are_far_apart_although_the_standby_lacks_wal(calm):
     lose_confirmations(calm, standby_lag=100)
 
 
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_has_no_entry_if_it_looks_idle_until_its_end(calm):
+    lose_confirmations(calm, standby_lag=0)
+    del calm.record.outages[0]
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_no_entry_although_a_poll_has_shown_it(calm):
+    an_outage_has_no_entry_if_it_looks_idle_until_its_end(calm)
+    insert(calm.record.statuses, calm.at + 22, Status(calm.at + 22, "degraded", [], standby_lags=(100,)))
+    calm.record.requests[calm.primary].append(Request(calm.at + 23, calm.at + 23, calm.record.console.address, "/patroni"))
+
+
 def poll_at_the_end(calm, delay, seconds_earlier=0):
     """The primary responds to the console with this delay."""
     the_limits_are_far_apart(calm)
