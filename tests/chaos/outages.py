@@ -40,6 +40,7 @@ class Gap(NamedTuple):
     old: str
     new: str
     writing: float = 0  # seconds with writes between the gaps that this one joins
+    longest_part: float = 0  # seconds of the longest of these gaps
     seconds = property(lambda self: self.end - self.begin - self.writing)
 
 
@@ -110,7 +111,8 @@ def joined(gaps, entries):
         is_close = last and gap.begin - last.end < BUSY_POLL
         near = [entry for entry in entries if is_close and entry.begin < gap.end and last.begin < entry.end]
         if len(near) == 1 and near[0].begin < last.end and gap.begin < near[0].end:
-            found[-1] = Gap(last.begin, gap.end, last.old, gap.new, last.writing + gap.begin - last.end)
+            longest_part = max(last.longest_part or last.seconds, gap.seconds)
+            found[-1] = Gap(last.begin, gap.end, last.old, gap.new, last.writing + gap.begin - last.end, longest_part)
         else:
             found.append(gap)
     return found
@@ -245,6 +247,8 @@ def allowed_spread(record, gap):
     if was_dcs_down(record, gap) or had_no_standby(record, gap):
         return math.inf
     spread = spread_while_observed(record, gap)
+    if gap.longest_part:
+        spread += gap.end - gap.begin - gap.longest_part
     if record.console.starts.between(gap.end, gap.end + spread):  # It was stopped before it had to see the end.
         return math.inf
     return spread

@@ -89,6 +89,22 @@ def an_outage_has_no_entry_although_a_poll_has_shown_it(calm):
     calm.record.requests[calm.primary].append(Request(calm.at + 23, calm.at + 23, calm.record.console.address, "/patroni"))
 
 
+def two_outages_with_one_entry(calm, at_least):
+    calm.stop_writes(20)
+    calm.stop_writes(8, seconds_later=21)
+    calm.add_outage_entry(at_least, 30)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_lower_limit_of_two_outages_is_that_of_the_longer_one(calm):
+    two_outages_with_one_entry(calm, 19.5)
+
+
+@violates(outages.outages_are_recorded)
+def the_lower_limit_of_two_outages_is_that_of_the_shorter_one(calm):
+    two_outages_with_one_entry(calm, 8)
+
+
 def poll_at_the_end(calm, delay, seconds_earlier=0):
     """The primary responds to the console with this delay."""
     the_limits_are_far_apart(calm)
