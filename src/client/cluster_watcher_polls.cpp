@@ -120,7 +120,7 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
     schedule_poll();
 }
 
-/// The DCS has come back during the poll. Its requests count all the same.
+/// The DCS has come back during the poll. Its requests count anyway.
 void ClusterWatcher::discard_report(const StatusReport& report) {
     for (const ClusterStatus& status : report.clusters) {
         if (const auto found = clusters_.find(name_of(status)); found != clusters_.end()) {
