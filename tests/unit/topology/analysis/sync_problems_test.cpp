@@ -85,7 +85,7 @@ TEST(SyncProblems, WritesAreUnknownIfAStandbyThatTheDcsDoesNotNameYetIsSilent) {
 
 TEST(SyncProblems, OneUnnamedStandbyOfAQuorumIsEnough) {
     auto primary = primary_with_standby("streaming", "quorum");
-    primary.replication.push_back({"silent", "replicator", "10.0.0.3", "streaming", "quorum", 1});
+    primary.replication.push_back({"silent", "replicator", "127.0.0.3", "streaming", "quorum", 1});
     auto picture =
         two_members(R"({"synchronous_mode":"quorum","synchronous_mode_strict":true})", primary);
     cluster_in(picture).members.push_back(published("silent", Role::replica, 0));

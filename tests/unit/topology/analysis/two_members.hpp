@@ -19,7 +19,7 @@ inline Picture two_members(const char* config, MemberStatus primary = primary_at
 
 inline MemberStatus primary_with_standby(const char* state, const char* sync_state) {
     auto status = primary_at(1000);
-    status.replication.push_back({"r", "replicator", "10.0.0.2", state, sync_state, 1});
+    status.replication.push_back({"r", "replicator", "127.0.0.2", state, sync_state, 1});
     return status;
 }
 
