@@ -62,8 +62,9 @@ std::chrono::seconds valid_ttl(std::int64_t ttl) {
 }
 
 SyncSummary stored_sync(const Cluster& cluster) {
-    SyncSummary sync = sync_without_standbys(cluster.config);
+    SyncSummary sync;
     sync.quorum_mode = cluster.quorum_mode;
+    sync.strict = codec::is_truthy(cluster.config.find("synchronous_mode_strict"));
     sync.leader = cluster.sync->leader;
     sync.standbys = cluster.sync->standbys;
     sync.quorum = cluster.sync->quorum;
@@ -126,9 +127,7 @@ SyncSummary sync_without_standbys(const Value& config) {
     SyncSummary sync;
     sync.quorum_mode = codec::is_quorum_mode(config);
     sync.strict = codec::is_truthy(config.find("synchronous_mode_strict"));
-    if (!config.is_null()) {
-        sync.commits_wait = codec::commits_wait_for_standby(config);
-    }
+    sync.commits_wait = codec::commits_wait_for_standby(config);
     return sync;
 }
 

@@ -118,9 +118,8 @@ std::string stall_text(const MemberHealth& standby) {
         return "is a synchronous standby and receives no WAL, so commits are blocked. Unless its "
                "connection recovers, PostgreSQL closes it after wal_sender_timeout";
     }
-    return "is a synchronous standby and replays no WAL, so commits are blocked "
-           "(synchronous_commit "
-           "is remote_apply). Resume its replay, or end the query that blocks it";
+    return "is a synchronous standby and replays no WAL, so commits are blocked: "
+           "synchronous_commit is remote_apply. Resume its replay, or end the query that blocks it";
 }
 
 /// Finds addresses such as localhost, the default of `connect_address`. If all members have one,
