@@ -97,11 +97,12 @@ private:
 
     void on_response(std::size_t index, const Result<MemberStatus>& response) {
         if (response) {
+            // A restart sets the positions back, which is no progress.
             Observation& first = observations_[index];
             decide(first.is_stalled,
-                   response->received_location != first.answer->received_location);
+                   response->received_location > first.answer->received_location);
             decide(first.is_replay_stalled,
-                   response->replayed_location != first.answer->replayed_location);
+                   response->replayed_location > first.answer->replayed_location);
             if (!first.is_stalled.has_value() || !first.is_replay_stalled.has_value()) {
                 undecided_.push_back(index);
             }
