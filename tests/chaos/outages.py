@@ -126,6 +126,12 @@ def was_console_cut_off(record, gap):
     return any(is_console_cut_off(record, at) for at in moments(gap.begin, gap.end))
 
 
+def is_a_member_unreachable(record, at):
+    """A request to a host without power can fail before its time limit, so it is not among the waits."""
+    has_lost_power = any(isinstance(fault, PowerLoss) for fault in faults_at(record, at))
+    return has_lost_power or any(waits.between(at - NO_RESPONSE, at + NO_RESPONSE) for waits in record.liveness_waits.values())
+
+
 def has_console_missed(record, gap):
     """The console was running at each scrape of its alerts."""
     scrapes = [at for at, _ in record.alerts.between(gap.begin - SEARCH, gap.end + SEARCH)]
@@ -134,8 +140,7 @@ def has_console_missed(record, gap):
     has_started_without_dcs = any(not record.dcs.serving(at) for start in starts for at in moments(start, start + ABSENCE))
     if was_console_cut_off(record, gap) or has_started_without_dcs:
         return True
-    has_waited = any(waits.between(start - NO_RESPONSE, start + NO_RESPONSE) for start in starts for waits in record.liveness_waits.values())
-    first_poll = POLL_TIMEOUT if has_waited else 0
+    first_poll = POLL_TIMEOUT if any(is_a_member_unreachable(record, start) for start in starts) else 0
     return bool(starts) and max(pauses, default=math.inf) + first_poll > ABSENCE
 
 
