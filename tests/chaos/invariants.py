@@ -9,7 +9,7 @@ import budget
 import limits
 from faults import ClientKilled, Cut, ServiceFault
 from hosts.machines import ADDRESS, DB_HOSTS
-from hosts.observer import BLOCKED, WRITABLE, moments
+from hosts.observer import BLOCKED, INTERVAL, WRITABLE, moments
 from limits import ALERT, CONFIRMATION, EARLY_END, PRECISION, QUIET, RECOVERY, TTL
 from witnesses import NOBODY, LivenessObserver
 
@@ -246,11 +246,18 @@ def looks_idle(record, status, primary):
     return is_one_way and has_all_wal and record.postgres.state(primary, status.begin) == BLOCKED
 
 
+def has_lost_unnamed_standby(record, status, primary):
+    """Whether commits wait for a standby that has just disconnected, and that the DCS does not name. The REST API has no trace of it."""
+    listed = [names for _, names in record.synchronous_standbys[primary].between(status.begin - DETECTION, status.begin + INTERVAL)]
+    has_disconnected = any(listed) and listed[-1] == []
+    return has_disconnected and not status.standby_lags and record.postgres.state(primary, status.begin) == BLOCKED
+
+
 @invariant("true status")
 def claims_of_writes_are_true(record):
     found = []
     for end, status in record.statuses.between(*whole_run(record)):
-        if not status.writable or looks_idle(record, status, status.writable):
+        if not status.writable or looks_idle(record, status, status.writable) or has_lost_unnamed_standby(record, status, status.writable):
             continue
         writable = [record.postgres.writable(at) for at in moments(status.begin - DETECTION, end + PRECISION)]
         if all(status.writable not in hosts for hosts in writable):

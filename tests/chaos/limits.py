@@ -53,6 +53,7 @@ stated(None, TOPOLOGY, "Writes continue after the expiry if no failover can foll
 
 OUTDATED = LOOP_WAIT * stated(1, STATUS, "They can be {} HA loop old")
 stated(None, STATUS, "The synchronous standby has all WAL, but its confirmations do not reach the primary")
+stated(None, STATUS, "it disconnects before Patroni has named it in the DCS. Commits then wait until the next HA loop")
 PROMOTION = stated(2, STATUS, "has become leader for {} × `loop_wait` + `retry_timeout`") * LOOP_WAIT + RETRY_TIMEOUT
 ADVISED_OUTAGE = stated(10, STATUS, "interrupts writes for at most {} s")
 

@@ -9,7 +9,9 @@ from faults import Cut, PowerLoss
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import (
+    DETECTION,
     faults_at,
+    has_lost_unnamed_standby,
     invariant,
     leader_changes,
     looks_idle,
@@ -215,6 +217,15 @@ def seconds_of_lost_confirmations(record, gap):
     return min([*polls, gap.end]) - gap.begin
 
 
+def seconds_without_a_trace(record, gap):
+    """Returns for how long commits have waited at the end for a lost standby that the DCS did not name."""
+    unseen = [status.begin for _, status in record.statuses.between(gap.begin, gap.end) if has_lost_unnamed_standby(record, status, gap.old)]
+    if not unseen:
+        return 0
+    listed_at = max(at for at, names in record.synchronous_standbys[gap.old].between(0, unseen[0] + INTERVAL) if names)
+    return min(gap.end - listed_at, DETECTION)
+
+
 def delay_of_patroni(record, gap, member):
     """Returns the longest time for which the console waited for this member without a break, near the end of the outage."""
     polls = {host: [one for one in requests if one.address == record.console.address] for host, requests in record.requests.items()}
@@ -303,7 +314,7 @@ def error_of_limits(record, gap, entry):
         return f"the lower limit is {entry.at_least - gap.seconds:.1f} s too high"
     if entry.at_most is None:
         return None if has_console_missed(record, gap) else "an entry has no upper limit, although the console could observe the outage"
-    if entry.at_most < gap.seconds - PRECISION:
+    if entry.at_most < gap.seconds - seconds_without_a_trace(record, gap) - PRECISION:
         return f"the upper limit is {gap.seconds - entry.at_most:.1f} s too low"
     if round(entry.at_most - entry.at_least, 3) > (allowed := allowed_spread(record, gap)):
         return f"the limits are {entry.at_most - entry.at_least:.1f} s apart, but the manual allows {allowed:.1f} s"

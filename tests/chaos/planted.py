@@ -136,6 +136,27 @@ def status_claims_that_a_replica_accepts_writes(calm):
     calm.add_status(Status(0, "ok", [], writable=calm.replica))
 
 
+def claim_writes_after_the_loss_of_a_standby(calm, seconds_after_loss, standby_lags):
+    calm.stop_writes(40, seconds_later=-20)
+    calm.lose_synchronous_standby(seconds_later=-seconds_after_loss)
+    calm.add_status(Status(0, "degraded", ["not_synchronous"], writable=calm.primary, standby_lags=standby_lags))
+
+
+@is_allowed_by(invariants.claims_of_writes_are_true)
+def status_misses_the_loss_of_an_unnamed_standby(calm):
+    claim_writes_after_the_loss_of_a_standby(calm, 2, ())
+
+
+@violates(invariants.claims_of_writes_are_true)
+def status_misses_the_loss_of_a_named_standby(calm):
+    claim_writes_after_the_loss_of_a_standby(calm, 2, (100,))
+
+
+@violates(invariants.claims_of_writes_are_true)
+def status_claims_writes_long_after_the_loss_of_an_unnamed_standby(calm):
+    claim_writes_after_the_loss_of_a_standby(calm, 10, ())
+
+
 @violates(invariants.claims_of_writes_are_true)
 def status_misses_a_second_primary(calm):
     calm.promote_replica()

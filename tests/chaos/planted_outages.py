@@ -89,6 +89,23 @@ def an_outage_has_no_entry_although_a_poll_has_shown_it(calm):
     calm.record.requests[calm.primary].append(Request(calm.at + 23, calm.at + 23, calm.record.console.address, "/patroni"))
 
 
+def lose_unnamed_standby(calm, at_most):
+    calm.stop_writes(10)
+    calm.lose_synchronous_standby(seconds_later=6)
+    insert(calm.record.statuses, calm.at + 7, Status(calm.at + 7, "degraded", ["not_synchronous"]))
+    calm.add_outage_entry(at_most - 1, at_most)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_entry_ends_when_an_unnamed_standby_disconnects(calm):
+    lose_unnamed_standby(calm, at_most=6)
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_ends_before_an_unnamed_standby_disconnects(calm):
+    lose_unnamed_standby(calm, at_most=3)
+
+
 def two_outages_with_one_entry(calm, at_least):
     calm.stop_writes(20)
     calm.stop_writes(8, seconds_later=21)

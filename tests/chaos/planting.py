@@ -68,6 +68,11 @@ class Calm:
         for writer in self.record.clients_of("writer"):
             remove(writer.rows, begin, begin + seconds)
 
+    def lose_synchronous_standby(self, seconds_later):
+        standbys = self.record.synchronous_standbys[self.primary]
+        overwrite(standbys, self.begin, self.at + seconds_later, [self.replica])
+        overwrite(standbys, self.at + seconds_later, self.end, [])
+
     def promote_replica(self):
         overwrite(self.record.postgres._states[self.replica], self.at + 1, self.end, (False, None))
         overwrite(self.record.postgres._commits[self.replica], self.at + 1, self.end, True)
