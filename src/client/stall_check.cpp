@@ -99,8 +99,7 @@ private:
         if (response) {
             // A restart sets the positions back, which is no progress.
             Observation& first = observations_[index];
-            decide(first.is_stalled,
-                   response->received_location > first.answer->received_location);
+            decide(first.is_stalled, response->received_location > first.answer->received_location);
             decide(first.is_replay_stalled,
                    response->replayed_location > first.answer->replayed_location);
             if (!first.is_stalled.has_value() || !first.is_replay_stalled.has_value()) {
