@@ -246,11 +246,19 @@ def looks_idle(record, status, primary):
     return is_one_way and has_all_wal and record.postgres.state(primary, status.begin) == BLOCKED
 
 
+def seconds_without_standby_or_commit(record, primary, at):
+    """Returns for how long a primary has neither listed a synchronous standby nor committed."""
+    standbys = record.synchronous_standbys[primary]
+    if record.mode == "asynchronous" or standbys.last(at)[1] != []:
+        return 0
+    listed = [moment for moment, names in standbys.between(0, at) if names != []]
+    committed = [moment for moment, host in record.postgres.commits(at - 2 * DETECTION, at) if host == primary]
+    return at - max(listed + committed, default=0)
+
+
 def has_lost_unnamed_standby(record, status, primary):
     """Whether commits wait for a standby that has just disconnected, and that the DCS does not name. The REST API has no trace of it."""
-    listed = [names for _, names in record.synchronous_standbys[primary].between(status.begin - DETECTION, status.begin + INTERVAL)]
-    has_disconnected = any(listed) and listed[-1] == []
-    return has_disconnected and not status.standby_lags and record.postgres.state(primary, status.begin) == BLOCKED
+    return not status.standby_lags and 0 < seconds_without_standby_or_commit(record, primary, status.begin + INTERVAL) <= DETECTION
 
 
 @invariant("true status")

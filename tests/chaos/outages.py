@@ -16,6 +16,7 @@ from invariants import (
     leader_changes,
     looks_idle,
     primaries,
+    seconds_without_standby_or_commit,
     whole_run,
 )
 from limits import (
@@ -219,11 +220,9 @@ def seconds_of_lost_confirmations(record, gap):
 
 def seconds_without_a_trace(record, gap):
     """Returns for how long commits have waited at the end for a lost standby that the DCS did not name."""
-    unseen = [status.begin for _, status in record.statuses.between(gap.begin, gap.end) if has_lost_unnamed_standby(record, status, gap.old)]
-    if not unseen:
+    if not any(has_lost_unnamed_standby(record, status, gap.old) for _, status in record.statuses.between(gap.begin, gap.end)):
         return 0
-    listed_at = max(at for at, names in record.synchronous_standbys[gap.old].between(0, unseen[0] + INTERVAL) if names)
-    return min(gap.end - listed_at, DETECTION)
+    return min(max(seconds_without_standby_or_commit(record, gap.old, at) for at in moments(gap.begin, gap.end)), DETECTION)
 
 
 def delay_of_patroni(record, gap, member):
@@ -324,7 +323,8 @@ def error_of_limits(record, gap, entry):
 def error_of(record, gap, entries):
     """Returns what is wrong with the entries of a gap, or None."""
     if not entries:
-        return "an outage has no entry" if gap.seconds - seconds_of_lost_confirmations(record, gap) > BUSY_POLL else None
+        invisible = max(seconds_of_lost_confirmations(record, gap), seconds_without_a_trace(record, gap))
+        return "an outage has no entry" if gap.seconds - invisible > BUSY_POLL else None
     if len(entries) > 1:
         return "an outage has several entries"
     if not gap:

@@ -106,6 +106,19 @@ def an_entry_ends_before_an_unnamed_standby_disconnects(calm):
     lose_unnamed_standby(calm, at_most=3)
 
 
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_has_no_entry_if_an_unnamed_standby_disconnects_at_once(calm):
+    calm.stop_writes(4)
+    calm.lose_synchronous_standby(seconds_later=-20)
+    insert(calm.record.statuses, calm.at + 2, Status(calm.at + 2, "degraded", ["not_synchronous"]))
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_no_entry_although_it_outlasts_the_next_ha_loop(calm):
+    an_outage_has_no_entry_if_an_unnamed_standby_disconnects_at_once(calm)
+    calm.stop_writes(10)
+
+
 def two_outages_with_one_entry(calm, at_least):
     calm.stop_writes(20)
     calm.stop_writes(8, seconds_later=21)

@@ -69,6 +69,7 @@ class Calm:
             remove(writer.rows, begin, begin + seconds)
 
     def lose_synchronous_standby(self, seconds_later):
+        self.record.mode = "synchronous"
         standbys = self.record.synchronous_standbys[self.primary]
         overwrite(standbys, self.begin, self.at + seconds_later, [self.replica])
         overwrite(standbys, self.at + seconds_later, self.end, [])
