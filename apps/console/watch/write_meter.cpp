@@ -327,11 +327,10 @@ void WriteMeter::set_length(Outage& outage, WallTime end) const {
 }
 
 /// True if the commits of a busy primary have stopped before its last response. They may have
-/// waited since then, whatever has failed afterwards. Before a planned change, people often stop
-/// their clients.
+/// waited since then, whatever has happened afterwards. Waiting commits are also a reason for a
+/// switchover.
 bool WriteMeter::has_gone_quiet() const {
-    if (state_.is_planned == true || !state_.quiet_since || !state_.busy_at ||
-        !state_.last_write_at) {
+    if (!state_.quiet_since || !state_.busy_at || !state_.last_write_at) {
         return false;
     }
     return *state_.last_write_at - *state_.quiet_since > k_margin &&

@@ -90,7 +90,8 @@ TEST_F(Outages, OfAFailedPrimaryMayHaveBegunWhenItsCommitsStopped) {
         << "PostgreSQL would have closed the connection of a lost standby";
 }
 
-TEST_F(Outages, OfASwitchoverDoNotIncludeTheQuietTimeBeforeIt) {
+// Found by tests/chaos, seed 9303922.
+TEST_F(Outages, OfASwitchoverMayHaveBegunWhenTheCommitsStopped) {
     begin_busy_synchronous_mode();
     poll_each_second(30);
     script.key("failover", R"({"leader":"pg1","member":"pg2"})");
@@ -100,7 +101,8 @@ TEST_F(Outages, OfASwitchoverDoNotIncludeTheQuietTimeBeforeIt) {
     script.advance(seconds(3));
     const Outage outage = only_outage();
     EXPECT_EQ(outage.is_planned, true);
-    EXPECT_EQ(outage.limits.at_most, seconds(3) + WriteMeter::k_margin);
+    EXPECT_EQ(outage.length, seconds(3) + WriteMeter::k_margin);
+    EXPECT_GE(outage.limits.at_most, seconds(31 + 3));
 }
 
 TEST_F(Outages, AreNotShortenedByClientsThatBeginToWaitLater) {
