@@ -107,6 +107,14 @@ def logins_within_budget(record):
             yield played.begin, f"etcd received {count} logins from {programs} programs in this round"
 
 
+def is_read_of_a_failed_primary(record, request):
+    """Whether a client without a DCS reads the cluster after the primary has failed, and cannot know yet that the DCS is lost."""
+    sources = {client.address: client.source for client in record.clients.values()}
+    if request.path != "/cluster" or sources.get(request.address, "dcs") == "dcs" or record.postgres.writable(request.begin):
+        return False
+    return bool(record.dcs.reads(request.begin - limits.UNNOTICED_DCS_LOSS, request.begin))
+
+
 @invariant("no harm")
 def liveness_does_not_wait(record):
     """Patroni's REST API has five threads. Other members can block them too."""
@@ -114,6 +122,7 @@ def liveness_does_not_wait(record):
     found = []
     for host in DB_HOSTS:
         blocking = [one for one in record.requests[host] if one.address in ours and one.end - one.begin > 2]
+        blocking = [one for one in blocking if not is_read_of_a_failed_primary(record, one)]
         for at, _ in record.liveness_waits[host].between(*whole_run(record)):
             holding = [f"{one.path} of {ours[one.address]}" for one in blocking if one.begin <= at + 1 <= one.end]
             if len(holding) >= 3:

@@ -9,7 +9,7 @@ from documents import Incident, Status
 from faults import ServiceFault
 from hosts.machines import DB_HOSTS
 from hosts.observer import History, moments
-from planting import insert, is_allowed_by, overwrite, violates
+from planting import insert, is_allowed_by, overwrite, remove, violates
 from record import Change, Page, Usage
 from witnesses import NOBODY, Request
 
@@ -73,6 +73,25 @@ def each_program_logs_in_twice(calm):
 def three_requests_block_the_liveness_probe(calm):
     calm.record.requests["db1"] += [Request(calm.at - 1, calm.at + 8, calm.record.console.address, "/cluster")] * 3
     insert(calm.record.liveness_waits["db1"], calm.at, True)
+
+
+def read_cluster_after_a_failure(calm, seconds_without_dcs):
+    writer = calm.record.clients["python"] = calm.record.clients["python"]._replace(source="urls")
+    calm.stop_writes(20, seconds_later=-5)
+    for reads in calm.record.dcs._reads.values():
+        remove(reads, calm.at - seconds_without_dcs, calm.at + 10)
+    calm.record.requests[calm.replica] += [Request(calm.at, calm.at + 8, writer.address, "/cluster")] * 3
+    insert(calm.record.liveness_waits[calm.replica], calm.at, True)
+
+
+@is_allowed_by(invariants.liveness_does_not_wait)
+def clients_block_a_replica_when_the_primary_and_the_dcs_fail_together(calm):
+    read_cluster_after_a_failure(calm, seconds_without_dcs=2)
+
+
+@violates(invariants.liveness_does_not_wait)
+def clients_block_a_replica_that_reports_the_loss_of_its_dcs(calm):
+    read_cluster_after_a_failure(calm, seconds_without_dcs=10)
 
 
 # ---- no silent loss
