@@ -243,6 +243,11 @@ def delay_of_patroni(record, gap, member):
     return max((end - begin for begin, end in waits if end >= gap.end - SPREAD), default=0)
 
 
+def wait_for_standbys(record, gap):
+    delay = max(delay_of_patroni(record, gap, host) for host in DB_HOSTS if host != gap.new)
+    return max(delay, POLL_TIMEOUT) if is_a_member_unreachable(record, gap.begin + PRECISION) else delay
+
+
 def spread_while_observed(record, gap):
     spread = SPREAD + delay_of_patroni(record, gap, gap.new) + seconds_of_commits_without_the_lock(record, gap)
     if record.mode == "asynchronous":
@@ -251,7 +256,7 @@ def spread_while_observed(record, gap):
     if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
         return spread + in_doubt + BUSY_POLL
     if has_lost_synchronous_standby(record, gap):
-        spread += BUSY_POLL + max(delay_of_patroni(record, gap, host) for host in DB_HOSTS if host != gap.new)
+        spread += BUSY_POLL + wait_for_standbys(record, gap)
     return spread + seconds_without_a_quorum(record, gap) + seconds_until_a_standby_streams(record, gap)
 
 

@@ -290,6 +290,19 @@ def an_entry_without_an_outage_has_a_high_upper_limit(calm):
     calm.add_outage_entry(0, 24)
 
 
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_after_the_loss_of_a_standby(calm):
+    calm.record.mode = "synchronous"
+    calm.stop_writes(30)
+    calm.add_outage_entry(25, 31)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_far_apart_while_a_poll_waits_for_the_host_of_that_standby(calm):
+    the_limits_are_far_apart_after_the_loss_of_a_standby(calm)
+    calm.add_fault(PowerLoss("replica 1"))
+
+
 def silence_standby(calm, mode, seconds, synchronous):
     calm.record.mode = mode
     overwrite(calm.record.synchronous_standbys[calm.primary], calm.begin, calm.end, synchronous)
