@@ -248,6 +248,15 @@ def wait_for_standbys(record, gap):
     return max(delay, POLL_TIMEOUT) if is_a_member_unreachable(record, gap.begin + PRECISION) else delay
 
 
+def seconds_until_a_stop_is_reported(record, gap):
+    """Counts from the begin of the outage. Returns 0 if the old primary keeps running."""
+    stopped_at = next((at for at in moments(gap.begin, gap.end) if record.postgres.state(gap.old, at) == DOWN), None)
+    if stopped_at is None:
+        return 0
+    responses = [one.end for one in record.requests[gap.old] if one.address == record.console.address and one.end > stopped_at]
+    return min([*responses, gap.end]) - gap.begin
+
+
 def spread_while_observed(record, gap):
     spread = SPREAD + delay_of_patroni(record, gap, gap.new) + seconds_of_commits_without_the_lock(record, gap)
     if record.mode == "asynchronous":
@@ -256,7 +265,7 @@ def spread_while_observed(record, gap):
     if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
         return spread + in_doubt + BUSY_POLL
     if has_lost_synchronous_standby(record, gap):
-        spread += BUSY_POLL + wait_for_standbys(record, gap)
+        spread += max(BUSY_POLL + wait_for_standbys(record, gap), seconds_until_a_stop_is_reported(record, gap))
     return spread + seconds_without_a_quorum(record, gap) + seconds_until_a_standby_streams(record, gap)
 
 

@@ -303,6 +303,24 @@ def the_limits_are_far_apart_while_a_poll_waits_for_the_host_of_that_standby(cal
     calm.add_fault(PowerLoss("replica 1"))
 
 
+def stop_waiting_primary(calm, reported_after):
+    calm.record.mode = "synchronous"
+    calm.stop_writes(30)
+    overwrite(calm.record.postgres._states[calm.primary], calm.at + 6, calm.at + 30, None)
+    calm.record.requests[calm.primary].append(Request(calm.at + 6, calm.at + reported_after, calm.record.console.address, "/patroni"))
+    calm.add_outage_entry(18, 31)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_lower_limit_begins_when_a_waiting_primary_reports_its_stop(calm):
+    stop_waiting_primary(calm, reported_after=12)
+
+
+@violates(outages.outages_are_recorded)
+def the_lower_limit_begins_long_after_a_waiting_primary_has_reported_its_stop(calm):
+    stop_waiting_primary(calm, reported_after=7)
+
+
 def silence_standby(calm, mode, seconds, synchronous):
     calm.record.mode = mode
     overwrite(calm.record.synchronous_standbys[calm.primary], calm.begin, calm.end, synchronous)
