@@ -38,10 +38,11 @@ def budget_of(client, begin, changes, switchovers):
     return limits.IDLE_RATE * (WINDOW - waiting) + limits.WAITING_RATE * waiting + limits.BURST * bursts + overdraft
 
 
-def excesses(requests, clients, dcs, commands=()):
+def excesses(requests, clients, dcs, commands=(), primary_changes=lambda _begin, _end: 0):
     """Returns (time, text) of each span in which a ClientRecord has exceeded its budget.
 
     `requests` has a list for each member. `dcs` has the reads of the leader lock, and `commands` each Change of the operator.
+    `primary_changes` counts the promotions and restarts of a primary in a span.
     """
     sent = collections.defaultdict(list)
     for request in itertools.chain(*requests.values()):
@@ -54,6 +55,8 @@ def excesses(requests, clients, dcs, commands=()):
             if count <= limits.IDLE_RATE * WINDOW + limits.BURST:
                 continue
             changes = max(0, lock_changes(dcs, begin - WINDOW, begin + WINDOW))
+            if client.source != "dcs":
+                changes = max(changes, primary_changes(begin - WINDOW, begin + WINDOW))
             switchovers = switchover_requests(commands, begin - WINDOW, begin + WINDOW)
             if count > (budget := budget_of(client, begin, changes, switchovers)):
                 found.append((begin, f"{client.name} sent {count} requests in {WINDOW} s; its budget is {budget:.0f}"))

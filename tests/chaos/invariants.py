@@ -1,6 +1,7 @@
 """The invariants. Each yields (time, text) for its violations, judged by what the servers reported."""
 
 import collections
+import functools
 import itertools
 import math
 import traceback
@@ -95,7 +96,8 @@ def requests_and_logins_were_counted(record):
 @invariant("no harm")
 def requests_within_budget(record):
     commands = [change for _, change in record.changes.between(*whole_run(record))]
-    return first_of_each_round(record, budget.excesses(record.requests, record.clients.values(), record.dcs, commands))
+    found = budget.excesses(record.requests, record.clients.values(), record.dcs, commands, functools.partial(primary_changes, record))
+    return first_of_each_round(record, found)
 
 
 @invariant("no harm")

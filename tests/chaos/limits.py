@@ -32,6 +32,7 @@ TTL, LOOP_WAIT, RETRY_TIMEOUT, MEMBERS = 20, 4, 8, 3  # of the lab
 IDLE_RATE = stated(0.5, LOAD, "or the cluster is changing | at most {} a second")
 WAITING_RATE = stated(2, LOAD, "a caller waits for a primary | at most {} a second")
 BURST = stated(6, LOAD, "A burst of {} requests")
+stated(None, LOAD, "For a client without a DCS, a restart of the primary counts as such a change")
 ROUND_OVERDRAFT = MEMBERS * stated(1, LOAD, "can exceed the burst by {} request for each member")
 OVERDRAFT = stated(8, LOAD, "can exceed the burst by {} requests")
 CONSOLE_POLL = stated(1.2, LOAD, "sends a round every {} s while a member has the leader lock")  # its fastest steady pace

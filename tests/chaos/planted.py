@@ -41,6 +41,22 @@ def an_idle_client_sends_two_requests_a_second(calm):
     calm.record.requests["db1"] += [Request(at, at, address, "/patroni") for at in moments(calm.at, calm.at + 20)[::2]]
 
 
+def send_second_burst_after_a_restart(calm, source):
+    writer = calm.record.clients["python"] = calm.record.clients["python"]._replace(source=source)
+    overwrite(calm.record.postgres._states[calm.primary], calm.at, calm.at + 3, None)
+    calm.record.requests["db1"] += [Request(calm.at, calm.at, writer.address, "/patroni")] * 29
+
+
+@is_allowed_by(invariants.requests_within_budget)
+def a_client_with_member_urls_sends_a_burst_after_a_restart_of_the_primary(calm):
+    send_second_burst_after_a_restart(calm, "urls")
+
+
+@violates(invariants.requests_within_budget)
+def a_client_with_a_dcs_sends_a_burst_after_a_restart_of_the_primary(calm):
+    send_second_burst_after_a_restart(calm, "dcs")
+
+
 @violates(invariants.requests_within_budget)
 def the_console_sends_a_burst_without_a_change_of_the_lock(calm):
     calm.record.requests["db1"] += [Request(at, at, calm.record.console.address, "/patroni") for at in moments(calm.at, calm.at + 8)[:28]] * 4
