@@ -262,11 +262,12 @@ def spread_while_observed(record, gap):
     if record.mode == "asynchronous":
         return spread + seconds_as_unreachable_leader(record, gap)
     spread += seconds_of_lost_confirmations(record, gap)
-    if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
-        return spread + in_doubt + BUSY_POLL
+    to_notice = 0
     if has_lost_synchronous_standby(record, gap):
-        spread += max(BUSY_POLL + wait_for_standbys(record, gap), seconds_until_a_stop_is_reported(record, gap))
-    return spread + seconds_without_a_quorum(record, gap) + seconds_until_a_standby_streams(record, gap)
+        to_notice = max(BUSY_POLL + wait_for_standbys(record, gap), seconds_until_a_stop_is_reported(record, gap))
+    if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
+        return spread + max(in_doubt + BUSY_POLL, to_notice)
+    return spread + to_notice + seconds_without_a_quorum(record, gap) + seconds_until_a_standby_streams(record, gap)
 
 
 def allowed_spread(record, gap):
