@@ -133,8 +133,11 @@ class PostgresObserver(Threads, PostgresRecord):
         self._states[host].add(session.row(STATE))
 
     def _write(self, host, session):
-        if self.state(host, time.time()) in (WRITABLE, BLOCKED):
+        state = self.state(host, time.time())
+        if state in (WRITABLE, BLOCKED):
             self._commits[host].add(session.row("INSERT INTO probe DEFAULT VALUES RETURNING 1") is not None)
+        elif state != DOWN:
+            session.row("SELECT 1")  # After a promotion, a login would wait behind those of all clients.
 
 
 def moments(begin, end):
