@@ -84,6 +84,7 @@ class Record:
     # The servers.
     postgres: PostgresRecord
     synchronous_standbys: dict  # {host: History}, as its PostgreSQL lists them
+    replayed_commits: dict  # {host: History} of the time of its last one
     dcs: DcsRecord
     is_healthy: History
     liveness_responses: dict  # {host: History}

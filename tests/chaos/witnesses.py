@@ -128,19 +128,25 @@ class DcsObserver(Threads, DcsRecord):
 
 
 class SyncObserver(Threads):
-    """`standbys` has for each host the standbys that its PostgreSQL lists as synchronous, or None if it does not respond."""
+    """`standbys` has for each host the standbys that its PostgreSQL lists as synchronous, or None if it does not respond.
 
-    QUERY = "SELECT coalesce(array_agg(application_name), '{}') FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')"
+    `replayed` has the time of the last commit that each host has replayed, even if that commit still waits on the primary.
+    """
+
+    QUERY = ("SELECT coalesce(array_agg(application_name), '{}'), extract(epoch FROM pg_last_xact_replay_timestamp())::float8 "
+             "FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')")
 
     def __init__(self):
         super().__init__()
         self.standbys = {host: History() for host in DB_HOSTS}
+        self.replayed = {host: History() for host in DB_HOSTS}
         for host in DB_HOSTS:
             self.repeat(0.5, self._ask, host, Session(host, "monitor"))
 
     def _ask(self, host, session):
         row = session.row(self.QUERY)
         self.standbys[host].add(row and row[0])
+        self.replayed[host].add(row and row[1])
 
 
 class Request(NamedTuple):
