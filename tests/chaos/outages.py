@@ -243,9 +243,11 @@ def delay_of_patroni(record, gap, member):
     return max((end - begin for begin, end in waits if end >= gap.end - SPREAD), default=0)
 
 
-def wait_for_standbys(record, gap):
-    delay = max(delay_of_patroni(record, gap, host) for host in DB_HOSTS if host != gap.new)
-    return max(delay, POLL_TIMEOUT) if is_a_member_unreachable(record, gap.begin + PRECISION) else delay
+def seconds_lost_to_waiting_commits(record, gap):
+    """Returns by how much an outage is longer than its longest part in which no further commit began to wait."""
+    replayed = {commit for history in record.replayed_commits.values() for _, commit in history.between(gap.begin, gap.end) if commit}
+    times = [gap.begin, *sorted(commit for commit in replayed if gap.begin < commit < gap.end - PRECISION), gap.end]
+    return gap.end - gap.begin - max(until - since for since, until in itertools.pairwise(times))
 
 
 def seconds_until_a_stop_is_reported(record, gap):
@@ -264,7 +266,8 @@ def spread_while_observed(record, gap):
     spread += seconds_of_lost_confirmations(record, gap)
     to_notice = 0
     if has_lost_synchronous_standby(record, gap):
-        to_notice = max(BUSY_POLL + wait_for_standbys(record, gap), seconds_until_a_stop_is_reported(record, gap))
+        to_notice = BUSY_POLL + max(delay_of_patroni(record, gap, host) for host in DB_HOSTS if host != gap.new)
+        to_notice = max(to_notice + seconds_lost_to_waiting_commits(record, gap), seconds_until_a_stop_is_reported(record, gap))
     if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
         return spread + max(in_doubt + BUSY_POLL, to_notice)
     return spread + to_notice + seconds_without_a_quorum(record, gap) + seconds_until_a_standby_streams(record, gap)

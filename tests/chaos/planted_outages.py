@@ -298,9 +298,9 @@ def the_limits_are_far_apart_after_the_loss_of_a_standby(calm):
 
 
 @is_allowed_by(outages.outages_are_recorded)
-def the_limits_are_far_apart_while_a_poll_waits_for_the_host_of_that_standby(calm):
+def the_lower_limit_begins_when_the_last_commit_has_begun_to_wait(calm):
     the_limits_are_far_apart_after_the_loss_of_a_standby(calm)
-    calm.add_fault(PowerLoss("replica 1"))
+    insert(calm.record.replayed_commits[calm.other_replica], calm.at + 4.5, calm.at + 4)
 
 
 def stop_waiting_primary(calm, reported_after):
