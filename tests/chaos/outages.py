@@ -220,6 +220,8 @@ def seconds_of_lost_confirmations(record, gap):
 
 def seconds_without_a_trace(record, gap):
     """Returns for how long commits have waited at the end for a lost standby that the DCS did not name."""
+    if any(gap.old not in primaries(record, at) for at in moments(gap.begin, gap.end)):
+        return 0
     if not any(has_lost_unnamed_standby(record, status, gap.old) for _, status in record.statuses.between(gap.begin, gap.end)):
         return 0
     return min(max(seconds_without_standby_or_commit(record, gap.old, at) for at in moments(gap.begin, gap.end)), DETECTION)

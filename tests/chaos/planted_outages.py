@@ -119,6 +119,12 @@ def an_outage_has_no_entry_although_it_outlasts_the_next_ha_loop(calm):
     calm.stop_writes(10)
 
 
+@violates(outages.outages_are_recorded)
+def an_entry_ends_early_while_a_demoted_primary_lists_no_standby(calm):
+    an_entry_ends_when_an_unnamed_standby_disconnects(calm)
+    overwrite(calm.record.postgres._states[calm.primary], calm.at + 6, calm.at + 10, (True, None))
+
+
 def two_outages_with_one_entry(calm, at_least):
     calm.stop_writes(20)
     calm.stop_writes(8, seconds_later=21)
