@@ -96,7 +96,7 @@ private:
     }
 
     void on_response(std::size_t index, const Result<MemberStatus>& response) {
-        if (response) {
+        if (response && response->state == "running") {  // Otherwise it has no positions.
             // A restart sets the positions back, which is no progress.
             Observation& first = observations_[index];
             decide(first.is_stalled, response->received_location > first.answer->received_location);

@@ -15,7 +15,8 @@ namespace patroni::testing {
 namespace {
 
 /// The primary is at position 5000. Its standby reports 4000 once, and `later` after that.
-std::optional<bool> is_stalled_at(int later) {
+/// With nullopt, its Patroni can no longer query PostgreSQL.
+std::optional<bool> is_stalled_at(std::optional<int> later) {
     const ScriptedServer primary([](const SeenRequest& request) {
         if (request.target != "/patroni") {
             return python_answer(503, "{}");
@@ -26,15 +27,19 @@ std::optional<bool> is_stalled_at(int later) {
                  R"("sync_state": "sync"}], )"
                  R"("patroni": {"version": "4.1.5", "scope": "demo", "name": "pg1"}})");
     });
-    std::atomic<int> position = 4000;
+    std::atomic<bool> has_responded = false;
     const ScriptedServer standby([&](const SeenRequest& request) {
         if (request.target != "/patroni") {
             return python_answer(503, "{}");
         }
+        const std::optional<int> position = has_responded.exchange(true) ? later : 4000;
+        if (!position) {
+            return python_answer(200, R"({"state": "unknown", "role": "replica"})");
+        }
         return python_answer(
             200, R"({"state": "running", "role": "replica", "replication_state": "streaming", )"
                  R"("xlog": {"received_location": )" +
-                     std::to_string(position.exchange(later)) +
+                     std::to_string(*position) +
                      R"(}, "patroni": {"version": "4.1.5", "scope": "demo", "name": "pg2"}})");
     });
     Client client(Seeds::members(primary.text() + "," + standby.text()).value());
@@ -52,6 +57,10 @@ TEST(StallCheck, TakesALaterPositionForProgress) {
 TEST(StallCheck, DoesNotTakeARestartForProgress) {
     EXPECT_EQ(is_stalled_at(0), true);
     EXPECT_EQ(is_stalled_at(3000), true);
+}
+
+TEST(StallCheck, ConcludesNothingFromAResponseWithoutPositions) {
+    EXPECT_EQ(is_stalled_at(std::nullopt), std::nullopt);
 }
 
 }  // namespace
