@@ -245,11 +245,25 @@ def delay_of_patroni(record, gap, member):
     return max((end - begin for begin, end in waits if end >= gap.end - SPREAD), default=0)
 
 
-def seconds_lost_to_waiting_commits(record, gap):
-    """Returns by how much an outage is longer than its longest part in which no further commit began to wait."""
-    replayed = {commit for history in record.replayed_commits.values() for _, commit in history.between(gap.begin, gap.end) if commit}
-    times = [gap.begin, *sorted(commit for commit in replayed if gap.begin < commit < gap.end - PRECISION), gap.end]
+def seconds_beside_the_longest_part(gap, interruptions):
+    """The lower limit is the longest time with an unbroken proof."""
+    times = [gap.begin, *sorted(interruptions), gap.end]
     return gap.end - gap.begin - max(until - since for since, until in itertools.pairwise(times))
+
+
+def seconds_lost_to_waiting_commits(record, gap):
+    replayed = {commit for history in record.replayed_commits.values() for _, commit in history.between(gap.begin, gap.end) if commit}
+    return seconds_beside_the_longest_part(gap, [commit for commit in replayed if gap.begin < commit < gap.end - PRECISION])
+
+
+def seconds_lost_to_failed_starts(record, gap):
+    """Counts only the starts of the old primary during which its Patroni has not responded to the console."""
+    responses = [one.end for one in record.requests[gap.old] if one.address == record.console.address and one.end - one.begin < BUSY_POLL]
+    periods = itertools.groupby(moments(gap.begin, gap.end), lambda at: record.postgres.state(gap.old, at) != DOWN)
+    runs = [list(times) for is_running, times in periods if is_running]
+    failed = [times for times in runs if gap.begin < times[0] and times[-1] < gap.end - INTERVAL]
+    silent = [times[-1] for times in failed if not any(times[-1] - INTERVAL <= end <= times[-1] + INTERVAL for end in responses)]
+    return seconds_beside_the_longest_part(gap, silent)
 
 
 def seconds_until_a_stop_is_reported(record, gap):
@@ -263,6 +277,7 @@ def seconds_until_a_stop_is_reported(record, gap):
 
 def spread_while_observed(record, gap):
     spread = SPREAD + delay_of_patroni(record, gap, gap.new) + seconds_of_commits_without_the_lock(record, gap)
+    spread += seconds_lost_to_failed_starts(record, gap)
     if record.mode == "asynchronous":
         return spread + seconds_as_unreachable_leader(record, gap)
     spread += seconds_of_lost_confirmations(record, gap)

@@ -327,6 +327,31 @@ def the_lower_limit_begins_long_after_a_waiting_primary_has_reported_its_stop(ca
     stop_waiting_primary(calm, reported_after=7)
 
 
+def fail_a_start(calm, at_least):
+    """The primary is down for 30 s, except for a second after the first third."""
+    calm.record.mode = "asynchronous"
+    calm.stop_writes(30)
+    overwrite(calm.record.postgres._states[calm.primary], calm.at, calm.at + 30, None)
+    overwrite(calm.record.postgres._states[calm.primary], calm.at + 9, calm.at + 10, (True, None))
+    calm.add_outage_entry(at_least, 31)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_lower_limit_begins_after_a_failed_start(calm):
+    fail_a_start(calm, at_least=19.5)
+
+
+@violates(outages.outages_are_recorded)
+def the_lower_limit_ends_at_a_failed_start_in_the_first_half(calm):
+    fail_a_start(calm, at_least=9)
+
+
+@violates(outages.outages_are_recorded)
+def the_lower_limit_begins_after_a_failed_start_that_patroni_has_reported(calm):
+    the_lower_limit_begins_after_a_failed_start(calm)
+    calm.record.requests[calm.primary].append(Request(calm.at + 9.7, calm.at + 9.8, calm.record.console.address, "/patroni"))
+
+
 def silence_standby(calm, mode, seconds, synchronous):
     calm.record.mode = mode
     overwrite(calm.record.synchronous_standbys[calm.primary], calm.begin, calm.end, synchronous)
