@@ -144,7 +144,7 @@ void JoinedWatch::on_snapshot(Stream& stream, WatchSnapshot snapshot) {
         std::string key = entry.key;
         stream.part->entries.emplace(std::move(key), std::move(entry));
     }
-    if (snapshot.gap && are_all(&Stream::is_complete)) {
+    if (snapshot.gap && stream.part->listing.kind == Kind::state && are_all(&Stream::is_complete)) {
         read_others_again(stream);
     }
     stream.is_complete = true;
@@ -154,6 +154,7 @@ void JoinedWatch::on_snapshot(Stream& stream, WatchSnapshot snapshot) {
 }
 
 /// A stream that has resumed may still lack old changes, and nothing shows when it has them all.
+/// No change is published during these reads, so a gap in the pods does not cause them.
 void JoinedWatch::read_others_again(const Stream& current) {
     for (const auto& stream : streams_) {
         const auto runner = stream->runner.lock();

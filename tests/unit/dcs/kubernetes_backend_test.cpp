@@ -41,7 +41,9 @@ public:
     std::atomic<bool> forbids_apps = false;
     std::atomic<bool> ends_streams = false;        ///< Immediately.
     std::atomic<bool> forgets_configmaps = false;  ///< Their history.
+    std::atomic<bool> forgets_pods = false;
     std::atomic<bool> has_pods = true;
+    std::atomic<int> configmap_reads = 0;
     std::size_t count() const { return server_.requests().size(); }
 
 private:
@@ -59,6 +61,12 @@ private:
         }
         if (has("watch=true") && has("/configmaps") && forgets_configmaps) {
             return http_answer(410, "");
+        }
+        if (has("watch=true") && has("/pods") && forgets_pods) {
+            return http_answer(410, "");
+        }
+        if (!has("watch=true") && has("/configmaps") && !has("limit=1")) {
+            ++configmap_reads;
         }
         if (!has("watch=true") && has("/pods") && !has_pods) {
             return http_answer(200, k_nothing);
@@ -236,6 +244,17 @@ TEST_F(KubernetesBackend, AfterAGapInOneStreamThePodsAreReadToo) {
     EXPECT_EQ(
         std::ranges::count(snapshot->now.entries, "/default/demo/members/demo-2", &dcs::Entry::key),
         0);
+}
+
+TEST_F(KubernetesBackend, AGapInThePodsDoesNotInterruptTheStreamOfTheLeader) {
+    server.forgets_pods = true;
+    watch();
+    ASSERT_TRUE(next<WatchSnapshot>());
+    const int reads = server.configmap_reads;
+
+    ASSERT_TRUE(next<WatchSnapshot>());
+    ASSERT_TRUE(next<WatchSnapshot>());
+    EXPECT_EQ(server.configmap_reads, reads);
 }
 
 TEST_F(KubernetesBackend, StreamsThatAlwaysEndAreNoFlood) {
