@@ -91,7 +91,7 @@ Causes requested_change(const Outage& outage) {
 /// Returns true if the old leader has lost the DCS, and has had no heartbeat since.
 bool has_lost_dcs(const Outage& outage) {
     const Event* heartbeat = outage.last_heartbeat();
-    const Event* limit = outage.own({Kind::patroni_start, Kind::postgres_down});
+    const Event* limit = outage.own_since_heartbeat({Kind::patroni_start, Kind::postgres_down});
     const Event* stop = outage.stop();
     return std::ranges::any_of(outage.during, [&](const Event& event) {
         const bool is_loss =
@@ -100,7 +100,7 @@ bool has_lost_dcs(const Outage& outage) {
              (outage.has_info || stop == nullptr || event.time > stop->time - 15s));
         return event.member == outage.leader && is_loss &&
                (stop == nullptr || event.time < stop->time + 2s) &&
-               !(is_after(limit, heartbeat) && &event > limit);
+               (limit == nullptr || &event < limit);
     });
 }
 

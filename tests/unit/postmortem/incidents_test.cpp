@@ -36,5 +36,20 @@ TEST(Incidents, ARestartBeforeTheLastHeartbeatIsNoCause) {
     EXPECT_EQ(report.incidents[1].cause, "host_lost");
 }
 
+TEST(Incidents, ADcsErrorOfARestartedPatroniIsNoCause) {
+    const auto at = [](std::chrono::milliseconds time) { return WallTime(400'000h + time); };
+    const auto report = find_incidents({{Kind::leads, at(100ms), true, "a"},
+                                        {Kind::shutdown, at(1100ms), true, "a"},
+                                        {Kind::ready, at(10'100ms), true, "a"},
+                                        {Kind::postgres_down, at(10'600ms), true, "a"},
+                                        {Kind::leads, at(38'100ms), true, "a"},
+                                        {Kind::patroni_start, at(50'100ms), true, "a"},
+                                        {Kind::dcs_lost, at(52'100ms), true, "a"},
+                                        {Kind::lock_free, at(58'100ms), true, "b"},
+                                        {Kind::ready, at(61'100ms), true, "b"}});
+    ASSERT_EQ(report.incidents.size(), 2U);
+    EXPECT_THAT(report.incidents[1].cause, ::testing::Not(::testing::StartsWith("dcs")));
+}
+
 }  // namespace
 }  // namespace patroni::postmortem
