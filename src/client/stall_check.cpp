@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <string>
@@ -20,6 +21,10 @@ using std::chrono::milliseconds;
 using topology::Observation;
 
 constexpr milliseconds k_stall_time{1000};
+/// `clock_lag` has whole seconds, and omits a small difference.
+constexpr std::chrono::seconds k_max_clock_error{3};
+/// Few records are larger.
+constexpr std::uint64_t k_max_record_bytes = std::uint64_t{1024} * 1024;
 
 bool waits_for(const MemberStatus& primary, const std::string& standby) {
     return std::ranges::any_of(primary.replication, [&](const ReplicationConnection& connection) {
@@ -28,17 +33,33 @@ bool waits_for(const MemberStatus& primary, const std::string& standby) {
     });
 }
 
-bool lacks_replay(const Observation& seen) {
-    const MemberStatus& standby = *seen.answer;
-    const Lsn received = *standby.received_location;
-    // Without a commit, the primary sends only whole pages, so the last record can be incomplete.
-    if (standby.replayed_location.value_or(received) >= received ||
-        received.bytes() % k_wal_page_bytes == 0) {
+/// Without a commit, the primary sends only whole pages, so the last record can be incomplete.
+bool may_lack_end_of_record(Lsn received, Lsn replayed) {
+    return received.bytes() % k_wal_page_bytes == 0 &&
+           received.bytes() - replayed.bytes() < k_max_record_bytes;
+}
+
+bool has_fresh_commit(const Observation& standby, const MemberStatus& primary) {
+    const auto& commit = standby.answer->replayed_timestamp;
+    if (!commit || !commit->time) {
         return false;
     }
-    const auto commit =
-        standby.replayed_timestamp ? standby.replayed_timestamp->time : std::nullopt;
-    return !commit || std::chrono::abs(seen.at - *commit) >= k_stall_time;
+    const auto age =
+        standby.at - *commit->time - primary.clock_lag.value_or(std::chrono::seconds(0));
+    return age > -k_max_clock_error && age < k_stall_time;
+}
+
+bool lacks_replay(const Observation& seen, const MemberStatus& primary) {
+    const MemberStatus& standby = *seen.answer;
+    const Lsn received = *standby.received_location;
+    const Lsn replayed = standby.replayed_location.value_or(received);
+    if (replayed >= received) {
+        return false;
+    }
+    if (standby.replay_paused != true && may_lack_end_of_record(received, replayed)) {
+        return false;
+    }
+    return !has_fresh_commit(seen, primary);
 }
 
 class StallCheck : public std::enable_shared_from_this<StallCheck> {
@@ -96,7 +117,7 @@ private:
     }
 
     void on_response(std::size_t index, const Result<MemberStatus>& response) {
-        if (response && response->state == "running") {  // Otherwise it has no positions.
+        if (response && response->received_location) {
             // A restart sets the positions back, which is no progress.
             Observation& first = observations_[index];
             decide(first.is_stalled, response->received_location > first.answer->received_location);
@@ -164,7 +185,7 @@ std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& 
         const StandbyBehind found{
             .index = index,
             .lacks_wal = *standby->received_location < *primary->second->location,
-            .lacks_replay = lacks_replay(observations[index])};
+            .lacks_replay = lacks_replay(observations[index], *primary->second)};
         if (found.lacks_wal || found.lacks_replay) {
             behind.push_back(found);
         }
