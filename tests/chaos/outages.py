@@ -283,7 +283,8 @@ def spread_while_observed(record, gap):
     spread += seconds_of_lost_confirmations(record, gap)
     to_notice = 0
     if has_lost_synchronous_standby(record, gap):
-        to_notice = BUSY_POLL + max(delay_of_patroni(record, gap, host) for host in DB_HOSTS if host != gap.new)
+        delays = [delay_of_patroni(record, gap, host) for host in DB_HOSTS if host not in (gap.old, gap.new)]
+        to_notice = BUSY_POLL + min(max(delays), POLL_TIMEOUT)
         to_notice = max(to_notice + seconds_lost_to_waiting_commits(record, gap), seconds_until_a_stop_is_reported(record, gap))
     if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
         return spread + max(in_doubt + BUSY_POLL, to_notice)

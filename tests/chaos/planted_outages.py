@@ -309,6 +309,26 @@ def the_lower_limit_begins_when_the_last_commit_has_begun_to_wait(calm):
     insert(calm.record.replayed_commits[calm.other_replica], calm.at + 4.5, calm.at + 4)
 
 
+def wait_for_lost_standby(calm, at_least):
+    """The next request reaches that standby 20 s later."""
+    calm.record.mode = "synchronous"
+    calm.stop_writes(10)
+    address = calm.record.console.address
+    calm.record.requests[calm.primary].append(Request(calm.at + 9, calm.at + 9, address, "/patroni"))
+    calm.record.requests[calm.replica].append(Request(calm.at + 29, calm.at + 29, address, "/patroni"))
+    calm.add_outage_entry(at_least, 11)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_further_apart_by_a_poll_that_waits_for_a_standby(calm):
+    wait_for_lost_standby(calm, at_least=4.5)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_further_apart_than_a_poll_can_wait_for_a_standby(calm):
+    wait_for_lost_standby(calm, at_least=3)
+
+
 def stop_waiting_primary(calm, reported_after):
     calm.record.mode = "synchronous"
     calm.stop_writes(30)
