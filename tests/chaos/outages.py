@@ -266,13 +266,15 @@ def seconds_lost_to_failed_starts(record, gap):
     return seconds_beside_the_longest_part(gap, silent)
 
 
-def seconds_until_a_stop_is_reported(record, gap):
-    """Counts from the begin of the outage. Returns 0 if the old primary keeps running."""
+def seconds_lost_to_a_stop(record, gap, to_notice):
+    """The lower limit is the wait before the stop of the primary, or the time after its report. A lost lock is a report too."""
     stopped_at = next((at for at in moments(gap.begin, gap.end) if record.postgres.state(gap.old, at) == DOWN), None)
     if stopped_at is None:
-        return 0
+        return to_notice
     responses = [one.end for one in record.requests[gap.old] if one.address == record.console.address and one.end > stopped_at]
-    return min([*responses, gap.end]) - gap.begin
+    without_lock = [at + BUSY_POLL for at in moments(stopped_at, gap.end) if record.dcs.holder(at) not in (gap.old, None)]
+    reported_at = min([*responses, *without_lock, gap.end])
+    return max(to_notice, min(reported_at - gap.begin, gap.end - stopped_at + to_notice))
 
 
 def spread_while_observed(record, gap):
@@ -285,7 +287,7 @@ def spread_while_observed(record, gap):
     if has_lost_synchronous_standby(record, gap):
         delays = [delay_of_patroni(record, gap, host) for host in DB_HOSTS if host not in (gap.old, gap.new)]
         to_notice = BUSY_POLL + min(max(delays), POLL_TIMEOUT)
-        to_notice = max(to_notice + seconds_lost_to_waiting_commits(record, gap), seconds_until_a_stop_is_reported(record, gap))
+        to_notice = seconds_lost_to_a_stop(record, gap, to_notice + seconds_lost_to_waiting_commits(record, gap))
     if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
         return spread + max(in_doubt + BUSY_POLL, to_notice)
     return spread + to_notice + seconds_without_a_quorum(record, gap) + seconds_until_a_standby_streams(record, gap)

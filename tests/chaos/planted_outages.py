@@ -347,6 +347,14 @@ def the_lower_limit_begins_long_after_a_waiting_primary_has_reported_its_stop(ca
     stop_waiting_primary(calm, reported_after=7)
 
 
+@violates(outages.outages_are_recorded)
+def the_lower_limit_misses_the_long_wait_before_a_stop(calm):
+    calm.record.mode = "synchronous"
+    calm.stop_writes(30)
+    overwrite(calm.record.postgres._states[calm.primary], calm.at + 27, calm.at + 30, None)
+    calm.add_outage_entry(3, 31)
+
+
 def fail_a_start(calm, at_least):
     """The primary is down for 30 s, except for a second after the first third."""
     calm.record.mode = "asynchronous"
