@@ -224,7 +224,8 @@ def seconds_without_a_trace(record, gap):
         return 0
     if not any(has_lost_unnamed_standby(record, status, gap.old) for _, status in record.statuses.between(gap.begin, gap.end)):
         return 0
-    return min(max(seconds_without_standby_or_commit(record, gap.old, at) for at in moments(gap.begin, gap.end)), DETECTION)
+    at_the_end = moments(max(gap.begin, gap.end - 2 * PRECISION), gap.end)
+    return min(max(seconds_without_standby_or_commit(record, gap.old, at) for at in at_the_end), DETECTION)
 
 
 def delay_of_patroni(record, gap, member):

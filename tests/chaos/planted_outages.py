@@ -125,6 +125,15 @@ def an_entry_ends_early_while_a_demoted_primary_lists_no_standby(calm):
     overwrite(calm.record.postgres._states[calm.primary], calm.at + 6, calm.at + 10, (True, None))
 
 
+@violates(outages.outages_are_recorded)
+def an_entry_ends_early_after_a_time_without_a_listed_standby(calm):
+    calm.stop_writes(20)
+    calm.lose_synchronous_standby(seconds_later=6)
+    overwrite(calm.record.synchronous_standbys[calm.primary], calm.at + 10, calm.end, [calm.replica])
+    insert(calm.record.statuses, calm.at + 7, Status(calm.at + 7, "degraded", ["not_synchronous"]))
+    calm.add_outage_entry(16, 17)
+
+
 def two_outages_with_one_entry(calm, at_least):
     calm.stop_writes(20)
     calm.stop_writes(8, seconds_later=21)
