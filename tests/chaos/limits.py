@@ -86,7 +86,7 @@ stated(None, CONSOLE, "no synchronous standby responds, but one may still confir
 stated(None, CONSOLE, "outage lies between two polls")
 AFTER_EXPIRY = stated(1, CONSOLE, "so the lower limit begins {} s after the lock has expired")
 stated(None, CONSOLE, "the synchronous standby of a busy primary is lost | up to a poll interval further apart, plus the time that a poll waits for a standby")
-stated(None, CONSOLE, "further commits begin to wait for a lost standby | the other standbys replay them, so the lower limit covers only the longest time without one")
+stated(None, CONSOLE, "further commits begin to wait for a lost standby that the primary still lists | the other standbys replay them, so the lower limit covers only the longest time without one")
 stated(None, CONSOLE, "the primary stops while its commits wait | the lower limit can begin only when its Patroni has reported that stop")
 stated(None, CONSOLE, "the primary starts and fails again | its Patroni may not respond during that start, so the lower limit can cover only the longest time without one")
 stated(None, CONSOLE, "only the confirmations of the synchronous standby are lost | the cluster looks idle until that standby lacks WAL. The lower limit begins with the next poll. If writes resume before that poll, nothing is recorded")

@@ -254,7 +254,9 @@ def seconds_beside_the_longest_part(gap, interruptions):
 
 def seconds_lost_to_waiting_commits(record, gap):
     replayed = {commit for history in record.replayed_commits.values() for _, commit in history.between(gap.begin, gap.end) if commit}
-    return seconds_beside_the_longest_part(gap, [commit for commit in replayed if gap.begin < commit < gap.end - PRECISION])
+    waiting = [commit for commit in replayed if gap.begin < commit < gap.end - PRECISION]
+    standbys = record.synchronous_standbys[gap.old]
+    return seconds_beside_the_longest_part(gap, [commit for commit in waiting if standbys.last(commit)[1] != []])
 
 
 def seconds_lost_to_failed_starts(record, gap):

@@ -315,7 +315,14 @@ def the_limits_are_far_apart_after_the_loss_of_a_standby(calm):
 @is_allowed_by(outages.outages_are_recorded)
 def the_lower_limit_begins_when_the_last_commit_has_begun_to_wait(calm):
     the_limits_are_far_apart_after_the_loss_of_a_standby(calm)
+    calm.lose_synchronous_standby(seconds_later=10)
     insert(calm.record.replayed_commits[calm.other_replica], calm.at + 4.5, calm.at + 4)
+
+
+@violates(outages.outages_are_recorded)
+def the_lower_limit_begins_with_a_commit_that_waits_for_an_unlisted_standby(calm):
+    the_lower_limit_begins_when_the_last_commit_has_begun_to_wait(calm)
+    calm.lose_synchronous_standby(seconds_later=2)
 
 
 def wait_for_lost_standby(calm, at_least):
