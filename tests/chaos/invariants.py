@@ -114,7 +114,11 @@ def is_read_of_a_failed_primary(record, request):
     sources = {client.address: client.source for client in record.clients.values()}
     if request.path != "/cluster" or sources.get(request.address, "dcs") == "dcs" or record.postgres.writable(request.begin):
         return False
-    return bool(record.dcs.reads(request.begin - limits.UNNOTICED_DCS_LOSS, request.begin))
+    since = request.begin - limits.UNNOTICED_DCS_LOSS
+    if not record.dcs.reads(since, request.begin):
+        return False
+    has_dcs_stopped = any(not record.dcs.serving(at) for at in moments(since, request.end))
+    return has_dcs_stopped or bool(faults_between(record, since, request.begin))  # No cut link affects the observer of the DCS.
 
 
 @invariant("no harm")

@@ -106,6 +106,11 @@ def clients_block_a_replica_when_the_primary_and_the_dcs_fail_together(calm):
 
 
 @violates(invariants.liveness_does_not_wait)
+def clients_block_a_replica_long_after_it_was_cut_off_from_the_dcs(calm):
+    read_cluster_after_a_failure(calm, seconds_without_dcs=-10)
+
+
+@violates(invariants.liveness_does_not_wait)
 def clients_block_a_replica_that_reports_the_loss_of_its_dcs(calm):
     read_cluster_after_a_failure(calm, seconds_without_dcs=10)
 
