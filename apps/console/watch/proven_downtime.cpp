@@ -88,6 +88,7 @@ void ProvenDowntime::on_poll(const ClusterStatus& status, bool is_down, WallTime
     if (const auto commit = last_commit(status); commit && proof != Proof::blocked) {
         note_commit(*commit);
     }
+    note_blocked(proof == Proof::blocked, status, now);
     if (proof == Proof::none) {
         end_span();
         unproven_at_ = first_request(status, now);
@@ -207,9 +208,23 @@ WallTime ProvenDowntime::end_of_proof(const ClusterStatus& status, WallTime now)
     return asked;
 }
 
+void ProvenDowntime::note_blocked(bool is_blocked, const ClusterStatus& status, WallTime now) {
+    const bool was_blocked = std::exchange(is_blocked_, is_blocked);
+    if (!is_blocked) {
+        return;
+    }
+    if (!was_blocked) {
+        blocked_.from = now;
+    }
+    blocked_.until = first_request(status, now);
+}
+
 void ProvenDowntime::note_commit(WallTime commit) {
     if (!current_ || commit + k_replication_delay <= current_->from) {
         return;
+    }
+    if (blocked_.from <= commit && commit <= blocked_.until) {
+        return;  // It has waited, although it is still the last one.
     }
     if (commit > current_->until) {
         end_span();

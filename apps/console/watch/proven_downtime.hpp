@@ -63,6 +63,7 @@ private:
                                      patroni::WallTime now) const;
     patroni::WallTime end_of_proof(const patroni::ClusterStatus& status,
                                    patroni::WallTime now) const;
+    void note_blocked(bool is_blocked, const patroni::ClusterStatus& status, patroni::WallTime now);
     void note_commit(patroni::WallTime commit);
     void extend_to_start(const patroni::ClusterStatus& status);
     void end_span();
@@ -72,6 +73,8 @@ private:
     std::optional<Span> current_;
     bool is_lock_free_ = false;  ///< At the last poll that was a proof.
     Span longest_;               ///< Of the spans that have ended.
+    bool is_blocked_ = false;    ///< At the last poll.
+    Span blocked_;               ///< The last time in which each poll has seen commits wait.
 };
 
 }  // namespace console

@@ -117,6 +117,20 @@ TEST_F(Outages, AreNotShortenedByClientsThatBeginToWaitLater) {
     EXPECT_EQ(only_outage().length, seconds(20) + WriteMeter::k_margin);
 }
 
+// A client begins to wait, or autovacuum commits without waiting.
+TEST_F(Outages, AreProvenThroughACommitWhileTheCommitsAreBlocked) {
+    begin_busy_synchronous_mode();
+    script.key("config", R"({"synchronous_mode":true,"synchronous_mode_strict":true})");
+    script.key("sync", R"({"leader":"pg1"})");
+    poll_each_second(20);
+    ASSERT_TRUE(script.cluster.status().has_problem("writes_wait"));
+    script.commit(script.now());
+    poll_each_second(10);
+    script.key("config", "{}");
+    poll_each_second(1);
+    EXPECT_GE(only_outage().limits.at_least, seconds(29));
+}
+
 // Found by tests/chaos, seed 291245.
 TEST_F(Outages, AreNotShortenedByCommitsThatResumeDuringASlowPoll) {
     begin_busy_synchronous_mode();
