@@ -8,8 +8,17 @@
 namespace patroni::doctor {
 namespace {
 
-/// Smaller amounts are replayed in a moment.
+/// With less, the conflict may have just begun.
 constexpr std::uint64_t k_min_waiting_bytes = std::uint64_t{1} << 20U;
+
+bool is_replay_blocked(const ClusterFacts& cluster, const ServerFacts& server) {
+    if (server.replay->blockers.empty()) {
+        return false;
+    }
+    const MemberHealth* member = cluster.status.find(server.member);
+    return server.replay->waiting_bytes >= k_min_waiting_bytes ||
+           (member != nullptr && member->replays_late());
+}
 
 std::string effect_of(const Replay& replay) {
     return "It has received but not replayed " + byte_size_text(replay.waiting_bytes) +
@@ -107,7 +116,7 @@ std::vector<Finding> replay_findings(const ClusterFacts& cluster) {
         const Replay& replay = *server.replay;
         if (replay.is_paused) {
             findings.push_back(paused_replay(cluster, server));
-        } else if (!replay.blockers.empty() && replay.waiting_bytes >= k_min_waiting_bytes) {
+        } else if (is_replay_blocked(cluster, server)) {
             findings.push_back(blocked_replay(cluster, server));
         }
     }

@@ -136,12 +136,23 @@ class Situations(LabTestCase):
             self.assert_exit(self.patctl("resume", *self.source, "--yes", "--no-wait", *self.login), 0)
         self.wait_for_screen("accepts writes")
 
+    def begin_slow_promotion(self, candidate):
+        self.assert_exit(self.patctl("switchover", *self.source, "--candidate", candidate.name, "--yes", "--no-wait", *self.login), 0)
+        self.wait_for_screen(f"{candidate.name}  holds the leader lock, but is not a running primary: it must replay", "of WAL first")
+
     def test_2_a_promotion_that_takes_long(self):
         candidate = self.cluster.replicas()[0]
         with candidate.replay_held_back():
             self.cluster.write_wal(4)
-            self.assert_exit(self.patctl("switchover", *self.source, "--candidate", candidate.name, "--yes", "--no-wait", *self.login), 0)
-            self.wait_for_screen(f"{candidate.name}  holds the leader lock, but is not a running primary: it must replay", "of WAL first")
+            self.begin_slow_promotion(candidate)
+        self.wait_for_screen("accepts writes")
+
+    def test_2_a_promotion_that_waits_for_little_wal(self):
+        candidate = self.cluster.replicas()[0]
+        self.cluster.primary().sql("CREATE TABLE replayed ()")
+        wait_until("the candidate has replayed a commit", lambda: candidate.sql("SELECT to_regclass('replayed')"), 30)
+        with candidate.replay_held_back():
+            self.begin_slow_promotion(candidate)
         self.wait_for_screen("accepts writes")
 
     def test_3_only_patroni_of_the_old_primary_is_frozen(self):

@@ -44,8 +44,11 @@ std::string replay_before_promotion(const MemberHealth& holder) {
     const std::uint64_t left = holder.received_lsn && holder.replayed_lsn
                                    ? lag_bytes(*holder.received_lsn, *holder.replayed_lsn)
                                    : 0;
-    return left > k_min_shown ? ": it must replay " + byte_size_text(left) + " of WAL first"
-                              : std::string();
+    const bool is_late = left > 0 && holder.replays_late();
+    if (left > k_min_shown || is_late) {
+        return ": it must replay " + byte_size_text(left) + " of WAL first";
+    }
+    return {};
 }
 
 std::string last_leader(const ClusterStatus& cluster) {

@@ -108,6 +108,20 @@ TEST_F(Findings, ATransactionBlocksTheReplay) {
     EXPECT_THAT(findings[0].command, HasSubstr("pg_cancel_backend(4711)"));
 }
 
+TEST_F(Findings, ATransactionBlocksLittleWalForALongTime) {
+    replica().replay =
+        Replay{.waiting_bytes = 900, .wait_event = "relation", .blockers = {{.pid = 4711}}};
+    patroni::MemberHealth& member = status.members[1];
+    member.received_lsn = patroni::Lsn(1000);
+    member.replayed_lsn = patroni::Lsn(100);
+    member.observed_at = patroni::WallTime(std::chrono::hours(1));
+    member.replayed_at.emplace().time = *member.observed_at - std::chrono::seconds(1);
+    EXPECT_THAT(replay_findings(cluster), IsEmpty());
+
+    member.replayed_at->time = *member.observed_at - std::chrono::seconds(30);
+    EXPECT_EQ(replay_findings(cluster).at(0).kind, "replay_blocked");
+}
+
 TEST_F(Findings, AHostileNameStaysInsideItsQuotes) {
     status.members[1].name = "x;reboot";
     status.members[1].reasons = {"not_streaming"};
