@@ -236,6 +236,12 @@ bool WriteMeter::has_lost_standby(const ClusterStatus& status) const {
                : std::ranges::any_of(state_.standbys, is_lost);
 }
 
+/// A slow poll has the DCS of its end. That can name a standby which the primary has got only after
+/// its response.
+bool WriteMeter::precedes_first_standby(const MemberHealth& primary) const {
+    return state_.standbys.empty() && primary.observed_at < sync_changed_at_;
+}
+
 /// Returns the time of the last commit if it is evidence of the last primary.
 std::optional<WallTime> WriteMeter::note_commit(const ClusterStatus& status, WallTime until) {
     const MemberHealth* primary = status.find(state_.primary);
@@ -281,8 +287,8 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     const bool is_hung = primary != nullptr && primary->is_postgres_hung;
     const bool is_demoted = is_seen && status.primaries_seen.empty() && !status.standby_leader;
     const bool is_in_doubt = status.sync && status.sync->may_block_commits;
-    const bool is_blocked =
-        is_in_doubt && is_seen && (have_commits_stopped || !has_connected_standby(*primary));
+    const bool is_blocked = is_in_doubt && is_seen && !precedes_first_standby(*primary) &&
+                            (have_commits_stopped || !has_connected_standby(*primary));
     was_blocked_ =
         was_blocked_ || is_in_doubt || status.has_problem(patroni::problem_kind::writes_wait);
     if (is_in_doubt && has_other) {

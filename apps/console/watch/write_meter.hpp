@@ -79,6 +79,7 @@ private:
     bool note_waiting_commit(const patroni::ClusterStatus& status);
     bool has_fresh_commit(const patroni::ClusterStatus& status) const;
     bool has_lost_standby(const patroni::ClusterStatus& status) const;
+    bool precedes_first_standby(const patroni::MemberHealth& primary) const;
     bool has_restarted(const patroni::MemberHealth& primary) const;
     std::optional<patroni::WallTime> missed_restart(const patroni::MemberHealth& primary) const;
     void note_resumed_commits(const patroni::ClusterStatus& status);

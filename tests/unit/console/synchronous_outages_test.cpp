@@ -144,6 +144,22 @@ TEST_F(Outages, AreNotShortenedByCommitsThatResumeDuringASlowPoll) {
     EXPECT_EQ(only_outage().limits.at_most, seconds(6) + WriteMeter::k_margin);
 }
 
+// Found by tests/chaos, seed 10264504.
+TEST_F(Outages, DoNotBeginWithAResponseFromBeforeTheFirstStandby) {
+    script.key("config", R"({"synchronous_mode":true})");
+    script.key("sync", R"({"leader":"pg1"})");
+    script.advance();
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg2"})");
+    script.respond("pg2", "");  // So pg1 does not list it.
+    script.set_delay("pg1", seconds(-2));
+    script.advance();
+    ASSERT_TRUE(script.cluster.status().sync.value().may_block_commits);
+    script.respond("pg2", "replica");
+    script.set_delay("pg1", seconds(0));
+    script.advance();
+    EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
 TEST_F(Outages, IncludeARestartOfTheSynchronousStandby) {
     begin_busy_synchronous_mode();
     script.respond("pg2", "");
