@@ -21,7 +21,7 @@ class Situations(LabTestCase):
 
     def setUp(self):
         self.cluster.wait_until_healthy()
-        self.assertIn("OK  demo", self.screen())  # This run also saves the members.
+        self.wait_for_screen("OK  demo")  # Patroni reports a new timeline late. This run also saves the members.
 
     def screen(self, command="status"):
         result = self.patctl(command, *self.source, "-f", "pretty")
