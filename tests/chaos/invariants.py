@@ -261,10 +261,10 @@ def looks_idle(record, status, primary):
     return is_one_way and has_all_wal and record.postgres.state(primary, status.begin) == BLOCKED
 
 
-def seconds_without_standby_or_commit(record, primary, at):
-    """Returns for how long a primary has neither listed a synchronous standby nor committed."""
+def seconds_waiting_for_unnamed_standby(record, primary, at):
+    """Returns for how long a primary has neither listed a synchronous standby nor committed, if the DCS names none."""
     standbys = record.synchronous_standbys[primary]
-    if record.mode == "asynchronous" or standbys.last(at)[1] != []:
+    if record.mode == "asynchronous" or standbys.last(at)[1] != [] or record.dcs.names_a_standby(at):
         return 0
     listed = [moment for moment, names in standbys.between(0, at) if names != []]
     committed = [moment for moment, host in record.postgres.commits(at - 2 * DETECTION, at) if host == primary]
@@ -273,7 +273,7 @@ def seconds_without_standby_or_commit(record, primary, at):
 
 def has_lost_unnamed_standby(record, status, primary):
     """Whether commits wait for a standby that has just disconnected, and that the DCS does not name. The REST API has no trace of it."""
-    return not status.standby_lags and 0 < seconds_without_standby_or_commit(record, primary, status.begin + INTERVAL) <= DETECTION
+    return 0 < seconds_waiting_for_unnamed_standby(record, primary, status.begin + INTERVAL) <= DETECTION
 
 
 @invariant("true status")

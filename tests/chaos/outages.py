@@ -11,12 +11,11 @@ from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import (
     DETECTION,
     faults_at,
-    has_lost_unnamed_standby,
     invariant,
     leader_changes,
     looks_idle,
     primaries,
-    seconds_without_standby_or_commit,
+    seconds_waiting_for_unnamed_standby,
     whole_run,
 )
 from limits import (
@@ -222,10 +221,10 @@ def seconds_without_a_trace(record, gap):
     """Returns for how long commits have waited at the end for a lost standby that the DCS did not name."""
     if any(gap.old not in primaries(record, at) for at in moments(gap.begin, gap.end)):
         return 0
-    if not any(has_lost_unnamed_standby(record, status, gap.old) for _, status in record.statuses.between(gap.begin, gap.end)):
+    if record.dcs.names_a_standby(gap.end - 2 * PRECISION):  # Patroni removes a named one just before the commits resume.
         return 0
     at_the_end = moments(max(gap.begin, gap.end - 2 * PRECISION), gap.end)
-    return min(max(seconds_without_standby_or_commit(record, gap.old, at) for at in at_the_end), DETECTION)
+    return min(max(seconds_waiting_for_unnamed_standby(record, gap.old, at) for at in at_the_end), DETECTION)
 
 
 def delay_of_patroni(record, gap, member):

@@ -176,25 +176,25 @@ def status_claims_that_a_replica_accepts_writes(calm):
     calm.add_status(Status(0, "ok", [], writable=calm.replica))
 
 
-def claim_writes_after_the_loss_of_a_standby(calm, seconds_after_loss, standby_lags):
+def claim_writes_after_the_loss_of_a_standby(calm, seconds_after_loss, is_named):
     calm.stop_writes(40, seconds_later=-20)
-    calm.lose_synchronous_standby(seconds_later=-seconds_after_loss)
-    calm.add_status(Status(0, "degraded", ["not_synchronous"], writable=calm.primary, standby_lags=standby_lags))
+    calm.lose_synchronous_standby(-seconds_after_loss, is_named)
+    calm.add_status(Status(0, "degraded", ["not_synchronous"], writable=calm.primary))
 
 
 @is_allowed_by(invariants.claims_of_writes_are_true)
 def status_misses_the_loss_of_an_unnamed_standby(calm):
-    claim_writes_after_the_loss_of_a_standby(calm, 2, ())
+    claim_writes_after_the_loss_of_a_standby(calm, 2, is_named=False)
 
 
 @violates(invariants.claims_of_writes_are_true)
 def status_misses_the_loss_of_a_named_standby(calm):
-    claim_writes_after_the_loss_of_a_standby(calm, 2, (100,))
+    claim_writes_after_the_loss_of_a_standby(calm, 2, is_named=True)
 
 
 @violates(invariants.claims_of_writes_are_true)
 def status_claims_writes_long_after_the_loss_of_an_unnamed_standby(calm):
-    claim_writes_after_the_loss_of_a_standby(calm, 10, ())
+    claim_writes_after_the_loss_of_a_standby(calm, 10, is_named=False)
 
 
 @violates(invariants.claims_of_writes_are_true)

@@ -92,7 +92,6 @@ def an_outage_has_no_entry_although_a_poll_has_shown_it(calm):
 def lose_unnamed_standby(calm, at_most):
     calm.stop_writes(10)
     calm.lose_synchronous_standby(seconds_later=6)
-    insert(calm.record.statuses, calm.at + 7, Status(calm.at + 7, "degraded", ["not_synchronous"]))
     calm.add_outage_entry(at_most - 1, at_most)
 
 
@@ -110,7 +109,12 @@ def an_entry_ends_before_an_unnamed_standby_disconnects(calm):
 def an_outage_has_no_entry_if_an_unnamed_standby_disconnects_at_once(calm):
     calm.stop_writes(4)
     calm.lose_synchronous_standby(seconds_later=-20)
-    insert(calm.record.statuses, calm.at + 2, Status(calm.at + 2, "degraded", ["not_synchronous"]))
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_no_entry_although_the_dcs_names_the_lost_standby(calm):
+    calm.stop_writes(4)
+    calm.lose_synchronous_standby(seconds_later=-20, is_named=True)
 
 
 @violates(outages.outages_are_recorded)
@@ -130,7 +134,6 @@ def an_entry_ends_early_after_a_time_without_a_listed_standby(calm):
     calm.stop_writes(20)
     calm.lose_synchronous_standby(seconds_later=6)
     overwrite(calm.record.synchronous_standbys[calm.primary], calm.at + 10, calm.end, [calm.replica])
-    insert(calm.record.statuses, calm.at + 7, Status(calm.at + 7, "degraded", ["not_synchronous"]))
     calm.add_outage_entry(16, 17)
 
 

@@ -68,11 +68,13 @@ class Calm:
         for writer in self.record.clients_of("writer"):
             remove(writer.rows, begin, begin + seconds)
 
-    def lose_synchronous_standby(self, seconds_later):
+    def lose_synchronous_standby(self, seconds_later, is_named=False):
         self.record.mode = "synchronous"
         standbys = self.record.synchronous_standbys[self.primary]
         overwrite(standbys, self.begin, self.at + seconds_later, [self.replica])
         overwrite(standbys, self.at + seconds_later, self.end, [])
+        for named in self.record.dcs._named_standbys.values():
+            overwrite(named, self.begin, self.end, self.replica if is_named else None)
 
     def promote_replica(self):
         overwrite(self.record.postgres._states[self.replica], self.at + 1, self.end, (False, None))

@@ -84,8 +84,8 @@ class ZooKeeperNode:
 class DcsRecord:
     """What the DCS has reported. Each argument has a History for each node."""
 
-    def __init__(self, reads, logins, own_logins):
-        self._reads, self._logins, self._own_logins = reads, logins, own_logins
+    def __init__(self, reads, named_standbys, logins, own_logins):
+        self._reads, self._named_standbys, self._logins, self._own_logins = reads, named_standbys, logins, own_logins
 
     def serving(self, at):
         """Returns the nodes that have a quorum."""
@@ -94,6 +94,11 @@ class DcsRecord:
     def holder(self, at):
         """Returns the member with the leader lock, NOBODY, or None if the DCS does not work."""
         return max(self._reads[host].last(at) for host in DB_HOSTS)[1] if self.serving(at) else None
+
+    def names_a_standby(self, at):
+        """Whether the key `sync` named one at its last read."""
+        reads = [history.last(at) for history in self._named_standbys.values()]
+        return bool(max(reads, key=lambda read: read[0])[1])
 
     def reads(self, begin, end):
         """Returns each (time, holder)."""
@@ -106,25 +111,28 @@ class DcsRecord:
 
 
 class DcsObserver(Threads, DcsRecord):
-    """Reads the leader lock from each node twice a second, and counts the logins."""
+    """Reads the leader lock and the key `sync` from each node twice a second, and counts the logins."""
 
     def __init__(self, lab):
         super().__init__()
-        self.key = f"{lab.setup.namespace}{lab.setup.scope}/leader"
+        self.prefix = f"{lab.setup.namespace}{lab.setup.scope}/"
         self.nodes = {host: {"etcd": EtcdNode, "zookeeper": ZooKeeperNode}[lab.setup.dcs](lab, host) for host in DB_HOSTS}
-        DcsRecord.__init__(self, {host: History() for host in DB_HOSTS}, {host: History() for host in DB_HOSTS},
-                           {host: node.own_logins for host, node in self.nodes.items()})
+        reads, named_standbys, logins = ({host: History() for host in DB_HOSTS} for _ in range(3))
+        DcsRecord.__init__(self, reads, named_standbys, logins, {host: node.own_logins for host, node in self.nodes.items()})
         for host, node in self.nodes.items():
             node.new_logins()
             self.repeat(0.5, self._read, host)
             self.repeat(5, lambda host=host, node=node: self._logins[host].add(node.new_logins()))
 
     def record(self):
-        return DcsRecord(self._reads, self._logins, self._own_logins)
+        return DcsRecord(self._reads, self._named_standbys, self._logins, self._own_logins)
 
     def _read(self, host):
-        if (holder := self.nodes[host].read(self.key)) is not None:
-            self._reads[host].add(holder)
+        if (holder := self.nodes[host].read(self.prefix + "leader")) is None:
+            return
+        self._reads[host].add(holder)
+        if (sync := self.nodes[host].read(self.prefix + "sync")) is not None:
+            self._named_standbys[host].add(json.loads(sync or "{}").get("sync_standby"))
 
 
 class SyncObserver(Threads):
