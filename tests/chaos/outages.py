@@ -364,6 +364,7 @@ def error_of(record, gap, entries):
     """Returns what is wrong with the entries of a gap, or None."""
     if not entries:
         invisible = max(seconds_of_lost_confirmations(record, gap), seconds_without_a_trace(record, gap))
+        invisible = max(invisible, record.postgres.seconds_of_standstill(gap.begin, gap.end))
         return "an outage has no entry" if gap.seconds - invisible > BUSY_POLL else None
     if len(entries) > 1:
         return "an outage has several entries"

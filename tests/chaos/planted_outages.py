@@ -19,6 +19,19 @@ def an_outage_has_no_entry(calm):
     calm.stop_writes(10)
 
 
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_has_no_entry_if_the_machine_stood_still(calm):
+    calm.stop_writes(3)
+    for states in calm.record.postgres._states.values():
+        remove(states, calm.at, calm.at + 3)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_no_entry_although_only_the_primary_stood_still(calm):
+    calm.stop_writes(3)
+    remove(calm.record.postgres._states[calm.primary], calm.at, calm.at + 3)
+
+
 @violates(outages.outages_are_recorded)
 def an_outage_has_two_entries(calm):
     an_outage_lies_between_its_limits(calm)

@@ -2,6 +2,7 @@
 
 import bisect
 import contextlib
+import itertools
 import threading
 import time
 
@@ -110,6 +111,14 @@ class PostgresRecord:
     def commits(self, begin, end):
         """Returns (time, host) of each row that this observer has committed."""
         return sorted((at, host) for host in DB_HOSTS for at, has_committed in self._commits[host].between(begin, end) if has_committed)
+
+    def seconds_of_standstill(self, begin, end):
+        """Returns the longest time in which the observers of all hosts were late, although none has failed. Then the machine stood still."""
+        results = [result for history in self._states.values() for result in history.between(begin, end + STALE)]
+        if any(row is None for _, row in results):
+            return 0
+        times = sorted([begin, end, *(at for at, _ in results if at < end)])
+        return max(until - since for since, until in itertools.pairwise(times)) - INTERVAL
 
     def writable(self, at):
         return [host for host in DB_HOSTS if self.state(host, at) == WRITABLE]
