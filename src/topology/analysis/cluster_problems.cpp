@@ -104,6 +104,11 @@ Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary
     return found;
 }
 
+/// Only the DCS names a standby that is not connected. Patroni cannot replace it without the DCS.
+bool may_have_lost_standby(const MemberHealth& primary, const PublishedView& published) {
+    return !published.lock_known() && std::ranges::none_of(primary.replication, confirms_commits);
+}
+
 /// How many of the standbys must confirm each commit.
 std::size_t needed_standbys(const Standbys& standbys, const Value& config) {
     if (!codec::is_quorum_mode(config)) {
@@ -212,6 +217,11 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     if (cluster.members.size() == 1) {
         return {};
     }
+    if (commits_wait && may_have_lost_standby(*leader, published)) {
+        return {{problem_kind::not_synchronous, "",
+                 "no synchronous standby is connected to the primary. If it still waits for one, "
+                 "commits are blocked until that standby or the DCS is back"}};
+    }
     return {{problem_kind::not_synchronous, "",
              "synchronous_mode is on, but there is no synchronous standby: new commits may exist "
              "on the primary only" +
@@ -227,7 +237,7 @@ bool waits_for_unconfirmed_standby(const ClusterStatus& cluster, const Published
     }
     const Standbys standbys = find_standbys(cluster, *primary, published.config());
     return standbys.receiving() < needed_standbys(standbys, published.config()) ||
-           !standbys.disconnected.empty();
+           !standbys.disconnected.empty() || may_have_lost_standby(*primary, published);
 }
 
 Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published) {

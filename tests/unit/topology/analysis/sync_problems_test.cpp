@@ -60,6 +60,22 @@ TEST(SyncProblems, CommitsWaitForAChosenStandbyThatIsNotConnected) {
     EXPECT_THAT(message_of(picture.only(), "not_synchronous"), HasSubstr("r is not connected"));
 }
 
+// Found by tests/chaos, seed 10264502.
+TEST(SyncProblems, WritesAreUnknownWithoutTheDcsAndWithoutAConnectedStandby) {
+    const auto may_block_commits = [](const char* config, const MemberStatus& primary) {
+        Picture picture;
+        picture.answers("p", primary).answers("r", replica_at(1000, 1000));
+        picture.discovery.is_remembered = true;
+        picture.discovery.configs["demo"] = codec::parse_json(config).value();
+        const auto sync = picture.only().sync;
+        return sync && sync->may_block_commits;
+    };
+    const char* synchronous = R"({"synchronous_mode": true})";
+    EXPECT_TRUE(may_block_commits(synchronous, primary_with_standby("streaming", "async")));
+    EXPECT_FALSE(may_block_commits(synchronous, primary_with_standby("streaming", "sync")));
+    EXPECT_FALSE(may_block_commits("{}", primary_with_standby("streaming", "async")));
+}
+
 // Found by tests/chaos, seed 291219.
 TEST(SyncProblems, CommitsWaitForAStalledStandbyThatTheDcsDoesNotNameYet) {
     auto picture =
