@@ -139,7 +139,8 @@ ProvenDowntime::Proof ProvenDowntime::proof_of(const ClusterStatus& status, bool
     const bool needs_standby =
         status.sync && status.sync->may_block_commits && (!is_new || status.sync->quorum_mode);
     if (needs_standby && writer.observed_at && writer.lsn && !has_connected_standby(writer)) {
-        return Proof::blocked;
+        // Patroni may have given up that standby in a DCS that only this host cannot reach.
+        return status.lock_source == patroni::FactSource::none ? Proof::none : Proof::blocked;
     }
     if (is_new) {
         return Proof::none;  // The standbys may not follow it yet.

@@ -301,6 +301,9 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     const bool has_keys = !is_store_down && !has_lost_keys();
     update_status(std::move(polled), responses, has_keys);
     remove_store_problems(has_keys);
+    if (!has_keys) {
+        apply_last_sync_key();
+    }
     if (has_lost_keys() || (is_store_down && status_.leader() == nullptr)) {
         clear_candidates();
     }
@@ -320,6 +323,19 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     update_problems(now);
     update_write_outage(now);
     checked_at_ = now;
+}
+
+/// Patroni chooses no synchronous standby without the DCS. So if the last keys have named none,
+/// commits cannot wait for one that is not connected.
+void WatchedCluster::apply_last_sync_key() {
+    const bool has_named_standby = published_->sync && !published_->sync->standbys.empty();
+    const patroni::MemberHealth* primary = status_.leader();
+    if (has_named_standby || primary == nullptr || has_connected_standby(*primary)) {
+        return;
+    }
+    if (status_.sync && !status_.sync->strict) {
+        status_.sync->may_block_commits = false;
+    }
 }
 
 /// Patroni chooses a candidate by keys that cannot be read now.

@@ -145,6 +145,7 @@ private:
     void update_status(patroni::Discovery polled,
                        const std::vector<patroni::topology::Observation>& responses, bool has_keys);
     void remove_store_problems(bool has_keys);
+    void apply_last_sync_key();
     void clear_candidates();
     void add_lost_keys();
     void add_lasting_problems(patroni::WallTime now);

@@ -306,11 +306,19 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     }
 }
 
-/// After `k_max_doubt`, a standby that is still connected only cannot be reached from here.
+/// After `k_max_doubt`, a standby that is still connected only cannot be reached from here. Without
+/// such a standby, only new commits end the doubt.
 bool WriteMeter::may_be_blocked(const ClusterStatus& status, WallTime now) {
     const bool is_in_doubt = status.sync && status.sync->may_block_commits;
     in_doubt_since_ = is_in_doubt ? std::optional(in_doubt_since_.value_or(now)) : std::nullopt;
-    return in_doubt_since_ && now - *in_doubt_since_ < k_max_doubt;
+    if (!in_doubt_since_) {
+        return false;
+    }
+    if (now - *in_doubt_since_ < k_max_doubt) {
+        return true;
+    }
+    const MemberHealth* primary = status.leader();
+    return primary != nullptr && !has_connected_standby(*primary) && !has_fresh_commit(status);
 }
 
 void WriteMeter::on_lock_lost(std::optional<bool> is_planned) {

@@ -160,6 +160,42 @@ TEST_F(Outages, DoNotBeginWithAResponseFromBeforeTheFirstStandby) {
     EXPECT_THAT(changes(), testing::IsEmpty());
 }
 
+// Found by tests/chaos, seed 10264502.
+TEST_F(Outages, OfALostStandbyLastWhileTheDcsIsDown) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "");
+    poll_each_second(10);
+    script.is_store_down = true;
+    poll_each_second(100);
+    EXPECT_THAT(changes(), testing::IsEmpty());
+    script.is_store_down = false;
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+    poll_each_second(1);
+    const Outage outage = only_outage();
+    EXPECT_GE(outage.limits.at_most, seconds(111));
+    EXPECT_LE(outage.limits.at_least, seconds(10)) << "the DCS may have worked for Patroni";
+}
+
+TEST_F(Outages, OfALostStandbyLastUntilPatroniReplacesIt) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "");
+    poll_each_second(100);
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+    poll_each_second(1);
+    EXPECT_GE(only_outage().limits.at_least, seconds(99));
+}
+
+TEST_F(Outages, DoNotBeginWithTheLossOfTheDcsIfItNamedNoStandby) {
+    script.key("config", R"({"synchronous_mode":true})");
+    script.key("sync", R"({"leader":"pg1"})");
+    script.advance();
+    script.is_store_down = true;
+    poll_each_second(10);
+    script.is_store_down = false;
+    poll_each_second(1);
+    EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
 TEST_F(Outages, IncludeARestartOfTheSynchronousStandby) {
     begin_busy_synchronous_mode();
     script.respond("pg2", "");
