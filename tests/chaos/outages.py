@@ -186,9 +186,17 @@ def seconds_until_a_standby_streams(record, gap):
     return next((at for at in times if any(record.postgres.state(host, at) == STREAMING for host in DB_HOSTS)), times[-1]) - gap.end
 
 
+def replayed_commits(record, gap):
+    """Returns the times of those that were made during an outage, and that a standby has replayed."""
+    replayed = {commit for history in record.replayed_commits.values() for _, commit in history.between(gap.begin, gap.end) if commit}
+    return [commit for commit in replayed if gap.begin < commit < gap.end]
+
+
 def seconds_of_commits_without_the_lock(record, gap):
-    commits = record.postgres.commits(gap.begin, gap.end)
-    return INTERVAL * sum(host == gap.old and not may_write(record, host, at) for at, host in commits)
+    """Counts from the begin of the outage, if a standby has replayed one."""
+    times = [at for at, host in record.postgres.commits(gap.begin, gap.end) if host == gap.old and not may_write(record, host, at)]
+    replayed = [commit for commit in replayed_commits(record, gap) if any(abs(commit - at) <= INTERVAL for at in times)]
+    return max(INTERVAL * len(times), max(replayed, default=gap.begin) - gap.begin)
 
 
 def seconds_without_a_quorum(record, gap):
@@ -252,8 +260,7 @@ def seconds_beside_the_longest_part(gap, interruptions):
 
 
 def seconds_lost_to_waiting_commits(record, gap):
-    replayed = {commit for history in record.replayed_commits.values() for _, commit in history.between(gap.begin, gap.end) if commit}
-    waiting = [commit for commit in replayed if gap.begin < commit < gap.end - PRECISION]
+    waiting = [commit for commit in replayed_commits(record, gap) if commit < gap.end - PRECISION]
     standbys = record.synchronous_standbys[gap.old]
     return seconds_beside_the_longest_part(gap, [commit for commit in waiting if standbys.last(commit)[1] != []])
 

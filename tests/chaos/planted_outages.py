@@ -387,6 +387,22 @@ def the_lower_limit_misses_the_long_wait_before_a_stop(calm):
     calm.add_outage_entry(3, 31)
 
 
+@violates(outages.outages_are_recorded)
+def the_lower_limit_begins_with_an_unseen_commit_without_the_lock(calm):
+    calm.record.mode = "asynchronous"
+    calm.stop_writes(30)
+    for reads in calm.record.dcs._reads.values():
+        overwrite(reads, calm.at + 10, calm.at + 29.5, calm.replica)
+    insert(calm.record.postgres._commits[calm.primary], calm.at + 28.1, True)
+    calm.add_outage_entry(1.5, 31)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_lower_limit_begins_with_a_replayed_commit_without_the_lock(calm):
+    the_lower_limit_begins_with_an_unseen_commit_without_the_lock(calm)
+    insert(calm.record.replayed_commits[calm.other_replica], calm.at + 28.5, calm.at + 28.1)
+
+
 def fail_a_start(calm, at_least):
     """The primary is down for 30 s, except for a second after the first third."""
     calm.record.mode = "asynchronous"
