@@ -1,4 +1,5 @@
 #include "codec/json.hpp"
+#include "codec/setting_value.hpp"
 #include "unit/topology/analysis/two_members.hpp"
 
 #include <gmock/gmock.h>
