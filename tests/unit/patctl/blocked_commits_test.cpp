@@ -42,10 +42,10 @@ TEST_F(BlockedCommits, AreReportedIfTheSynchronousStandbyReceivesNothing) {
 
 TEST_F(BlockedCommits, WaitForTheReplayOnlyWithRemoteApply) {
     start(SimulatedSync::sync);
-    sim_.advance(std::chrono::minutes(10));
     sim_.write(100);
     sim_.pause_replay("pg2");
     sim_.write(100);
+    sim_.advance(std::chrono::minutes(10));
     EXPECT_THAT(status(), HasSubstr("primary pg1 accepts writes"));
     ASSERT_EQ(patctl({"edit-config", "etcd3://" + sim_.etcd().text(), "--yes", "--no-wait",
                       "postgresql.parameters.synchronous_commit=remote_apply"})
