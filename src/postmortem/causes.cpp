@@ -188,6 +188,13 @@ bool has_ended_streams(const Outage& outage) {
     return ended != nullptr && ended < outage.first_sign;
 }
 
+/// A timeout after the next start of its Patroni is about another process.
+bool was_seen_stalled(const Outage& outage) {
+    const Event* timeout = outage.others({Kind::api_silent});
+    const Event* start = outage.own_since_heartbeat({Kind::patroni_start});
+    return timeout != nullptr && (start == nullptr || timeout < start);
+}
+
 /// The old leader has logged nothing, so what the others saw must decide, and what it did later.
 Causes silent_failure(const Outage& outage) {
     const auto first_of = [&](Kinds kinds) {
@@ -199,7 +206,7 @@ Causes silent_failure(const Outage& outage) {
     const Event* postgres = first_of({Kind::shutdown, Kind::interrupted, Kind::recovers});
     const bool is_refused = outage.others({Kind::api_refused}) != nullptr;
     const bool has_woken = patroni != nullptr && patroni->kind == Kind::demotes_without_lock;
-    if (outage.others({Kind::api_silent}) != nullptr || (has_woken && !is_refused)) {
+    if (was_seen_stalled(outage) || (has_woken && !is_refused)) {
         return {&k_stalled};
     }
     if (const Event* late = outage.own_later({Kind::demotes_without_dcs});
@@ -238,7 +245,7 @@ std::vector<const Cause*> failures_of(const Outage& outage) {
     if (Causes causes = requested_change(outage); !causes.empty()) {
         return causes;
     }
-    if (has_lost_dcs(outage) && outage.others({Kind::api_silent}) == nullptr) {
+    if (has_lost_dcs(outage) && !was_seen_stalled(outage)) {
         return dcs_failure(outage);
     }
     // Kubernetes has whole seconds.

@@ -51,5 +51,18 @@ TEST(Incidents, ADcsErrorOfARestartedPatroniIsNoCause) {
     EXPECT_THAT(report.incidents[1].cause, ::testing::Not(::testing::StartsWith("dcs")));
 }
 
+// Found by tests/chaos, seed 5834291.
+TEST(Incidents, ATimeoutOfARestartedPatroniIsNoCause) {
+    const auto at = [](std::chrono::milliseconds time) { return WallTime(400'000h + time); };
+    const auto report = find_incidents({{Kind::leads, at(100ms), true, "a"},
+                                        {Kind::patroni_start, at(50'100ms), true, "a"},
+                                        {Kind::postgres_down, at(55'100ms), true, "a"},
+                                        {Kind::recovers, at(56'100ms), true, "a"},
+                                        {Kind::api_silent, at(59'100ms), true, "b", "a"},
+                                        {Kind::ready, at(59'600ms), true, "a"}});
+    ASSERT_EQ(report.incidents.size(), 1U);
+    EXPECT_EQ(report.incidents[0].cause, "host_lost");
+}
+
 }  // namespace
 }  // namespace patroni::postmortem
