@@ -45,7 +45,7 @@ def true_causes(record, played):
     if len(played.faults) > 1 or record.reboots.between(played.begin, played.end):
         causes |= {"dcs_down"}  # Two nodes of the DCS can be gone.
     if any(not record.dcs.serving(at) for at in moments(played.begin, played.healed)):
-        causes |= {"dcs_down"}  # An election after the loss of one node can take longer than retry_timeout.
+        causes |= WITHOUT_DCS  # An election after the loss of one node can outlast the retries of all members, or only those of the leader.
     return causes | {"no_failover_lag"} if causes else causes
 
 
