@@ -3,6 +3,8 @@
 #include "codec/setting_value.hpp"
 
 #include <algorithm>
+#include <cstdint>
+#include <functional>
 #include <iterator>
 #include <utility>
 #include <vector>
@@ -66,6 +68,19 @@ WallTime end_of_evidence(const ClusterStatus& status, const MemberHealth* primar
         return now;
     }
     return std::min<WallTime>(now, *primary->observed_at + WriteMeter::k_margin);
+}
+
+/// Returns how many standbys must confirm a commit in quorum mode; nullopt: all, or unknown.
+std::optional<std::size_t> quorum_confirmations(const ClusterStatus& status) {
+    if (!status.sync || !status.sync->quorum_mode || !status.sync->quorum) {
+        return std::nullopt;
+    }
+    const std::int64_t voters = std::ssize(status.sync->standbys);
+    const std::int64_t quorum = *status.sync->quorum;
+    if (quorum < 0 || quorum >= voters) {
+        return std::nullopt;
+    }
+    return static_cast<std::size_t>(voters - quorum);
 }
 
 /// A standby that Patroni stops gets the nosync tag first, and is replaced without an outage.
@@ -140,11 +155,16 @@ std::optional<WallTime> WriteMeter::last_commit(const ClusterStatus& status) con
     // Patroni may have replaced a standby since the last evidence.
     const auto& names =
         state_.standbys.empty() && status.sync ? status.sync->standbys : state_.standbys;
-    const auto times = commit_times(status, names, state_.clock_lag);
+    auto times = commit_times(status, names, state_.clock_lag);
     if (times.empty()) {
         return std::nullopt;
     }
-    return names.empty() ? std::ranges::max(times) : std::ranges::min(times);
+    std::ranges::sort(times, std::greater());
+    if (names.empty()) {
+        return times.front();
+    }
+    const std::size_t needed = quorum_confirmations(status).value_or(times.size());
+    return times[std::min(needed, times.size()) - 1];
 }
 
 bool WriteMeter::has_fresh_commit(const ClusterStatus& status) const {

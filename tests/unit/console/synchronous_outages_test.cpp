@@ -242,6 +242,28 @@ TEST_F(Outages, AreProvenWhileANewPrimaryWaitsForItsQuorum) {
     EXPECT_EQ(only_outage().limits.at_least, seconds(3));
 }
 
+// Found by tests/chaos, seed 5834295.
+TEST_F(Outages, BeginAtTheLastCommitThatAQuorumHasReplayed) {
+    const auto upper_limit = [&](const std::string& quorum) {
+        script = healthy_cluster();
+        script.key("config", R"({"synchronous_mode":"quorum"})");
+        script.key("sync", R"({"leader":"pg1","sync_standby":"pg2,pg3","quorum":)" + quorum + "}");
+        script.commit(script.now() + seconds(5));
+        script.advance();
+        script.keep_commit("pg3");
+        script.respond("pg1", "");
+        script.commit(script.now() + seconds(20));
+        script.advance(seconds(20));
+        script.member("pg2", "primary");
+        script.key("leader", "pg2");
+        script.remove("sync");
+        script.advance(seconds(3));
+        return only_outage().limits.at_most;
+    };
+    EXPECT_EQ(upper_limit("1"), seconds(3) + WriteMeter::k_margin);
+    EXPECT_EQ(upper_limit("0"), seconds(23) + WriteMeter::k_margin) << "both must confirm";
+}
+
 // Found by tests/chaos, seed 291243.
 TEST_F(Outages, DoNotEndWithAResponseFromBeforeTheEndOfTheWaitForAQuorum) {
     script.key("config", R"({"synchronous_mode":"quorum"})");
