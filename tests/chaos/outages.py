@@ -242,8 +242,8 @@ def delay_of_patroni(record, gap, member):
     waits = []  # Those of polls that overlap are joined.
     for poll in sorted(itertools.chain(*polls.values())):
         response = next((end for begin, end in responses if begin >= poll.begin - SAME_POLL), poll.begin)
-        # A poll that began much earlier has ended without a response.
-        has_waited = abs(poll.begin - gap.end) <= SPREAD or response - poll.begin <= POLL_TIMEOUT
+        # A poll that began much earlier has ended without a response, and has then found the port of PostgreSQL closed.
+        has_waited = poll.begin + POLL_TIMEOUT >= gap.end - PRECISION or response - poll.begin <= POLL_TIMEOUT
         if not has_waited or not record.patroni_responds(member, poll.begin) or not gap.begin - SPREAD <= poll.begin <= gap.end + SPREAD:
             continue
         if waits and poll.begin < waits[-1][1]:

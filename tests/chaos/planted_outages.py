@@ -206,6 +206,11 @@ def the_limits_are_further_apart_by_two_separate_delays(calm):
     two_slow_polls(calm, 1)
 
 
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_further_apart_by_a_poll_that_times_out_at_the_end(calm):
+    poll_at_the_end(calm, 3.7, seconds_earlier=3.1)
+
+
 @violates(outages.outages_are_recorded)
 def the_limits_are_far_apart_after_a_poll_that_has_timed_out(calm):
     poll_at_the_end(calm, 4, seconds_earlier=4)
