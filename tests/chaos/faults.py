@@ -25,6 +25,19 @@ def hosts_of(group, roles):
     return [roles[role] for role in GROUPS[group]]
 
 
+def signal_if_running(lab, host, service, name):
+    """Returns whether the service got the signal. It can be ending because of an earlier fault."""
+    if not lab.is_running(host, service):
+        return False
+    try:
+        lab.signal(host, service, name)
+    except RuntimeError:
+        if lab.is_running(host, service):
+            raise
+        return False
+    return True
+
+
 class Cut(NamedTuple):
     source: str
     target: str
@@ -114,10 +127,8 @@ class ServiceFault(NamedTuple):
                 lab.run(host, f"pg_ctl stop --no-wait -D {lab.setup.data_dir}")  # Patroni starts it again.
             elif self.service == "PostgreSQL":
                 lab.signal_postgres(host, name)
-            elif lab.is_running(host, service):
-                lab.signal(host, service, name)
-                if self.how == "restarted":
-                    world.start_when_ended(host, service)
+            elif signal_if_running(lab, host, service, name) and self.how == "restarted":
+                world.start_when_ended(host, service)
 
 
 class FullVolume(NamedTuple):
