@@ -59,6 +59,10 @@ def faults_at(record, moment):
     return [fault for played in record.rounds for at, fault in played.faults if at <= moment <= played.repaired + RECOVERY]
 
 
+def is_hang_of_postgres(fault):
+    return isinstance(fault, ServiceFault) and (fault.service, fault.how) == ("PostgreSQL", "frozen")
+
+
 def spans(begin, end, holds):
     """Yields (begin, end) of each time in which `holds(moment)` is true."""
     for is_true, group in itertools.groupby(moments(begin, end), holds):
@@ -237,7 +241,7 @@ def hides_expiry(fault):
     if isinstance(fault, Cut):  # A firewall blocks the REST API, or the HA loop waits for the DCS.
         return fault.affects_admin or fault.hides_dcs or fault.what == "DCS"
     if isinstance(fault, ServiceFault):
-        return fault.service == "DCS" or (fault.service, fault.how) == ("PostgreSQL", "frozen")
+        return fault.service == "DCS" or is_hang_of_postgres(fault)
     return isinstance(fault, ClientKilled)  # It has just started.
 
 

@@ -12,6 +12,7 @@ from invariants import (
     DETECTION,
     faults_at,
     invariant,
+    is_hang_of_postgres,
     leader_changes,
     looks_idle,
     primaries,
@@ -129,9 +130,9 @@ def was_console_cut_off(record, gap):
 
 
 def is_a_member_unreachable(record, at):
-    """A request to a host without power can fail before its time limit, so it is not among the waits."""
-    has_lost_power = any(isinstance(fault, PowerLoss) for fault in faults_at(record, at))
-    return has_lost_power or any(waits.between(at - NO_RESPONSE, at + NO_RESPONSE) for waits in record.liveness_waits.values())
+    """The waits have neither a host without power, where a request can fail early, nor a hung PostgreSQL."""
+    is_silent = any(isinstance(fault, PowerLoss) or is_hang_of_postgres(fault) for fault in faults_at(record, at))
+    return is_silent or any(waits.between(at - NO_RESPONSE, at + NO_RESPONSE) for waits in record.liveness_waits.values())
 
 
 def has_console_missed(record, gap):

@@ -281,6 +281,13 @@ def an_outage_has_no_upper_limit_if_the_first_poll_waits_for_a_lost_host(calm):
     calm.add_fault(PowerLoss("replica 1"))
 
 
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_has_no_upper_limit_if_the_first_poll_waits_for_a_hung_member(calm):
+    an_outage_has_no_upper_limit_after_a_short_restart_of_the_console(calm)
+    remove(calm.record.alerts, calm.at + 6, calm.at + 8.5)
+    calm.add_fault(ServiceFault("PostgreSQL", "frozen", "replica 1"))
+
+
 @violates(outages.outages_are_recorded)
 def an_entry_begins_long_before_its_outage(calm):
     calm.stop_writes(10, seconds_later=15)
