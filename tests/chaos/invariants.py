@@ -125,6 +125,12 @@ def is_read_of_a_failed_primary(record, request):
     return has_dcs_stopped or bool(faults_between(record, since, request.begin))  # No cut link affects the observer of the DCS.
 
 
+def was_on_its_way_to_a_hang(record, request):
+    """Whether PostgreSQL began to hang between the check of a client and its request."""
+    faults = faults_between(record, request.begin - limits.HANG_CHECK, request.begin + PRECISION)
+    return request.path == "/patroni" and any(map(is_hang_of_postgres, faults))
+
+
 @invariant("no harm")
 def liveness_does_not_wait(record):
     """Patroni's REST API has five threads. Other members can block them too."""
@@ -132,7 +138,7 @@ def liveness_does_not_wait(record):
     found = []
     for host in DB_HOSTS:
         blocking = [one for one in record.requests[host] if one.address in ours and one.end - one.begin > 2]
-        blocking = [one for one in blocking if not is_read_of_a_failed_primary(record, one)]
+        blocking = [one for one in blocking if not is_read_of_a_failed_primary(record, one) and not was_on_its_way_to_a_hang(record, one)]
         for at, _ in record.liveness_waits[host].between(*whole_run(record)):
             holding = [f"{one.path} of {ours[one.address]}" for one in blocking if one.begin <= at + 1 <= one.end]
             if len(holding) >= 3:

@@ -41,6 +41,7 @@ CONSOLE_ROUND = MEMBERS + 2  # requests
 stated(None, LOAD, "query a synchronous standby once more if it lacks WAL, and a third time")
 CONSOLE_BURST = MEMBERS * stated(5, LOAD, "with {} rounds a second") * stated(5, LOAD, "for {} s after a request for a leader change and after each change of the leader lock")
 UNNOTICED_DCS_LOSS = LOOP_WAIT + stated(4, LOAD, "shows the loss of the DCS only after `loop_wait` plus {} s. If the primary fails in that time")
+HANG_CHECK = stated(1, LOAD, "A hang that begins in the {} s before a request can be missed")
 LOGINS = stated(1.5, LOAD, "at most {} logins for each program")
 
 # ---- no silent loss: for how long a client may commit rows after the leader lock has expired
