@@ -11,6 +11,7 @@ from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import (
     DETECTION,
     faults_at,
+    faults_between,
     invariant,
     is_hang_of_postgres,
     leader_changes,
@@ -119,6 +120,16 @@ def joined(gaps, entries):
         else:
             found.append(gap)
     return found
+
+
+def split_at_failed_promotion(record, gap, entries):
+    """Returns two gaps if a new primary has got a fault as soon as it had responded to the console, and before any commit."""
+    for entry in entries:
+        is_promotion = entry.at_most is not None and entry.leader != gap.old and record.dcs.holder(entry.end) == entry.leader
+        has_successor = any(entry.begin < other.begin < gap.end for other in entries)
+        if is_promotion and has_successor and gap.begin < entry.end < gap.end and faults_between(record, entry.end - PRECISION, entry.end + PRECISION):
+            return [Gap(gap.begin, entry.end, gap.old, entry.leader), Gap(entry.end, gap.end, entry.leader, gap.new)]
+    return [gap]
 
 
 def was_console_restarted(record, gap):
@@ -335,7 +346,7 @@ def describe(record, gap):
 def pairs_of(record):
     """Returns each (gap, entries). An entry without an outage has the gap None."""
     recorded = recorded_entries(record)
-    gaps = joined(true_gaps(record), recorded)
+    gaps = [part for gap in joined(true_gaps(record), recorded) for part in split_at_failed_promotion(record, gap, recorded)]
     matches = [(gap_of(record, entry, recorded, gaps), entry) for entry in recorded]
     pairs = [(gap, [entry for match, entry in matches if match == gap]) for gap in gaps]
     pairs = [(gap, entries) for gap, entries in pairs if entries or gap.seconds > PRECISION]  # In a split brain, the server alternates.

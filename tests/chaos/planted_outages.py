@@ -415,6 +415,23 @@ def the_lower_limit_begins_with_a_replayed_commit_without_the_lock(calm):
     insert(calm.record.replayed_commits[calm.other_replica], calm.at + 28.5, calm.at + 28.1)
 
 
+@violates(outages.outages_are_recorded)
+def an_outage_has_a_second_entry_after_a_promotion(calm):
+    calm.record.mode = "asynchronous"
+    calm.stop_writes(16, seconds_later=-6)
+    for reads in calm.record.dcs._reads.values():
+        overwrite(reads, calm.at - 2, calm.at + 9, calm.replica)
+    calm.add_outage_entry(4.5, 5.5, seconds_later=-6.5)
+    calm.record.outages[0]["new_leader"] = calm.replica
+    calm.add_outage_entry(10, 11.5, seconds_later=-1.4)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_outage_has_a_second_entry_if_the_new_primary_fails_at_once(calm):
+    an_outage_has_a_second_entry_after_a_promotion(calm)
+    calm.add_fault(ServiceFault("PostgreSQL", "frozen", "replica 1"))
+
+
 def fail_a_start(calm, at_least):
     """The primary is down for 30 s, except for a second after the first third."""
     calm.record.mode = "asynchronous"
