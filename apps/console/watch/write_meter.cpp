@@ -306,7 +306,7 @@ void WriteMeter::on_poll(const ClusterStatus& status, bool is_down, WallTime now
                          !status.has_problem(patroni::problem_kind::writes_wait);
     const bool is_hung = primary != nullptr && primary->is_postgres_hung;
     const bool is_demoted = is_seen && status.primaries_seen.empty() && !status.standby_leader;
-    const bool is_in_doubt = status.sync && status.sync->may_block_commits;
+    const bool is_in_doubt = status.sync && status.sync->may_block_commits && !needs_no_standby_;
     const bool is_blocked = is_in_doubt && is_seen && !precedes_first_standby(*primary) &&
                             (have_commits_stopped || !has_connected_standby(*primary));
     was_blocked_ =
@@ -332,13 +332,18 @@ bool WriteMeter::may_be_blocked(const ClusterStatus& status, WallTime now) {
     const bool is_in_doubt = status.sync && status.sync->may_block_commits;
     in_doubt_since_ = is_in_doubt ? std::optional(in_doubt_since_.value_or(now)) : std::nullopt;
     if (!in_doubt_since_) {
+        needs_no_standby_ = false;
         return false;
     }
     if (now - *in_doubt_since_ < k_max_doubt) {
         return true;
     }
     const MemberHealth* primary = status.leader();
-    return primary != nullptr && !has_connected_standby(*primary) && !has_fresh_commit(status);
+    if (primary == nullptr || has_connected_standby(*primary)) {
+        return false;
+    }
+    needs_no_standby_ = needs_no_standby_ || has_fresh_commit(status);
+    return !needs_no_standby_;
 }
 
 void WriteMeter::on_lock_lost(std::optional<bool> is_planned) {

@@ -94,6 +94,7 @@ private:
     Memory state_;
     ProvenDowntime downtime_;
     std::optional<patroni::WallTime> in_doubt_since_;
+    bool needs_no_standby_ = false;  ///< Commits have arrived late in that doubt, without one.
     std::optional<patroni::WallTime> sync_changed_at_;
     /// The last commit on any standby, when a synchronous one was first missing.
     std::optional<patroni::WallTime> waiting_commit_;

@@ -176,6 +176,20 @@ TEST_F(Outages, OfALostStandbyLastWhileTheDcsIsDown) {
     EXPECT_LE(outage.limits.at_least, seconds(10)) << "the DCS may have worked for Patroni";
 }
 
+// Only the console has lost the DCS, so Patroni has given up the standby.
+TEST_F(Outages, AreNotRepeatedWhileCommitsArriveWithoutTheLostStandby) {
+    begin_busy_synchronous_mode();
+    script.is_store_down = true;
+    script.respond("pg2", "");
+    for (int round = 0; round < 40; ++round) {
+        if (round % 3 > 0) {
+            script.commit(script.now() + seconds(5));
+        }
+        script.advance();
+    }
+    EXPECT_EQ(only_outage().limits.at_least, seconds(0));
+}
+
 TEST_F(Outages, OfALostStandbyLastUntilPatroniReplacesIt) {
     begin_busy_synchronous_mode();
     script.respond("pg2", "");
