@@ -274,7 +274,7 @@ def looks_idle(record, status, primary):
 def seconds_waiting_for_unnamed_standby(record, primary, at):
     """Returns for how long a primary has neither listed a synchronous standby nor committed, if the DCS names none."""
     standbys = record.synchronous_standbys[primary]
-    if record.mode == "asynchronous" or standbys.last(at)[1] != [] or record.dcs.names_a_standby(at):
+    if record.mode == "asynchronous" or standbys.last(at)[1] != [] or not record.dcs.names_no_standby(at):
         return 0
     listed = [moment for moment, names in standbys.between(0, at) if names != []]
     committed = [moment for moment, host in record.postgres.commits(at - 2 * DETECTION, at) if host == primary]

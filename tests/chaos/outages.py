@@ -241,7 +241,7 @@ def seconds_without_a_trace(record, gap):
     """Returns for how long commits have waited at the end for a lost standby that the DCS did not name."""
     if any(gap.old not in primaries(record, at) for at in moments(gap.begin, gap.end)):
         return 0
-    if record.dcs.names_a_standby(gap.end - 2 * PRECISION):  # Patroni removes a named one just before the commits resume.
+    if not record.dcs.names_no_standby(gap.end - 2 * PRECISION):  # Patroni removes a named one just before the commits resume.
         return 0
     at_the_end = moments(max(gap.begin, gap.end - 2 * PRECISION), gap.end)
     return min(max(seconds_waiting_for_unnamed_standby(record, gap.old, at) for at in at_the_end), DETECTION)

@@ -27,6 +27,20 @@ def an_outage_has_no_entry_if_the_machine_stood_still(calm):
 
 
 @violates(outages.outages_are_recorded)
+def an_outage_has_no_entry_after_the_observers_have_ended(calm):
+    calm.stop_writes(3)
+    for states in calm.record.postgres._states.values():
+        remove(states, calm.at, calm.end)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_no_entry_if_the_key_sync_was_never_read(calm):
+    an_outage_has_no_entry_if_an_unnamed_standby_disconnects_at_once(calm)
+    for named in calm.record.dcs._named_standbys.values():
+        remove(named, 0, calm.end + 1)
+
+
+@violates(outages.outages_are_recorded)
 def an_outage_has_no_entry_although_only_the_primary_stood_still(calm):
     calm.stop_writes(3)
     remove(calm.record.postgres._states[calm.primary], calm.at, calm.at + 3)

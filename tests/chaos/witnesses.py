@@ -95,10 +95,10 @@ class DcsRecord:
         """Returns the member with the leader lock, NOBODY, or None if the DCS does not work."""
         return max(self._reads[host].last(at) for host in DB_HOSTS)[1] if self.serving(at) else None
 
-    def names_a_standby(self, at):
-        """Whether the key `sync` named one at its last read."""
-        reads = [history.last(at) for history in self._named_standbys.values()]
-        return bool(max(reads, key=lambda read: read[0])[1])
+    def names_no_standby(self, at):
+        """Whether the key `sync` has been read, and named none at its last read."""
+        read_at, names = max((history.last(at) for history in self._named_standbys.values()), key=lambda read: read[0])
+        return read_at > 0 and not names
 
     def reads(self, begin, end):
         """Returns each (time, holder)."""

@@ -114,6 +114,8 @@ class PostgresRecord:
 
     def seconds_of_standstill(self, begin, end):
         """Returns the longest time in which the observers of all hosts were late, although none has failed. Then the machine stood still."""
+        if not all(history.between(end - INTERVAL, end + STALE) for history in self._states.values()):
+            return 0  # An observer that has not continued proves nothing.
         results = [result for history in self._states.values() for result in history.between(begin, end + STALE)]
         if any(row is None for _, row in results):
             return 0
