@@ -3,7 +3,7 @@
 from faults import GROUPS, Cut, FullVolume, PowerLoss, ServiceFault
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, WRITABLE, moments
-from invariants import invariant
+from invariants import invariant, is_hang_of_postgres
 from limits import LOOP_WAIT
 
 MISSES_FAIL = False  # The switch. False: the outages whose cause postmortem has missed are only counted.
@@ -54,7 +54,7 @@ def had_outage(record, played):
     old = record.postgres.writable(played.begin)
     states = [{host: record.postgres.state(host, at) for host in DB_HOSTS} for at in moments(played.begin, played.healed)]
     is_replaced = any(state[host] == WRITABLE for state in states for host in DB_HOSTS if host not in old)
-    is_frozen = any(getattr(fault, "how", "") == "frozen" and fault.service == "PostgreSQL" for _, fault in played.faults)
+    is_frozen = any(is_hang_of_postgres(fault) for _, fault in played.faults)
     return is_replaced or (not is_frozen and sum(state[host] not in (WRITABLE, BLOCKED) for state in states for host in old) > 8)
 
 

@@ -18,6 +18,7 @@ from invariants import (
     looks_idle,
     primaries,
     seconds_waiting_for_unnamed_standby,
+    spans,
     whole_run,
 )
 from limits import (
@@ -141,7 +142,7 @@ def was_console_cut_off(record, gap):
 
 
 def is_a_member_unreachable(record, at):
-    """The waits have neither a host without power, where a request can fail early, nor a hung PostgreSQL."""
+    """GET /liveness need not wait for a host without power or with a hung PostgreSQL, so those faults count too."""
     is_silent = any(isinstance(fault, PowerLoss) or is_hang_of_postgres(fault) for fault in faults_at(record, at))
     return is_silent or any(waits.between(at - NO_RESPONSE, at + NO_RESPONSE) for waits in record.liveness_waits.values())
 
@@ -280,10 +281,9 @@ def seconds_lost_to_waiting_commits(record, gap):
 def seconds_lost_to_failed_starts(record, gap):
     """Counts only the starts of the old primary during which its Patroni has not responded to the console."""
     responses = [one.end for one in record.requests[gap.old] if one.address == record.console.address and one.end - one.begin < BUSY_POLL]
-    periods = itertools.groupby(moments(gap.begin, gap.end), lambda at: record.postgres.state(gap.old, at) != DOWN)
-    runs = [list(times) for is_running, times in periods if is_running]
-    failed = [times for times in runs if gap.begin < times[0] and times[-1] < gap.end - INTERVAL]
-    silent = [times[-1] for times in failed if not any(times[-1] - INTERVAL <= end <= times[-1] + INTERVAL for end in responses)]
+    runs = spans(gap.begin, gap.end, lambda at: record.postgres.state(gap.old, at) != DOWN)
+    failures = [until for since, until in runs if gap.begin < since and until < gap.end - INTERVAL]
+    silent = [at for at in failures if not any(abs(end - at) <= INTERVAL for end in responses)]
     return seconds_beside_the_longest_part(gap, silent)
 
 
