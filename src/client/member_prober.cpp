@@ -248,6 +248,9 @@ void MemberProber::get_status(const TopologyMember& member, milliseconds connect
                        cluster_.reject_other_member(name, seen.answer);
                        const auto now = steady_clock::now();
                        cluster_.on_probe(name, seen.answer, now - seen.round_trip, now);
+                       if (seen.is_postgres_hung) {
+                           cluster_.on_patroni_hung(name, now);
+                       }
                        done(seen);
                        on_result_();
                    });

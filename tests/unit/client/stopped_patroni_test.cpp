@@ -12,6 +12,7 @@
 #include <gtest/gtest.h>
 
 #include <chrono>
+#include <functional>
 #include <future>
 #include <string>
 #include <tuple>
@@ -68,7 +69,7 @@ protected:
         }
     }
 
-    void expect_hold_after(const Fault& fault) {
+    void expect_hold_after(const std::function<void()>& fault) {
         const IdleClock clock;
         Monitor monitor{seeds()};
         const Selection before = monitor.select({}, 60s);
@@ -77,7 +78,7 @@ protected:
         std::promise<PoolClear> cleared;
         guard.on_clear([&](const PoolClear& clear) { cleared.set_value(clear); });
 
-        sim_.fault("pg1", fault);
+        fault();
         auto future = cleared.get_future();
         ASSERT_EQ(future.wait_for(120s), std::future_status::ready);
         const PoolClear clear = future.get();
@@ -95,11 +96,15 @@ protected:
 };
 
 TEST_P(StoppedPatroni, HoldsWritesAfterAKill) {
-    expect_hold_after(Fault::refuse());
+    expect_hold_after([this] { sim_.fault("pg1", Fault::refuse()); });
 }
 
 TEST_P(StoppedPatroni, HoldsWritesAfterAHang) {
-    expect_hold_after(Fault::silent());
+    expect_hold_after([this] { sim_.fault("pg1", Fault::silent()); });
+}
+
+TEST_P(StoppedPatroni, HoldsWritesAfterAHangOfPostgres) {
+    expect_hold_after([this] { sim_.hang_postgres("pg1"); });
 }
 
 INSTANTIATE_TEST_SUITE_P(
