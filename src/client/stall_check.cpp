@@ -21,8 +21,6 @@ using std::chrono::milliseconds;
 using topology::Observation;
 
 constexpr milliseconds k_stall_time{1000};
-/// `clock_lag` has whole seconds, and omits a small difference.
-constexpr std::chrono::seconds k_max_clock_error{3};
 /// Few records are larger.
 constexpr std::uint64_t k_max_record_bytes = std::uint64_t{1024} * 1024;
 
@@ -46,7 +44,7 @@ bool has_fresh_commit(const Observation& standby, const MemberStatus& primary) {
     }
     const auto age =
         standby.at - *commit->time - primary.clock_lag.value_or(std::chrono::seconds(0));
-    return age > -k_max_clock_error && age < k_stall_time;
+    return age > -rest::k_max_clock_error && age < k_stall_time;
 }
 
 bool lacks_replay(const Observation& seen, const MemberStatus& primary) {

@@ -9,9 +9,13 @@
 #include <patroni/operation.hpp>
 #include <patroni/result.hpp>
 
+#include <chrono>
 #include <optional>
 
 namespace patroni::rest {
+
+/// Of `MemberStatus::clock_lag`, which has whole seconds and omits a difference of up to two.
+inline constexpr std::chrono::seconds k_max_clock_error{3};
 
 /// True if the member may still work on the request, which then keeps one of its threads.
 inline bool is_unanswered(const Error& error) {

@@ -1,6 +1,7 @@
 #include "console/watch/write_meter.hpp"
 
 #include "codec/setting_value.hpp"
+#include "rest/member_api.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -22,8 +23,6 @@ constexpr std::chrono::seconds k_max_unnoticed{40};
 /// one, an upper limit would count a time as an outage of which nothing is known.
 constexpr std::chrono::seconds k_max_absence{5};
 constexpr std::chrono::milliseconds k_fresh_commit{1500};
-/// `clock_lag` has whole seconds, and omits a small difference.
-constexpr std::chrono::seconds k_max_clock_error{2};
 /// The default of wal_sender_timeout has then closed the connection of a lost standby.
 constexpr std::chrono::seconds k_max_doubt{70};
 
@@ -242,7 +241,7 @@ std::optional<WallTime> WriteMeter::missed_restart(const MemberHealth& primary) 
         return std::nullopt;
     }
     const WallTime started = *time_of(primary.postmaster_start_time) + state_.clock_lag;
-    if (started + k_max_clock_error >= state_.last_write_at) {
+    if (started + patroni::rest::k_max_clock_error >= state_.last_write_at) {
         return std::nullopt;
     }
     return started;
