@@ -1,6 +1,5 @@
 #include "console/watch/watched_cluster.hpp"
 
-#include "base/text.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/setting_value.hpp"
@@ -28,8 +27,6 @@ using patroni::topology::ProblemAges;
 constexpr std::chrono::hours k_expected{24};
 /// Members of a cluster without keys that do not respond for this long were stopped.
 constexpr std::chrono::seconds k_stopped_after{10};
-/// Patroni writes lost keys again in each HA loop.
-constexpr std::chrono::seconds k_keys_return{30};
 constexpr std::chrono::minutes k_sample{1};
 constexpr std::chrono::hours k_long_pause{24};
 constexpr std::size_t k_many_failures = 3;
@@ -283,32 +280,21 @@ void WatchedCluster::update_status(patroni::Discovery polled,
     }
 }
 
-/// They are reported once per store. Without keys the limits of `lagging` are unknown.
-void WatchedCluster::remove_store_problems(bool has_keys) {
-    std::erase_if(status_.problems, [&](const patroni::ClusterProblem& problem) {
-        return problem.kind == problem_kind::store_silent ||
-               (!has_keys && problem.kind == problem_kind::lagging);
-    });
-    if (status_.verdict == patroni::Verdict::degraded && status_.problems.empty()) {
-        status_.verdict = patroni::Verdict::ok;
-    }
-}
-
 void WatchedCluster::on_poll(patroni::Discovery polled,
                              const std::vector<patroni::topology::Observation>& responses,
                              WallTime now, bool is_store_down) {
     is_store_down = is_store_down || is_remembered_;
     const bool has_keys = !is_store_down && !has_lost_keys();
     update_status(std::move(polled), responses, has_keys);
-    remove_store_problems(has_keys);
+    remove_store_problems(status_, has_keys);
     if (!has_keys) {
-        apply_last_sync_key();
+        apply_last_sync_key(status_, *published_);
     }
     if (has_lost_keys() || (is_store_down && status_.leader() == nullptr)) {
-        clear_candidates();
+        clear_candidates(status_);
     }
     if (has_lost_keys() && !is_store_down) {
-        add_lost_keys();
+        add_lost_keys(status_);
     }
     if (is_store_down) {
         leadership_.on_store_down();
@@ -323,49 +309,6 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     update_problems(now);
     update_write_outage(now);
     checked_at_ = now;
-}
-
-/// Patroni chooses no synchronous standby without the DCS. So if the last keys have named none,
-/// commits cannot wait for one that is not connected.
-void WatchedCluster::apply_last_sync_key() {
-    const bool has_named_standby = published_->sync && !published_->sync->standbys.empty();
-    const patroni::MemberHealth* primary = status_.leader();
-    if (has_named_standby || primary == nullptr || has_connected_standby(*primary)) {
-        return;
-    }
-    if (status_.sync && !status_.sync->strict) {
-        status_.sync->may_block_commits = false;
-    }
-}
-
-/// Patroni chooses a candidate by keys that cannot be read now.
-void WatchedCluster::clear_candidates() {
-    for (auto& member : status_.members) {
-        member.can_take_over.reset();
-        member.takes_over = member.takes_switchover = false;
-    }
-    status_.takes_switchover = false;
-    status_.succession.clear();
-}
-
-void WatchedCluster::add_lost_keys() {
-    std::vector<std::string> running;
-    for (const auto& member : status_.members) {
-        if (member.observed_at || member.postgres_listens == true) {
-            running.push_back(member.name);
-        }
-    }
-    status_.problems.push_back(
-        {.kind = std::string(k_keys_lost),
-         .member = {},
-         .message =
-             "the DCS has lost all keys of this cluster" +
-             (running.empty()       ? ", and no member responds"
-              : running.size() == 1 ? ", but " + running.front() + " is still running"
-                                    : ", but " + patroni::joined(running) + " are still running") +
-             ". The keys were deleted, or the members use another DCS",
-         .severity = patroni::Severity::critical,
-         .hold = k_keys_return});
 }
 
 void WatchedCluster::add_lasting_problems(WallTime now) {

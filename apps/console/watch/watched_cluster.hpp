@@ -3,6 +3,7 @@
 #include "console/watch/lag_history.hpp"
 #include "console/watch/leadership.hpp"
 #include "console/watch/role_history.hpp"
+#include "console/watch/without_keys.hpp"
 #include "topology/grouping.hpp"
 #include "topology/problem_ages.hpp"
 
@@ -144,10 +145,6 @@ private:
     patroni::DiscoveredMember discovered(const patroni::PublishedMember& published) const;
     void update_status(patroni::Discovery polled,
                        const std::vector<patroni::topology::Observation>& responses, bool has_keys);
-    void remove_store_problems(bool has_keys);
-    void apply_last_sync_key();
-    void clear_candidates();
-    void add_lost_keys();
     void add_lasting_problems(patroni::WallTime now);
     void update_lost_members(patroni::WallTime now);
     void add_lag_sample(patroni::WallTime now);
@@ -184,7 +181,6 @@ private:
 // Kinds of problems that only the console reports, because they need time.
 inline constexpr std::string_view k_restless = "restless";
 inline constexpr std::string_view k_paused_long = "paused_long";
-inline constexpr std::string_view k_keys_lost = "keys_lost";
 inline constexpr std::array k_lasting_problems{k_restless, k_paused_long, k_keys_lost};
 
 /// True if another server than the leader may accept writes.
