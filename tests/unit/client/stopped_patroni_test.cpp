@@ -103,10 +103,6 @@ TEST_P(StoppedPatroni, HoldsWritesAfterAHang) {
     expect_hold_after([this] { sim_.fault("pg1", Fault::silent()); });
 }
 
-TEST_P(StoppedPatroni, HoldsWritesAfterAHangOfPostgres) {
-    expect_hold_after([this] { sim_.hang_postgres("pg1"); });
-}
-
 INSTANTIATE_TEST_SUITE_P(
     Of, StoppedPatroni,
     ::testing::Values(std::tuple("api", "4.1"), std::tuple("members", "4.1"),
@@ -119,6 +115,18 @@ INSTANTIATE_TEST_SUITE_P(
         std::erase(name, '.');
         return name;
     });
+
+/// A client does not query this Patroni, so no request fails.
+using PatroniOfAHungPostgres = StoppedPatroni;
+
+TEST_P(PatroniOfAHungPostgres, HoldsWrites) {
+    expect_hold_after([this] { sim_.hang_postgres("pg1"); });
+}
+
+INSTANTIATE_TEST_SUITE_P(Of, PatroniOfAHungPostgres,
+                         ::testing::Values(std::tuple("api", "4.1"),
+                                           std::tuple("registrator", "4.1")),
+                         [](const auto& tested) { return std::get<0>(tested.param); });
 
 TEST(MembersOfASeed, AreKnownAlthoughItsFirstResponseFailed) {
     const IdleClock idle_clock;
