@@ -21,6 +21,10 @@ def choose(chance):
     return chance.choices(KINDS, (5, 2, 8, 1, 1))[0].choose(chance)
 
 
+def roles_with(primary):
+    return dict(zip(MEMBERS, [primary, *(host for host in DB_HOSTS if host != primary)], strict=True), admin="admin")
+
+
 def hosts_of(group, roles):
     return [roles[role] for role in GROUPS[group]]
 

@@ -8,7 +8,7 @@ import traceback
 
 import budget
 import limits
-from faults import ClientKilled, Cut, ServiceFault
+from faults import ClientKilled, Cut, PowerLoss, ServiceFault, hosts_of, roles_with
 from hosts.machines import ADDRESS, DB_HOSTS
 from hosts.observer import BLOCKED, INTERVAL, WRITABLE, moments
 from limits import ALERT, CONFIRMATION, EARLY_END, PRECISION, QUIET, RECOVERY, TTL
@@ -53,6 +53,12 @@ def whole_run(record):
 def faults_between(record, begin, end):
     """Returns the faults that began in this time."""
     return [fault for played in record.rounds for at, fault in played.faults if begin <= at <= end]
+
+
+def failures_of(record, host, begin, end):
+    """Returns the faults that began in this time, and stopped this host or one of its services."""
+    return [fault for played in record.rounds for at, fault in played.faults if begin <= at <= end and isinstance(fault, PowerLoss | ServiceFault)
+            and host in hosts_of(fault.group, roles_with(record.dcs.holder(played.begin)))]
 
 
 def faults_at(record, moment):
@@ -125,9 +131,9 @@ def is_read_of_a_failed_primary(record, request):
     return has_dcs_stopped or bool(faults_between(record, since, request.begin))  # No cut link affects the observer of the DCS.
 
 
-def was_on_its_way_to_a_hang(record, request):
+def was_on_its_way_to_a_hang(record, host, request):
     """Whether PostgreSQL began to hang between the check of a client and its request."""
-    faults = faults_between(record, request.begin - limits.HANG_CHECK, request.begin + PRECISION)
+    faults = failures_of(record, host, request.begin - limits.HANG_CHECK, request.begin + PRECISION)
     return request.path == "/patroni" and any(map(is_hang_of_postgres, faults))
 
 
@@ -138,7 +144,7 @@ def liveness_does_not_wait(record):
     found = []
     for host in DB_HOSTS:
         blocking = [one for one in record.requests[host] if one.address in ours and one.end - one.begin > 2]
-        blocking = [one for one in blocking if not is_read_of_a_failed_primary(record, one) and not was_on_its_way_to_a_hang(record, one)]
+        blocking = [one for one in blocking if not is_read_of_a_failed_primary(record, one) and not was_on_its_way_to_a_hang(record, host, one)]
         for at, _ in record.liveness_waits[host].between(*whole_run(record)):
             holding = [f"{one.path} of {ours[one.address]}" for one in blocking if one.begin <= at + 1 <= one.end]
             if len(holding) >= 3:

@@ -10,8 +10,8 @@ from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import (
     DETECTION,
+    failures_of,
     faults_at,
-    faults_between,
     invariant,
     is_hang_of_postgres,
     leader_changes,
@@ -128,7 +128,7 @@ def split_at_failed_promotion(record, gap, entries):
     for entry in entries:
         is_promotion = entry.at_most is not None and entry.leader != gap.old and record.dcs.holder(entry.end) == entry.leader
         has_successor = any(entry.begin < other.begin < gap.end for other in entries)
-        if is_promotion and has_successor and gap.begin < entry.end < gap.end and faults_between(record, entry.end - PRECISION, entry.end + PRECISION):
+        if is_promotion and has_successor and gap.begin < entry.end < gap.end and failures_of(record, entry.leader, entry.end - PRECISION, entry.end + PRECISION):
             return [Gap(gap.begin, entry.end, gap.old, entry.leader), Gap(entry.end, gap.end, entry.leader, gap.new)]
     return [gap]
 

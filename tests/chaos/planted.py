@@ -91,8 +91,8 @@ def three_requests_block_the_liveness_probe(calm):
     insert(calm.record.liveness_waits["db1"], calm.at, True)
 
 
-def query_a_hung_member(calm, seconds_after_hang):
-    calm.add_fault(ServiceFault("PostgreSQL", "frozen", "the primary"))
+def query_a_hung_member(calm, seconds_after_hang, hung="the primary"):
+    calm.add_fault(ServiceFault("PostgreSQL", "frozen", hung))
     begin = calm.at - 1 + seconds_after_hang
     calm.record.requests[calm.primary] += [Request(begin, begin + 8, calm.record.console.address, "/patroni")] * 3
     insert(calm.record.liveness_waits[calm.primary], begin + 1, True)
@@ -106,6 +106,11 @@ def requests_are_on_their_way_when_postgres_hangs(calm):
 @violates(invariants.liveness_does_not_wait)
 def requests_are_sent_although_postgres_is_hung(calm):
     query_a_hung_member(calm, seconds_after_hang=1.5)
+
+
+@violates(invariants.liveness_does_not_wait)
+def requests_block_a_member_when_another_one_hangs(calm):
+    query_a_hung_member(calm, seconds_after_hang=0.5, hung="replica 1")
 
 
 def read_cluster_after_a_failure(calm, seconds_without_dcs):

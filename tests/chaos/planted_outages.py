@@ -446,6 +446,12 @@ def an_outage_has_a_second_entry_if_the_new_primary_fails_at_once(calm):
     calm.add_fault(ServiceFault("PostgreSQL", "frozen", "replica 1"))
 
 
+@violates(outages.outages_are_recorded)
+def an_outage_has_a_second_entry_if_a_replica_fails_at_the_promotion(calm):
+    an_outage_has_a_second_entry_after_a_promotion(calm)
+    calm.add_fault(ServiceFault("PostgreSQL", "frozen", "replica 2"))
+
+
 def fail_a_start(calm, at_least):
     """The primary is down for 30 s, except for a second after the first third."""
     calm.record.mode = "asynchronous"

@@ -130,7 +130,7 @@ class World(Threads):
 
     def play(self, number):
         planned, primary = self.plan.round(number), self.lab.primary()
-        roles = dict(zip(faults.MEMBERS, [primary, *(host for host in DB_HOSTS if host != primary)], strict=True), admin="admin")
+        roles = faults.roles_with(primary)
         self.timeline.add(f"ROUND {number} ({', '.join(f'{role} is {roles[role]}' for role in faults.MEMBERS)}): {planned}")
         begin, begun, has_healed = time.time(), [], threading.Event()
         self._has_faults = True
