@@ -42,6 +42,10 @@ Value published_row(const Cluster& cluster) {
             config.set(name, *value);
         }
     }
+    if (!patroni::codec::commits_wait_for_standby(cluster.config)) {
+        const Value parameters = Value::object({{"synchronous_commit", "local"}});
+        config.set("postgresql", Value::object({{"parameters", parameters}}));
+    }
     if (cluster.standby_cluster) {
         config.set("standby_cluster", Value::object({{"host", "its source"}}));
     }

@@ -287,7 +287,7 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     const bool has_keys = !is_store_down && !has_lost_keys();
     update_status(std::move(polled), responses, has_keys);
     remove_store_problems(status_, has_keys);
-    if (!has_keys) {
+    if (!has_keys && !is_remembered_) {  // An earlier run does not store the key `sync`.
         apply_last_sync_key(status_, *published_);
     }
     if (has_lost_keys() || (is_store_down && status_.leader() == nullptr)) {

@@ -176,6 +176,29 @@ TEST_F(Outages, OfALostStandbyLastWhileTheDcsIsDown) {
     EXPECT_LE(outage.limits.at_least, seconds(10)) << "the DCS may have worked for Patroni";
 }
 
+TEST_F(Outages, OfALostStandbyLastThroughARestartOfTheConsoleWithoutTheDcs) {
+    begin_busy_synchronous_mode();
+    script.is_store_down = true;
+    script.respond("pg2", "");
+    poll_each_second(10);
+    restart_console();
+    poll_each_second(10);
+    EXPECT_TRUE(script.cluster.status().sync.value().may_block_commits);
+    EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
+TEST_F(Outages, DoNotBeginWithARestartOfTheConsoleIfCommitsWaitForNoStandby) {
+    script.key("config", R"({"synchronous_mode":true,
+                             "postgresql":{"parameters":{"synchronous_commit":"off"}}})");
+    script.advance();
+    script.is_store_down = true;
+    restart_console();
+    poll_each_second(10);
+    script.is_store_down = false;
+    poll_each_second(1);
+    EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
 // Only the console has lost the DCS, so Patroni has given up the standby.
 TEST_F(Outages, AreNotRepeatedWhileCommitsArriveWithoutTheLostStandby) {
     begin_busy_synchronous_mode();
