@@ -407,7 +407,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
                   .limits = {.at_least = state_.proven.length()}};
         if (const auto started = missed_restart(primary)) {
             outage->began = *started - k_margin;
-        } else if (state_.unseen <= k_max_absence) {
+        } else if (state_.unseen <= k_max_absence && !needs_no_standby_) {
             // The DCS and the progress of a standby can be newer than the primary's response.
             WallTime end = now;
             const bool have_commits_waited = is_same && (was_blocked || was_blocked_);

@@ -210,7 +210,9 @@ TEST_F(Outages, AreNotRepeatedWhileCommitsArriveWithoutTheLostStandby) {
         }
         script.advance();
     }
-    EXPECT_EQ(only_outage().limits.at_least, seconds(0));
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.limits.at_least, seconds(0));
+    EXPECT_EQ(outage.limits.at_most, std::nullopt) << "these commits may be waiting";
 }
 
 TEST_F(Outages, OfALostStandbyLastUntilPatroniReplacesIt) {
