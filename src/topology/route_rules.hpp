@@ -95,7 +95,7 @@ public:
     /// `conflict`: another member responded at this address.
     void on_probe_failed(std::string_view member, const Error& error, Time now);
     /// The REST API accepts no connection, although packets reach its port. Or PostgreSQL is hung,
-    /// which blocks the HA loop.
+    /// which can block the HA loop.
     void on_patroni_hung(std::string_view member, Time now);
     /// A connection to PostgreSQL has succeeded (nullopt) or failed.
     void on_connect(std::string_view member, std::optional<ErrorKind> failure, Time now);
