@@ -253,7 +253,7 @@ def hides_expiry(fault):
     if isinstance(fault, Cut):  # A firewall blocks the REST API, or the HA loop waits for the DCS.
         return fault.affects_admin or fault.hides_dcs or fault.what == "DCS"
     if isinstance(fault, ServiceFault):
-        return fault.service == "DCS" or is_hang_of_postgres(fault)
+        return fault.service == "DCS"
     return isinstance(fault, ClientKilled)  # It has just started.
 
 

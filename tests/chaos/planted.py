@@ -181,6 +181,12 @@ def a_row_with_member_urls_comes_2_s_after_the_expiry(calm):
 
 
 @violates(invariants.writes_stop_with_the_lock)
+def a_row_with_member_urls_comes_2_s_after_the_expiry_during_a_hang_of_postgres(calm):
+    lose_row_after_expiry(calm, 2, "urls")
+    calm.add_fault(ServiceFault("PostgreSQL", "frozen", "the primary"))
+
+
+@violates(invariants.writes_stop_with_the_lock)
 def a_row_comes_9_s_after_the_expiry_without_a_node_of_etcd(calm):
     lose_row_after_expiry(calm, 9, dcs="etcd")
 
