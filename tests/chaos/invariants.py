@@ -56,9 +56,14 @@ def faults_between(record, begin, end):
 
 
 def failures_of(record, host, begin, end):
-    """Returns the faults that began in this time, and stopped this host or one of its services."""
-    return [fault for played in record.rounds for at, fault in played.faults if begin <= at <= end and isinstance(fault, PowerLoss | ServiceFault)
-            and host in hosts_of(fault.group, roles_with(record.dcs.holder(played.begin)))]
+    """Returns the faults that began in this time, and stopped this host, its Patroni or its PostgreSQL."""
+    found = []
+    for played in record.rounds:
+        for at, fault in played.faults:
+            stops_member = isinstance(fault, PowerLoss) or (isinstance(fault, ServiceFault) and fault.service != "DCS")
+            if begin <= at <= end and stops_member and host in hosts_of(fault.group, roles_with(record.dcs.holder(played.begin))):
+                found.append(fault)
+    return found
 
 
 def faults_at(record, moment):
@@ -128,7 +133,12 @@ def is_read_of_a_failed_primary(record, request):
     if not record.dcs.reads(since, request.begin):
         return False
     has_dcs_stopped = any(not record.dcs.serving(at) for at in moments(since, request.end))
-    return has_dcs_stopped or bool(faults_between(record, since, request.begin))  # No cut link affects the observer of the DCS.
+    # No cut link affects the observer of the DCS.
+    return has_dcs_stopped or any(map(can_cost_a_member_its_dcs, faults_between(record, since, request.begin)))
+
+
+def can_cost_a_member_its_dcs(fault):
+    return fault.hides_dcs or (isinstance(fault, Cut) and fault.what == "DCS")
 
 
 def was_on_its_way_to_a_hang(record, host, request):
