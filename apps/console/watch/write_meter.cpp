@@ -59,6 +59,16 @@ std::vector<WallTime> commit_times(const ClusterStatus& status,
     return times;
 }
 
+/// Returns the time of the standby's last commit, if that was made just before its response.
+std::optional<WallTime> fresh_commit_of(const MemberHealth& member,
+                                        std::chrono::seconds clock_lag) {
+    const auto time = time_of(member.replayed_at);
+    if (!time || !member.observed_at || *time + clock_lag <= *member.observed_at - k_fresh_commit) {
+        return std::nullopt;
+    }
+    return *time + clock_lag;
+}
+
 /// Returns until when a poll shows the state of the primary. If its commits may be blocked, a slow
 /// standby can already report one that was made after they have resumed.
 WallTime end_of_evidence(const ClusterStatus& status, const MemberHealth* primary, WallTime now) {
@@ -211,13 +221,8 @@ std::optional<WallTime> WriteMeter::report_of_new_commit(const ClusterStatus& st
     const auto names = status.sync ? status.sync->standbys : std::vector<std::string>();
     std::vector<WallTime> reports;
     for (const MemberHealth& member : status.members) {
-        const auto time = time_of(member.replayed_at);
         const bool is_witness = names.empty() || std::ranges::count(names, member.name) > 0;
-        if (!is_witness || !time || !member.observed_at) {
-            continue;
-        }
-        const WallTime commit = *time + state_.clock_lag;
-        if (commit > state_.last_write_at && commit > *member.observed_at - k_fresh_commit) {
+        if (is_witness && fresh_commit_of(member, state_.clock_lag) > state_.last_write_at) {
             reports.push_back(*member.observed_at);
         }
     }
@@ -434,7 +439,9 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
               .is_writing = true,
               .clock_lag = primary.clock_lag.value_or(std::chrono::seconds(0)),
               .standbys = needed_standbys(status)};
-    state_.is_busy = has_fresh_commit(status);
+    state_.is_busy = std::ranges::any_of(status.members, [&](const MemberHealth& member) {
+        return fresh_commit_of(member, state_.clock_lag).has_value();
+    });
     state_.busy_at = state_.is_busy ? asked_at : busy_at;
     if (!state_.standbys.empty()) {
         state_.quiet_since = std::max<WallTime>(

@@ -41,6 +41,20 @@ TEST_F(Outages, OfAHungBusyPrimaryHaveCloseLimits) {
     EXPECT_EQ(failover_after("hung").limits.at_least, milliseconds(20'800));
 }
 
+// Found by tests/chaos, seed 9677293.
+TEST_F(Outages, OfAHungBusyPrimaryHaveCloseLimitsBesideASlowReplica) {
+    script.keep_commit("pg3");
+    script.set_delay("pg1", seconds(-2));
+    script.set_delay("pg2", seconds(-2));
+    script.commit(script.now() + seconds(3));
+    script.advance();
+    script.respond("pg1", "hung");
+    poll_each_second(20);
+    script.respond("pg1", "primary");
+    poll_each_second(1);
+    EXPECT_GE(only_outage().limits.at_least, seconds(19));
+}
+
 TEST_F(Outages, OfAnUnreachablePrimaryAreProvenOnlyWithoutItsLock) {
     const Outage outage = failover_after("");
     EXPECT_EQ(outage.limits.at_least, milliseconds(2'900));
