@@ -99,11 +99,21 @@ void ProvenDowntime::on_poll(const ClusterStatus& status, bool is_down, WallTime
     }
     current_->until = end_of_proof(status, now);
     is_lock_free_ = proof == Proof::no_primary && !status.lock_holder;
+    if (proof == Proof::no_primary) {  // A poll that waits for a hung member ends later.
+        extend_to_taken_lock();
+    }
 }
 
 void ProvenDowntime::on_free_lock_taken(WallTime at) {
-    if (current_ && is_lock_free_ && at - current_->until <= k_max_timeout) {
-        current_->until = std::max(current_->until, at - k_report_delay);
+    lock_taken_at_ = at;
+    if (is_lock_free_) {
+        extend_to_taken_lock();
+    }
+}
+
+void ProvenDowntime::extend_to_taken_lock() {
+    if (current_ && lock_taken_at_ - current_->until <= k_max_timeout) {
+        current_->until = std::max(current_->until, lock_taken_at_ - k_report_delay);
     }
 }
 

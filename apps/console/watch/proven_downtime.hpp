@@ -66,10 +66,12 @@ private:
     void note_blocked(bool is_blocked, const patroni::ClusterStatus& status, patroni::WallTime now);
     void note_commit(patroni::WallTime commit);
     void extend_to_start(const patroni::ClusterStatus& status);
+    void extend_to_taken_lock();
     void end_span();
 
     Primary primary_;
-    patroni::WallTime unproven_at_{};  ///< The last poll at which writes were possible.
+    patroni::WallTime unproven_at_{};    ///< The last poll at which writes were possible.
+    patroni::WallTime lock_taken_at_{};  ///< When a free lock was last taken.
     std::optional<Span> current_;
     bool is_lock_free_ = false;  ///< At the last poll that was a proof.
     Span longest_;               ///< Of the spans that have ended.

@@ -61,6 +61,20 @@ TEST_F(Outages, OfAnUnreachablePrimaryAreProvenOnlyWithoutItsLock) {
     EXPECT_EQ(outage.limits.at_most, milliseconds(21'500));
 }
 
+// Found by tests/chaos, seed 9677295.
+TEST_F(Outages, WithoutALeaderAreProvenByAPollThatEndsAfterTheLockIsTaken) {
+    script.respond("pg1", "stopped");
+    script.remove("leader");
+    poll_each_second(7);
+    script.key("leader", "pg2");
+    script.set_delay("pg2", seconds(-2));
+    script.advance(seconds(2));
+    script.member("pg2", "primary");
+    script.set_delay("pg2", seconds(0));
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, milliseconds(7'900));
+}
+
 TEST_F(Outages, WithoutALeaderAreProvenUntilTheLockIsTaken) {
     script.respond("pg1", "stopped");
     script.remove("leader");
