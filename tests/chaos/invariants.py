@@ -400,11 +400,18 @@ def outage_after(record, begin, end):
     return max((until - since for since, until in outages if not faults_between(record, since - TTL, since)), default=0)
 
 
+def unexpected_refusals(record, change):
+    """A Patroni that was frozen or cut off catches up in its next HA loop."""
+    refusals = [reason for operation in change.operations for reason in operation.refusals]
+    follows_repair = any(played.faults and 0 <= change.begin - played.repaired <= limits.LOOP_WAIT for played in record.rounds)
+    return [reason for reason in refusals if reason != "busy" or not follows_repair]
+
+
 def refused_or_harmful_advice(record, adviser):
     for _, change in record.changes.between(*whole_run(record)):
         if change.adviser != adviser:
             continue
-        if refusals := [reason for operation in change.operations for reason in operation.refusals]:
+        if refusals := unexpected_refusals(record, change):
             yield change.end, f"{adviser} advised patctl {change.words}, but Patroni refused it: {refusals[0]}"
         if (seconds := outage_after(record, change.begin, change.end)) > limits.ADVISED_OUTAGE:
             yield change.end, f"{adviser} advised patctl {change.words}, which stopped writes for {seconds:.0f} s"

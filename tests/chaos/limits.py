@@ -59,6 +59,7 @@ stated(None, STATUS, "The synchronous standby has all WAL, but its confirmations
 stated(None, STATUS, "it disconnects before Patroni has named it in the DCS. Commits then wait until the next HA loop")
 PROMOTION = stated(2, STATUS, "has become leader for {} × `loop_wait` + `retry_timeout`") * LOOP_WAIT + RETRY_TIMEOUT
 ADVISED_OUTAGE = stated(10, STATUS, "interrupts writes for at most {} s")
+stated(None, STATUS, "Within one `loop_wait` after a fault has ended, Patroni may begin a task of its own")
 
 # ---- alerts and pages
 

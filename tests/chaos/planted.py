@@ -259,6 +259,27 @@ def patroni_refuses_the_advice_of_status(calm):
     calm.add_change("status", refusals=["no_candidate"], code=1)
 
 
+def refuse_advice_after_a_repair(calm, reason, seconds_after_repair):
+    calm.add_fault(ServiceFault("Patroni", "frozen", "replica 1"))
+    calm.record.rounds[-1] = calm.record.rounds[-1]._replace(repaired=calm.at - 1 - seconds_after_repair)
+    calm.add_change("status", refusals=[reason], code=1)
+
+
+@is_allowed_by(invariants.advice_is_accepted_and_harmless)
+def patroni_is_busy_just_after_a_repair(calm):
+    refuse_advice_after_a_repair(calm, "busy", limits.LOOP_WAIT - 1)
+
+
+@violates(invariants.advice_is_accepted_and_harmless)
+def patroni_is_busy_long_after_a_repair(calm):
+    refuse_advice_after_a_repair(calm, "busy", limits.LOOP_WAIT + 1)
+
+
+@violates(invariants.advice_is_accepted_and_harmless)
+def patroni_has_no_candidate_just_after_a_repair(calm):
+    refuse_advice_after_a_repair(calm, "no_candidate", limits.LOOP_WAIT - 1)
+
+
 @violates(invariants.advice_is_accepted_and_harmless)
 def the_advice_of_status_stops_writes(calm):
     calm.add_change("status")
