@@ -123,6 +123,8 @@ struct MemberHealth {
     /// Like `is_stalled`, for WAL that this synchronous standby has received but does not replay.
     /// Commits wait for that if `synchronous_commit` is `remote_apply`.
     std::optional<bool> is_replay_stalled = false;
+    /// True if it reports failsafe mode. A replica does so for up to `ttl` after the DCS is back.
+    bool reports_failsafe = false;
 
     /// True if `reasons` has this constant of `problem_kind`.
     bool has_reason(std::string_view reason) const noexcept;

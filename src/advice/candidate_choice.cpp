@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 namespace patroni::advice {
 
@@ -59,6 +60,16 @@ std::string standby_with_lower_limits(const ClusterStatus& cluster, const Member
     return found == cluster.members.end() ? "" : found->name;
 }
 
+Result<void> check_end_of_failsafe(const ClusterStatus& cluster, const MemberHealth& candidate) {
+    if (cluster.leader() == nullptr || !candidate.reports_failsafe) {
+        return {};
+    }
+    return refused(escape_untrusted(candidate.name) +
+                   " is still in failsafe mode, and takes no free leader lock. Wait until the DCS "
+                   "has been back for " +
+                   duration_text(cluster.ttl));
+}
+
 Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const MemberFilter& filter) {
     auto members = cluster.successors();
     std::ranges::stable_sort(members, {}, [&](const MemberHealth* member) {
@@ -86,6 +97,9 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
             "no failover candidate is streaming from the leader, so a switchover could lose "
             "data: " +
             escape_untrusted((*found)->name) + " " + missing_wal_text(**found));
+    }
+    if (auto ended = check_end_of_failsafe(cluster, **found); !ended) {
+        return std::move(ended).error();
     }
     return **found;
 }

@@ -20,6 +20,10 @@ Result<void> check_leader(const ClusterStatus& cluster);
 /// are lower until its pending restart. Empty: there is none.
 std::string standby_with_lower_limits(const ClusterStatus& cluster, const MemberHealth& leader);
 
+/// `refused` if the candidate still follows the running leader in failsafe mode. It would then
+/// ignore the free lock of a switchover, so that writes are down for up to `ttl`.
+Result<void> check_end_of_failsafe(const ClusterStatus& cluster, const MemberHealth& candidate);
+
 /// Returns the best member that is streaming and fits `filter`; `refused` if there is none. It
 /// receives all WAL before the leader stops.
 Result<MemberHealth> choose_candidate(const ClusterStatus& cluster,

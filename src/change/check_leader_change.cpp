@@ -17,6 +17,11 @@ const MemberHealth* named_candidate(const CheckedChange& change) {
     return candidate ? change.now.find(*candidate) : nullptr;
 }
 
+/// The named candidate, or else the member that Patroni will probably choose.
+const MemberHealth* next_leader(const CheckedChange& change) {
+    return change.plan.leader_request->candidate ? named_candidate(change) : change.now.heir();
+}
+
 bool is_immediate(const CheckedChange& change) {
     return !change.plan.leader_request->scheduled_at;
 }
@@ -57,7 +62,7 @@ void check_candidate_role(CheckedChange& change) {
 
 void check_candidate_stream(CheckedChange& change) {
     const bool is_named = change.plan.leader_request->candidate.has_value();
-    const MemberHealth* next = is_named ? named_candidate(change) : change.now.heir();
+    const MemberHealth* next = next_leader(change);
     if (!is_immediate(change) || next == nullptr ||
         !next->has_reason(problem_kind::not_streaming) ||
         (!is_named && advice::choose_candidate(change.now))) {
@@ -107,6 +112,16 @@ void check_eligibility(CheckedChange& change) {
     if (std::string reason = why_ineligible(change, named_candidate(change)); !reason.empty()) {
         change.doubt(Finding::Kind::ineligible_candidate,
                      change.plan.leader_request->candidate.value_or(""), std::move(reason));
+    }
+}
+
+void check_end_of_failsafe(CheckedChange& change) {
+    const MemberHealth* next = next_leader(change);
+    if (next == nullptr || !is_immediate(change)) {
+        return;
+    }
+    if (const auto ended = advice::check_end_of_failsafe(change.now, *next); !ended) {
+        change.doubt(Finding::Kind::ineligible_candidate, next->name, ended.error().message);
     }
 }
 
@@ -199,6 +214,7 @@ void check_switchover(CheckedChange& change) {
     check_candidate_role(change);
     check_candidate_stream(change);
     check_eligibility(change);
+    check_end_of_failsafe(change);
     check_timing(change);
 }
 
@@ -206,6 +222,7 @@ void check_failover(CheckedChange& change) {
     check_dcs(change);
     check_candidate_role(change);
     check_eligibility(change);
+    check_end_of_failsafe(change);
     check_timing(change);
     check_for_switchover(change);
     check_old_primaries(change);

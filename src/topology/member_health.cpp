@@ -64,6 +64,7 @@ void set_live_values(MemberHealth& row, const MemberStatus& status, const Observ
     row.pending_restart_reason = status.pending_restart_reason;
     row.scheduled_restart = status.scheduled_restart;
     row.watchdog_failed = status.watchdog_failed;
+    row.reports_failsafe = status.failsafe_mode_is_active;
     row.tags = status.tags;
     row.postmaster_start_time = status.postmaster_start_time;
     if (status.dcs_last_seen.value_or(0) > 0) {

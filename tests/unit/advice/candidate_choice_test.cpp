@@ -42,6 +42,19 @@ TEST(ChooseCandidate, NeedsAStreamingMember) {
     EXPECT_EQ(advice::choose_candidate(cluster).value().name, "pg1");
 }
 
+// Found by tests/chaos, seed 9677294.
+TEST(ChooseCandidate, WaitsForTheEndOfFailsafeMode) {
+    ClusterStatus cluster;
+    cluster.primary = "pg1";
+    cluster.members = {successor("pg1", false), successor("pg2", false)};
+    cluster.members[0].can_take_over.reset();
+    cluster.members[1].reports_failsafe = true;
+    EXPECT_THAT(advice::choose_candidate(cluster).error().message,
+                HasSubstr("pg2 is still in failsafe mode"));
+    cluster.primary.reset();
+    EXPECT_TRUE(advice::choose_candidate(cluster)) << "writes are down anyway";
+}
+
 TEST(ChooseCandidate, PrefersLowReplayLag) {
     ClusterStatus cluster;
     cluster.primary = "pg1";

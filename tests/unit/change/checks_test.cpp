@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 namespace patroni::testing {
 namespace {
 
@@ -52,6 +54,24 @@ TEST(RisksOfAChange, IncludeReplayLag) {
     EXPECT_THAT(risks_of(switchover_plan("pg3"), cluster, false), IsEmpty());
     EXPECT_THAT(risks_of(switchover_plan(std::nullopt), cluster, false), late)
         << "Patroni may choose it";
+}
+
+TEST(RisksOfAChange, IncludeACandidateThatIsStillInFailsafeMode) {
+    ClusterStatus cluster = with_late_replay();
+    cluster.members[2].reports_failsafe = true;
+    const auto doubts_failsafe = [&](const OperationPlan& plan) {
+        return std::ranges::any_of(
+            change::check_change(plan, cluster, false), [](const Finding& finding) {
+                return finding.severity == Finding::Severity::doubt &&
+                       finding.message.starts_with("pg3 is still in failsafe mode");
+            });
+    };
+    EXPECT_TRUE(doubts_failsafe(switchover_plan("pg3")));
+    EXPECT_TRUE(doubts_failsafe(switchover_plan(std::nullopt)));
+    EXPECT_FALSE(doubts_failsafe(switchover_plan("pg2")));
+    auto planned = switchover_plan("pg3");
+    planned.leader_request->scheduled_at = "2030-01-01T00:00:00Z";
+    EXPECT_FALSE(doubts_failsafe(planned));
 }
 
 TEST(RisksOfAChange, IncludeWrongClocks) {

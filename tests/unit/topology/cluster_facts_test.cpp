@@ -155,6 +155,15 @@ TEST(ClusterFacts, FailsafeIsKnownSince30) {
     EXPECT_THAT(problem_kinds(active.only()), ElementsAre("failsafe"));
 }
 
+TEST(ClusterFacts, FailsafeModeEndsLaterOnAReplica) {
+    auto replica = replica_at(5, 5);
+    replica.failsafe_mode_is_active = true;
+    Picture picture;
+    picture.answers("p", primary_at(5)).answers("r", replica);
+    EXPECT_EQ(picture.only().failsafe, false);
+    EXPECT_TRUE(picture.only().find("r")->reports_failsafe);
+}
+
 TEST(ClusterFacts, FailsafeLeaderNeedsNoLock) {
     Picture picture;
     auto status = primary_at(5);
