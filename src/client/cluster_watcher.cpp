@@ -116,6 +116,7 @@ void ClusterWatcher::on_store_event(const StoreEvent& event) {
             return on_cluster_changed({event.scope, event.group}, event.cluster);
         case StoreEvent::Kind::current:
             is_complete_ = has_read_store_ = true;
+            poll_timeout_ = k_poll_timeout;
             return publish_initial_state();
         case StoreEvent::Kind::ended:
             return on_watch_ended(event.error.value_or(Error()));

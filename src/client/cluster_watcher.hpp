@@ -183,7 +183,9 @@ private:
     transport::LoopTimer poll_timer_;
     bool is_polling_ = false;
     bool has_polled_ = false;  ///< Since the DCS was last read.
-    /// Short for the first poll, because a selection may be pending.
+    static constexpr std::chrono::milliseconds k_poll_timeout{2000};
+    /// Short for a poll at the start, because a selection may be pending. Not for the first one
+    /// after the loss of the DCS: its checks for a hang would get too little time to connect.
     std::chrono::milliseconds poll_timeout_{300};
     std::shared_ptr<RoundMemory> poll_memory_ = std::make_shared<RoundMemory>(
         RoundMemory{.reader = OverviewSchedule::Reader::monitor, .is_repeated = true});

@@ -15,7 +15,6 @@ using std::chrono::steady_clock;
 /// While a cluster has a primary that responds to its probes, a poll costs this for each member.
 constexpr milliseconds k_poll_interval_per_member{7000};
 constexpr milliseconds k_min_poll_interval{500};
-constexpr milliseconds k_poll_timeout{2000};
 /// With more clusters than this, only their primaries are probed while the DCS does not respond.
 constexpr std::size_t k_max_polled_clusters = 20;
 
