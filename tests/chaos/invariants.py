@@ -18,6 +18,7 @@ CONSOLE_ADVICE_FAILS = False  # The switch. False: the violations of "useful adv
 
 CONSOLE_ADVICE = "useful advice of the console"
 DETECTION = limits.OUTDATED + PRECISION
+SLOW_REQUEST = 2  # seconds. Patroni repeats its query for about that long while PostgreSQL is down.
 
 ALL = {}
 
@@ -147,13 +148,20 @@ def was_on_its_way_to_a_hang(record, host, request):
     return request.path == "/patroni" and any(map(is_hang_of_postgres, faults))
 
 
+def blocks_a_thread(record, host, request):
+    """A frozen Patroni also delays the requests that would have ended in time."""
+    faults = failures_of(record, host, request.begin, request.begin + SLOW_REQUEST)
+    is_frozen = any(isinstance(fault, ServiceFault) and (fault.service, fault.how) == ("Patroni", "frozen") for fault in faults)
+    return request.end - request.begin > SLOW_REQUEST and not is_frozen
+
+
 @invariant("no harm")
 def liveness_does_not_wait(record):
     """Patroni's REST API has five threads. Other members can block them too."""
     ours = {ADDRESS["admin"]: "commands"} | {client.address: client.name for client in record.clients.values()}
     found = []
     for host in DB_HOSTS:
-        blocking = [one for one in record.requests[host] if one.address in ours and one.end - one.begin > 2]
+        blocking = [one for one in record.requests[host] if one.address in ours and blocks_a_thread(record, host, one)]
         blocking = [one for one in blocking if not is_read_of_a_failed_primary(record, one) and not was_on_its_way_to_a_hang(record, host, one)]
         for at, _ in record.liveness_waits[host].between(*whole_run(record)):
             holding = [f"{one.path} of {ours[one.address]}" for one in blocking if one.begin <= at + 1 <= one.end]

@@ -113,6 +113,23 @@ def requests_block_a_member_when_another_one_hangs(calm):
     query_a_hung_member(calm, seconds_after_hang=0.5, hung="replica 1")
 
 
+def freeze_patroni(calm, seconds_after_requests):
+    calm.add_fault(ServiceFault("Patroni", "frozen", "the primary"))
+    begin = calm.at - 1 - seconds_after_requests
+    calm.record.requests[calm.primary] += [Request(begin, begin + 10, calm.record.console.address, "/patroni")] * 3
+    insert(calm.record.liveness_waits[calm.primary], begin + 0.5, True)
+
+
+@is_allowed_by(invariants.liveness_does_not_wait)
+def patroni_is_frozen_during_three_requests(calm):
+    freeze_patroni(calm, seconds_after_requests=1)
+
+
+@violates(invariants.liveness_does_not_wait)
+def patroni_is_frozen_long_after_three_requests_have_blocked_it(calm):
+    freeze_patroni(calm, seconds_after_requests=3)
+
+
 def read_cluster_after_a_failure(calm, seconds_without_dcs):
     writer = calm.record.clients["python"] = calm.record.clients["python"]._replace(source="urls")
     calm.stop_writes(20, seconds_later=-5)
