@@ -316,8 +316,11 @@ def claims_of_writes_are_true(record):
     for end, status in record.statuses.between(*whole_run(record)):
         if not status.writable or looks_idle(record, status, status.writable) or has_lost_unnamed_standby(record, status, status.writable):
             continue
-        writable = [record.postgres.writable(at) for at in moments(status.begin - DETECTION, end + PRECISION)]
-        if all(status.writable not in hosts for hosts in writable):
+        begin, until = status.begin - DETECTION, end + PRECISION
+        writable = [record.postgres.writable(at) for at in moments(begin, until)]
+        # After a start of PostgreSQL, a writer can have its first commit before the observer.
+        has_rows = any(row.host == status.writable for writer in record.clients_of("writer") for _, row in writer.rows.between(begin, until))
+        if all(status.writable not in hosts for hosts in writable) and not has_rows:
             found.append((end, f"{status.writable} {record.postgres.state(status.writable, end)}, but status reported: {status}"))
         elif all(len(hosts) > 1 for hosts in writable) and not {"unfenced_leader", "former_leader_unseen"} & set(status.problems):
             found.append((end, f"{' and '.join(writable[-1])} accept writes, but status reported: {status}"))
