@@ -60,7 +60,7 @@ public:
         bool is_relevant = false;
         if (keys.empty()) {
             cluster.on_keys_lost(now_);
-        } else {
+        } else if (!is_store_down || !cluster.is_remembered()) {  // A new run gets no keys then.
             is_relevant = cluster.on_published(
                 std::make_shared<const patroni::Cluster>(patroni::codec::decode_cluster(
                     cluster.scope(), "/service/" + cluster.scope() + "/", std::move(keys),
