@@ -70,12 +70,13 @@ bool is_primary_misaddressed(const ClusterStatus& cluster) {
     });
 }
 
+bool may_block_commits(const ClusterStatus& cluster) {
+    return cluster.has_problem(problem_kind::writes_wait) ||
+           (cluster.sync && cluster.sync->may_block_commits);
+}
+
 bool accepts_writes(const ClusterStatus& cluster) {
-    if (!cluster.primary || cluster.primaries_seen.size() > 1) {
-        return false;
-    }
-    if (cluster.has_problem(problem_kind::writes_wait) ||
-        (cluster.sync && cluster.sync->may_block_commits)) {
+    if (!cluster.primary || cluster.primaries_seen.size() > 1 || may_block_commits(cluster)) {
         return false;
     }
     if (cluster.has_problem(problem_kind::service_address) || is_primary_misaddressed(cluster)) {

@@ -37,6 +37,9 @@ bool are_all_running(const ClusterStatus& cluster);
 /// True if the address that the primary publishes can be that of another member.
 bool is_primary_misaddressed(const ClusterStatus& cluster);
 
+/// True if commits wait for a synchronous standby, or may do so.
+bool may_block_commits(const ClusterStatus& cluster);
+
 /// True if `status` reports that the primary accepts writes: it has responded, it is the only one,
 /// and nothing is known to block its commits or to misdirect its clients.
 bool accepts_writes(const ClusterStatus& cluster);

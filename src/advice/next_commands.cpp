@@ -96,7 +96,7 @@ private:
         }
         // A rolling restart needs a candidate for its switchover.
         const bool can_restart = cluster_.members.size() == 1 || cluster_.takes_switchover;
-        if (can_restart && are_all_running(cluster_) &&
+        if (can_restart && are_all_running(cluster_) && !may_block_commits(cluster_) &&
             std::ranges::count(cluster_.members, std::optional(true),
                                &MemberHealth::pending_restart) > 0) {
             add("restart", " --pending --rolling --dry-run");

@@ -180,6 +180,18 @@ TEST(StatusDocument, HasTheClaimsOfTheText) {
                    {"clusters.0.next_commands.0", R"("wait --for primary")"}});
 }
 
+// Found by tests/chaos, seed 6982561.
+TEST(StatusDocument, AdvisesNoRollingRestartWhileCommitsWait) {
+    auto status = cluster(Verdict::degraded, {healthy("pg1", 1, Role::primary)});
+    status.members[0].pending_restart = true;
+    expect_fields(advice::status_document(report_of({status})),
+                  {{"clusters.0.next_commands", R"(["restart --pending --rolling --dry-run"])"}});
+
+    status.problems = {{"writes_wait", "pg2", ""}};
+    expect_fields(advice::status_document(report_of({status})),
+                  {{"clusters.0.next_commands", R"(["doctor"])"}});
+}
+
 TEST(StatusDocument, OfAPrimaryOf090) {
     auto primary = healthy("cf-1", 1, Role::primary);
     primary.role_reported = "master";
