@@ -74,7 +74,8 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
     auto members = cluster.successors();
     std::ranges::stable_sort(members, {}, [&](const MemberHealth* member) {
         return std::tuple(codec::is_being_deleted(member->pod),
-                          member->has_reason(problem_kind::not_streaming), member->replays_late(),
+                          member->has_reason(problem_kind::not_streaming),
+                          !check_end_of_failsafe(cluster, *member), member->replays_late(),
                           !standby_with_lower_limits(cluster, *member).empty());
     });
     const auto found = std::ranges::find_if(members, [&](const MemberHealth* member) {

@@ -1,5 +1,6 @@
 #include "advice/next_commands.hpp"
 
+#include "advice/candidate_choice.hpp"
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
@@ -129,6 +130,9 @@ Advice change_to(const ClusterStatus& cluster, const MemberHealth& next) {
     if (leader != nullptr && next.has_reason(problem_kind::not_streaming)) {
         return {"A switchover could lose data: " + name + " is not streaming from " +
                 escape_untrusted(leader->name)};
+    }
+    if (const auto ended = check_end_of_failsafe(cluster, next); !ended) {
+        return {"A switchover would stop writes: " + ended.error().message};
     }
     // Some versions refuse a named candidate, and need several eligible members.
     const bool is_named = leader == nullptr || next.takes_switchover;

@@ -1,5 +1,7 @@
 #include "advice/candidate_choice.hpp"
 
+#include "advice/next_commands.hpp"
+
 #include <gmock/gmock.h>
 
 namespace patroni::testing {
@@ -53,6 +55,26 @@ TEST(ChooseCandidate, WaitsForTheEndOfFailsafeMode) {
                 HasSubstr("pg2 is still in failsafe mode"));
     cluster.primary.reset();
     EXPECT_TRUE(advice::choose_candidate(cluster)) << "writes are down anyway";
+}
+
+TEST(ChooseCandidate, PrefersAMemberThatHasLeftFailsafeMode) {
+    ClusterStatus cluster;
+    cluster.primary = "pg1";
+    cluster.members = {successor("pg1", false), successor("pg2", false), successor("pg3", false)};
+    cluster.members[0].can_take_over.reset();
+    cluster.members[1].reports_failsafe = true;
+    EXPECT_EQ(advice::choose_candidate(cluster).value().name, "pg3");
+}
+
+TEST(LeaderChangeAdvice, HasNoSwitchoverUntilTheEndOfFailsafeMode) {
+    ClusterStatus cluster;
+    cluster.primary = "pg1";
+    cluster.members = {successor("pg1", false), successor("pg2", false)};
+    cluster.members[0].can_take_over.reset();
+    cluster.members[1].takes_over = cluster.members[1].takes_switchover = true;
+    EXPECT_THAT(advice::leader_change_advice(cluster).value().command, HasSubstr("switchover"));
+    cluster.members[1].reports_failsafe = true;
+    EXPECT_EQ(advice::leader_change_advice(cluster).value().command, "");
 }
 
 TEST(ChooseCandidate, PrefersLowReplayLag) {
