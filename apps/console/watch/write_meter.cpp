@@ -177,8 +177,9 @@ std::optional<WallTime> WriteMeter::last_commit(const ClusterStatus& status) con
 }
 
 bool WriteMeter::has_fresh_commit(const ClusterStatus& status) const {
-    const auto times = commit_times(status, {}, state_.clock_lag);
-    return !times.empty() && std::ranges::max(times) > last_response(status) - k_fresh_commit;
+    return std::ranges::any_of(status.members, [&](const MemberHealth& member) {
+        return fresh_commit_of(member, state_.clock_lag).has_value();
+    });
 }
 
 /// A lost standby cannot report its last commit. The clients of a busy primary all begin to wait
@@ -439,9 +440,7 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
               .is_writing = true,
               .clock_lag = primary.clock_lag.value_or(std::chrono::seconds(0)),
               .standbys = needed_standbys(status)};
-    state_.is_busy = std::ranges::any_of(status.members, [&](const MemberHealth& member) {
-        return fresh_commit_of(member, state_.clock_lag).has_value();
-    });
+    state_.is_busy = has_fresh_commit(status);
     state_.busy_at = state_.is_busy ? asked_at : busy_at;
     if (!state_.standbys.empty()) {
         state_.quiet_since = std::max<WallTime>(

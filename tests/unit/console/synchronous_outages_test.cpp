@@ -257,6 +257,18 @@ TEST_F(Outages, IncludeAHungSynchronousStandbyUnlessCommitsArrive) {
     }
 }
 
+TEST_F(Outages, DoNotBeginIfCommitsArriveWhileThePrimaryRespondsLate) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "hung");
+    script.set_delay("pg3", seconds(-2));
+    script.commit(script.now() + seconds(3));
+    script.advance();
+    script.respond("pg2", "replica");
+    script.commit(script.now() + seconds(5));
+    script.advance();
+    EXPECT_THAT(changes(), testing::IsEmpty());
+}
+
 TEST_F(Outages, LastUntilTheStandbyOfTheNewPrimaryIsConnected) {
     script.key("config", R"({"synchronous_mode":true})");
     script.key("sync", R"({"leader":"pg2","sync_standby":"pg3"})");
