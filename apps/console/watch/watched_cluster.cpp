@@ -172,6 +172,7 @@ std::string WatchedCluster::planned_work_for(const patroni::ClusterProblem& prob
 
 bool WatchedCluster::on_published(std::shared_ptr<const Cluster> now, WallTime at) {
     const bool was_remembered = std::exchange(is_remembered_, false);
+    has_read_keys_ = true;
     leadership_.on_published(was_remembered ? nullptr : published_.get(), *now, at);
     update_vanished(*now, at);
     const auto before = std::exchange(published_, std::move(now));
@@ -287,7 +288,7 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     const bool has_keys = !is_store_down && !has_lost_keys();
     update_status(std::move(polled), responses, has_keys);
     remove_store_problems(status_, has_keys);
-    if (!has_keys && !is_remembered_) {  // An earlier run does not store the key `sync`.
+    if (!has_keys && has_read_keys_) {  // An earlier run does not store the key `sync`.
         apply_last_sync_key(status_, *published_);
     }
     if (has_lost_keys() || (is_store_down && status_.leader() == nullptr)) {

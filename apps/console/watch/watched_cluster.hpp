@@ -159,6 +159,7 @@ private:
     std::optional<int> group_;
     std::shared_ptr<const patroni::Cluster> published_;
     bool is_remembered_ = false;  ///< `published_` is from an earlier run.
+    bool has_read_keys_ = false;  ///< In this run.
     std::optional<patroni::WallTime> keys_lost_at_;
     patroni::WallTime running_until_{};
     /// Members whose keys have expired. PostgreSQL may still run there if Patroni is hung.

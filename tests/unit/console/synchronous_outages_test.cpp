@@ -184,6 +184,10 @@ TEST_F(Outages, OfALostStandbyLastThroughARestartOfTheConsoleWithoutTheDcs) {
     restart_console();
     poll_each_second(10);
     EXPECT_TRUE(script.cluster.status().sync.value().may_block_commits);
+    script.is_store_down = false;
+    script.remove_keys();
+    poll_each_second(1);
+    EXPECT_TRUE(script.cluster.status().sync.value().may_block_commits) << "the DCS is empty";
     EXPECT_THAT(changes(), testing::IsEmpty());
 }
 
