@@ -32,7 +32,7 @@ std::string leader_text(const LeaderChange& change) {
     }
     if (change.outage) {
         return text + "; no writes for " + length_text(*change.outage) +
-               "; patctl serve did not observe the whole outage";
+               "; patctl serve could not measure the whole outage";
     }
     return text + (change.is_planned ? "; the leader lock was free for " + seconds_text(change.gap)
                                      : "; patctl serve did not observe it");

@@ -19,7 +19,7 @@ struct OutageLimits {
 /// A time without writes.
 struct Outage {
     patroni::WallTime began{};  ///< Just before the last evidence of a write.
-    /// The upper limit, unless `is_estimate`; nullopt: the console has missed a part of the outage.
+    /// The upper limit, unless `is_estimate`; nullopt: the console could not measure all of it.
     std::optional<std::chrono::milliseconds> length = {};
     std::string old_leader = {};
     std::optional<bool> is_planned = {};
