@@ -31,7 +31,7 @@ struct Standbys {
     std::vector<std::string> unconfirmed;
     /// Patroni has chosen them, but they are not connected. Commits wait until its next HA loop.
     std::vector<std::string> disconnected;
-    /// They confirm commits, but Patroni has not named them in the DCS yet.
+    /// They receive WAL, but Patroni has not named them in the DCS yet.
     std::vector<std::string> unnamed;
 
     std::size_t receiving() const { return working.size() + unnamed.size(); }
