@@ -81,6 +81,10 @@ class Cut(NamedTuple):
         return is_from_primary and self.what in ("one direction", "both directions")
 
     @property
+    def can_cut_replication(self):
+        return self.source != "admin" and self.what not in ("REST API", "DCS")
+
+    @property
     def can_lose_confirmations(self):
         """Whether a standby can still receive WAL, although the primary receives nothing from it."""
         return self.what in ("one direction", "PostgreSQL") and "replica" in self.source

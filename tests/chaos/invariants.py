@@ -310,11 +310,28 @@ def has_lost_unnamed_standby(record, status, primary):
     return 0 < seconds_waiting_for_unnamed_standby(record, primary, status.begin + INTERVAL) <= DETECTION
 
 
+def awaits_resent_confirmation(record, primary, at):
+    """Whether a synchronous standby has replayed WAL since the repair of a cut link, and the primary has not committed yet."""
+    played = next(one for one in reversed(record.rounds) if one.begin <= at)
+    has_cut = any(isinstance(fault, Cut) and fault.can_cut_replication for _, fault in played.faults)
+    if not has_cut or at < played.repaired or record.postgres.commits(played.repaired, at):
+        return False
+    standbys = [record.replayed_commits[host] for host in record.synchronous_standbys[primary].last(at)[1] or []]
+    return any((replayed.last(at)[1] or 0) > (replayed.last(played.repaired)[1] or math.inf) for replayed in standbys)
+
+
+def is_hidden_from_status(record, status, end):
+    """Whether the manual lists the cause for which the commits of its primary wait."""
+    primary = status.writable
+    return (looks_idle(record, status, primary) or has_lost_unnamed_standby(record, status, primary)
+            or awaits_resent_confirmation(record, primary, end + PRECISION))
+
+
 @invariant("true status")
 def claims_of_writes_are_true(record):
     found = []
     for end, status in record.statuses.between(*whole_run(record)):
-        if not status.writable or looks_idle(record, status, status.writable) or has_lost_unnamed_standby(record, status, status.writable):
+        if not status.writable or is_hidden_from_status(record, status, end):
             continue
         begin, until = status.begin - DETECTION, end + PRECISION
         writable = [record.postgres.writable(at) for at in moments(begin, until)]

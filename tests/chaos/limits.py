@@ -56,6 +56,7 @@ stated(None, TOPOLOGY, "Writes continue after the expiry if no failover can foll
 
 OUTDATED = LOOP_WAIT * stated(1, STATUS, "They can be {} HA loop old")
 stated(None, STATUS, "The synchronous standby has all WAL, but its confirmations do not reach the primary")
+stated(None, STATUS, "After the repair of a cut link, TCP can also resend them later than the WAL")
 stated(None, STATUS, "it disconnects before Patroni has named it in the DCS. Commits then wait until the next HA loop")
 PROMOTION = stated(2, STATUS, "has become leader for {} × `loop_wait` + `retry_timeout`") * LOOP_WAIT + RETRY_TIMEOUT
 ADVISED_OUTAGE = stated(10, STATUS, "interrupts writes for at most {} s")
@@ -94,6 +95,7 @@ stated(None, CONSOLE, "further commits begin to wait for a lost standby that the
 stated(None, CONSOLE, "the primary stops while its commits wait | the lower limit can begin only when its Patroni has reported that stop")
 stated(None, CONSOLE, "the primary starts and fails again | its Patroni may not respond during that start, so the lower limit can cover only the longest time without one")
 stated(None, CONSOLE, "only the confirmations of the synchronous standby are lost | the cluster looks idle until that standby lacks WAL. The lower limit begins with the next poll. If writes resume before that poll, nothing is recorded")
+stated(None, CONSOLE, "If TCP resends its confirmations later, the upper limit lacks that time")
 stated(None, CONSOLE, "cut off from its standbys, or the DCS is down | apart by")
 
 # ---- true postmortem

@@ -10,6 +10,7 @@ from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import (
     DETECTION,
+    awaits_resent_confirmation,
     failures_of,
     faults_at,
     invariant,
@@ -248,6 +249,10 @@ def seconds_without_a_trace(record, gap):
     return min(max(seconds_waiting_for_unnamed_standby(record, gap.old, at) for at in at_the_end), DETECTION)
 
 
+def seconds_until_a_resent_confirmation(record, gap):
+    return INTERVAL * sum(awaits_resent_confirmation(record, gap.new, at) for at in moments(gap.begin, gap.end - INTERVAL))
+
+
 def delay_of_patroni(record, gap, member):
     """Returns the longest time for which the console waited for this member without a break, near the end of the outage."""
     polls = {host: [one for one in requests if one.address == record.console.address] for host, requests in record.requests.items()}
@@ -372,7 +377,8 @@ def error_of_limits(record, gap, entry):
         return f"the lower limit is {entry.at_least - gap.seconds:.1f} s too high"
     if entry.at_most is None:
         return None if has_console_missed(record, gap) else "an entry has no upper limit, although the console could observe the outage"
-    if entry.at_most < gap.seconds - seconds_without_a_trace(record, gap) - PRECISION:
+    unseen_end = max(seconds_without_a_trace(record, gap), seconds_until_a_resent_confirmation(record, gap))
+    if entry.at_most < gap.seconds - unseen_end - PRECISION:
         return f"the upper limit is {gap.seconds - entry.at_most:.1f} s too low"
     if round(entry.at_most - entry.at_least, 3) > (allowed := allowed_spread(record, gap)):
         return f"the limits are {entry.at_most - entry.at_least:.1f} s apart, but the manual allows {allowed:.1f} s"

@@ -242,6 +242,22 @@ def status_claims_writes_long_after_the_loss_of_an_unnamed_standby(calm):
     claim_writes_after_the_loss_of_a_standby(calm, 10, is_named=False)
 
 
+def claim_writes_after_a_repair(calm, seconds_later):
+    calm.resend_wal(calm.replica)
+    at = calm.at + seconds_later
+    insert(calm.record.statuses, at, Status(at, "ok", [], writable=calm.primary))
+
+
+@is_allowed_by(invariants.claims_of_writes_are_true)
+def status_claims_writes_when_the_standby_has_its_wal_again(calm):
+    claim_writes_after_a_repair(calm, 16)
+
+
+@violates(invariants.claims_of_writes_are_true)
+def status_claims_writes_before_the_standby_has_its_wal_again(calm):
+    claim_writes_after_a_repair(calm, 13)
+
+
 @violates(invariants.claims_of_writes_are_true)
 def status_misses_a_second_primary(calm):
     calm.promote_replica()

@@ -193,3 +193,21 @@ def an_outage_is_unknown_while_the_patroni_of_an_asynchronous_standby_is_silent(
 @violates(outages.outages_are_recorded)
 def an_outage_is_unknown_while_another_standby_of_the_quorum_responds(calm):
     silence_standby(calm, "quorum", 30, [calm.replica, calm.other_replica])
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_entry_ends_when_the_standby_has_its_wal_again(calm):
+    calm.resend_wal(calm.replica)
+    calm.add_outage_entry(14, 15.5)
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_ends_before_the_standby_has_its_wal_again(calm):
+    calm.resend_wal(calm.replica)
+    calm.add_outage_entry(12, 13)
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_ends_when_an_asynchronous_standby_has_its_wal_again(calm):
+    calm.resend_wal(calm.other_replica)
+    calm.add_outage_entry(14, 15.5)

@@ -4,6 +4,7 @@ import datetime
 import math
 
 from documents import Operation
+from faults import Cut
 from hosts.machines import DB_HOSTS
 from hosts.observer import moments
 from record import Change, Row
@@ -75,6 +76,16 @@ class Calm:
         overwrite(standbys, self.at + seconds_later, self.end, [])
         for named in self.record.dcs._named_standbys.values():
             overwrite(named, self.begin, self.end, self.replica if is_named else None)
+
+    def resend_wal(self, standby):
+        """Commits wait for 20 s because of a cut link. It is repaired after 10 s, and this standby replays WAL 5 s later."""
+        self.lose_synchronous_standby(seconds_later=30)
+        self.stop_writes(20)
+        cut = Cut("the primary", "both replicas", "both directions")
+        self.record.rounds[-1] = self.record.rounds[-1]._replace(faults=[(self.at, cut)], repaired=self.at + 10)
+        for host in (self.replica, self.other_replica):
+            overwrite(self.record.replayed_commits[host], self.at, self.end, self.at - 1)
+        overwrite(self.record.replayed_commits[standby], self.at + 15, self.end, self.at)
 
     def promote_replica(self):
         overwrite(self.record.postgres._states[self.replica], self.at + 1, self.end, (False, None))
