@@ -334,6 +334,8 @@ def claims_of_writes_are_true(record):
         if not status.writable or is_hidden_from_status(record, status, end):
             continue
         begin, until = status.begin - DETECTION, end + PRECISION
+        if record.mode == "asynchronous" and status.writable in primaries(record, until):
+            until = end + limits.FIRST_COMMIT
         writable = [record.postgres.writable(at) for at in moments(begin, until)]
         # After a start of PostgreSQL, a writer can have its first commit before the observer.
         has_rows = any(row.host == status.writable for writer in record.clients_of("writer") for _, row in writer.rows.between(begin, until))

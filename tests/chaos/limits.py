@@ -5,7 +5,7 @@ Times are in seconds. The precision of the test's own measurements is at the end
 
 from typing import NamedTuple
 
-from hosts.observer import INTERVAL
+from hosts.observer import INTERVAL, STALE
 
 LOAD, ALERTS, CONSOLE = "docs/operations/load.md", "docs/operations/alerts.md", "docs/operations/console.md"
 TOPOLOGY, STATUS, POSTMORTEM = "docs/library/topology.md", "docs/reference/status.md", "docs/operations/postmortem.md"
@@ -113,4 +113,5 @@ GROWTH_DESCRIPTORS = stated(20, LOAD, "by at most {} descriptors")
 
 LATE_STAMP = INTERVAL  # The test notes a commit only when it has read the confirmation.
 PRECISION = 3 * INTERVAL  # An observer needs a query and a commit to see a new primary, and its last commit is one interval old.
+FIRST_COMMIT = STALE  # After a start of PostgreSQL, the login of an observer waits behind those of all clients.
 NO_RESPONSE = 6  # GET /liveness is sent every 2 s, so a Patroni without a response for this time has missed two requests.

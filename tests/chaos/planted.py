@@ -242,6 +242,28 @@ def status_claims_writes_long_after_the_loss_of_an_unnamed_standby(calm):
     claim_writes_after_the_loss_of_a_standby(calm, 10, is_named=False)
 
 
+def claim_writes_before_the_first_commit(calm, mode, seconds):
+    calm.record.mode = mode
+    overwrite(calm.record.synchronous_standbys[calm.primary], calm.begin, calm.end, [calm.replica])
+    calm.stop_writes(20, seconds_later=seconds - 20)
+    calm.add_status(Status(0, "ok", [], writable=calm.primary))
+
+
+@is_allowed_by(invariants.claims_of_writes_are_true)
+def status_sees_a_primary_during_the_login_of_the_observer(calm):
+    claim_writes_before_the_first_commit(calm, "asynchronous", 1.5)
+
+
+@violates(invariants.claims_of_writes_are_true)
+def status_claims_writes_long_before_the_first_commit(calm):
+    claim_writes_before_the_first_commit(calm, "asynchronous", 3)
+
+
+@violates(invariants.claims_of_writes_are_true)
+def status_claims_writes_just_before_a_standby_confirms(calm):
+    claim_writes_before_the_first_commit(calm, "synchronous", 1.5)
+
+
 def claim_writes_after_a_repair(calm, seconds_later):
     calm.resend_wal(calm.replica)
     at = calm.at + seconds_later
