@@ -188,11 +188,14 @@ bool has_ended_streams(const Outage& outage) {
     return ended != nullptr && ended < outage.first_sign;
 }
 
-/// A timeout after the next start of its Patroni is about another process.
+/// A timeout after the next start of its Patroni is about another process. One after the stop of
+/// PostgreSQL cannot be its cause, and Patroni responds slowly while PostgreSQL is down.
 bool was_seen_stalled(const Outage& outage) {
     const Event* timeout = outage.others({Kind::api_silent});
     const Event* start = outage.own_since_heartbeat({Kind::patroni_start});
-    return timeout != nullptr && (start == nullptr || timeout < start);
+    const Event* stop = outage.stop();
+    return timeout != nullptr && (start == nullptr || timeout < start) &&
+           (stop == nullptr || timeout < stop);
 }
 
 /// The old leader has logged nothing, so what the others saw must decide, and what it did later.

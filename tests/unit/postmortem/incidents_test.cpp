@@ -64,5 +64,18 @@ TEST(Incidents, ATimeoutOfARestartedPatroniIsNoCause) {
     EXPECT_EQ(report.incidents[0].cause, "host_lost");
 }
 
+// Found by tests/chaos, seed 1929430.
+TEST(Incidents, ATimeoutAfterTheStopOfPostgresIsNoCause) {
+    const auto at = [](std::chrono::milliseconds time) { return WallTime(400'000h + time); };
+    const auto report = find_incidents({{Kind::leads, at(100ms), true, "a"},
+                                        {Kind::demotes_without_dcs, at(10'100ms), true, "a"},
+                                        {Kind::shutdown, at(10'600ms), true, "a"},
+                                        {Kind::api_silent, at(49'100ms), true, "b", "a"},
+                                        {Kind::promoted, at(50'100ms), true, "a"},
+                                        {Kind::ready, at(50'600ms), true, "a"}});
+    ASSERT_EQ(report.incidents.size(), 1U);
+    EXPECT_THAT(report.incidents[0].cause, ::testing::StartsWith("dcs"));
+}
+
 }  // namespace
 }  // namespace patroni::postmortem
