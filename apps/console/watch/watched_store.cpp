@@ -392,6 +392,7 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
     poll->responses.assign(members.size(), {Error{}, {}, {}});
     poll->waiting = members.size();
     ++active_polls_;
+    last_polls_[name].started = poll->began;
     for (std::size_t i = 0; i < members.size(); ++i) {
         const auto timeout = response_timeout(cluster, members[i], patroni::wall_now());
         patroni::observe_member(
@@ -448,7 +449,7 @@ void WatchedStore::check_stalls(const std::shared_ptr<Poll>& poll) {
 void WatchedStore::finish_poll(Poll& poll) {
     --active_polls_;
     const auto found = clusters_.find(poll.name);
-    if (found == clusters_.end() || poll.began < last_polls_[poll.name]) {
+    if (found == clusters_.end() || poll.began < last_polls_[poll.name].ended) {
         return;
     }
     check_for_absence();
@@ -456,7 +457,7 @@ void WatchedStore::finish_poll(Poll& poll) {
         next_polls_[poll.name] = steady_clock::now();
         return;
     }
-    last_polls_[poll.name] = poll.began;
+    last_polls_[poll.name].ended = poll.began;
     WatchedCluster& cluster = *found->second;
     const auto now = patroni::wall_now();
     cluster.leadership().expire_change(cluster.status(), now);
@@ -473,6 +474,9 @@ void WatchedStore::finish_poll(Poll& poll) {
         }
     }
     report_leader_changes(cluster);
+    if (poll.began < last_polls_[poll.name].started) {
+        return;  // Only the latest poll has a successor. Otherwise each overlap would add load.
+    }
     const StoreCondition store{.has_error = error_.has_value(), .clusters = clusters_.size()};
     // While writes are down, a member that does not respond must not reduce the precision.
     const auto from = is_measuring_outage(cluster, now) ? poll.began : steady_clock::now();

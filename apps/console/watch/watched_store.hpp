@@ -129,8 +129,12 @@ private:
     std::map<Name, std::unique_ptr<WatchedCluster>> clusters_;
     /// Without the clusters that are being polled.
     std::map<Name, std::chrono::steady_clock::time_point> next_polls_;
-    /// The begin of the latest poll that has ended. Polls of a cluster can overlap.
-    std::map<Name, std::chrono::steady_clock::time_point> last_polls_;
+    /// When the latest polls have begun. A change in the DCS starts a poll even during another one.
+    struct LastPolls {
+        std::chrono::steady_clock::time_point started{};
+        std::chrono::steady_clock::time_point ended{};
+    };
+    std::map<Name, LastPolls> last_polls_;
     AbsenceDetector absences_;
     /// The end of the last absence. Earlier polls are ignored: their timeouts mean nothing.
     std::chrono::steady_clock::time_point resumed_at_{};

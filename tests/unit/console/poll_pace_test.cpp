@@ -1,0 +1,38 @@
+// The load that the console causes while writes are down.
+#include "unit/console/console_fleet.hpp"
+
+#include <chrono>
+
+namespace console {
+namespace {
+
+using namespace std::chrono_literals;
+
+// Found by tests/chaos, seed 1929430.
+TEST_F(ConsoleFleet, KeepsItsPaceAfterChangesOfTheDcsDuringAPoll) {
+    sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
+    sim_.sync_mode(patroni::SimulatedSync::sync);
+    sim_.advance(30s);
+    sim_.stall_replication("a2");  // So each poll waits a second for its progress.
+    sim_.write(1000);
+    watch();
+    const WatchedCluster& cluster = *fleet_.find("eu1", "one")->cluster;
+    ASSERT_TRUE(cluster.status().has_problem("writes_wait"));
+
+    const auto requests = [&] { return sim_.traffic("a1").requests; };
+    for (const bool is_paused : {true, false, true, false}) {
+        const auto before = requests();
+        sim_.maintenance(is_paused);
+        ASSERT_TRUE(run_until(
+            [&] { return requests() > before && cluster.published().paused == is_paused; }));
+    }
+
+    const auto before = requests();
+    const auto begin = std::chrono::steady_clock::now();
+    ASSERT_TRUE(run_until([&] { return requests() >= before + 5; }));
+    // The first two can still be due to a change. The others are at least a second apart.
+    EXPECT_GE(std::chrono::steady_clock::now() - begin, 2s);
+}
+
+}  // namespace
+}  // namespace console
