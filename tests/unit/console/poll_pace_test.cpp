@@ -13,14 +13,15 @@ TEST_F(ConsoleFleet, KeepsItsPaceAfterChangesOfTheDcsDuringAPoll) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
     sim_.sync_mode(patroni::SimulatedSync::sync);
     sim_.advance(30s);
-    sim_.stall_replication("a2");  // So each poll waits a second for its progress.
-    sim_.write(1000);
     watch();
     const WatchedCluster& cluster = *fleet_.find("eu1", "one")->cluster;
-    ASSERT_TRUE(cluster.status().has_problem("writes_wait"));
+    sim_.stall_replication("a2");  // So each poll waits a second for its progress.
+    sim_.write(1000);
+    sim_.maintenance();
+    ASSERT_TRUE(run_until([&] { return cluster.leadership().down_since().has_value(); }));
 
     const auto requests = [&] { return sim_.traffic("a1").requests; };
-    for (const bool is_paused : {true, false, true, false}) {
+    for (const bool is_paused : {false, true, false, true}) {
         const auto before = requests();
         sim_.maintenance(is_paused);
         ASSERT_TRUE(run_until(
@@ -29,9 +30,9 @@ TEST_F(ConsoleFleet, KeepsItsPaceAfterChangesOfTheDcsDuringAPoll) {
 
     const auto before = requests();
     const auto begin = std::chrono::steady_clock::now();
-    ASSERT_TRUE(run_until([&] { return requests() >= before + 5; }));
+    ASSERT_TRUE(run_until([&] { return requests() >= before + 8; }));
     // The first two can still be due to a change. The others are at least a second apart.
-    EXPECT_GE(std::chrono::steady_clock::now() - begin, 2s);
+    EXPECT_GE(std::chrono::steady_clock::now() - begin, 5s);
 }
 
 }  // namespace
