@@ -74,9 +74,9 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
     auto members = cluster.successors();
     std::ranges::stable_sort(members, {}, [&](const MemberHealth* member) {
         return std::tuple(codec::is_being_deleted(member->pod),
-                          member->has_reason(problem_kind::not_streaming),
-                          !check_end_of_failsafe(cluster, *member), member->replays_late(),
-                          !standby_with_lower_limits(cluster, *member).empty());
+                          member->has_reason(problem_kind::not_streaming), member->replays_late(),
+                          !standby_with_lower_limits(cluster, *member).empty(),
+                          !check_end_of_failsafe(cluster, *member));
     });
     const auto found = std::ranges::find_if(members, [&](const MemberHealth* member) {
         return *member->can_take_over && (!filter || filter(*member));

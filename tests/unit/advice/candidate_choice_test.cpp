@@ -64,6 +64,9 @@ TEST(ChooseCandidate, PrefersAMemberThatHasLeftFailsafeMode) {
     cluster.members[0].can_take_over.reset();
     cluster.members[1].reports_failsafe = true;
     EXPECT_EQ(advice::choose_candidate(cluster).value().name, "pg3");
+    cluster.members[2].received_lsn = Lsn(1U << 30U);
+    cluster.members[2].replayed_lsn = Lsn(1U << 29U);
+    EXPECT_FALSE(advice::choose_candidate(cluster)) << "it is better to wait for pg2";
 }
 
 TEST(LeaderChangeAdvice, HasNoSwitchoverUntilTheEndOfFailsafeMode) {
