@@ -69,6 +69,12 @@ std::optional<WallTime> fresh_commit_of(const MemberHealth& member,
     return *time + clock_lag;
 }
 
+/// True if commits were still arriving when the slowest member responded.
+bool has_commit_until_the_end(const ClusterStatus& status, std::chrono::seconds clock_lag) {
+    const auto times = commit_times(status, {}, clock_lag);
+    return !times.empty() && std::ranges::max(times) > last_response(status) - k_fresh_commit;
+}
+
 /// Returns until when a poll shows the state of the primary. If its commits may be blocked, a slow
 /// standby can already report one that was made after they have resumed.
 WallTime end_of_evidence(const ClusterStatus& status, const MemberHealth* primary, WallTime now) {
@@ -418,8 +424,9 @@ std::optional<Outage> WriteMeter::on_writer(const ClusterStatus& status,
             WallTime end = now;
             const bool have_commits_waited = is_same && (was_blocked || was_blocked_);
             if (have_commits_waited || primary.name == blocked_successor_) {
-                end = has_fresh_commit(status) ? std::max(now, sync_changed_at_.value_or(now))
-                                               : poll_end;
+                end = has_commit_until_the_end(status, state_.clock_lag)
+                          ? std::max(now, sync_changed_at_.value_or(now))
+                          : poll_end;
             }
             end = std::min(end, resumed_at_.value_or(end));
             set_length(*outage, end);

@@ -144,6 +144,19 @@ TEST_F(Outages, AreNotShortenedByCommitsThatResumeDuringASlowPoll) {
     EXPECT_EQ(only_outage().limits.at_most, seconds(6) + WriteMeter::k_margin);
 }
 
+TEST_F(Outages, DoNotEndWithAWaitingCommitBeforeTheResponseOfTheStandby) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "");
+    script.advance();
+    script.respond("pg2", "replica");
+    script.keep_commit("pg2");
+    script.commit(script.now() + seconds(3));
+    script.set_delay("pg1", seconds(-2));
+    script.set_delay("pg3", seconds(-2));
+    script.advance();
+    EXPECT_EQ(only_outage().limits.at_most, seconds(10) + WriteMeter::k_margin);
+}
+
 // Found by tests/chaos, seed 10264504.
 TEST_F(Outages, DoNotBeginWithAResponseFromBeforeTheFirstStandby) {
     script.key("config", R"({"synchronous_mode":true})");
