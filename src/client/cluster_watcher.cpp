@@ -16,9 +16,6 @@ using topology::RouteRules;
 constexpr milliseconds k_first_response_timeout{800};
 /// The time in which a DCS that responds again sends what has changed.
 constexpr milliseconds k_catch_up_time{1000};
-/// A watch on an unreachable node is silent, and commits can be lost until that is noticed. Only in
-/// etcd v3 is the check so cheap that it can be more frequent than usual.
-constexpr milliseconds k_etcd3_silence{3000};
 constexpr milliseconds k_discovery_timeout{2000};
 /// Limits the probes of all clusters to 100 per second while the DCS does not respond.
 constexpr milliseconds k_probe_interval_without_store{10};
@@ -70,8 +67,7 @@ void ClusterWatcher::start() {
     watch_ = std::make_shared<StoreWatcher>(
         http_.context(), shared_from_this(),
         discovery::ClusterMirror(seeds_.name_space, seeds_.scope, false, store_->removal_hold()),
-        seeds_.kind == Seeds::Kind::etcd3 ? k_etcd3_silence : WatchOptions().silence,
-        [weak = weak_from_this()](const StoreEvent& event) {
+        close_watch_silence(seeds_.kind), [weak = weak_from_this()](const StoreEvent& event) {
             if (const auto self = weak.lock()) {
                 self->on_store_event(event);
             }

@@ -6,6 +6,11 @@ namespace patroni {
 
 using std::chrono::steady_clock;
 
+/// Only in etcd v3 is the check so cheap that it can be more frequent than usual.
+std::chrono::milliseconds close_watch_silence(Seeds::Kind kind) {
+    return kind == Seeds::Kind::etcd3 ? std::chrono::seconds(3) : WatchOptions().silence;
+}
+
 StoreWatcher::StoreWatcher(boost::asio::io_context& context, std::weak_ptr<const void> store,
                            discovery::ClusterMirror mirror, std::chrono::milliseconds silence,
                            Callback<void(const StoreEvent&)> on_event)

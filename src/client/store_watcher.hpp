@@ -6,12 +6,17 @@
 
 #include <patroni/callback.hpp>
 #include <patroni/operation.hpp>
+#include <patroni/seeds.hpp>
 #include <patroni/store_watch.hpp>
 
 #include <chrono>
 #include <memory>
 
 namespace patroni {
+
+/// Returns the silence after which a program that acts on a watch checks its connection. A watch on
+/// an unreachable node is silent, and its keys are outdated until that is noticed.
+std::chrono::milliseconds close_watch_silence(Seeds::Kind kind);
 
 /// One watch of a Store. A ClusterMirror turns changed keys into events of clusters. It delays some
 /// of them, because a key that vanishes may come back immediately.

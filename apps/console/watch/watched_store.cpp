@@ -126,7 +126,8 @@ void WatchedStore::watch() {
         loop_.http().context(), watch_alive_,
         patroni::discovery::ClusterMirror(seeds_.name_space, seeds_.scope, false,
                                           backend_->removal_hold()),
-        patroni::WatchOptions().silence, [weak = weak_from_this()](const StoreEvent& event) {
+        patroni::close_watch_silence(seeds_.kind),
+        [weak = weak_from_this()](const StoreEvent& event) {
             if (const auto self = weak.lock()) {
                 self->on_event(event);
             }

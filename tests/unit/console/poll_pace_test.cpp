@@ -1,4 +1,5 @@
-// The load that the console causes while writes are down.
+// How often the console sends its requests.
+#include "support/idle_clock.hpp"
 #include "unit/console/console_fleet.hpp"
 
 #include <chrono>
@@ -33,6 +34,17 @@ TEST_F(ConsoleFleet, KeepsItsPaceAfterChangesOfTheDcsDuringAPoll) {
     ASSERT_TRUE(run_until([&] { return requests() >= before + 8; }));
     // The first two can still be due to a change. The others are at least a second apart.
     EXPECT_GE(std::chrono::steady_clock::now() - begin, 5s);
+}
+
+// Found by tests/chaos, seed 6827822.
+TEST_F(ConsoleFleet, ChecksASilentWatchAsOftenAsAMonitor) {
+    sim_.add_cluster({.scope = "one", .members = {"a1"}});
+    watch();
+    ASSERT_TRUE(run_until([&] { return fleet_.stores().front()->is_checked(); }));
+    const patroni::testing::IdleClock clock;
+    const auto before = sim_.etcd_traffic().requests;
+    ASSERT_TRUE(run_until([&] { return sim_.etcd_traffic().requests >= before + 2; }));
+    EXPECT_LT(clock.elapsed(), 10s);
 }
 
 }  // namespace
