@@ -82,6 +82,7 @@ stated(None, CONSOLE, "That time is unknown: it proves neither an outage nor wri
 stated(None, CONSOLE, "the time until its first poll, which is some seconds if the DCS is down or a member is unreachable or hung")
 stated(None, CONSOLE, "writes resume only between two polls | both outages get one entry. Its lower limit may cover only the longer one")
 stated(None, CONSOLE, "the old primary accepts commits without the leader lock | further apart by that time")
+stated(None, CONSOLE, "If that primary takes the lock again, this time is not recorded")
 stated(None, CONSOLE, "If a standby replays such a commit, the lower limit can begin with it")
 stated(None, CONSOLE, "a new primary responds, but fails before the first commit | two entries")
 stated(None, CONSOLE, "in quorum mode, a new primary waits for a standby | further apart by that wait")

@@ -206,11 +206,19 @@ def replayed_commits(record, gap):
     return [commit for commit in replayed if gap.begin < commit < gap.end]
 
 
-def seconds_of_commits_without_the_lock(record, gap):
-    """Counts from the begin of the outage, if a standby has replayed one."""
-    times = [at for at, host in record.postgres.commits(gap.begin, gap.end) if host == gap.old and not may_write(record, host, at)]
+def commits_without_the_lock(record, gap):
+    return [at for at, host in record.postgres.commits(gap.begin, gap.end) if host == gap.old and not may_write(record, host, at)]
+
+
+def seconds_of_replay_without_the_lock(record, gap):
+    """Counts from the begin of the outage until the last commit without the lock that a standby has replayed."""
+    times = commits_without_the_lock(record, gap)
     replayed = [commit for commit in replayed_commits(record, gap) if any(abs(commit - at) <= INTERVAL for at in times)]
-    return max(INTERVAL * len(times), max(replayed, default=gap.begin) - gap.begin)
+    return max(replayed, default=gap.begin) - gap.begin
+
+
+def seconds_of_commits_without_the_lock(record, gap):
+    return max(INTERVAL * len(commits_without_the_lock(record, gap)), seconds_of_replay_without_the_lock(record, gap))
 
 
 def seconds_without_a_quorum(record, gap):
@@ -371,14 +379,19 @@ def error_without_outage(record, entry):
     return None
 
 
+def unrecorded_seconds(record, gap):
+    """Returns how much of an outage the upper limit may lack."""
+    at_the_begin = seconds_of_replay_without_the_lock(record, gap) if gap.old == gap.new else 0
+    return at_the_begin + max(seconds_without_a_trace(record, gap), seconds_until_a_resent_confirmation(record, gap))
+
+
 def error_of_limits(record, gap, entry):
     """The writers and the test keep each primary busy."""
     if entry.at_least > gap.seconds + LATE_STAMP:
         return f"the lower limit is {entry.at_least - gap.seconds:.1f} s too high"
     if entry.at_most is None:
         return None if has_console_missed(record, gap) else "an entry has no upper limit, although the console could observe the outage"
-    unseen_end = max(seconds_without_a_trace(record, gap), seconds_until_a_resent_confirmation(record, gap))
-    if entry.at_most < gap.seconds - unseen_end - PRECISION:
+    if entry.at_most < gap.seconds - unrecorded_seconds(record, gap) - PRECISION:
         return f"the upper limit is {gap.seconds - entry.at_most:.1f} s too low"
     if round(entry.at_most - entry.at_least, 3) > (allowed := allowed_spread(record, gap)):
         return f"the limits are {entry.at_most - entry.at_least:.1f} s apart, but the manual allows {allowed:.1f} s"

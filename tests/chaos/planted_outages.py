@@ -270,6 +270,22 @@ def the_lower_limit_begins_with_a_replayed_commit_without_the_lock(calm):
 
 
 @violates(outages.outages_are_recorded)
+def an_entry_begins_with_an_unseen_commit_before_the_lock_is_taken_again(calm):
+    calm.record.mode = "asynchronous"
+    calm.stop_writes(10)
+    for reads in calm.record.dcs._reads.values():
+        overwrite(reads, calm.at + 1, calm.at + 9.5, calm.replica)
+    insert(calm.record.postgres._commits[calm.primary], calm.at + 4.1, True)
+    calm.add_outage_entry(5, 6.5, seconds_later=3.6)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_entry_begins_with_a_replayed_commit_before_the_lock_is_taken_again(calm):
+    an_entry_begins_with_an_unseen_commit_before_the_lock_is_taken_again(calm)
+    insert(calm.record.replayed_commits[calm.other_replica], calm.at + 4.5, calm.at + 4.1)
+
+
+@violates(outages.outages_are_recorded)
 def an_outage_has_a_second_entry_after_a_promotion(calm):
     calm.record.mode = "asynchronous"
     calm.stop_writes(16, seconds_later=-6)
