@@ -10,8 +10,8 @@ import budget
 import limits
 from faults import ClientKilled, Cut, PowerLoss, ServiceFault, hosts_of, roles_with
 from hosts.machines import ADDRESS, DB_HOSTS
-from hosts.observer import BLOCKED, INTERVAL, WRITABLE, moments
-from limits import ALERT, CONFIRMATION, EARLY_END, PRECISION, QUIET, RECOVERY, TTL
+from hosts.observer import BLOCKED, WRITABLE, moments
+from limits import PRECISION, RECOVERY, TTL
 from witnesses import NOBODY, LivenessObserver
 
 CONSOLE_ADVICE_FAILS = False  # The switch. False: the violations of "useful advice of the console" are only reported.
@@ -81,6 +81,19 @@ def spans(begin, end, holds):
         if is_true:
             times = list(group)
             yield times[0], times[-1]
+
+
+def leader_changes(record, begin, end):
+    return len(list(itertools.groupby(holder for _, holder in record.dcs.reads(begin, end) if holder != NOBODY))) - 1
+
+
+def primaries(record, at):
+    return [host for host in DB_HOSTS if record.postgres.state(host, at) in (WRITABLE, BLOCKED)]
+
+
+def primary_changes(record, begin, end):
+    """Counts the promotions, and the restarts of a primary."""
+    return sum(bool(hosts) for hosts, _ in itertools.groupby(primaries(record, at) for at in moments(begin, end))) - 1
 
 
 def first_of_each_round(record, found):
@@ -282,141 +295,6 @@ def sees_failover_candidate(record, host, moment):
         if isinstance(fault, Cut) and fault.source == "admin" and fault.what not in ("PostgreSQL", "DCS"):
             unseen += {"the primary": 0, "replica 1": 1, "all members": 2}[fault.target]
     return unseen < (1 if record.mode == "synchronous" else 2)
-
-
-# ---- true status
-
-
-def looks_idle(record, status, primary):
-    """Whether commits wait only for the lost confirmations of a standby that has all WAL. The REST API shows an idle cluster then."""
-    is_one_way = any(isinstance(fault, Cut) and fault.can_lose_confirmations for fault in faults_at(record, status.begin))
-    lags = set(status.standby_lags)
-    has_all_wal = 0 in lags if record.mode == "quorum" else lags == {0}  # One standby is a quorum.
-    return is_one_way and has_all_wal and record.postgres.state(primary, status.begin) == BLOCKED
-
-
-def seconds_waiting_for_unnamed_standby(record, primary, at):
-    """Returns for how long a primary has neither listed a synchronous standby nor committed, if the DCS names none."""
-    standbys = record.synchronous_standbys[primary]
-    if record.mode == "asynchronous" or standbys.last(at)[1] != [] or not record.dcs.names_no_standby(at):
-        return 0
-    listed = [moment for moment, names in standbys.between(0, at) if names != []]
-    committed = [moment for moment, host in record.postgres.commits(at - 2 * DETECTION, at) if host == primary]
-    return at - max(listed + committed, default=0)
-
-
-def has_lost_unnamed_standby(record, status, primary):
-    """Whether commits wait for a standby that has just disconnected, and that the DCS does not name. The REST API has no trace of it."""
-    return 0 < seconds_waiting_for_unnamed_standby(record, primary, status.begin + INTERVAL) <= DETECTION
-
-
-def awaits_resent_confirmation(record, primary, at):
-    """Whether a synchronous standby has replayed WAL since the repair of a cut link, and the primary has not committed yet."""
-    played = next(one for one in reversed(record.rounds) if one.begin <= at)
-    has_cut = any(isinstance(fault, Cut) and fault.can_cut_replication for _, fault in played.faults)
-    if not has_cut or at < played.repaired or record.postgres.commits(played.repaired, at):
-        return False
-    standbys = [record.replayed_commits[host] for host in record.synchronous_standbys[primary].last(at)[1] or []]
-    return any((replayed.last(at)[1] or 0) > (replayed.last(played.repaired)[1] or math.inf) for replayed in standbys)
-
-
-def is_hidden_from_status(record, status, end):
-    """Whether the manual lists the cause for which the commits of its primary wait."""
-    primary = status.writable
-    return (looks_idle(record, status, primary) or has_lost_unnamed_standby(record, status, primary)
-            or awaits_resent_confirmation(record, primary, end + PRECISION))
-
-
-@invariant("true status")
-def claims_of_writes_are_true(record):
-    found = []
-    for end, status in record.statuses.between(*whole_run(record)):
-        if not status.writable or is_hidden_from_status(record, status, end):
-            continue
-        begin, until = status.begin - DETECTION, end + PRECISION
-        if record.mode == "asynchronous" and status.writable in primaries(record, until):
-            until = end + limits.FIRST_COMMIT
-        writable = [record.postgres.writable(at) for at in moments(begin, until)]
-        # After a start of PostgreSQL, a writer can have its first commit before the observer.
-        has_rows = any(row.host == status.writable for writer in record.clients_of("writer") for _, row in writer.rows.between(begin, until))
-        if all(status.writable not in hosts for hosts in writable) and not has_rows:
-            found.append((end, f"{status.writable} {record.postgres.state(status.writable, end)}, but status reported: {status}"))
-        elif all(len(hosts) > 1 for hosts in writable) and not {"unfenced_leader", "former_leader_unseen"} & set(status.problems):
-            found.append((end, f"{' and '.join(writable[-1])} accept writes, but status reported: {status}"))
-    return first_of_each_round(record, found)
-
-
-def leader_changes(record, begin, end):
-    return len(list(itertools.groupby(holder for _, holder in record.dcs.reads(begin, end) if holder != NOBODY))) - 1
-
-
-def primaries(record, at):
-    return [host for host in DB_HOSTS if record.postgres.state(host, at) in (WRITABLE, BLOCKED)]
-
-
-def primary_changes(record, begin, end):
-    """Counts the promotions, and the restarts of a primary."""
-    return sum(bool(hosts) for hosts, _ in itertools.groupby(primaries(record, at) for at in moments(begin, end))) - 1
-
-
-def is_true_after_recovery(record, alert, at):
-    """Two warnings outlast their cause."""
-    begin = whole_run(record)[0]
-    if alert == ("warning", "restless"):
-        return max(leader_changes(record, begin, at), primary_changes(record, begin, at)) >= limits.RESTLESS
-    if alert == ("warning", "store_fragile"):
-        without_node = spans(begin, at, lambda moment: len(record.dcs.serving(moment)) < len(DB_HOSTS))
-        return any(until - since > limits.FRAGILE - DETECTION and at - until < QUIET + DETECTION for since, until in without_node)
-    return False
-
-
-@invariant("true status")
-def no_alarm_while_all_is_well(record):
-    found = []
-    for played in record.rounds:
-        for end, status in record.statuses.between(played.healed, played.end):
-            if status.begin > played.healed + QUIET and status.verdict != "ok" and record.was_healthy(played.healed, end):
-                found.append((end, f"all is well, but status reported: {status}"))
-        for at, alerts in record.alerts.between(played.healed + QUIET, played.end):
-            alerts = [alert for alert in alerts if not is_true_after_recovery(record, alert, at)]
-            if alerts and record.was_healthy(played.healed, at):
-                found.append((at, f"all is well, but the console has the alerts {alerts}"))
-    return first_of_each_round(record, found)
-
-
-def is_silenced(record, begin, end):
-    """Whether a silence can have suppressed a critical alert in this time. That of a member cannot, and none suppresses split brain."""
-    silences = record.silences
-    is_active = any(at < (silences.last(at)[1] or 0) for at in moments(begin - CONFIRMATION, end + PRECISION))
-    return is_active and len(record.postgres.writable(end)) < 2
-
-
-@invariant("true status")
-def outages_cause_alerts(record):
-    for begin, end in spans(*whole_run(record), lambda at: len(record.postgres.writable(at)) != 1):
-        begin = max(begin, record.console.starts.last(end)[0])
-        for at, alerts in record.alerts.between(begin + ALERT, end - EARLY_END):
-            if not any(severity == "critical" for severity, _ in alerts) and not is_silenced(record, at, at):
-                yield at, f"{len(record.postgres.writable(at))} servers have accepted writes for {at - begin:.0f} s, but the console has no critical alert"
-                break
-
-
-# ---- true forecasts
-
-
-@invariant("true forecasts")
-def promotions_happen(record):
-    """A forecast that the next runs of status no longer have is withdrawn."""
-    statuses, found = record.statuses, []
-    for end, status in statuses.between(*whole_run(record)):
-        if status.promotion_within is None:
-            continue
-        deadline = end + status.promotion_within + limits.PROMOTION
-        is_withdrawn = any(later.promotion_within is None for _, later in statuses.between(end, deadline))
-        holders = {holder for _, holder in record.dcs.reads(status.begin, deadline)} - {NOBODY, record.dcs.holder(status.begin)}
-        if not holders and not is_withdrawn:
-            found.append((end, f"no member was promoted within {deadline - end:.0f} s, but status kept reporting: {status}"))
-    return first_of_each_round(record, found)
 
 
 # ---- useful advice

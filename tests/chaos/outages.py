@@ -4,21 +4,23 @@ import itertools
 import math
 from typing import NamedTuple
 
+from claims import (
+    awaits_resent_confirmation,
+    looks_idle,
+    seconds_waiting_for_unnamed_standby,
+)
 from documents import time_of
 from faults import Cut, PowerLoss
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import (
     DETECTION,
-    awaits_resent_confirmation,
     failures_of,
     faults_at,
     invariant,
     is_hang_of_postgres,
     leader_changes,
-    looks_idle,
     primaries,
-    seconds_waiting_for_unnamed_standby,
     spans,
     whole_run,
 )

@@ -2,9 +2,10 @@
 
 import itertools
 
+from claims import is_silenced
 from faults import ClientKilled, Cut
 from hosts.observer import moments
-from invariants import faults_at, invariant, is_silenced, primaries, spans, whole_run
+from invariants import faults_at, invariant, primaries, spans, whole_run
 from limits import ALERT, ALERT_AFTER_START, EARLY_END, QUIET
 from pager import DELIVERY, SPLIT_BRAIN
 

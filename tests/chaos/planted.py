@@ -1,6 +1,7 @@
 """For each check, changes of the recorded run that violate it. They use the calm time at the end of the run, or add to it."""
 
 
+import claims
 import hindsight
 import invariants
 import limits
@@ -216,7 +217,7 @@ def a_row_comes_9_s_after_the_expiry_without_a_node_of_zookeeper(calm):
 # ---- true status, true forecasts
 
 
-@violates(invariants.claims_of_writes_are_true)
+@violates(claims.claims_of_writes_are_true)
 def status_claims_that_a_replica_accepts_writes(calm):
     calm.add_status(Status(0, "ok", [], writable=calm.replica))
 
@@ -227,17 +228,17 @@ def claim_writes_after_the_loss_of_a_standby(calm, seconds_after_loss, is_named)
     calm.add_status(Status(0, "degraded", ["not_synchronous"], writable=calm.primary))
 
 
-@is_allowed_by(invariants.claims_of_writes_are_true)
+@is_allowed_by(claims.claims_of_writes_are_true)
 def status_misses_the_loss_of_an_unnamed_standby(calm):
     claim_writes_after_the_loss_of_a_standby(calm, 2, is_named=False)
 
 
-@violates(invariants.claims_of_writes_are_true)
+@violates(claims.claims_of_writes_are_true)
 def status_misses_the_loss_of_a_named_standby(calm):
     claim_writes_after_the_loss_of_a_standby(calm, 2, is_named=True)
 
 
-@violates(invariants.claims_of_writes_are_true)
+@violates(claims.claims_of_writes_are_true)
 def status_claims_writes_long_after_the_loss_of_an_unnamed_standby(calm):
     claim_writes_after_the_loss_of_a_standby(calm, 10, is_named=False)
 
@@ -249,17 +250,17 @@ def claim_writes_before_the_first_commit(calm, mode, seconds):
     calm.add_status(Status(0, "ok", [], writable=calm.primary))
 
 
-@is_allowed_by(invariants.claims_of_writes_are_true)
+@is_allowed_by(claims.claims_of_writes_are_true)
 def status_sees_a_primary_during_the_login_of_the_observer(calm):
     claim_writes_before_the_first_commit(calm, "asynchronous", 1.5)
 
 
-@violates(invariants.claims_of_writes_are_true)
+@violates(claims.claims_of_writes_are_true)
 def status_claims_writes_long_before_the_first_commit(calm):
     claim_writes_before_the_first_commit(calm, "asynchronous", 3)
 
 
-@violates(invariants.claims_of_writes_are_true)
+@violates(claims.claims_of_writes_are_true)
 def status_claims_writes_just_before_a_standby_confirms(calm):
     claim_writes_before_the_first_commit(calm, "synchronous", 1.5)
 
@@ -270,38 +271,38 @@ def claim_writes_after_a_repair(calm, seconds_later):
     insert(calm.record.statuses, at, Status(at, "ok", [], writable=calm.primary))
 
 
-@is_allowed_by(invariants.claims_of_writes_are_true)
+@is_allowed_by(claims.claims_of_writes_are_true)
 def status_claims_writes_when_the_standby_has_its_wal_again(calm):
     claim_writes_after_a_repair(calm, 16)
 
 
-@violates(invariants.claims_of_writes_are_true)
+@violates(claims.claims_of_writes_are_true)
 def status_claims_writes_before_the_standby_has_its_wal_again(calm):
     claim_writes_after_a_repair(calm, 13)
 
 
-@violates(invariants.claims_of_writes_are_true)
+@violates(claims.claims_of_writes_are_true)
 def status_misses_a_second_primary(calm):
     calm.promote_replica()
     calm.add_status(Status(0, "ok", [], writable=calm.primary), 10)
 
 
-@violates(invariants.no_alarm_while_all_is_well)
+@violates(claims.no_alarm_while_all_is_well)
 def status_is_degraded_without_a_cause(calm):
     calm.add_status(Status(0, "degraded", ["lagging"]))
 
 
-@violates(invariants.no_alarm_while_all_is_well)
+@violates(claims.no_alarm_while_all_is_well)
 def the_console_has_an_alert_without_a_cause(calm):
     insert(calm.record.alerts, calm.at, [("warning", "gone")])
 
 
-@violates(invariants.outages_cause_alerts, paging.outages_page)
+@violates(claims.outages_cause_alerts, paging.outages_page)
 def a_long_outage_has_no_alert(calm):
     calm.stop_writes(limits.ALERT + 12)
 
 
-@violates(invariants.promotions_happen)
+@violates(claims.promotions_happen)
 def an_announced_promotion_does_not_happen(calm):
     calm.add_status(Status(0, "no_leader", ["no_leader"], promotion_within=0), limits.PROMOTION + 2)
 
