@@ -63,6 +63,11 @@ def is_hidden_from_status(record, status, end):
             or awaits_resent_confirmation(record, primary, end + PRECISION))
 
 
+def has_become_primary(record, host, at):
+    """Whether the host is a primary, and its start or promotion is so recent that the observer may still be logging in."""
+    return host in primaries(record, at) and any(host not in primaries(record, moment) for moment in moments(at - limits.FIRST_COMMIT, at))
+
+
 @invariant("true status")
 def claims_of_writes_are_true(record):
     found = []
@@ -70,7 +75,7 @@ def claims_of_writes_are_true(record):
         if not status.writable or is_hidden_from_status(record, status, end):
             continue
         begin, until = status.begin - DETECTION, end + PRECISION
-        if record.mode == "asynchronous" and status.writable in primaries(record, until):
+        if record.mode == "asynchronous" and has_become_primary(record, status.writable, until):
             until = end + limits.FIRST_COMMIT
         writable = [record.postgres.writable(at) for at in moments(begin, until)]
         # After a start of PostgreSQL, a writer can have its first commit before the observer.

@@ -244,7 +244,9 @@ def status_claims_writes_long_after_the_loss_of_an_unnamed_standby(calm):
 
 
 def claim_writes_before_the_first_commit(calm, mode, seconds):
+    """PostgreSQL has just started."""
     calm.record.mode = mode
+    overwrite(calm.record.postgres._states[calm.primary], calm.at - 10, calm.at - 0.5, None)
     overwrite(calm.record.synchronous_standbys[calm.primary], calm.begin, calm.end, [calm.replica])
     calm.stop_writes(20, seconds_later=seconds - 20)
     calm.add_status(Status(0, "ok", [], writable=calm.primary))
@@ -258,6 +260,13 @@ def status_sees_a_primary_during_the_login_of_the_observer(calm):
 @violates(claims.claims_of_writes_are_true)
 def status_claims_writes_long_before_the_first_commit(calm):
     claim_writes_before_the_first_commit(calm, "asynchronous", 3)
+
+
+@violates(claims.claims_of_writes_are_true)
+def status_claims_writes_just_before_a_running_primary_commits_again(calm):
+    calm.record.mode = "asynchronous"
+    calm.stop_writes(20, seconds_later=1.5 - 20)
+    calm.add_status(Status(0, "ok", [], writable=calm.primary))
 
 
 @violates(claims.claims_of_writes_are_true)
