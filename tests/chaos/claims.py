@@ -49,8 +49,11 @@ def has_lost_unnamed_standby(record, status, primary):
 def awaits_resent_confirmation(record, primary, at):
     """Whether a synchronous standby has replayed WAL since the repair of a cut link, and the primary has not committed yet."""
     played = next(one for one in reversed(record.rounds) if one.begin <= at)
-    has_cut = any(isinstance(fault, Cut) and fault.can_cut_replication for _, fault in played.faults)
-    if not has_cut or at < played.repaired or record.postgres.commits(played.repaired, at):
+    cuts = [since for since, fault in played.faults if isinstance(fault, Cut) and fault.can_cut_replication]
+    if not cuts or record.postgres.commits(played.repaired, at):
+        return False
+    # TCP doubles its wait after each attempt, so the next attempt is at most the length of the cut away.
+    if not 0 <= at - played.repaired <= played.repaired - min(cuts) + PRECISION:
         return False
     standbys = [record.replayed_commits[host] for host in record.synchronous_standbys[primary].last(at)[1] or []]
     return any((replayed.last(at)[1] or 0) > (replayed.last(played.repaired)[1] or math.inf) for replayed in standbys)

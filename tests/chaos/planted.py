@@ -291,6 +291,12 @@ def status_claims_writes_before_the_standby_has_its_wal_again(calm):
 
 
 @violates(claims.claims_of_writes_are_true)
+def status_claims_writes_long_after_tcp_has_resent_the_confirmations(calm):
+    calm.stop_writes(40)
+    claim_writes_after_a_repair(calm, 25)
+
+
+@violates(claims.claims_of_writes_are_true)
 def status_misses_a_second_primary(calm):
     calm.promote_replica()
     calm.add_status(Status(0, "ok", [], writable=calm.primary), 10)
