@@ -383,7 +383,9 @@ def error_without_outage(record, entry):
 
 def unrecorded_seconds(record, gap):
     """Returns how much of an outage the upper limit may lack."""
-    at_the_begin = seconds_of_replay_without_the_lock(record, gap) if gap.old == gap.new else 0
+    at_the_begin = 0
+    if gap.old == gap.new:  # A time without any commit is an outage, also before a replayed one.
+        at_the_begin = min(seconds_of_replay_without_the_lock(record, gap), INTERVAL * len(commits_without_the_lock(record, gap)))
     return at_the_begin + max(seconds_without_a_trace(record, gap), seconds_until_a_resent_confirmation(record, gap))
 
 

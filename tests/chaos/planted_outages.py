@@ -279,10 +279,16 @@ def an_entry_begins_with_an_unseen_commit_before_the_lock_is_taken_again(calm):
     calm.add_outage_entry(5, 6.5, seconds_later=3.6)
 
 
-@is_allowed_by(outages.outages_are_recorded)
-def an_entry_begins_with_a_replayed_commit_before_the_lock_is_taken_again(calm):
+@violates(outages.outages_are_recorded)
+def an_entry_lacks_the_time_without_commits_before_a_replayed_one(calm):
     an_entry_begins_with_an_unseen_commit_before_the_lock_is_taken_again(calm)
     insert(calm.record.replayed_commits[calm.other_replica], calm.at + 4.5, calm.at + 4.1)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_entry_lacks_the_time_of_replayed_commits_before_the_lock_is_taken_again(calm):
+    an_entry_lacks_the_time_without_commits_before_a_replayed_one(calm)
+    overwrite(calm.record.postgres._commits[calm.primary], calm.at, calm.at + 4, True)
 
 
 @violates(outages.outages_are_recorded)
