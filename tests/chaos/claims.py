@@ -5,7 +5,7 @@ import math
 import limits
 from faults import Cut
 from hosts.machines import DB_HOSTS
-from hosts.observer import BLOCKED, INTERVAL, moments
+from hosts.observer import BLOCKED, DOWN, INTERVAL, moments
 from invariants import (
     DETECTION,
     faults_at,
@@ -66,9 +66,10 @@ def is_hidden_from_status(record, status, end):
             or awaits_resent_confirmation(record, primary, end + PRECISION))
 
 
-def has_become_primary(record, host, at):
-    """Whether the host is a primary, and its start or promotion is so recent that the observer may still be logging in."""
-    return host in primaries(record, at) and any(host not in primaries(record, moment) for moment in moments(at - limits.FIRST_COMMIT, at))
+def has_just_started(record, host, at):
+    """Whether the observer may still be logging in to this primary. A promotion keeps its connection."""
+    was_down = any(record.postgres.state(host, moment) == DOWN for moment in moments(at - limits.FIRST_COMMIT, at))
+    return was_down and host in primaries(record, at + PRECISION)
 
 
 @invariant("true status")
@@ -78,7 +79,7 @@ def claims_of_writes_are_true(record):
         if not status.writable or is_hidden_from_status(record, status, end):
             continue
         begin, until = status.begin - DETECTION, end + PRECISION
-        if record.mode == "asynchronous" and has_become_primary(record, status.writable, until):
+        if record.mode == "asynchronous" and has_just_started(record, status.writable, end):
             until = end + limits.FIRST_COMMIT
         writable = [record.postgres.writable(at) for at in moments(begin, until)]
         # After a start of PostgreSQL, a writer can have its first commit before the observer.

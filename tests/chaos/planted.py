@@ -270,6 +270,12 @@ def status_claims_writes_just_before_a_running_primary_commits_again(calm):
 
 
 @violates(claims.claims_of_writes_are_true)
+def status_claims_writes_just_before_a_promoted_primary_commits(calm):
+    overwrite(calm.record.postgres._states[calm.primary], calm.at - 10, calm.at - 0.5, (True, None))
+    status_claims_writes_just_before_a_running_primary_commits_again(calm)
+
+
+@violates(claims.claims_of_writes_are_true)
 def status_claims_writes_just_before_a_standby_confirms(calm):
     claim_writes_before_the_first_commit(calm, "synchronous", 1.5)
 
