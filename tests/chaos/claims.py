@@ -3,7 +3,7 @@
 import math
 
 import limits
-from faults import Cut
+from faults import Cut, hosts_of, roles_with
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, moments
 from invariants import (
@@ -46,10 +46,17 @@ def has_lost_unnamed_standby(record, status, primary):
     return 0 < seconds_waiting_for_unnamed_standby(record, primary, status.begin + INTERVAL) <= DETECTION
 
 
+def cuts_replication_of(fault, host, roles):
+    if not isinstance(fault, Cut) or not fault.can_cut_replication:
+        return False
+    return host in hosts_of(fault.source, roles) + hosts_of(fault.target, roles)
+
+
 def awaits_resent_confirmation(record, primary, at):
     """Whether a synchronous standby has replayed WAL since the repair of a cut link, and the primary has not committed yet."""
     played = next(one for one in reversed(record.rounds) if one.begin <= at)
-    cuts = [since for since, fault in played.faults if isinstance(fault, Cut) and fault.can_cut_replication]
+    roles = roles_with(record.dcs.holder(played.begin))
+    cuts = [since for since, fault in played.faults if cuts_replication_of(fault, primary, roles)]
     if not cuts or record.postgres.commits(played.repaired, at):
         return False
     # TCP doubles its wait after each attempt, so the next attempt is at most the length of the cut away.

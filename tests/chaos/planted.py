@@ -7,7 +7,7 @@ import invariants
 import limits
 import paging
 from documents import Incident, Status
-from faults import ServiceFault
+from faults import Cut, ServiceFault
 from hosts.machines import DB_HOSTS
 from hosts.observer import History, moments
 from planting import insert, is_allowed_by, overwrite, remove, violates
@@ -300,6 +300,12 @@ def status_claims_writes_before_the_standby_has_its_wal_again(calm):
 def status_claims_writes_long_after_tcp_has_resent_the_confirmations(calm):
     calm.stop_writes(40)
     claim_writes_after_a_repair(calm, 25)
+
+
+@violates(claims.claims_of_writes_are_true)
+def status_claims_writes_after_the_repair_of_a_link_between_replicas(calm):
+    claim_writes_after_a_repair(calm, 16)
+    calm.record.rounds[-1].faults[:] = [(calm.at, Cut("replica 1", "replica 2", "both directions"))]
 
 
 @violates(claims.claims_of_writes_are_true)
