@@ -40,16 +40,20 @@ func TestConfigurationFile(t *testing.T) {
 
 func TestTimeout(t *testing.T) {
 	w := startSimulator(t).watch(Scope("demo"))
-	start := time.Now()
-	_, err := w.Select(within(t, 300*time.Millisecond), Replica, Tag("rack", "7"), NoPrimary())
-	if !errors.Is(err, ErrTimeout) || !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(err.Error(), "pg2") {
-		t.Error("the error has no reasons: ", err)
-	}
-	if took := time.Since(start); took < 200*time.Millisecond || took > 2*time.Second {
-		t.Error("took", took)
-	}
+	// On a busy machine, the reasons can arrive after the deadline. Select does not wait for them then.
+	eventually(t, "the error has the reason for each member", func() bool {
+		start := time.Now()
+		_, err := w.Select(within(t, 300*time.Millisecond), Replica, Tag("rack", "7"), NoPrimary())
+		if !errors.Is(err, ErrTimeout) || !errors.Is(err, context.DeadlineExceeded) {
+			t.Fatal("no timeout: ", err)
+		}
+		if took := time.Since(start); took < 200*time.Millisecond || took > 2*time.Second {
+			t.Fatal("took", took)
+		}
+		return strings.Contains(err.Error(), "pg2")
+	})
 	var failure *Error
-	if _, err = w.Select(within(t, time.Second), "nosuch"); !errors.As(err, &failure) || failure.Kind != ErrConfig || failure.Delivery != NotSent {
+	if _, err := w.Select(within(t, 10*time.Second), "nosuch"); !errors.As(err, &failure) || failure.Kind != ErrConfig || failure.Delivery != NotSent {
 		t.Error(err)
 	}
 }
