@@ -27,6 +27,8 @@ ASAN_SKIPS = (*UNIT_SKIPS, "*: the address sanitizer opens descriptors itself")
 TSAN_SKIPS = (*UNIT_SKIPS, "*: ThreadSanitizer allows no thread after a fork")
 # The same for the long integration tests. They run with Patroni 4.1, and with the other kinds of DCS.
 INTEGRATION_SKIPS = ("*Tour33.test_5_demote_and_promote *: needs Patroni 4.1", "*: a kubeconfig has only one server")
+# The long integration tests that need the processors. A client of the router loses its slot if its response takes a second.
+BUSY_MODULES = ("test_router_logins",)
 
 
 @dataclass(frozen=True)
@@ -69,7 +71,8 @@ def integration_step(module: str, options: Options) -> Step:
     needed = (options.whole_build, needs.SERVERS)
     if options.is_full and module != "test_tour":  # With --full, that module has only the tours of the part patronis.
         needed_for_all = (*needed, needs.HOSTS, needs.FURTHER_DCS)
-        return Step(f"servers/{module}", f"{command} --full", Load.WAITS, needed_for_all, INTEGRATION_FILES, INTEGRATION_SKIPS)
+        load = Load.TWO_LABS if module in BUSY_MODULES else Load.WAITS
+        return Step(f"servers/{module}", f"{command} --full", load, needed_for_all, INTEGRATION_FILES, INTEGRATION_SKIPS)
     return Step(f"servers/{module}", command, Load.WAITS, needed, INTEGRATION_FILES)
 
 
