@@ -3,7 +3,7 @@
 import math
 
 import limits
-from faults import Cut, hosts_of, roles_with
+from faults import Cut, hosts_of
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, moments
 from invariants import (
@@ -14,6 +14,8 @@ from invariants import (
     leader_changes,
     primaries,
     primary_changes,
+    roles_in,
+    round_at,
     spans,
     whole_run,
 )
@@ -54,8 +56,8 @@ def cuts_replication_of(fault, host, roles):
 
 def awaits_resent_confirmation(record, primary, at):
     """Whether a synchronous standby has replayed WAL since the repair of a cut link, and the primary has not committed yet."""
-    played = next(one for one in reversed(record.rounds) if one.begin <= at)
-    roles = roles_with(record.dcs.holder(played.begin))
+    played = round_at(record, at)
+    roles = roles_in(record, played)
     cuts = [since for since, fault in played.faults if cuts_replication_of(fault, primary, roles)]
     if not cuts or record.postgres.commits(played.repaired, at):
         return False

@@ -4,11 +4,10 @@ from faults import GROUPS, Cut, FullVolume, PowerLoss, ServiceFault
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, WRITABLE, moments
 from invariants import invariant, is_hang_of_postgres
-from limits import LOOP_WAIT
+from limits import LAST_HEARTBEAT, LOOP_WAIT
 
 MISSES_FAIL = False  # The switch. False: the outages whose cause postmortem has missed are only counted.
 
-LAST_HEARTBEAT = 1.5 * LOOP_WAIT  # An incident can begin with the last HA loop before its fault.
 WITHOUT_DCS = {"dcs_down", "dcs_unreachable_from_leader"}
 OF_SERVICE = {
     ("Patroni", "killed"): {"patroni_killed"}, ("Patroni", "frozen"): {"patroni_stalled"}, ("Patroni", "restarted"): {"patroni_stopped"},

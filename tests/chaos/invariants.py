@@ -11,14 +11,13 @@ import limits
 from faults import ClientKilled, Cut, PowerLoss, ServiceFault, hosts_of, roles_with
 from hosts.machines import ADDRESS, DB_HOSTS
 from hosts.observer import BLOCKED, WRITABLE, moments
-from limits import PRECISION, RECOVERY, TTL
+from limits import PRECISION, RECOVERY, SLOW_REQUEST, TTL
 from witnesses import NOBODY, LivenessObserver
 
 CONSOLE_ADVICE_FAILS = False  # The switch. False: the violations of "useful advice of the console" are only reported.
 
 CONSOLE_ADVICE = "useful advice of the console"
 DETECTION = limits.OUTDATED + PRECISION
-SLOW_REQUEST = 2  # seconds. Patroni repeats its query for about that long while PostgreSQL is down.
 
 ALL = {}
 
@@ -56,18 +55,27 @@ def faults_between(record, begin, end):
     return [fault for played in record.rounds for at, fault in played.faults if begin <= at <= end]
 
 
+def round_at(record, moment):
+    return [played for played in record.rounds if played.begin <= moment][-1]
+
+
+def roles_in(record, played):
+    return roles_with(record.dcs.holder(played.begin))
+
+
 def failures_of(record, host, begin, end):
     """Returns the faults that began in this time, and stopped this host, its Patroni or its PostgreSQL."""
     found = []
     for played in record.rounds:
         for at, fault in played.faults:
             stops_member = isinstance(fault, PowerLoss) or (isinstance(fault, ServiceFault) and fault.service != "DCS")
-            if begin <= at <= end and stops_member and host in hosts_of(fault.group, roles_with(record.dcs.holder(played.begin))):
+            if begin <= at <= end and stops_member and host in hosts_of(fault.group, roles_in(record, played)):
                 found.append(fault)
     return found
 
 
 def faults_at(record, moment):
+    """A fault counts until the clients must have recovered from it."""
     return [fault for played in record.rounds for at, fault in played.faults if at <= moment <= played.repaired + RECOVERY]
 
 

@@ -116,3 +116,7 @@ LATE_STAMP = INTERVAL  # The test notes a commit only when it has read the confi
 PRECISION = 3 * INTERVAL  # An observer needs a query and a commit to see a new primary, and its last commit is one interval old.
 FIRST_COMMIT = STALE  # After a start of PostgreSQL, the login of an observer waits behind those of all clients.
 NO_RESPONSE = 6  # GET /liveness is sent every 2 s, so a Patroni without a response for this time has missed two requests.
+SLOW_REQUEST = 2  # Patroni repeats its query for about that long while PostgreSQL is down. A longer request blocks a thread.
+SAME_POLL = 0.3  # All members begin the requests of one poll within this time.
+SEARCH = 10  # An entry without an upper limit belongs to an outage that is at most this far away.
+LAST_HEARTBEAT = 1.5 * LOOP_WAIT  # An incident belongs to a round if it begins with the last HA loop before it.

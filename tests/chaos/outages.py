@@ -32,13 +32,12 @@ from limits import (
     NO_RESPONSE,
     POLL_TIMEOUT,
     PRECISION,
+    SAME_POLL,
+    SEARCH,
     SPREAD,
 )
 from paging import is_console_cut_off
 from witnesses import NOBODY
-
-SEARCH = 10  # seconds between an entry without an upper limit and its outage
-SAME_POLL = 0.3  # seconds within which all members begin the requests of one poll
 
 
 class Gap(NamedTuple):

@@ -5,15 +5,11 @@ import itertools
 from claims import is_silenced
 from faults import ClientKilled, Cut
 from hosts.observer import moments
-from invariants import faults_at, invariant, primaries, spans, whole_run
+from invariants import faults_at, invariant, primaries, round_at, spans, whole_run
 from limits import ALERT, ALERT_AFTER_START, EARLY_END, QUIET
 from pager import DELIVERY, SPLIT_BRAIN
 
 AFTERMATH = QUIET + DELIVERY  # seconds after its cause in which a page can still arrive
-
-
-def round_at(record, moment):
-    return [played for played in record.rounds if played.begin <= moment][-1]
 
 
 # ---- no missing page
