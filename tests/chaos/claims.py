@@ -3,7 +3,7 @@
 import math
 
 import limits
-from faults import Cut, hosts_of
+from faults import Cut
 from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, moments
 from invariants import (
@@ -17,6 +17,7 @@ from invariants import (
     roles_in,
     round_at,
     spans,
+    synchronous_standbys,
     whole_run,
 )
 from limits import ALERT, CONFIRMATION, EARLY_END, PRECISION, QUIET
@@ -27,7 +28,10 @@ from witnesses import NOBODY
 
 def looks_idle(record, status, primary):
     """Whether commits wait only for the lost confirmations of a standby that has all WAL. The REST API shows an idle cluster then."""
-    is_one_way = any(isinstance(fault, Cut) and fault.can_lose_confirmations for fault in faults_at(record, status.begin))
+    roles = roles_in(record, round_at(record, status.begin))
+    cuts = [fault for fault in faults_at(record, status.begin) if isinstance(fault, Cut)]
+    standbys = synchronous_standbys(record, primary, status.begin)
+    is_one_way = any(cut.loses_only_confirmations(primary, standby, roles) for cut in cuts for standby in standbys)
     lags = set(status.standby_lags)
     has_all_wal = 0 in lags if record.mode == "quorum" else lags == {0}  # One standby is a quorum.
     return is_one_way and has_all_wal and record.postgres.state(primary, status.begin) == BLOCKED
@@ -48,24 +52,22 @@ def has_lost_unnamed_standby(record, status, primary):
     return 0 < seconds_waiting_for_unnamed_standby(record, primary, status.begin + INTERVAL) <= DETECTION
 
 
-def cuts_replication_of(fault, host, roles):
-    if not isinstance(fault, Cut) or not fault.can_cut_replication:
-        return False
-    return host in hosts_of(fault.source, roles) + hosts_of(fault.target, roles)
-
-
-def awaits_resent_confirmation(record, primary, at):
-    """Whether a synchronous standby has replayed WAL since the repair of a cut link, and the primary has not committed yet."""
+def resends_confirmation(record, primary, standby, at):
+    """Whether this standby has replayed WAL since the repair of its link, and the primary has not committed yet."""
     played = round_at(record, at)
     roles = roles_in(record, played)
-    cuts = [since for since, fault in played.faults if cuts_replication_of(fault, primary, roles)]
+    cuts = [since for since, fault in played.faults if isinstance(fault, Cut) and fault.cuts_replication(primary, standby, roles)]
     if not cuts or record.postgres.commits(played.repaired, at):
         return False
     # TCP doubles its wait after each attempt, so the next attempt is at most the length of the cut away.
     if not 0 <= at - played.repaired <= played.repaired - min(cuts) + PRECISION:
         return False
-    standbys = [record.replayed_commits[host] for host in record.synchronous_standbys[primary].last(at)[1] or []]
-    return any((replayed.last(at)[1] or 0) > (replayed.last(played.repaired)[1] or math.inf) for replayed in standbys)
+    replayed = record.replayed_commits[standby]
+    return (replayed.last(at)[1] or 0) > (replayed.last(played.repaired)[1] or math.inf)
+
+
+def awaits_resent_confirmation(record, primary, at):
+    return any(resends_confirmation(record, primary, standby, at) for standby in synchronous_standbys(record, primary, at))
 
 
 def is_hidden_from_status(record, status, end):

@@ -80,14 +80,18 @@ class Cut(NamedTuple):
         is_from_primary = self.source == "the primary" and self.target in ("both replicas", "all hosts")
         return is_from_primary and self.what in ("one direction", "both directions")
 
-    @property
-    def can_cut_replication(self):
-        return self.source != "admin" and self.what not in ("REST API", "DCS")
+    def leads(self, source, target, roles):
+        return source in hosts_of(self.source, roles) and target in hosts_of(self.target, roles)
 
-    @property
-    def can_lose_confirmations(self):
-        """Whether a standby can still receive WAL, although the primary receives nothing from it."""
-        return self.what in ("one direction", "PostgreSQL") and "replica" in self.source
+    def loses_only_confirmations(self, primary, standby, roles):
+        """Whether the standby can still receive WAL, although the primary receives nothing from it."""
+        return self.what in ("one direction", "PostgreSQL") and self.leads(standby, primary, roles)
+
+    def cuts_replication(self, primary, standby, roles):
+        """The standby connects to the port of the primary."""
+        if self.what in ("one direction", "both directions"):
+            return self.leads(primary, standby, roles) or self.leads(standby, primary, roles)
+        return self.what == "PostgreSQL" and self.leads(standby, primary, roles)
 
     @property
     def hides_all_of_dcs(self):

@@ -99,6 +99,10 @@ def primaries(record, at):
     return [host for host in DB_HOSTS if record.postgres.state(host, at) in (WRITABLE, BLOCKED)]
 
 
+def synchronous_standbys(record, primary, at):
+    return record.synchronous_standbys[primary].last(at)[1] or []
+
+
 def primary_changes(record, begin, end):
     """Counts the promotions, and the restarts of a primary."""
     return sum(bool(hosts) for hosts, _ in itertools.groupby(primaries(record, at) for at in moments(begin, end))) - 1

@@ -22,6 +22,7 @@ from invariants import (
     leader_changes,
     primaries,
     spans,
+    synchronous_standbys,
     whole_run,
 )
 from limits import (
@@ -190,7 +191,7 @@ def has_lost_synchronous_standby(record, gap):
     if gap.seconds > STALE + INTERVAL:
         return record.postgres.state(gap.old, gap.begin + STALE + INTERVAL) == BLOCKED
     # A short wait does not show in the state of the primary.
-    standbys = record.synchronous_standbys[gap.old].last(gap.begin - PRECISION)[1] or []
+    standbys = synchronous_standbys(record, gap.old, gap.begin - PRECISION)
     is_lost = any(record.postgres.state(host, gap.begin + PRECISION) != STREAMING for host in standbys)
     return is_lost and record.postgres.state(gap.old, gap.begin + PRECISION) != DOWN
 
@@ -231,7 +232,7 @@ def seconds_without_a_quorum(record, gap):
 def seconds_with_a_silent_standby(record, gap):
     """Returns for how long no synchronous standby responded, although one was streaming."""
     def is_in_doubt(at):
-        standbys = record.synchronous_standbys[gap.old].last(at)[1] or []
+        standbys = synchronous_standbys(record, gap.old, at)
         streaming = [host for host in standbys if record.postgres.state(host, at) == STREAMING]
         return bool(streaming) and not any(record.patroni_responds(host, at + NO_RESPONSE) for host in streaming)
     return INTERVAL * sum(map(is_in_doubt, moments(gap.begin, gap.end)))

@@ -16,9 +16,9 @@ def an_outage_has_no_entry_if_the_key_sync_was_never_read(calm):
         remove(named, 0, calm.end + 1)
 
 
-def lose_confirmations(calm, standby_lag):
-    calm.record.mode = "synchronous"
-    calm.add_fault(Cut("replica 1", "the primary", "one direction"))
+def lose_confirmations(calm, standby_lag, source="replica 1", target="the primary"):
+    calm.lose_synchronous_standby(seconds_later=30, is_named=True)
+    calm.add_fault(Cut(source, target, "one direction"))
     calm.stop_writes(30)
     calm.add_status(Status(0, "ok", [], standby_lags=(standby_lag,)), 20)
     calm.add_outage_entry(8, 31)
@@ -32,6 +32,16 @@ def the_limits_are_far_apart_while_lost_confirmations_look_idle(calm):
 @violates(outages.outages_are_recorded)
 def the_limits_are_far_apart_although_the_standby_lacks_wal(calm):
     lose_confirmations(calm, standby_lag=100)
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_although_only_a_link_between_the_replicas_is_cut(calm):
+    lose_confirmations(calm, standby_lag=0, target="replica 2")
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_although_only_an_asynchronous_standby_is_cut_off(calm):
+    lose_confirmations(calm, standby_lag=0, source="replica 2")
 
 
 @is_allowed_by(outages.outages_are_recorded)
@@ -199,6 +209,18 @@ def an_outage_is_unknown_while_another_standby_of_the_quorum_responds(calm):
 def an_entry_ends_when_the_standby_has_its_wal_again(calm):
     calm.resend_wal(calm.replica)
     calm.add_outage_entry(14, 15.5)
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_ends_early_after_a_cut_of_the_link_to_an_asynchronous_standby(calm):
+    an_entry_ends_when_the_standby_has_its_wal_again(calm)
+    calm.record.rounds[-1].faults[:] = [(calm.at, Cut("the primary", "replica 2", "both directions"))]
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_ends_early_after_a_cut_of_a_port_that_replication_does_not_use(calm):
+    an_entry_ends_when_the_standby_has_its_wal_again(calm)
+    calm.record.rounds[-1].faults[:] = [(calm.at, Cut("the primary", "both replicas", "PostgreSQL"))]
 
 
 @violates(outages.outages_are_recorded)
