@@ -385,7 +385,8 @@ def unrecorded_seconds(record, gap):
     """Returns how much of an outage the upper limit may lack."""
     at_the_begin = 0
     if gap.old == gap.new:  # A time without any commit is an outage, also before a replayed one.
-        at_the_begin = min(seconds_of_replay_without_the_lock(record, gap), INTERVAL * len(commits_without_the_lock(record, gap)))
+        until_replay = gap._replace(end=gap.begin + seconds_of_replay_without_the_lock(record, gap))
+        at_the_begin = INTERVAL * len(commits_without_the_lock(record, until_replay))
     return at_the_begin + max(seconds_without_a_trace(record, gap), seconds_until_a_resent_confirmation(record, gap))
 
 

@@ -285,6 +285,12 @@ def an_entry_lacks_the_time_without_commits_before_a_replayed_one(calm):
     insert(calm.record.replayed_commits[calm.other_replica], calm.at + 4.5, calm.at + 4.1)
 
 
+@violates(outages.outages_are_recorded)
+def an_entry_lacks_that_time_because_of_commits_after_the_replayed_one(calm):
+    an_entry_lacks_the_time_without_commits_before_a_replayed_one(calm)
+    overwrite(calm.record.postgres._commits[calm.primary], calm.at + 4.5, calm.at + 9, True)
+
+
 @is_allowed_by(outages.outages_are_recorded)
 def an_entry_lacks_the_time_of_replayed_commits_before_the_lock_is_taken_again(calm):
     an_entry_lacks_the_time_without_commits_before_a_replayed_one(calm)
