@@ -3,9 +3,19 @@
 import itertools
 
 from claims import is_silenced
-from faults import ClientKilled, Cut
+from faults import ClientKilled, Cut, hosts_of
+from hosts.machines import DB_HOSTS
 from hosts.observer import moments
-from invariants import faults_at, invariant, primaries, round_at, spans, whole_run
+from invariants import (
+    faults_at,
+    invariant,
+    primaries,
+    roles_in,
+    round_at,
+    spans,
+    synchronous_standbys,
+    whole_run,
+)
 from limits import ALERT, ALERT_AFTER_START, EARLY_END, QUIET
 from pager import DELIVERY, SPLIT_BRAIN
 
@@ -50,7 +60,19 @@ def critical_alerts_page(record):
 
 
 def is_console_cut_off(record, moment):
-    return any(isinstance(fault, Cut) and fault.affects_admin for fault in faults_at(record, moment))
+    """Whether it misses a node of the DCS, a primary, or the Patroni of a synchronous standby. It needs no other replica."""
+    cuts = [fault for fault in faults_at(record, moment) if isinstance(fault, Cut) and fault.affects_admin]
+    if not cuts:
+        return False
+    played = round_at(record, moment)
+    roles = roles_in(record, played)
+    leaders = {holder for _, holder in record.dcs.reads(played.begin, moment)} & set(DB_HOSTS)
+    standbys = {standby for leader in leaders for standby in synchronous_standbys(record, leader, moment)}
+    for cut in cuts:
+        hidden = set(hosts_of(cut.target, roles))
+        if cut.hides_dcs or hidden & leaders or (cut.what == "REST API" and hidden & standbys):
+            return True
+    return False
 
 
 def needs_no_page(record, at):

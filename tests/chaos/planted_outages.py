@@ -343,3 +343,42 @@ def the_lower_limit_ends_at_a_failed_start_in_the_first_half(calm):
 def the_lower_limit_begins_after_a_failed_start_that_patroni_has_reported(calm):
     the_lower_limit_begins_after_a_failed_start(calm)
     calm.record.requests[calm.primary].append(Request(calm.at + 9.7, calm.at + 9.8, calm.record.console.address, "/patroni"))
+
+
+def cut_console_during_short_outage(calm, target, what, mode="asynchronous"):
+    calm.lose_synchronous_standby(seconds_later=60, is_named=True)
+    calm.record.mode = mode
+    calm.add_fault(Cut("admin", target, what))
+    calm.stop_writes(3.7)
+    calm.add_outage_entry(3, 27.8)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_far_apart_while_the_console_cannot_reach_the_primary(calm):
+    cut_console_during_short_outage(calm, "the primary", "REST API")
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_far_apart_while_the_console_has_lost_a_node_of_the_dcs(calm):
+    cut_console_during_short_outage(calm, "replica 1", "DCS")
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_far_apart_while_the_console_cannot_reach_the_synchronous_standby(calm):
+    cut_console_during_short_outage(calm, "replica 1", "REST API", "synchronous")
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_while_the_console_misses_only_an_asynchronous_standby(calm):
+    cut_console_during_short_outage(calm, "replica 2", "REST API", "synchronous")
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_while_the_console_misses_only_the_port_of_a_standby(calm):
+    cut_console_during_short_outage(calm, "replica 1", "PostgreSQL", "synchronous")
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_has_no_upper_limit_while_the_console_misses_only_the_port_of_a_standby(calm):
+    cut_console_during_short_outage(calm, "replica 1", "PostgreSQL")
+    calm.record.outages[0]["at_most_seconds"] = None
