@@ -94,7 +94,7 @@ func remainingWait(ctx context.Context) *float64 {
 }
 
 // Select waits until a member matches, and returns one of the nearest. It waits until the context's deadline, or 30 s without one. The message
-// of ErrTimeout has the reason for each member.
+// of ErrTimeout has the reason for each member, unless a busy machine delays the reasons beyond the deadline.
 func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOption) (Selection, error) {
 	r := requestWith("select", options)
 	r.Target = target

@@ -38,20 +38,40 @@ func TestConfigurationFile(t *testing.T) {
 	}
 }
 
+// lateContext announces an earlier deadline than that at which it ends. So a response is in time on a busy machine too.
+type lateContext struct {
+	context.Context
+	announced time.Time
+}
+
+func (c lateContext) Deadline() (time.Time, bool) { return c.announced, true }
+
+func TestTimeoutHasTheReasons(t *testing.T) {
+	w := startSimulator(t).watch(Scope("demo"))
+	if _, err := w.Select(within(t, 30*time.Second), Replica, Names("pg2"), NoPrimary()); err != nil {
+		t.Fatal(err)
+	}
+	start := time.Now()
+	ctx := lateContext{within(t, 30*time.Second), start.Add(300 * time.Millisecond)}
+	_, err := w.Select(ctx, Replica, Tag("rack", "7"), NoPrimary())
+	if !errors.Is(err, ErrTimeout) || !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(err.Error(), "pg2") {
+		t.Error("the error has no reasons: ", err)
+	}
+	if took := time.Since(start); took < 200*time.Millisecond {
+		t.Error("took only", took)
+	}
+}
+
 func TestTimeout(t *testing.T) {
 	w := startSimulator(t).watch(Scope("demo"))
-	// On a busy machine, the reasons can arrive after the deadline. Select does not wait for them then.
-	eventually(t, "the error has the reason for each member", func() bool {
-		start := time.Now()
-		_, err := w.Select(within(t, 300*time.Millisecond), Replica, Tag("rack", "7"), NoPrimary())
-		if !errors.Is(err, ErrTimeout) || !errors.Is(err, context.DeadlineExceeded) {
-			t.Fatal("no timeout: ", err)
-		}
-		if took := time.Since(start); took < 200*time.Millisecond || took > 2*time.Second {
-			t.Fatal("took", took)
-		}
-		return strings.Contains(err.Error(), "pg2")
-	})
+	start := time.Now()
+	_, err := w.Select(within(t, 300*time.Millisecond), Replica, Tag("rack", "7"), NoPrimary())
+	if !errors.Is(err, ErrTimeout) || !errors.Is(err, context.DeadlineExceeded) {
+		t.Error("no timeout: ", err)
+	}
+	if took := time.Since(start); took < 200*time.Millisecond || took > defaultWait/2 {
+		t.Error("took", took)
+	}
 	var failure *Error
 	if _, err := w.Select(within(t, 10*time.Second), "nosuch"); !errors.As(err, &failure) || failure.Kind != ErrConfig || failure.Delivery != NotSent {
 		t.Error(err)
