@@ -170,6 +170,9 @@ bool ProvenDowntime::may_accept_writes(const ClusterStatus& status, const Member
     if (member.postgres_listens == false) {
         return false;
     }
+    if (status.paused == true) {
+        return true;  // It can have been promoted by hand.
+    }
     if (status.lock_holder) {
         return status.lock_holder == member.name;
     }

@@ -29,6 +29,10 @@ bool has_no_patroni(const MemberHealth& member) {
                             (member.pod && member.pod->is_running == false));
 }
 
+bool runs_without_patroni(const MemberHealth& member) {
+    return member.postgres_listens == true && !has_responded(member);
+}
+
 bool has_unknown_role(const MemberHealth& member) {
     return has_responded(member) && member.role == Role::unknown && member.state == "running";
 }
@@ -182,6 +186,14 @@ Verdict with_free_lock(ClusterStatus& cluster, bool is_complete) {
                      : "PostgreSQL on the last leader accepts connections") +
                 ": Patroni there may be hung while PostgreSQL accepts writes. Check that host "
                 "before you resume or fail over");
+    }
+    // Operators stop Patroni during a pause, and promote a member by hand.
+    const auto unmanaged = std::ranges::find_if(cluster.members, runs_without_patroni);
+    if (cluster.paused == true && unmanaged != cluster.members.end()) {
+        return add_leader_unseen(cluster, "",
+                                 "no primary responds, but PostgreSQL on " + unmanaged->name +
+                                     " accepts connections, and may be a primary. Start its "
+                                     "Patroni before you restart, resume or fail over");
     }
     if (cluster.lock_source == FactSource::none && !is_complete) {
         return add_leader_unseen(

@@ -27,7 +27,7 @@ public:
     }
     /// Sets the role in responses of the member, independent of its key. Empty: it does not
     /// respond. "expired certificate": TLS fails. "hung": its PostgreSQL is. "stopped": it
-    /// refuses all connections.
+    /// refuses all connections. "without Patroni": only its PostgreSQL accepts them.
     void respond(const std::string& name, const std::string& role) { roles_[name] = role; }
 
     void set_delay(const std::string& name, std::chrono::seconds delay) { delays_[name] = delay; }
@@ -77,7 +77,8 @@ public:
             if (roles_[*one.name] == "stopped") {
                 responses.back().postgres_listens = false;
             }
-            if (roles_[*one.name] == "expired certificate") {
+            if (roles_[*one.name] == "expired certificate" ||
+                roles_[*one.name] == "without Patroni") {
                 responses.back().postgres_listens = true;
             }
         }
@@ -124,7 +125,7 @@ private:
         if (role.empty() || role == "hung") {
             return patroni::Error{.kind = patroni::ErrorKind::timeout, .message = "no answer"};
         }
-        if (role == "stopped") {
+        if (role == "stopped" || role == "without Patroni") {
             return patroni::Error{.kind = patroni::ErrorKind::connect_refused, .message = role};
         }
         if (role == "expired certificate") {

@@ -152,6 +152,33 @@ TEST_F(Outages, DoNotIncludeTheTimeOfAPausedPrimaryWithoutItsLock) {
     EXPECT_LE(only_outage().limits.at_most.value(), seconds(3));
 }
 
+TEST_F(Outages, AreNotProvenWhileAPausedMemberMayHaveBeenPromotedByHand) {
+    script.key("config", R"({"pause":true})");
+    script.stop_streaming();
+    script.respond("pg3", "without Patroni");
+    script.respond("pg1", "stopped");
+    script.remove("leader");
+    poll_each_second(10);
+    EXPECT_EQ(script.cluster.status().verdict, patroni::Verdict::unknown);
+    EXPECT_EQ(script.cluster.writes_down_since(), std::nullopt);
+    fail_over("pg1", "pg3");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, seconds(0));
+}
+
+TEST_F(Outages, AreProvenInAPauseIfNoUnresponsiveMemberIsRunning) {
+    script.key("config", R"({"pause":true})");
+    script.stop_streaming();
+    script.respond("pg3", "stopped");
+    script.respond("pg1", "stopped");
+    script.remove("leader");
+    poll_each_second(10);
+    EXPECT_EQ(script.cluster.status().verdict, patroni::Verdict::no_leader);
+    fail_over("pg1", "pg2");
+    poll_each_second(1);
+    EXPECT_GE(only_outage().limits.at_least, seconds(9));
+}
+
 TEST_F(Outages, AreNotProvenByStandbysThatHaveNotReconnected) {
     script.commit(script.now() + seconds(5));
     script.advance();
