@@ -27,14 +27,21 @@ const MemberHealth* last_resort(const ClusterStatus& cluster) {
     return has_no_successor && alive != successors.end() ? *alive : nullptr;
 }
 
-bool starts_as_second_primary(const ClusterStatus& cluster, const MemberHealth& member) {
+bool starts_as_primary(const ClusterStatus& cluster, const MemberHealth& member) {
     // After a restart, Patroni reports it as "demoted".
     const bool has_led = member.role == Role::primary || member.role == Role::demoted;
-    return cluster.paused == true && has_led && member.state != "running" &&
-           cluster.leader() != nullptr && !cluster.is_led_by(member.name);
+    return cluster.paused == true && has_led && member.state != "running";
+}
+
+bool starts_as_second_primary(const ClusterStatus& cluster, const MemberHealth& member) {
+    return starts_as_primary(cluster, member) && cluster.leader() != nullptr &&
+           !cluster.is_led_by(member.name);
 }
 
 const MemberHealth* stopped_leader(const ClusterStatus& cluster) {
+    if (cluster.has_problem(problem_kind::leader_unseen)) {
+        return nullptr;
+    }
     const auto found = std::ranges::find_if(cluster.members, [](const MemberHealth& member) {
         return member.role == Role::primary && member.has_reason(problem_kind::not_running) &&
                !is_starting(member);

@@ -14,12 +14,15 @@ bool is_starting(const MemberHealth& member);
 /// The best member for a manual failover if there will be no automatic one. nullptr: there is none.
 const MemberHealth* last_resort(const ClusterStatus& cluster);
 
-/// True if a start would make this member a second primary. While a cluster is paused, Patroni
-/// starts PostgreSQL in its last role.
+/// True if a start would make this member a primary. While a cluster is paused, Patroni starts
+/// PostgreSQL in its last role.
+bool starts_as_primary(const ClusterStatus& cluster, const MemberHealth& member);
+
+/// The same, while another member is the leader.
 bool starts_as_second_primary(const ClusterStatus& cluster, const MemberHealth& member);
 
 /// The stopped leader of a paused cluster, which Patroni does not start again. It has all data.
-/// nullptr: there is none, or there is another leader.
+/// nullptr: there is none, or there may be another leader.
 const MemberHealth* stopped_leader(const ClusterStatus& cluster);
 
 /// True if Patroni cannot reach its DCS: then no leader change is possible.

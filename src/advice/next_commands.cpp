@@ -109,6 +109,10 @@ private:
     /// Unless the cluster is paused, Patroni tries a start in each HA loop, even after a failed
     /// one. It refuses a restart in the meantime.
     bool needs_restart(const MemberHealth& member) const {
+        if (starts_as_primary(cluster_, member) &&
+            cluster_.has_problem(problem_kind::leader_unseen)) {
+            return false;
+        }
         return is_paused() && member.has_reason(problem_kind::not_running) &&
                !is_starting(member) && !starts_as_second_primary(cluster_, member);
     }

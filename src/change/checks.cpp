@@ -92,8 +92,32 @@ void check_reinit(CheckedChange& change) {
     }
 }
 
+/// During a pause, another member can have been promoted by hand while its Patroni was stopped.
+void check_start_of_primary(CheckedChange& change, const MemberHealth& member) {
+    if (change.now.leader() != nullptr || !advice::starts_as_primary(change.now, member)) {
+        return;
+    }
+    const std::string effect = in_quotes(member.name) + " would then start as a second primary. ";
+    for (const MemberHealth& other : change.now.members) {
+        if (is_responding(other) || other.postgres_listens == false || other.name == member.name) {
+            continue;
+        }
+        const std::string cause = in_quotes(other.name) +
+                                  " is not responding, and may have been promoted during the "
+                                  "pause. ";
+        if (other.postgres_listens == true) {
+            change.refuse(Finding::Kind::second_primary, other.name,
+                          cause + effect + "Start its Patroni first, or stop its PostgreSQL");
+        } else {
+            change.doubt(Finding::Kind::second_primary, other.name,
+                         cause + effect + "Make sure that it is not running as a primary");
+        }
+    }
+}
+
 void check_restart(CheckedChange& change) {
     check_members(change);
+    check_each_member(change, check_start_of_primary);
     const MemberHealth* leader = change.now.leader();
     if (leader != nullptr && gets_request(change.plan, leader->name) &&
         !std::ranges::all_of(change.now.members, is_responding)) {

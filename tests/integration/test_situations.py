@@ -111,6 +111,27 @@ class Situations(LabTestCase):
             self.assert_exit(self.patctl("resume", *self.source, "--yes", "--no-wait", *self.login), 0)
         self.wait_for_screen("OK  demo")
 
+    def test_2_a_stopped_leader_is_not_restarted_beside_a_server_without_its_patroni(self):
+        """That server could have been promoted by hand. From outside, it looks the same."""
+        self.assert_exit(self.patctl("pause", *self.source, "--yes", *self.login), 0)
+        leader, replica = self.cluster.primary(), self.cluster.replicas()[0]
+        try:
+            replica.signal(signal.SIGTERM)  # In a pause, Patroni leaves PostgreSQL running.
+            wait_until("its Patroni has ended", replica.ended, 60)
+            processes.end_postgres(leader.data, signal.SIGKILL)
+            screen = self.wait_for_screen("UNKNOWN  demo", '"stopped"', f"PostgreSQL on {replica.name} accepts connections")
+            self.assertNotIn("patctl restart", screen)
+            result = self.patctl("restart", *self.source, leader.name, "--yes", *self.login)
+            self.assert_exit(result, 1)
+            self.assertIn("second primary", result.err)
+            replica.resume()
+            self.wait_for_screen(f"patctl restart {self.source[0]} demo {leader.name} --dry-run")
+            self.assert_exit(self.patctl("restart", *self.source, leader.name, "--yes", *self.login, limit=60), 0)
+        finally:
+            if replica.ended():
+                replica.resume()
+            self.assert_exit(self.patctl("resume", *self.source, "--yes", "--no-wait", *self.login), 0)
+
     def test_2_two_primaries_while_paused(self):
         """The primary without the lock gets no clients, and `resume` warns of the consequences."""
         self.wait_for_screen("OK  demo")

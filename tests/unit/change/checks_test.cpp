@@ -47,6 +47,33 @@ std::vector<std::string> risks_of(const OperationPlan& plan, const ClusterStatus
     return messages;
 }
 
+/// Restarts the stopped primary of a paused cluster. The Patroni of pg2 does not respond.
+std::optional<Finding::Severity> second_primary_beside(std::optional<bool> postgres_listens) {
+    ClusterStatus cluster;
+    cluster.paused = true;
+    cluster.members = {candidate_with("pg1", 0), candidate_with("pg2", 0)};
+    cluster.members[0].role = Role::primary;
+    cluster.members[0].role_source = FactSource::live;
+    cluster.members[0].state = "stopped";
+    cluster.members[1].role = Role::replica;
+    cluster.members[1].postgres_listens = postgres_listens;
+    OperationPlan plan;
+    plan.action = RestartMembers{};
+    plan.requests.emplace_back().member = "pg1";
+    for (const Finding& finding : change::check_change(plan, cluster, false)) {
+        if (finding.kind == Finding::Kind::second_primary) {
+            return finding.severity;
+        }
+    }
+    return std::nullopt;
+}
+
+TEST(RisksOfAChange, IncludeAMemberThatMayHaveBeenPromotedDuringAPause) {
+    EXPECT_EQ(second_primary_beside(true), Finding::Severity::refusal);
+    EXPECT_EQ(second_primary_beside(std::nullopt), Finding::Severity::doubt);
+    EXPECT_EQ(second_primary_beside(false), std::nullopt);
+}
+
 TEST(RisksOfAChange, IncludeReplayLag) {
     const ClusterStatus cluster = with_late_replay();
     const auto late = ElementsAre(HasSubstr("pg2 must replay 64 MB"));

@@ -53,6 +53,20 @@ TEST(NextSteps, StartAStoppedMemberOfAPausedCluster) {
               "Next:  patctl restart batman 'pg 2' --dry-run\n");
 }
 
+TEST(NextSteps, StartAStoppedPrimaryOnlyIfThereIsNoOther) {
+    auto stopped = healthy("pg1", 1, Role::primary);
+    stopped.state = "stopped";
+    stopped.reasons = {"not_running"};
+    auto status = cluster(Verdict::no_leader, {stopped, healthy("pg2", 2, Role::replica)});
+    status.primary.reset();
+    status.paused = true;
+    status.problems = {{"not_running", "pg1", ""}, {"no_leader", "", ""}};
+    EXPECT_THAT(::patctl::render::next_steps(status, true, {}), HasSubstr("restart batman pg1"));
+    status.verdict = Verdict::unknown;
+    status.problems.back().kind = "leader_unseen";
+    EXPECT_EQ(::patctl::render::next_steps(status, true, {}), "Next:  patctl doctor batman\n");
+}
+
 TEST(NextSteps, WaitForAnAutomaticFailover) {
     auto heir = healthy("pg2", 2, Role::replica);
     heir.can_take_over = heir.takes_over = true;
