@@ -176,7 +176,12 @@ bool ProvenDowntime::may_accept_writes(const ClusterStatus& status, const Member
     if (status.lock_holder) {
         return status.lock_holder == member.name;
     }
-    return member.name == primary_.name && !is_down;
+    if (member.name != primary_.name) {
+        return false;
+    }
+    // Without a failover, some pools go on writing after the lock has expired.
+    const bool accepts_connections = member.postgres_listens == true && !member.is_postgres_hung;
+    return accepts_connections || !is_down;
 }
 
 /// False for a primary that works: its clients may only be idle. Also false for an unreachable one

@@ -166,6 +166,18 @@ TEST_F(Outages, AreNotProvenWhileAPausedMemberMayHaveBeenPromotedByHand) {
     EXPECT_EQ(only_outage().limits.at_least, seconds(0));
 }
 
+// Found by tests/chaos, seed 968701. Pools with member URLs write on if no failover can follow.
+TEST_F(Outages, AreNotProvenByAFreeLockWhileTheOldPrimaryAcceptsConnections) {
+    script.stop_streaming();
+    script.respond("pg1", "without Patroni");
+    script.remove("leader");
+    poll_each_second(30);
+    script.member("pg2", "primary");
+    script.key("leader", "pg2");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, seconds(0));
+}
+
 TEST_F(Outages, AreProvenInAPauseIfNoUnresponsiveMemberIsRunning) {
     script.key("config", R"({"pause":true})");
     script.stop_streaming();
