@@ -73,7 +73,8 @@ void add_listed(Standbys& found, const ClusterStatus& cluster, const Value& conf
         member != cluster.members.end() ? is_stalled(*member, config) : std::nullopt;
     if (stalled == true) {
         found.stalled.push_back(member->name);
-    } else if (stalled == false && !member->has_reason(problem_kind::not_streaming)) {
+    } else if (stalled == false && member->state == "running" &&
+               !member->has_reason(problem_kind::not_streaming)) {
         if_receiving.push_back(member->name);
     } else {
         found.unconfirmed.push_back(name);

@@ -61,6 +61,19 @@ TEST(SyncProblems, CommitsWaitForAChosenStandbyThatIsNotConnected) {
     EXPECT_THAT(message_of(picture.only(), "not_synchronous"), HasSubstr("r is not connected"));
 }
 
+// Found by tests/chaos, seed 968704. The primary still lists the connection from before a reboot.
+TEST(SyncProblems, WritesAreUnknownWhileTheListedStandbyIsNotRunning) {
+    for (const char* state : {"starting", "stopped"}) {
+        MemberStatus standby = replica_at(std::nullopt, std::nullopt);
+        standby.state = state;
+        standby.replication_state.reset();
+        auto picture = two_members(R"({"synchronous_mode": true})",
+                                   primary_with_standby("streaming", "sync"), standby);
+        cluster_in(picture).sync = SyncState{"p", {"r"}, {}};
+        EXPECT_TRUE(picture.only().sync->may_block_commits) << state;
+    }
+}
+
 // Found by tests/chaos, seed 10264502.
 TEST(SyncProblems, WritesAreUnknownWithoutTheDcsAndWithoutAConnectedStandby) {
     const auto may_block_commits = [](const char* config, const MemberStatus& primary) {
