@@ -65,7 +65,8 @@ struct RunOptions {
     std::optional<std::chrono::seconds> announce = std::nullopt;
     /// Continues although a server would not start again, or etcd would lose its quorum.
     bool anyway = false;
-    /// Fingerprints from a dry run. If the list is not empty, any other plan is refused.
+    /// Fingerprints from a dry run with the same `announce` and `anyway`. If the list is not empty,
+    /// any other plan is refused.
     std::vector<std::string> approved_plans = {};
     /// Cancels the task. A change that was already sent then has an `unknown` outcome.
     std::stop_token stop = {};

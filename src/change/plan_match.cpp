@@ -1,9 +1,8 @@
 #include "change/plan_match.hpp"
 
 #include "base/text.hpp"
+#include "change/fingerprint.hpp"
 #include "change/plan.hpp"
-#include "codec/json.hpp"
-#include "transport/digest.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -24,28 +23,6 @@ std::string leader_text(const Cluster& cluster) {
 }
 
 }  // namespace
-
-std::string fingerprint(const OperationPlan& plan) {
-    const Cluster& seen = plan.seen;
-    Value::Array facts{plan.scope,
-                       plan.group.value_or(-1),
-                       seen.initialize.value_or(""),
-                       seen.leader.value_or(""),
-                       seen.paused.value_or(false),
-                       seen.standby_cluster,
-                       static_cast<std::int64_t>(plan.action.index())};
-    if (const auto& scheduled = seen.scheduled_switchover) {
-        facts.emplace_back(scheduled->at + " " + scheduled->to.value_or(""));
-    }
-    // The summary of a leader change has only one more fact, the candidate. `drain` chooses it when
-    // the change begins.
-    if (!plan.leader_request) {
-        facts.emplace_back(plan.summary);
-    }
-    constexpr std::size_t k_digits = 16;
-    const std::string text = codec::to_json(Value(std::move(facts)));
-    return transport::sha256(text).value_or(text).substr(0, k_digits);
-}
 
 std::optional<Outcome> find_mismatch(const OperationPlan& plan, Cluster now) {
     // The caller may have edited the plan, so both sides are planned again.
@@ -79,14 +56,14 @@ std::optional<Outcome> find_mismatch(const OperationPlan& plan, Cluster now) {
         before.seen.leader.reset();
         before = make_plan(before.seen, plan.action);
     }
-    return find_mismatch(fresh, std::vector{fingerprint(before)});
+    if (cluster_facts(fresh) != cluster_facts(before) ||
+        action_facts(fresh) != action_facts(before)) {
+        return refuse_other_plan(fresh);
+    }
+    return std::nullopt;
 }
 
-std::optional<Outcome> find_mismatch(const OperationPlan& plan,
-                                     const std::vector<std::string>& approved) {
-    if (std::ranges::count(approved, fingerprint(plan)) > 0) {
-        return std::nullopt;
-    }
+Outcome refuse_other_plan(const OperationPlan& plan) {
     std::string state = leader_text(plan.seen);
     if (plan.seen.paused == true) {
         state += ", the cluster is paused";

@@ -2,6 +2,7 @@
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
+#include "change/fingerprint.hpp"
 #include "maintenance/changer.hpp"
 #include "maintenance/server_files.hpp"
 
@@ -49,6 +50,7 @@ void Changer::conclude(const std::string& cluster, ChangeReport& report) {
         report.outcome = plan.refusal;
         if (is_already_done(cluster, plan)) {
             report.outcome->kind = OutcomeKind::done;
+            report.fingerprint = change::k_approves_nothing;
         }
         return;
     }

@@ -4,6 +4,7 @@
 #include "base/deadline_after.hpp"
 #include "base/text.hpp"
 #include "change/checks.hpp"
+#include "change/fingerprint.hpp"
 #include "change/plan_match.hpp"
 #include "client/plan_check.hpp"
 #include "maintenance/announced_change.hpp"
@@ -69,7 +70,7 @@ Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
 
 Result<void> Changer::check(ChangeReport& report) {
     OperationPlan& plan = report.plan;
-    check_approval(plan);
+    check_approval(plan, change::action_facts(plan));
     if (auto checked = check_members(plan); !checked) {
         return checked;
     }
@@ -126,15 +127,25 @@ Result<void> Changer::check_replication(OperationPlan& plan) {
     return {};
 }
 
-void Changer::check_approval(OperationPlan& plan) {
-    if (plan.refusal || fingerprints_.contains(plan.seen.scope)) {
+std::string Changer::make_fingerprint(const OperationPlan& plan, const Value& task) {
+    const std::int64_t notice = run_options().announce.value_or(std::chrono::seconds(-1)).count();
+    return change::fingerprint(
+        Value::Array{change::cluster_facts(plan), task, notice, run_options().anyway});
+}
+
+bool Changer::is_approved(const OperationPlan& plan, const Value& task) {
+    const std::vector<std::string>& approved = run_options().approved_plans;
+    return approved.empty() || std::ranges::count(approved, make_fingerprint(plan, task)) > 0;
+}
+
+void Changer::check_approval(OperationPlan& plan, const Value& task) {
+    if (plan.refusal) {
         return;
     }
-    if (!run_options().approved_plans.empty()) {
-        plan.refusal = change::find_mismatch(plan, run_options().approved_plans);
-    }
-    if (!plan.refusal) {
-        fingerprints_[plan.seen.scope] = change::fingerprint(plan);
+    if (is_approved(plan, task)) {
+        fingerprints_[plan.seen.scope] = make_fingerprint(plan, task);
+    } else {
+        plan.refusal = change::refuse_other_plan(plan);
     }
 }
 
@@ -144,35 +155,29 @@ std::string Changer::fingerprint_for(const OperationPlan& plan) const {
 }
 
 Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
-                                                   const ClusterStatus& now, Action action) {
-    auto planned = plan(cluster, std::move(action));
-    if (!planned) {
-        return std::move(planned).error();
-    }
+                                                   const ClusterStatus& now, OperationPlan plan) {
     std::vector<Finding> findings;
-    for (const std::string& warning : planned->warnings) {
+    for (const std::string& warning : plan.warnings) {
         findings.push_back({.message = warning});
     }
-    check_approval(*planned);
-    if (auto checked = check_replication(*planned); !checked) {
+    if (auto checked = check_replication(plan); !checked) {
         return std::move(checked).error();
     }
-    if (planned->refusal) {
-        const Finding* found = find_refusal(planned->findings);
+    if (plan.refusal) {
+        const Finding* found = find_refusal(plan.findings);
         Finding refusal =
             found != nullptr ? *found : Finding{.severity = Finding::Severity::refusal};
-        refusal.message = escape_untrusted(cluster) + ": " + planned->refusal->message;
+        refusal.message = escape_untrusted(cluster) + ": " + plan.refusal->message;
         return std::vector{std::move(refusal)};
     }
     const auto files =
-        check_files_before(*planned, now, session_.options().environment, run_options().anyway);
+        check_files_before(plan, now, session_.options().environment, run_options().anyway);
     if (find_refusal(files) != nullptr) {
         return files;
     }
     const auto append = std::back_inserter(findings);
-    std::ranges::copy(planned->findings, append);
-    std::ranges::copy(change::timing_risks(*planned, now, run_options().announce.has_value()),
-                      append);
+    std::ranges::copy(plan.findings, append);
+    std::ranges::copy(change::timing_risks(plan, now, run_options().announce.has_value()), append);
     std::ranges::copy(files, append);
     return findings;
 }
@@ -300,7 +305,6 @@ ChangeReport Changer::run_step(const std::string& cluster, const std::string& me
         report.error = cancelled_early();
     } else {
         report.plan = *std::move(planned);
-        check_approval(report.plan);
         report.outcome = report.plan.refusal;
     }
     if (!report.error && !report.outcome && !run_options().dry_run) {

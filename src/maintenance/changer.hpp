@@ -42,12 +42,14 @@ public:
     /// Completes the report of a single change: its refusal, or what is still wrong after it.
     void conclude(const std::string& cluster, ChangeReport& report);
 
-    /// Refuses the first plan for a cluster unless it is approved. The later steps of a task belong
-    /// to that plan.
-    void check_approval(OperationPlan& plan);
+    /// True if the user has approved this task in the cluster of the plan, or has approved any.
+    /// `task` has the facts that tell it from all other tasks in that cluster.
+    bool is_approved(const OperationPlan& plan, const Value& task);
+    /// Refuses the plan unless it is approved. The later steps in its cluster belong to that task.
+    void check_approval(OperationPlan& plan, const Value& task);
     /// Returns the costs and risks of a later step, or its refusal.
     Result<std::vector<Finding>> preview_step(const std::string& cluster, const ClusterStatus& now,
-                                              Action action);
+                                              OperationPlan plan);
     /// One of several changes: plans it, carries it out unless this is a dry run, and reports it.
     ChangeReport run_step(const std::string& cluster, const std::string& member, Action action);
     /// Reports a step that had no request, or that is refused if `step` has an error.
@@ -63,6 +65,7 @@ private:
     StepLoop& loop() { return session_.loop(); }
     const RunOptions& run_options() { return session_.loop().options(); }
     ChangeClient& client();
+    std::string make_fingerprint(const OperationPlan& plan, const Value& task);
     std::string fingerprint_for(const OperationPlan& plan) const;
     Result<void> check_members(OperationPlan& plan);
     Result<void> check_replication(OperationPlan& plan);

@@ -41,6 +41,7 @@ private:
     void check_cluster(DrainedMember& local);
     std::optional<Finding> choose_candidate(DrainedMember& local);
     void check_remaining_members(DrainedMember& local, const ClusterStatus& now);
+    static void check_limits(DrainedMember& local, const ClusterStatus& now);
     void check_switchover(DrainedMember& local, const ClusterStatus& now);
     bool is_led_elsewhere(const DrainedMember& local, const ClusterStatus& now) const;
 

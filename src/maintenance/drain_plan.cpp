@@ -170,6 +170,7 @@ void Drainer::check_cluster(DrainedMember& local) {
     if (no_candidate) {
         local.findings.push_back(*std::move(no_candidate));
     } else if (local.is_leader) {
+        check_limits(local, now);
         check_switchover(local, now);
     } else {
         append(local.findings,
@@ -253,7 +254,7 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
     }
 }
 
-void Drainer::check_switchover(DrainedMember& local, const ClusterStatus& now) {
+void Drainer::check_limits(DrainedMember& local, const ClusterStatus& now) {
     const MemberHealth* candidate = now.find(local.candidate);
     if (candidate == nullptr) {
         return;
@@ -265,8 +266,14 @@ void Drainer::check_switchover(DrainedMember& local, const ClusterStatus& now) {
             escape_untrusted(stopping) + " needs a restart to raise its limits to those of " +
                 escape_untrusted(local.candidate) + ", and will stop when that becomes leader"));
     }
+}
+
+/// An approval does not fix the candidate, which is chosen again when the switchover begins.
+void Drainer::check_switchover(DrainedMember& local, const ClusterStatus& now) {
     const SwitchLeader switchover{.leader = local.member, .candidate = local.candidate};
-    append(local.findings, changer_.preview_step(local.cluster, now, switchover).value());
+    OperationPlan plan = changer_.plan(local.cluster, switchover).value();
+    changer_.check_approval(plan, Value::Array{"drain", task_.host});
+    append(local.findings, changer_.preview_step(local.cluster, now, std::move(plan)).value());
 }
 
 }  // namespace patroni::maintenance

@@ -2,6 +2,8 @@
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "change/checks.hpp"
+#include "change/fingerprint.hpp"
+#include "codec/document_values.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/setting_value.hpp"
 #include "maintenance/announced_change.hpp"
@@ -62,8 +64,8 @@ Result<void> RollingRestarter::plan() {
         run({&Self::read_cluster, &Self::check_responses, &Self::check_running, &Self::check_leader,
              &Self::select_members});
         if (!report_.members.empty()) {
-            run({&Self::check_other_replicas, &Self::order_members, &Self::choose_candidate,
-                 &Self::check_files, &Self::find_risks});
+            run({&Self::check_approval, &Self::check_other_replicas, &Self::order_members,
+                 &Self::choose_candidate, &Self::check_files, &Self::find_risks});
         }
     } catch (const Failure& failure) {
         return failure.error();
@@ -142,7 +144,6 @@ void RollingRestarter::check_leader() {
 void RollingRestarter::select_members() {
     restart_ = changer_.plan(report_.cluster, RestartMembers{task_.which, task_.how}).value();
     std::erase(restart_.warnings, k_restarts_together);
-    changer_.check_approval(restart_);
     if (restart_.refusal && restart_.refusal->reason != Reason::nothing_to_do) {
         report_.findings.push_back(
             make_refusal(Finding::Kind::plan, "", restart_.refusal->message));
@@ -158,6 +159,16 @@ void RollingRestarter::select_members() {
     if (report_.members.empty()) {
         report_.summary =
             restart_.refusal ? restart_.refusal->message : "there is no member to restart";
+    }
+}
+
+void RollingRestarter::check_approval() {
+    changer_.check_approval(restart_,
+                            Value::Array{"rolling restart", change::action_facts(restart_),
+                                         codec::array_of(report_.members)});
+    if (restart_.refusal) {
+        report_.findings.push_back(
+            make_refusal(Finding::Kind::plan, "", restart_.refusal->message));
     }
 }
 
@@ -241,9 +252,9 @@ void RollingRestarter::find_risks() {
     }
     append(findings, change::maintenance_risks(before_, session_.has_dcs()));
     if (!report_.candidate.empty()) {
+        auto switchover = changer_.plan(report_.cluster, switchover_to(report_.candidate)).value();
         append(findings,
-               changer_.preview_step(report_.cluster, before_, switchover_to(report_.candidate))
-                   .value());
+               changer_.preview_step(report_.cluster, before_, std::move(switchover)).value());
     }
 }
 

@@ -32,6 +32,7 @@ private:
     void check_running();
     void check_leader();
     void select_members();
+    void check_approval();
     void check_other_replicas();
     void order_members();
     void choose_candidate();

@@ -2,7 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
-#include "change/plan_match.hpp"
+#include "change/fingerprint.hpp"
 #include "patctl/change/change_dialog.hpp"
 #include "patctl/change/config_edit.hpp"
 #include "patctl/exit_code.hpp"
@@ -97,8 +97,8 @@ private:
         for (const auto& request : all.requests) {
             restart.which.names = {request.member};
             auto one = changer().plan(cluster_, restart);
-            if (!one || options_.approved_plans.empty() || &request == &all.requests.back() ||
-                !patroni::change::find_mismatch(*one, options_.approved_plans)) {
+            if (!one || &request == &all.requests.back() ||
+                changer().is_approved(*one, patroni::change::action_facts(*one))) {
                 return one;
             }
         }

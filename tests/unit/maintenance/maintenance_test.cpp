@@ -19,6 +19,7 @@ using ::testing::ElementsAre;
 using ::testing::Field;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
+using ::testing::Not;
 
 class MaintainedCluster : public ::testing::Test {
 protected:
@@ -69,6 +70,59 @@ TEST_F(MaintainedCluster, IsDrainedOnlyWithTheApprovedPlan) {
     EXPECT_TRUE(report.succeeded());
     EXPECT_TRUE(report.members.at(0).was_replaced);
     EXPECT_EQ(sim_.leader(), report.members.at(0).candidate);
+}
+
+TEST_F(MaintainedCluster, HasAnotherFingerprintForEachTask) {
+    const auto setting = [](const char* json) {
+        return ChangeConfig{.patch = Value::parse(json).value()};
+    };
+    const WhichMembers pg2{.names = {"pg2"}};
+    const WallTime later = std::chrono::sys_days(std::chrono::year(2100) / 1 / 1);
+    const std::vector<Action> actions{
+        SwitchLeader{},
+        SwitchLeader{.candidate = "pg2"},
+        SwitchLeader{.candidate = "pg3"},
+        SwitchLeader{.candidate = "pg2", .at = later},
+        FailOver{.candidate = "pg2"},
+        FailOver{.candidate = "pg3"},
+        FailOver{.candidate = "pg3", .accept_data_loss = true},
+        RestartMembers{},
+        RestartMembers{.which = pg2},
+        RestartMembers{.which = pg2, .how = {.postgres_version = "17.1"}},
+        ReloadMembers{.which = pg2},
+        ReinitializeMembers{.which = pg2},
+        ReinitializeMembers{.which = pg2, .how = {.force = true}},
+        SetPause{},
+        setting(R"({"standby_cluster": {"host": "a", "password": "one"}})"),
+        setting(R"({"standby_cluster": {"host": "a", "password": "two"}})"),
+        DemoteCluster{{.host = "a"}},
+        DemoteCluster{{.host = "b"}}};
+    std::vector<std::string> all;
+    const RunOptions dry_run{.dry_run = true};
+    for (const Action& action : actions) {
+        all.push_back(maintenance_.run(Change{action}, dry_run).fingerprint);
+    }
+    all.push_back(maintenance_.run(RollingRestart{}, dry_run).steps.at(0).fingerprint);
+    all.push_back(maintenance_.run(RollingRestart{pg2}, dry_run).steps.at(0).fingerprint);
+    all.push_back(maintenance_.run(Drain{.host = "pg1"}, dry_run).steps.at(0).fingerprint);
+    all.push_back(
+        maintenance_.run(Change{SwitchLeader{}}, {.dry_run = true, .announce = 3s}).fingerprint);
+    all.push_back(
+        maintenance_.run(Change{SwitchLeader{}}, {.dry_run = true, .anyway = true}).fingerprint);
+    for (std::size_t index = 0; index < all.size(); ++index) {
+        EXPECT_THAT(all[index], Not(IsEmpty())) << index;
+        EXPECT_EQ(std::ranges::count(all, all[index]), 1) << index;
+    }
+}
+
+TEST_F(MaintainedCluster, IsNotSwitchedToAnotherCandidateThanTheApprovedOne) {
+    const Change shown{SwitchLeader{.candidate = "pg2"}};
+    const RunOptions approved{
+        .approved_plans = {maintenance_.run(shown, {.dry_run = true}).fingerprint}};
+    EXPECT_FALSE(maintenance_.run(Change{SwitchLeader{.candidate = "pg3"}}, approved).succeeded());
+    EXPECT_FALSE(maintenance_.run(Drain{.host = "pg1"}, approved).succeeded());
+    EXPECT_EQ(sim_.leader(), "pg1");
+    EXPECT_TRUE(maintenance_.run(shown, approved).succeeded());
 }
 
 TEST_F(MaintainedCluster, SwitchesOverAtAnAnnouncedTime) {
