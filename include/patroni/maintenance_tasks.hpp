@@ -34,6 +34,7 @@ struct ChangeReport {
     std::optional<Finding> problem;
     std::chrono::milliseconds elapsed{0};  ///< The duration of this change.
     /// Identifies the plan for `RunOptions::approved_plans`. It is empty if the plan was refused.
+    /// If there was nothing to do, it approves no plan.
     std::string fingerprint;
     /// Whether a leader change has lost WAL. nullopt if that is unknown, or was not checked.
     std::optional<bool> has_lost_data = {};
@@ -67,6 +68,9 @@ struct StepsReport {
 
     /// True if `outcome` is `done`.
     bool succeeded() const noexcept { return outcome == OutcomeKind::done; }
+    /// Returns the value for `RunOptions::approved_plans`. It is never empty, because an empty list
+    /// approves any plan. After a dry run without steps, it approves none.
+    std::vector<std::string> fingerprints() const;
 };
 
 /// The result of a RollingRestart.

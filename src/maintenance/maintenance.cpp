@@ -1,6 +1,7 @@
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "base/start_thread.hpp"
+#include "change/fingerprint.hpp"
 #include "client/inherited.hpp"
 #include "client/runtime_impl.hpp"
 #include "client/user_callback.hpp"
@@ -140,6 +141,19 @@ private:
 std::string_view to_string(Progress::Kind kind) noexcept {
     constexpr std::array<std::string_view, 4> k_names{"state", "skipped", "step", "refused"};
     return k_names[static_cast<std::size_t>(kind)];
+}
+
+std::vector<std::string> StepsReport::fingerprints() const {
+    std::set<std::string> found;
+    for (const ChangeReport& step : steps) {
+        if (!step.fingerprint.empty()) {
+            found.insert(step.fingerprint);
+        }
+    }
+    if (found.empty()) {
+        return {change::k_approves_nothing};
+    }
+    return {found.begin(), found.end()};
 }
 
 class [[gnu::visibility("hidden")]] Maintenance::Impl {

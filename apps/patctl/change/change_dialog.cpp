@@ -119,6 +119,20 @@ void ChangeDialog::print_step(const std::string& about, std::string_view command
     }
 }
 
+void ChangeDialog::print_empty_plan(std::string_view command, const std::string& cluster,
+                                    const std::string& message) {
+    const Format format = access_.reporter().format();
+    if (!options_.dry_run || !is_document(format)) {
+        return;
+    }
+    patroni::ChangeReport nothing;
+    nothing.outcome.emplace().kind = patroni::OutcomeKind::done;
+    nothing.outcome->reason = Reason::nothing_to_do;
+    nothing.outcome->message = message;
+    nothing.fingerprint = patroni::StepsReport().fingerprints().front();
+    terminal_.out(render::step_line("", conclude(command, cluster, nothing), format));
+}
+
 int ChangeDialog::fail(const std::string& about, std::string_view command, const Error& error) {
     const Format format = access_.reporter().format();
     if (is_document(format) && error.kind != ErrorKind::config) {

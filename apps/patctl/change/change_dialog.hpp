@@ -36,7 +36,10 @@ public:
     /// Prints one of several changes: a line that begins with `about`, or a document.
     void print_step(const std::string& about, std::string_view command,
                     const patroni::Progress& progress);
-    /// Prints an error in the same way, and returns its exit code.
+    /// Prints the document of a dry run that has no step, so that a script gets a fingerprint.
+    void print_empty_plan(std::string_view command, const std::string& cluster,
+                          const std::string& message);
+    /// Prints an error like a step, and returns its exit code.
     int fail(const std::string& about, std::string_view command, const patroni::Error& error);
     /// Prints the warnings of a finished change, and returns its document.
     patroni::codec::OperationReport conclude(std::string_view command, const std::string& cluster,

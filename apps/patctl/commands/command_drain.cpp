@@ -54,6 +54,9 @@ public:
             if (code == exit_done && !options_.dry_run) {
                 suppress_alerts(report);
             }
+            if (code == exit_done) {
+                dialog_.print_empty_plan("drain", "", render::safe(host_) + " has no leader");
+            }
             return code;
         }
         if (!options_.dry_run) {

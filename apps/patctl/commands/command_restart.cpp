@@ -53,6 +53,7 @@ public:
             return fail(planned ? checked.error() : planned.error());
         }
         if (report.members.empty()) {
+            dialog_.print_empty_plan("restart", report.cluster, report.summary);
             return exit_done;
         }
         if (!options_.dry_run) {

@@ -65,8 +65,8 @@ TEST_F(MaintainedCluster, IsDrainedOnlyWithTheApprovedPlan) {
     EXPECT_FALSE(maintenance_.run(Drain{.host = "pg1"}, {.approved_plans = {"other"}}).succeeded());
     EXPECT_EQ(sim_.leader(), "pg1");
 
-    const auto report = maintenance_.run(Drain{.host = "pg1"},
-                                         {.approved_plans = {preview.steps.at(0).fingerprint}});
+    const auto report =
+        maintenance_.run(Drain{.host = "pg1"}, {.approved_plans = preview.fingerprints()});
     EXPECT_TRUE(report.succeeded());
     EXPECT_TRUE(report.members.at(0).was_replaced);
     EXPECT_EQ(sim_.leader(), report.members.at(0).candidate);
@@ -123,6 +123,17 @@ TEST_F(MaintainedCluster, IsNotSwitchedToAnotherCandidateThanTheApprovedOne) {
     EXPECT_FALSE(maintenance_.run(Drain{.host = "pg1"}, approved).succeeded());
     EXPECT_EQ(sim_.leader(), "pg1");
     EXPECT_TRUE(maintenance_.run(shown, approved).succeeded());
+}
+
+TEST_F(MaintainedCluster, GetsNoStepWithTheApprovalOfAnEmptyPlan) {
+    const Drain drain{.host = "pg2"};
+    const auto preview = maintenance_.run(drain, {.dry_run = true});
+    ASSERT_THAT(preview.steps, IsEmpty());
+    const RunOptions approved{.approved_plans = preview.fingerprints()};
+    EXPECT_TRUE(maintenance_.run(drain, approved).succeeded());
+    ASSERT_TRUE(maintenance_.run(Change{SwitchLeader{.candidate = "pg2"}}).succeeded());
+    EXPECT_FALSE(maintenance_.run(drain, approved).succeeded());
+    EXPECT_EQ(sim_.leader(), "pg2");
 }
 
 TEST_F(MaintainedCluster, SwitchesOverAtAnAnnouncedTime) {

@@ -245,6 +245,17 @@ TEST_F(ApprovedPlans, AreRefusedIfTheirSettingHasChanged) {
                 HasSubstr("no longer matches the plan"));
 }
 
+TEST_F(ApprovedPlans, ApproveNoStepIfTheDryRunHadNone) {
+    start();
+    for (Words words : {Words{"drain", "pg2"}, Words{"restart", "--rolling", "--pending"},
+                        Words{"restart", "--pending"}, Words{"resume"}}) {
+        words.insert(words.end(), {"--dry-run", "-fjson"});
+        const Printed printed = run(words);
+        EXPECT_EQ(printed.code, 0) << words.front();
+        EXPECT_EQ(condition_of(printed), "--if-plan=none") << words.front();
+    }
+}
+
 TEST_F(ApprovedPlans, CoverAllStepsOfACommand) {
     start();
     const std::string rolling = condition_of(run({"restart", "--rolling", "--dry-run", "-fjson"}));
