@@ -68,7 +68,9 @@ struct RunOptions {
     /// Fingerprints from a dry run with the same `announce` and `anyway`. If the list is not empty,
     /// any other plan is refused.
     std::vector<std::string> approved_plans = {};
-    /// Cancels the task. A change that was already sent then has an `unknown` outcome.
+    /// Cancels the task: no further step begins. Before the first step, that is an Error of kind
+    /// `cancelled`. Later, the report has what was done. A change that was already sent has an
+    /// `unknown` outcome.
     std::stop_token stop = {};
     /// Called after each step, and while the task is waiting.
     std::function<void(const Progress&)> on_progress = {};

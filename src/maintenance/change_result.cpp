@@ -19,11 +19,13 @@ void Changer::report_loss(ChangeReport& report) {
         return;
     }
     Outcome& outcome = *report.outcome;
-    const auto loss = loop().run<DataLoss>([&](auto done) {
+    const auto finish = [&](auto done) {
         const auto timeout =
             loop().is_cancelled() ? std::chrono::milliseconds(0) : loop().time_left() / 2;
         return loss_check_->finish(*outcome.new_leader, timeout, std::move(done));
-    });
+    };
+    const auto loss = loop().is_stopped() ? loop().run_despite_stop<DataLoss>(finish)
+                                          : loop().run<DataLoss>(finish);
     if (loss && loss->kind != DataLoss::Kind::unknown) {
         report.has_lost_data = loss->kind == DataLoss::Kind::lost;
     }

@@ -36,7 +36,7 @@ ChangeClient& Changer::client() {
 }
 
 Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
-    if (run_options().stop.stop_requested()) {
+    if (loop().is_stopped()) {
         return cancelled_early();
     }
     catch_up_.reset();
@@ -197,7 +197,7 @@ Result<void> Changer::execute(ChangeReport& report) {
         report.outcome = plan.refusal;
         return {};
     }
-    if (run_options().stop.stop_requested()) {
+    if (loop().is_stopped()) {
         return cancelled_early();
     }
     // The source of a standby cluster keeps all commits.

@@ -34,7 +34,9 @@ void Drainer::set_failed(OutcomeKind outcome) {
 
 void Drainer::refuse(const DrainedMember& old, const std::string& reason) {
     ChangeReport step;
-    step.error = refused(escape_untrusted(old.cluster) + ": " + reason);
+    step.error = session_.loop().is_stopped()
+                     ? cancelled_early()
+                     : refused(escape_untrusted(old.cluster) + ": " + reason);
     report_.steps.push_back(changer_.report_step(old.cluster, old.member, std::move(step)));
     set_failed();
 }
@@ -120,11 +122,17 @@ void Drainer::await_replica(const DrainedMember& old) {
     if (member != nullptr && !has_failed(*member)) {
         return;
     }
-    report_.problems.push_back(
-        make_warning(Finding::Kind::not_running, old.member,
-                     escape_untrusted(old.cluster + ": " + old.member) +
-                         " is no longer the leader, but is not running as a replica" +
-                         (member != nullptr ? ": " + escape_untrusted(member->state) : "")));
+    const std::string begin =
+        escape_untrusted(old.cluster + ": " + old.member) + " is no longer the leader, but ";
+    if (!now && now.error().kind == ErrorKind::cancelled) {
+        report_.problems.push_back(
+            make_warning(Finding::Kind::not_checked, old.member,
+                         begin + "the wait for its start as a replica was interrupted. Check it"));
+    } else {
+        const std::string state = member != nullptr ? ": " + escape_untrusted(member->state) : "";
+        report_.problems.push_back(make_warning(Finding::Kind::not_running, old.member,
+                                                begin + "is not running as a replica" + state));
+    }
     set_failed();
 }
 

@@ -62,6 +62,9 @@ Result<void> Drainer::plan() {
     } else {
         check_clusters();
     }
+    if (session_.loop().is_stopped()) {
+        return cancelled_early();
+    }
     return {};
 }
 
@@ -141,7 +144,7 @@ void Drainer::check_clusters() {
 /// Throws Failure.
 void Drainer::check_cluster(DrainedMember& local) {
     const RunOptions& options = session_.loop().options();
-    if (options.stop.stop_requested()) {
+    if (session_.loop().is_stopped()) {
         throw Failure(cancelled_early());
     }
     const ClusterStatus now = session_.status(local.cluster).value();

@@ -90,6 +90,9 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
     if (run_options.announce && !run_options.waits) {
         refuse_task("an announced change must be awaited: set RunOptions::waits");
     }
+    if (run_options.stop.stop_requested()) {
+        throw Failure(cancelled_early());
+    }
     if (run_options.timeout == std::chrono::milliseconds(0)) {
         run_options.timeout.reset();
     }

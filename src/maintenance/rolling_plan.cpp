@@ -70,6 +70,10 @@ Result<void> RollingRestarter::plan() {
     } catch (const Failure& failure) {
         return failure.error();
     }
+    if (session_.loop().is_stopped()) {
+        report_.findings.clear();  // An interrupted check proves nothing.
+        return cancelled_early();
+    }
     report_.remaining = report_.members;
     if (find_refusal(report_.findings) != nullptr) {
         report_.outcome = OutcomeKind::rejected;

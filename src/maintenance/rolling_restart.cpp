@@ -117,7 +117,11 @@ bool RollingRestarter::await_healthy(const std::string& name) {
         return is_healthy(cluster, name) ? std::nullopt
                                          : std::optional(member_problem(cluster, name));
     });
-    if (!now) {
+    if (!now && now.error().kind == ErrorKind::cancelled) {
+        report_.problems.push_back(make_warning(
+            Finding::Kind::not_checked, name,
+            "interrupted before " + escape_untrusted(name) + " was seen to be healthy. Check it"));
+    } else if (!now) {
         report_.problems.push_back(make_warning(
             Finding::Kind::unhealthy, name,
             escape_untrusted(name) + " is running, but not healthy yet: " + to_line(now.error())));

@@ -29,6 +29,12 @@ bool is_late(const Result<ClusterStatus>& status) {
                   : status.error().kind == ErrorKind::timeout;
 }
 
+/// `last` describes the last status; empty: none was read.
+Error interrupted(const std::string& last) {
+    return Error{.kind = ErrorKind::cancelled,
+                 .message = last.empty() ? "interrupted" : "interrupted; now: " + last};
+}
+
 }  // namespace
 
 Session::Session(StepLoop& loop, const Seeds& seeds, Options options)
@@ -100,9 +106,17 @@ milliseconds Session::status_limit(milliseconds limit) const {
 
 Result<ClusterStatus> Session::status(const std::string& cluster, milliseconds limit,
                                       const Cluster* published) {
-    return loop_.run<ClusterStatus>([&](auto done) {
+    const auto read = [&](auto done) {
         return reader_->status(cluster, status_limit(limit), published, std::move(done));
-    });
+    };
+    if (loop_.is_stopped()) {
+        return loop_.run_despite_stop<ClusterStatus>(read);
+    }
+    auto now = loop_.run<ClusterStatus>(read);
+    if (loop_.is_stopped()) {
+        return interrupted("");  // Members that had no time to respond would seem to be down.
+    }
+    return now;
 }
 
 Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& missing) {
@@ -127,9 +141,12 @@ Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& 
             read_error = now.error();
         }
         const milliseconds left = loop_.time_left() - k_min_status_time;
+        if (loop_.is_stopped()) {
+            return interrupted(last);
+        }
         if (loop_.is_cancelled() || left.count() <= 0) {
-            const std::string why = left.count() <= 0 ? "the time limit has passed" : "interrupted";
-            return last.empty() ? *std::move(read_error) : refused(why + "; now: " + last);
+            return last.empty() ? *std::move(read_error)
+                                : refused("the time limit has passed; now: " + last);
         }
         if (is_first_error || steady_clock::now() >= next_progress) {
             next_progress = steady_clock::now() + StepLoop::k_progress_interval;

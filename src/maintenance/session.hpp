@@ -47,13 +47,15 @@ public:
     /// Error `config` if the password must not go to this address.
     Result<void> check_trust(const Origin& api) const;
 
-    /// See `ClusterReader::status`.
+    /// See `ClusterReader::status`. Error `cancelled` if a stop interrupts it. After a stop, it has
+    /// a short limit.
     Result<ClusterStatus> status(const std::string& cluster,
                                  std::chrono::milliseconds limit = k_status_timeout,
                                  const Cluster* published = nullptr);
     /// Shortens the limit of a status to what the task has left.
     std::chrono::milliseconds status_limit(std::chrono::milliseconds limit) const;
-    /// Reads the status repeatedly until nothing is missing; `refused` at the time limit.
+    /// Reads the status repeatedly until nothing is missing. Error `conflict` at the time limit,
+    /// and `cancelled` after a stop.
     Result<ClusterStatus> await(const std::string& cluster, const Missing& missing);
     /// The same for the time that replicas need to connect to a new leader. Returns the last status
     /// even if something is missing.

@@ -21,16 +21,33 @@ constexpr std::chrono::minutes k_change_limit{5};
 StepLoop::StepLoop(RunOptions options, std::string timeout_name)
     : options_(std::move(options)),
       timeout_name_(std::move(timeout_name)),
-      on_stop_(options_.stop, [this] { runtime_.post([this] { operation_.cancel(); }); }) {
+      stop_callback_(options_.stop, [this] { post_stop(); }) {
     if (options_.timeout) {
         options_.timeout = std::clamp(*options_.timeout, milliseconds(1), k_longest_timeout);
+    }
+}
+
+/// Any thread may call it.
+void StepLoop::post_stop() {
+    runtime_.post([this] {
+        if (on_stop_ == OnStop::cancel) {
+            operation_.cancel();
+        }
+    });
+}
+
+void StepLoop::set_operation(Operation operation, OnStop on_stop) {
+    operation_ = std::move(operation);
+    on_stop_ = on_stop;
+    if (is_stopped()) {
+        post_stop();
     }
 }
 
 void StepLoop::sleep(milliseconds time) {
     transport::LoopTimer timer(runtime_.impl().context);
     timer.start(time, [this] { runtime_.stop(); });
-    operation_ = Operation([this] { runtime_.stop(); });
+    set_operation(Operation([this] { runtime_.stop(); }), OnStop::cancel);
     runtime_.run();
     operation_ = {};
 }

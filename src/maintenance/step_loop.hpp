@@ -29,22 +29,17 @@ public:
     Runtime& runtime() { return runtime_; }
     const RunOptions& options() const { return options_; }
 
-    /// Starts an operation and returns its result. At the time limit the operation is cancelled,
-    /// and returns what is known. `awaited` is reported from time to time; empty: nothing is.
+    /// Starts an operation and returns its result. At the time limit or a stop, the operation is
+    /// cancelled, and returns what is known. `awaited` is reported from time to time; empty:
+    /// nothing is.
     template <class T, class Start>
     Result<T> run(Start start, const std::string& awaited = "") {
-        // Shared, because an exception of a callback leaves the operation pending.
-        const auto shared = std::make_shared<std::optional<Result<T>>>();
-        std::optional<Result<T>>& result = *shared;
-        operation_ = start([this, shared](Result<T> value) {
-            *shared = std::move(value);
-            runtime_.stop();
-        });
-        const bool is_in_time = run_until([&] { return result.has_value(); }, awaited);
-        if (!is_in_time && result && !*result) {
-            explain_timeout(result->error(), awaited);
-        }
-        return result ? *std::move(result) : Result<T>();
+        return run<T>(std::move(start), awaited, OnStop::cancel);
+    }
+    /// The same for a short operation that finds out what has happened. A stop does not cancel it.
+    template <class T, class Start>
+    Result<T> run_despite_stop(Start start) {
+        return run<T>(std::move(start), "", OnStop::finish);
     }
     /// Runs the loop for this time, or until the task is stopped.
     void sleep(std::chrono::milliseconds time);
@@ -64,13 +59,34 @@ public:
     std::chrono::milliseconds change_duration() const;
 
     /// True after a stop, and after the time limit.
-    bool is_cancelled() const { return has_timed_out_ || options_.stop.stop_requested(); }
+    bool is_cancelled() const { return has_timed_out_ || is_stopped(); }
+    bool is_stopped() const { return options_.stop.stop_requested(); }
 
     void report(const Progress& progress) const;
     /// Reports the time since `begun`; nullopt: since the beginning of the change.
     void report_state(std::string message, std::optional<Time> begun = std::nullopt) const;
 
 private:
+    enum class OnStop { cancel, finish };
+
+    template <class T, class Start>
+    Result<T> run(Start start, const std::string& awaited, OnStop on_stop) {
+        // Shared, because an exception of a callback leaves the operation pending.
+        const auto shared = std::make_shared<std::optional<Result<T>>>();
+        std::optional<Result<T>>& result = *shared;
+        set_operation(start([this, shared](Result<T> value) {
+                          *shared = std::move(value);
+                          runtime_.stop();
+                      }),
+                      on_stop);
+        const bool is_in_time = run_until([&] { return result.has_value(); }, awaited);
+        if (!is_in_time && result && !*result) {
+            explain_timeout(result->error(), awaited);
+        }
+        return result ? *std::move(result) : Result<T>();
+    }
+    void set_operation(Operation operation, OnStop on_stop);
+    void post_stop();
     bool run_until(const std::function<bool()>& is_done, const std::string& awaited);
     void explain_timeout(Error& error, const std::string& awaited) const;
 
@@ -78,11 +94,12 @@ private:
     std::string timeout_name_;
     Runtime runtime_;
     Operation operation_;
+    OnStop on_stop_ = OnStop::cancel;
     Time begun_ = std::chrono::steady_clock::now();
     Time change_begun_ = begun_;
     std::chrono::seconds notice_{};
     bool has_timed_out_ = false;
-    std::stop_callback<std::function<void()>> on_stop_;
+    std::stop_callback<std::function<void()>> stop_callback_;
 };
 
 }  // namespace patroni::maintenance

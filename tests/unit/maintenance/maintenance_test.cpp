@@ -167,8 +167,52 @@ TEST_F(MaintainedCluster, EndsAWaitWhenItIsStopped) {
         maintenance_.run(k_never, {.timeout = 24h, .stop = stop.get_token()});
         FAIL();
     } catch (const Failure& failure) {
+        EXPECT_EQ(failure.error().kind, ErrorKind::cancelled);
         EXPECT_THAT(failure.error().message, HasSubstr("interrupted; now: "));
     }
+}
+
+/// Returns the kind of error of a task that is stopped when it asks pg1 for the first time.
+template <class Task>
+std::optional<ErrorKind> error_after_early_stop(const Seeds& seeds, const std::string& pg1,
+                                                Task task) {
+    std::stop_source stop;
+    const auto trace = [&](std::string_view line) {
+        if (line.find(pg1) != std::string_view::npos) {
+            stop.request_stop();
+        }
+    };
+    try {
+        Maintenance(seeds, {.member = {.trace = trace}}).run(task, {.stop = stop.get_token()});
+    } catch (const Failure& failure) {
+        return failure.error().kind;
+    }
+    return std::nullopt;
+}
+
+TEST_F(MaintainedCluster, TakesAnInterruptedCheckForNoRefusal) {
+    sim_.fault("pg3", Fault::silent());
+    const std::string pg1 = sim_.api("pg1").text();
+    EXPECT_EQ(error_after_early_stop(dcs(), pg1, Change{SwitchLeader{}}), ErrorKind::cancelled);
+    EXPECT_EQ(error_after_early_stop(dcs(), pg1, RollingRestart{}), ErrorKind::cancelled);
+    EXPECT_EQ(error_after_early_stop(dcs(), pg1, Drain{.host = "pg1"}), ErrorKind::cancelled);
+    EXPECT_EQ(error_after_early_stop(dcs(), pg1, ChooseCandidate{}), ErrorKind::cancelled);
+    EXPECT_EQ(error_after_early_stop(dcs(), pg1, k_never), ErrorKind::cancelled);
+}
+
+TEST_F(MaintainedCluster, BeginsNoStepAfterAStop) {
+    std::stop_source stop;
+    const auto stop_after_a_step = [&](const Progress& progress) {
+        if (progress.kind == Progress::Kind::step) {
+            stop.request_stop();
+        }
+    };
+    const auto report = maintenance_.run(
+        RollingRestart{}, {.stop = stop.get_token(), .on_progress = stop_after_a_step});
+    EXPECT_EQ(report.outcome, OutcomeKind::rejected);
+    EXPECT_TRUE(report.steps.at(0).succeeded());
+    EXPECT_THAT(report.remaining, ElementsAre("pg3", "pg1"));
+    EXPECT_THAT(report.problems, Not(Contains(Field(&Finding::kind, Finding::Kind::unhealthy))));
 }
 
 TEST_F(MaintainedCluster, GetsNoChangeAfterAStop) {
