@@ -28,7 +28,7 @@ struct PatctlResult {
 /// its messages so far whenever there are more. `on_end` is called once on the thread of `context`,
 /// unless this returns an Error. After `limit` the process is killed. Returns its process group,
 /// which is valid until `on_end`: after SIGTERM patctl prints the result so far and exits within
-/// two seconds.
+/// eight seconds.
 Result<pid_t> run_patctl(boost::asio::io_context& context, std::vector<std::string> arguments,
                          std::function<void(const std::string&)> on_messages,
                          std::function<void(const PatctlResult&)> on_end,

@@ -70,7 +70,7 @@ struct RunOptions {
     std::vector<std::string> approved_plans = {};
     /// Cancels the task: no further step begins. Before the first step, that is an Error of kind
     /// `cancelled`. Later, the report has what was done. A change that was already sent has an
-    /// `unknown` outcome.
+    /// `unknown` outcome. An announced one is withdrawn, which takes up to 5 s.
     std::stop_token stop = {};
     /// Called after each step, and while the task is waiting.
     std::function<void(const Progress&)> on_progress = {};

@@ -3,6 +3,8 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/dynamic_config.hpp"
+#include "codec/fields.hpp"
+#include "maintenance/changer.hpp"
 #include "rest/command_outcome.hpp"
 
 #include <algorithm>
@@ -12,6 +14,10 @@ namespace {
 
 /// The longest delay after the announced time.
 constexpr std::chrono::seconds k_max_delay{5};
+constexpr std::chrono::seconds k_withdrawal_limit{5};
+/// A withdrawal after the time looks like a refusal by Patroni, so routers would release their
+/// clients. This much time must be left for it.
+constexpr std::chrono::seconds k_last_withdrawal{1};
 
 /// A switchover or a restart that Patroni begins by itself at the announced time. If it does not,
 /// the request disappears from the DCS, and nothing has changed.
@@ -51,7 +57,37 @@ public:
         return left > left.zero() ? "announced for " + to_iso(at()) : "due now";
     }
 
+    Action withdrawal() const {
+        if (switchover() != nullptr) {
+            return CancelScheduledSwitchover{};
+        }
+        CancelRestarts action;
+        for (const PlannedRequest& request : plan_.requests) {
+            action.which.names.push_back(request.member);
+        }
+        return action;
+    }
+
+    /// False if the cluster has no schedule, or that of somebody else.
+    bool is_announced_in(const Cluster& seen) const {
+        if (switchover() != nullptr) {
+            return seen.scheduled_switchover && is_its_time(seen.scheduled_switchover->at);
+        }
+        return std::ranges::all_of(plan_.requests, [&](const PlannedRequest& request) {
+            const PublishedMember* member = seen.find(request.member);
+            return member != nullptr &&
+                   is_its_time(codec::text_field(member->scheduled_restart, "schedule"));
+        });
+    }
+
 private:
+    /// Patroni writes the time again in its own form.
+    bool is_its_time(const std::string& text) const {
+        const auto written = Timestamp::parse(text);
+        return written && written->time &&
+               std::chrono::abs(*written->time - at()) < std::chrono::seconds(1);
+    }
+
     /// True if the change can still happen.
     bool is_planned(const ClusterStatus& seen) const {
         if (switchover() != nullptr) {
@@ -106,6 +142,22 @@ void set_pending(const AnnouncedChange& change, ChangeReport& report) {
                    (can_be_cancelled ? ". To cancel it" : ", too late to cancel. Check the result"),
         .command = can_be_cancelled ? flush : "status"};
     report.outcome->message = report.problem->message;
+}
+
+/// Returns true if the announcement is gone. It needs a loop that was not stopped.
+bool send_withdrawal(const AnnouncedChange& change, const std::string& cluster,
+                     const Session& stopped) {
+    StepLoop loop({.timeout = k_withdrawal_limit, .waits = false});
+    Session session(loop, stopped.given_seeds(), stopped.options());
+    Changer changer(session, {});
+    auto plan = changer.plan(cluster, change.withdrawal());
+    if (!plan || plan->refusal || !change.is_announced_in(plan->seen) ||
+        change.at() - wall_now() < k_last_withdrawal) {
+        return false;
+    }
+    ChangeReport report;
+    report.plan = *std::move(plan);
+    return changer.execute(report) && report.outcome->kind == OutcomeKind::done;
 }
 
 }  // namespace
@@ -171,6 +223,36 @@ void await_announced(ChangeReport& report, Session& session) {
     }
     if (change.switchover() != nullptr) {
         set_new_leader(*change.switchover(), now->leader()->name, outcome);
+    }
+}
+
+void withdraw_announced(ChangeReport& report, const Session& session) {
+    Outcome& outcome = *report.outcome;
+    if (outcome.kind != OutcomeKind::scheduled && outcome.kind != OutcomeKind::unknown) {
+        return;
+    }
+    const AnnouncedChange change(report.plan);
+    const bool is_withdrawn = send_withdrawal(change, report.plan.seen.scope, session);
+    outcome = {};
+    report.is_verified = false;
+    if (!is_withdrawn) {
+        set_pending(change, report);
+    } else if (change.at() - wall_now() > change.loop_wait()) {
+        outcome.kind = OutcomeKind::rejected;
+        outcome.message = "the announcement was withdrawn, and nothing was changed";
+        report.problem.reset();
+    } else {
+        outcome.kind = OutcomeKind::unknown;
+        outcome.message = "the announcement for " + to_iso(change.at()) +
+                          " was withdrawn, but Patroni can miss that in its last HA loop. Check "
+                          "the result";
+        report.problem = {.message = outcome.message, .command = "status"};
+    }
+    outcome.reason = Reason::cancelled;
+    for (auto& step : report.steps) {
+        if (step.outcome && step.outcome->kind == OutcomeKind::scheduled) {
+            step.outcome = outcome;
+        }
     }
 }
 

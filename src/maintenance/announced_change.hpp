@@ -29,4 +29,8 @@ void announce(OperationPlan& plan, StepLoop& loop);
 /// After the request, waits until the change has happened or is no longer scheduled.
 void await_announced(ChangeReport& report, Session& session);
 
+/// After a stop, withdraws the change if it is still announced, and reports what is known of it.
+/// That takes 5 s at most.
+void withdraw_announced(ChangeReport& report, const Session& session);
+
 }  // namespace patroni::maintenance

@@ -240,6 +240,9 @@ Result<void> Changer::send(ChangeReport& report) {
     if (run_options().waits && !loop().is_cancelled() && may_have_begun) {
         verify(report, *result);
     }
+    if (run_options().announce && loop().is_stopped()) {
+        withdraw_announced(report, session_);
+    }
     report.elapsed = loop().change_duration();
     return {};
 }

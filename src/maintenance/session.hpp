@@ -35,6 +35,8 @@ public:
     ClusterReader& reader() { return *reader_; }
     const Options& options() const { return options_; }
     const Seeds& seeds() const { return seeds_; }
+    /// Before `use_member_names` has replaced a member that is down.
+    const Seeds& given_seeds() const { return given_seeds_; }
     bool has_dcs() const { return is_store(seeds_.kind); }
     /// The limit for a request outside the loop.
     std::chrono::milliseconds request_timeout() const;

@@ -154,8 +154,10 @@ void ClusterAccess::on_report(const patroni::Seeds& seeds, const patroni::Status
 }
 
 void ClusterAccess::catch_signals() {
+    constexpr std::chrono::seconds k_grace{
+        8};  // The withdrawal of an announcement takes up to 5 s.
     if (!signals_) {
-        signals_.emplace(loop_.runtime(), [this] { stop_.request_stop(); });
+        signals_.emplace(loop_.runtime(), [this] { stop_.request_stop(); }, k_grace);
     }
 }
 

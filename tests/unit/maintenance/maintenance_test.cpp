@@ -3,6 +3,7 @@
 #include <patroni/maintenance.hpp>
 #include <patroni/operations.hpp>
 #include <patroni/simulator.hpp>
+#include <patroni/store.hpp>
 
 #include <boost/asio/io_context.hpp>
 #include <gmock/gmock.h>
@@ -143,6 +144,57 @@ TEST_F(MaintainedCluster, SwitchesOverAtAnAnnouncedTime) {
     EXPECT_TRUE(report.succeeded()) << to_line(*report.outcome);
     EXPECT_EQ(report.outcome->new_leader, "pg3");
     EXPECT_THROW(maintenance_.run(Change{SetPause{}}, {.announce = 3s}), Failure);
+}
+
+class StoppedAnnouncement : public MaintainedCluster {
+protected:
+    StoppedAnnouncement() { sim_.run_real_time(1); }
+
+    Cluster in_dcs() const { return Store(dcs()).clusters("demo").at(0); }
+
+    /// Stops the task as soon as the DCS has its announcement.
+    template <class Task>
+    typename Task::Report run(Task task) {
+        std::stop_source stop;
+        const std::jthread user([&](const std::stop_token& end) {
+            while (!is_announced() && !end.stop_requested()) {
+                std::this_thread::sleep_for(10ms);
+            }
+            stop.request_stop();
+        });
+        return maintenance_.run(task, {.announce = 200s, .stop = stop.get_token()});
+    }
+
+    bool is_announced() const {
+        const Cluster cluster = in_dcs();
+        return cluster.scheduled_switchover || !cluster.find("pg2")->scheduled_restart.is_null();
+    }
+
+    void expect_withdrawn(const ChangeReport& report) const {
+        EXPECT_EQ(report.outcome.value().kind, OutcomeKind::rejected) << to_line(*report.outcome);
+        EXPECT_EQ(report.outcome->reason, Reason::cancelled);
+        EXPECT_FALSE(is_announced());
+    }
+};
+
+TEST_F(StoppedAnnouncement, OfASwitchoverIsWithdrawn) {
+    expect_withdrawn(run(Change{SwitchLeader{}}));
+}
+
+TEST_F(StoppedAnnouncement, OfARestartIsWithdrawn) {
+    expect_withdrawn(run(Change{RestartMembers{.which = {.names = {"pg2"}}}}));
+}
+
+TEST_F(StoppedAnnouncement, OfARollingRestartIsWithdrawn) {
+    const auto report = run(RollingRestart{});
+    expect_withdrawn(report.steps.at(0));
+    EXPECT_THAT(report.remaining, ElementsAre("pg2", "pg3", "pg1"));
+}
+
+TEST_F(StoppedAnnouncement, OfADrainIsWithdrawn) {
+    const auto report = run(Drain{.host = "pg1"});
+    expect_withdrawn(report.steps.at(0));
+    EXPECT_FALSE(report.members.at(0).was_replaced);
 }
 
 TEST_F(MaintainedCluster, HasACandidateAndAState) {
