@@ -68,7 +68,7 @@ Follower::~Follower() {
     for (auto& [id, select] : selects_) {
         select.cancel();
     }
-    for (const pid_t group : changes_) {
+    for (const auto& [group, id] : changes_) {
         ::kill(-group, SIGTERM);
     }
 }
@@ -154,7 +154,12 @@ void Follower::handle(const Value& id, const Cancel&) {
     if (const auto select = selects_.find(patroni::codec::to_json(id)); select != selects_.end()) {
         select->second.cancel();
     }
-    finish_request();  // The select sends the answer.
+    for (const auto& [group, change_id] : changes_) {
+        if (change_id == id) {
+            ::kill(-group, SIGTERM);
+        }
+    }
+    finish_request();  // The select or the change sends the answer.
 }
 
 bool Follower::begin_query(const Value& id) {
@@ -217,7 +222,8 @@ void Follower::handle(const Value& id, const Change& change) {
     if (!run) {
         return answer(id, run.error());
     }
-    changes_.insert(*process = *run);
+    *process = *run;
+    changes_.emplace(*run, id);
 }
 
 Follower::Name Follower::name_of(const std::string& scope, std::optional<int> group) const {

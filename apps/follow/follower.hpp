@@ -15,7 +15,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <sys/types.h>
@@ -94,7 +93,7 @@ private:
     std::map<Pool, std::unique_ptr<patroni::PoolGuard>> guards_;
     std::shared_ptr<const patroni::Topology> printed_;
     std::map<std::string, patroni::Operation> selects_;
-    std::set<pid_t> changes_;
+    std::map<pid_t, patroni::Value> changes_;  ///< The id of each, by its process group.
     std::size_t open_queries_ = 0;
     std::size_t open_requests_ = 0;
     bool has_requests_ = false;

@@ -28,9 +28,14 @@ patroni::maintenance::Changer& ChangeDialog::changer() {
     return *changer_;
 }
 
-Result<void> ChangeDialog::confirm(const std::string& name, bool is_destructive) {
+void ChangeDialog::begin_checks() {
     if (options_.yes) {
         access_.catch_signals();
+    }
+}
+
+Result<void> ChangeDialog::confirm(const std::string& name, bool is_destructive) {
+    if (options_.yes) {
         return {};
     }
     const auto answer = terminal_.ask(is_destructive ? "Type the cluster name (" +

@@ -24,6 +24,9 @@ public:
     /// Only after the source was opened.
     patroni::maintenance::Changer& changer();
 
+    /// Call it before the checks. Without a question, a signal is caught from now on, so that the
+    /// result says that nothing was sent.
+    void begin_checks();
     /// Asks the user. If data can be lost, the user must type the name of the cluster. Error
     /// `cancelled` after a "no".
     patroni::Result<void> confirm(const std::string& name, bool is_destructive);

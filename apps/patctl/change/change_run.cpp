@@ -58,6 +58,7 @@ private:
             return std::move(planned).error();
         }
         report_.plan = *std::move(planned);
+        dialog_.begin_checks();
         if (auto checked = changer().check(report_); !checked) {
             return checked;
         }

@@ -45,6 +45,7 @@ public:
         }
         patroni::maintenance::Drainer drainer(
             dialog_.changer(), {host_, options_.scope.value_or(""), options_.group}, *named);
+        dialog_.begin_checks();
         if (const auto planned = drainer.plan(); !planned) {
             return dialog_.fail(host_, "drain", planned.error());
         }

@@ -42,6 +42,7 @@ public:
         patroni::maintenance::RollingRestarter restarter(
             dialog_.changer(), {action.which, action.how, options_.resume, *cluster});
         const RollingRestartReport& report = restarter.report();
+        dialog_.begin_checks();
         const auto planned = restarter.plan();
         if (!report.summary.empty()) {
             access_.reporter().say(
