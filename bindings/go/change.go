@@ -2,6 +2,7 @@ package patroni
 
 import (
 	"context"
+	"encoding/json"
 	"time"
 )
 
@@ -43,7 +44,7 @@ func Login(user, passwordFile string) ChangeOption {
 	})
 }
 
-// Timeout limits the work of patctl. The default is five minutes for each step. The end of the context only ends the wait for the result.
+// Timeout limits the work of patctl. The default is five minutes for each step.
 func Timeout(limit time.Duration) ChangeOption {
 	return changeOption(func(r *request) { r.Command = arguments(r.Command).seconds("timeout", limit) })
 }
@@ -57,6 +58,9 @@ func NoWait() ChangeOption {
 //
 // Like all changes, it returns an error unless it has succeeded completely: ErrRejected, ErrUnsupported, ErrIncomplete, ErrUnknown or another
 // Kind. If the Delivery is MayHaveBeenSent, the change may be complete or still running. A change is never repeated.
+//
+// When the context ends, no further step begins, and an announced change is withdrawn. The call then waits up to 10 s for the result. Its error
+// is ErrCancelled or ErrTimeout, and says what was done. It also matches ErrIncomplete or ErrUnknown if they apply.
 func (w *Watcher) Switchover(ctx context.Context, change Switchover, options ...ChangeOption) (*ChangeResult, error) {
 	return w.carryOut(ctx, change, options)
 }
@@ -140,4 +144,19 @@ func (w *Watcher) apply(ctx context.Context, r request) (*ChangeResult, error) {
 		return nil, &Error{Kind: ErrUnknown, Message: message, Delivery: MayHaveBeenSent}
 	}
 	return answer.Result, nil
+}
+
+// stoppedError returns the error of a change whose context has ended. It is nil if the change has succeeded all the same.
+func stoppedError(ctx context.Context, received line) error {
+	failure := received.Error
+	if failure == nil {
+		var answer changeAnswer
+		if err := json.Unmarshal(received.Answer, &answer); err != nil || answer.Failure == nil {
+			return nil // The caller reads the answer.
+		}
+		failure = answer.Failure
+	}
+	stopped := *failure
+	stopped.Kind, stopped.cause = contextKind(ctx), failure
+	return &stopped
 }

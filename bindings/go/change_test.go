@@ -1,6 +1,7 @@
 package patroni
 
 import (
+	"context"
 	"errors"
 	"testing"
 	"time"
@@ -54,6 +55,31 @@ func TestEachChange(t *testing.T) {
 	}
 	if done(w.Resume(ctx)); config().Paused {
 		t.Error("still paused")
+	}
+}
+
+func TestCancelledChangeIsWithdrawn(t *testing.T) {
+	w := startSimulator(t).watch()
+	isAnnounced := func() bool {
+		status, err := w.Status(within(t, time.Minute))
+		return err == nil && status.Clusters[0].ScheduledSwitchover != nil
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	ended := make(chan error)
+	go func() {
+		_, err := w.Drain(ctx, Drain{Host: "pg1", Announce: time.Minute, Anyway: true})
+		ended <- err
+	}()
+	eventually(t, "the switchover is announced", isAnnounced)
+	cancel()
+	err := <-ended
+	var failure *Error
+	if !errors.Is(err, context.Canceled) || !errors.Is(err, ErrRejected) || !errors.As(err, &failure) || failure.Reason != "cancelled" {
+		t.Error(err)
+	}
+	if isAnnounced() {
+		t.Error("the switchover is still announced")
 	}
 }
 

@@ -45,7 +45,12 @@ type Error struct {
 	Delivery   Delivery `json:"delivery"`
 	HTTPStatus int      `json:"http_status"` // 0 without an HTTP response.
 	Reason     string   `json:"reason"`      // Of a change: a value from include/patroni/outcome.hpp, such as "candidate_unknown".
+
+	cause error // The failure of a change that the end of its context has stopped.
 }
+
+// Unwrap returns the failure of a change that the end of its context has stopped, or nil.
+func (e *Error) Unwrap() error { return e.cause }
 
 func (e *Error) Error() string { return "patroni: " + string(e.Kind) + ": " + e.Message }
 
@@ -69,10 +74,13 @@ func CutError(selection Selection) error {
 	return &Error{Kind: ErrReset, Message: message, Delivery: MayHaveBeenSent}
 }
 
-func contextError(ctx context.Context, delivery Delivery, message string) error {
-	kind := ErrCancelled
+func contextKind(ctx context.Context) Kind {
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		kind = ErrTimeout
+		return ErrTimeout
 	}
-	return &Error{Kind: kind, Message: message, Delivery: delivery}
+	return ErrCancelled
+}
+
+func contextError(ctx context.Context, delivery Delivery, message string) error {
+	return &Error{Kind: contextKind(ctx), Message: message, Delivery: delivery}
 }

@@ -224,13 +224,40 @@ func (p *process) send(ctx context.Context, r request) (line, bool, error) {
 	case <-p.ended:
 		return line{}, false, nil
 	case <-ctx.Done():
-		if r.Ask == "select" {
-			select {
-			case p.requests <- request{ID: r.ID, Ask: "cancel"}:
-			default: // It ends with its own timeout.
-			}
+	}
+	cancel := request{ID: r.ID, Ask: "cancel"}
+	if r.Ask == "execute" {
+		if received, ok := p.stopChange(cancel, answer); ok {
+			return received, true, stoppedError(ctx, received)
 		}
-		return line{}, true, contextError(ctx, MayHaveBeenSent, "patctl follow has not responded to "+r.Ask+" yet")
+	} else if r.Ask == "select" || r.Ask == "prepare" {
+		select {
+		case p.requests <- cancel:
+		default: // It ends with its own timeout.
+		}
+	}
+	return line{}, true, contextError(ctx, MayHaveBeenSent, "patctl follow has not responded to "+r.Ask+" yet")
+}
+
+// stopLimit is the wait for the result of a stopped change. patctl ends within 8 s.
+const stopLimit = 10 * time.Second
+
+// stopChange returns the answer that says what a change has done until it was stopped, or false without one.
+func (p *process) stopChange(cancel request, answer <-chan line) (line, bool) {
+	limit := time.NewTimer(stopLimit)
+	defer limit.Stop()
+	requests := p.requests
+	for {
+		select {
+		case requests <- cancel:
+			requests = nil
+		case received := <-answer:
+			return received, true
+		case <-p.ended:
+			return line{}, false
+		case <-limit.C:
+			return line{}, false
+		}
 	}
 }
 

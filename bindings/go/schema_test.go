@@ -79,6 +79,9 @@ func compare(t *testing.T, where string, actual reflect.Type, expected, root *sc
 func compareFields(t *testing.T, where string, actual reflect.Type, expected, root *schema) {
 	found := map[string]bool{"format": true}
 	for _, field := range reflect.VisibleFields(actual) {
+		if !field.IsExported() { // JSON leaves it out.
+			continue
+		}
 		name := field.Tag.Get("json")
 		found[name] = true
 		if inner := expected.Properties[name]; inner != nil {
