@@ -13,7 +13,7 @@ from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
 from .changes import Changes
 from .model import Event, Outcome, Selection
 from .options import ChangeOptions, Command, Target
-from .plan import BasePlan, Change
+from .plan import STOP_LIMIT, BasePlan, Change, report_stop
 from .records import Config, History
 from .request import Request
 from .status import StatusReport
@@ -32,7 +32,8 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
             primary = await monitor.select()
             connection = await psycopg.AsyncConnection.connect(primary.conninfo, dbname="app")
 
-    Any number of tasks can share it. Cancelled tasks leave nothing running, except a change that has begun.
+    Any number of tasks can share it. A cancelled task stops its change, and waits up to 10 s for the result. The `__cause__` of its
+    CancelledError says what was done, and so does the log.
     """
 
     _is_async = True
@@ -80,7 +81,19 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
         return await self._wait(Change.of(command, scope, options).prepare(partial(AsyncPlan, monitor=self)), QUERY_LIMIT)
 
     async def _apply(self, change: Change) -> Outcome:
-        return await self._wait(change.apply(), None)
+        return await self._carry_out(change.apply())
+
+    async def _carry_out(self, request: Request[Outcome]) -> Outcome:
+        future = asyncio.wrap_future(self._follower.send(request))
+        try:
+            await asyncio.wait([future])
+            return future.result()
+        except asyncio.CancelledError as cancellation:
+            self._follower.stop(request)
+            await asyncio.wait([future], timeout=STOP_LIMIT)
+            raise cancellation from report_stop(request.future)
+        finally:
+            future.cancel()
 
     async def _events(self, subscription: Subscription) -> AsyncIterator[Event]:
         while True:
@@ -89,12 +102,12 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
                 return
             yield event
 
-    async def _wait(self, request: Request[T], limit: float | None) -> T:
+    async def _wait(self, request: Request[T], limit: float) -> T:
         future = asyncio.wrap_future(self._follower.send(request))
         try:
             await asyncio.wait([future], timeout=limit)
             if not future.done():
-                raise self._overdue(limit or 0)
+                raise self._overdue(limit)
             return future.result()
         finally:
             future.cancel()  # This also cancels the request if the task was cancelled.
@@ -102,10 +115,10 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
 
 @dataclass(frozen=True)
 class AsyncPlan(BasePlan):
-    """Like `Plan`. If the task of `execute` is cancelled, the change can continue."""
+    """Like `Plan`."""
 
     monitor: AsyncMonitor = field(repr=False)
 
     async def execute(self) -> Outcome:
-        """Like `Plan.execute`. If the task is cancelled, the change can continue."""
-        return await self.monitor._wait(self.change.execute(), None)
+        """Like `Plan.execute`."""
+        return await self.monitor._carry_out(self.change.execute())

@@ -149,8 +149,21 @@ class Follower:
     def _forget(self, number: int) -> None:
         with self._lock:
             request = self._requests.pop(number, None)
-            if request and request.is_cancelled and self._channel:
-                self._channel.send(json.dumps({"id": number, "ask": "cancel"}).encode() + b"\n")
+            if request and request.is_cancelled:
+                self._send_cancel(number)
+
+    def stop(self, request: Request[T]) -> None:
+        """Stops a change. If it was sent, its future still gets the response."""
+        with self._lock:
+            if not request.is_sent:
+                request.future.cancel()
+            for number, waiting in self._requests.items():
+                if waiting is request:
+                    self._send_cancel(number)
+
+    def _send_cancel(self, number: int) -> None:
+        if self._channel:
+            self._channel.send(json.dumps({"id": number, "ask": "cancel"}).encode() + b"\n")
 
     def subscribe(self) -> Subscription:
         """Returns the current state of each cluster, then all events."""

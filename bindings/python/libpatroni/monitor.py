@@ -13,7 +13,7 @@ from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
 from .changes import Changes
 from .model import Event, Outcome, Selection
 from .options import ChangeOptions, Command, Target
-from .plan import BasePlan, Change
+from .plan import STOP_LIMIT, BasePlan, Change, report_stop
 from .records import Config, History
 from .request import Request
 from .status import StatusReport
@@ -81,7 +81,18 @@ class Monitor(BaseMonitor, Changes[Outcome]):
         return self._wait(Change.of(command, scope, options).prepare(partial(Plan, monitor=self)), QUERY_LIMIT)
 
     def _apply(self, change: Change) -> Outcome:
-        return self._wait(change.apply(), None)
+        return self._carry_out(change.apply())
+
+    def _carry_out(self, request: Request[Outcome]) -> Outcome:
+        future = self._follower.send(request)
+        try:
+            concurrent.futures.wait([future])
+        except BaseException as interruption:  # KeyboardInterrupt, or whatever a signal handler raises.
+            self._follower.stop(request)
+            if not future.cancelled():
+                concurrent.futures.wait([future], STOP_LIMIT)
+            raise interruption from report_stop(future)
+        return future.result()
 
     def _events(self, subscription: Subscription) -> Iterator[Event]:
         while True:
@@ -90,12 +101,12 @@ class Monitor(BaseMonitor, Changes[Outcome]):
                 return
             yield event
 
-    def _wait(self, request: Request[T], limit: float | None) -> T:
+    def _wait(self, request: Request[T], limit: float) -> T:
         future = self._follower.send(request)
         try:
             concurrent.futures.wait([future], limit)
             if not future.done():
-                raise self._overdue(limit or 0)
+                raise self._overdue(limit)
             return future.result()
         finally:
             future.cancel()
@@ -109,4 +120,4 @@ class Plan(BasePlan):
 
     def execute(self) -> Outcome:
         """Carries out the change once, and waits until the cluster shows it. The `delivery` of a PatroniError says whether it was sent."""
-        return self.monitor._wait(self.change.execute(), None)
+        return self.monitor._carry_out(self.change.execute())

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Mapping
+from concurrent.futures import Future
 from dataclasses import dataclass, replace
 from typing import Any, Callable, TypeVar
 
@@ -13,10 +15,14 @@ from .errors import (
     change_error_from,
     error_from,
 )
+from .log import log
 from .model import Outcome, known_fields
 from .request import Request
 
 P = TypeVar("P")
+
+#: Seconds to wait for the result of a stopped change. patctl ends within 8 s.
+STOP_LIMIT = 10.0
 
 
 @dataclass(frozen=True)
@@ -79,6 +85,26 @@ class BasePlan:
     warnings: tuple[str, ...]
     #: Why the change is impossible, or None.
     refusal: str | None
+
+
+def report_stop(change: Future[Outcome]) -> BaseException:
+    """Logs what a stopped change has done, and returns it as an exception."""
+    report = _stop_as_error(change)
+    log(logging.WARNING, "a change was stopped: %s", report)
+    return report
+
+
+def _stop_as_error(change: Future[Outcome]) -> BaseException:
+    if change.cancelled():
+        return PatroniError("cancelled before anything was sent", "cancelled")
+    if not change.done():
+        return PatroniError("patctl has not reported the result. Check the cluster", "cancelled", "may_have_been_sent")
+    error = change.exception()
+    if error:
+        return error
+    outcome = change.result()
+    delivery = "may_have_been_sent" if outcome.kind == "unknown" else "answered"
+    return PatroniError(f"its outcome is {outcome.kind}: {outcome.message}", "cancelled", delivery)
 
 
 def _steps(response: Mapping[str, Any]) -> list[Mapping[str, Any]]:

@@ -1,9 +1,12 @@
 """The typed results and changes, with a simulated cluster."""
 
 import asyncio
+import signal
+import threading
 from datetime import datetime, timedelta, timezone
 
 import pytest
+from conftest import wait_for
 
 from libpatroni import (
     AsyncMonitor,
@@ -38,6 +41,46 @@ def test_each_change(monitor):
     assert monitor.config().paused
     monitor.resume()
     assert not monitor.config().paused
+
+
+def is_announced(monitor):
+    return monitor.status()["clusters"][0]["scheduled_switchover"] is not None
+
+
+def test_a_cancelled_task_withdraws_its_change(monitor, simulator, patctl):
+    async def switch_over(changing):
+        try:
+            return await changing.switchover("pg2", announce=60)
+        except asyncio.CancelledError as cancellation:
+            return cancellation.__cause__
+
+    async def main():
+        async with AsyncMonitor(simulator.source, "demo", program=patctl) as changing:
+            task = asyncio.create_task(switch_over(changing))
+            await asyncio.to_thread(wait_for, lambda: is_announced(monitor), 30)
+            task.cancel()
+            report = await task
+            assert (report.kind, report.reason) == ("rejected", "cancelled")
+            assert not is_announced(monitor)
+
+    asyncio.run(main())
+
+
+def test_ctrl_c_withdraws_a_change(monitor, caplog):
+    def press_ctrl_c():
+        wait_for(lambda: is_announced(monitor), 30)
+        signal.pthread_kill(threading.main_thread().ident, signal.SIGINT)
+
+    before = signal.signal(signal.SIGINT, signal.default_int_handler)  # A background job ignores the signal.
+    try:
+        threading.Thread(target=press_ctrl_c).start()
+        with pytest.raises(KeyboardInterrupt) as caught:
+            monitor.switchover("pg2", announce=60)
+    finally:
+        signal.signal(signal.SIGINT, before)
+    assert caught.value.__cause__.reason == "cancelled"
+    assert "a change was stopped" in caplog.text
+    assert not is_announced(monitor)
 
 
 def test_the_drain_of_a_replica_has_its_warnings(monitor):
