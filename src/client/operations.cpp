@@ -1,6 +1,7 @@
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "change/catch_up.hpp"
+#include "change/member_trust.hpp"
 #include "change/plan.hpp"
 #include "change/plan_match.hpp"
 #include "client/change_client.hpp"
@@ -50,6 +51,7 @@ public:
     Impl(Runtime* runtime, Seeds seeds, OperationsOptions options)
         : client(runtime, seeds, options),
           seeds_(std::move(seeds)),
+          user_(options.member.user),
           reading_{.client = {.member_tls = std::move(options.member.tls),
                               .uses_member_names = true,
                               .log = log_of(options.member)}} {
@@ -72,14 +74,14 @@ public:
                                                                          std::move(next));
                                      },
                                      [this](OperationPlan plan, OnResult<OperationPlan> next) {
-                                         return catch_up(std::move(plan), std::move(next));
+                                         return check_receivers(std::move(plan), std::move(next));
                                      },
                                      std::move(done)));
     }
 
     Operation execute(OperationPlan plan, OnResult<OperationResult> done) {
         const auto wait = [&](OnResult<OperationPlan> next) {
-            return catch_up(std::move(plan), std::move(next));
+            return check_receivers(std::move(plan), std::move(next));
         };
         auto send = [this, was_refused = plan.refusal.has_value()](OperationPlan checked,
                                                                    OnResult<OperationResult> next) {
@@ -101,9 +103,14 @@ public:
 private:
     void make_reader() { reader_.emplace(client.loop().runtime(), seeds_, reading_); }
 
-    Operation catch_up(OperationPlan plan, OnResult<OperationPlan> done) {
+    /// The last check of `prepare`, and the first one of `execute`.
+    Operation check_receivers(OperationPlan plan, OnResult<OperationPlan> done) {
         return client.loop().begin<OperationPlan>(
             std::move(done), [this, plan = std::move(plan)](OnResult<OperationPlan> next) mutable {
+                if (auto trusted = change::check_trust(seeds_, user_, plan); !trusted) {
+                    next(std::move(trusted).error());
+                    return Operation();
+                }
                 if (plan.refusal || !plan.leader_request) {
                     next(std::move(plan));
                     return Operation();
@@ -140,6 +147,7 @@ private:
     }
 
     Seeds seeds_;
+    std::string user_;
     ClusterReader::Options reading_;
     std::optional<ClusterReader> reader_;  ///< Always set.
 };

@@ -5,6 +5,7 @@
 #include "base/text.hpp"
 #include "change/checks.hpp"
 #include "change/fingerprint.hpp"
+#include "change/member_trust.hpp"
 #include "change/plan_match.hpp"
 #include "client/plan_check.hpp"
 #include "maintenance/announced_change.hpp"
@@ -60,10 +61,10 @@ Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
     if (run_options().announce) {
         plan_announcement(*planned, *run_options().announce);
     }
-    for (const auto& request : planned->requests) {
-        if (auto trusted = session_.check_trust(request.api); !trusted) {
-            return std::move(trusted).error();
-        }
+    if (auto trusted =
+            change::check_trust(session_.given_seeds(), session_.options().member.user, *planned);
+        !trusted) {
+        return std::move(trusted).error();
     }
     return planned;
 }

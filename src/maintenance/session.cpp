@@ -91,10 +91,6 @@ void Session::replace_dead_seed() {
     }
 }
 
-Result<void> Session::check_trust(const Origin& api) const {
-    return maintenance::check_trust(given_seeds_, options_.member, api);
-}
-
 milliseconds Session::status_limit(milliseconds limit) const {
     if (loop_.is_cancelled()) {
         return std::min(limit, k_min_status_time);
@@ -174,17 +170,6 @@ Result<MemberHealth> Session::await_candidate(const std::string& cluster,
         return !candidate && is_expected ? std::optional(candidate.error().message) : std::nullopt;
     });
     return now ? advice::choose_candidate(*now, filter) : Result<MemberHealth>(now.error());
-}
-
-Result<void> check_trust(const Seeds& seeds, const MemberOptions& options, const Origin& api) {
-    if (options.user.empty() || api.tls || seeds.kind != Seeds::Kind::api ||
-        std::ranges::none_of(seeds.endpoints, &Origin::tls)) {
-        return {};
-    }
-    return Error{.kind = ErrorKind::config,
-                 .message = api.text() +
-                            " uses http, but was listed by a host with https, so the password is "
-                            "not sent there. To send it, name the member with --api"};
 }
 
 }  // namespace patroni::maintenance

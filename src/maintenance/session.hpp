@@ -46,8 +46,6 @@ public:
     void use_member_names();
     /// Names the clusters that may have been meant. Empty if they cannot be listed.
     std::string missing_cluster_hint(const std::string& scope) const;
-    /// Error `config` if the password must not go to this address.
-    Result<void> check_trust(const Origin& api) const;
 
     /// See `ClusterReader::status`. Error `cancelled` if a stop interrupts it. After a stop, it has
     /// a short limit.
@@ -75,8 +73,5 @@ private:
     Options options_;
     std::optional<ClusterReader> reader_;  ///< Always set.
 };
-
-/// Error `config` if a password would go to a member with http that a host with https has listed.
-Result<void> check_trust(const Seeds& seeds, const MemberOptions& options, const Origin& api);
 
 }  // namespace patroni::maintenance

@@ -1,7 +1,7 @@
 #include "base/named_file.hpp"
 #include "base/text.hpp"
+#include "change/member_trust.hpp"
 #include "codec/member_decoder.hpp"
-#include "maintenance/session.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
@@ -121,7 +121,7 @@ public:
         }
         // Any of these members may be chosen later.
         for (const auto& member : members_) {
-            if (auto trusted = patroni::maintenance::check_trust(source_.seeds, how_, member.api);
+            if (auto trusted = patroni::change::check_trust(source_.seeds, how_.user, member.api);
                 !trusted && !call_.request.is_read()) {
                 return trusted;
             }

@@ -326,6 +326,21 @@ TEST_F(MaintainedCluster, SendsNoReinitToAMemberThatDoesNotRespond) {
     EXPECT_EQ(sim_.traffic("pg2").requests, before);
 }
 
+TEST_F(MaintainedCluster, GetsNoPasswordOverHttpIfItsSourceHasHttps) {
+    const OperationPlan plan = Operations(dcs()).prepare("", ReloadMembers{});
+    Seeds source;
+    source.kind = Seeds::Kind::api;
+    source.endpoints = {plan.requests.at(0).api};
+    source.endpoints.front().tls = true;
+    try {
+        Operations(source, {.member = {.user = "admin", .password = Secret("secret")}})
+            .execute(plan);
+        FAIL();
+    } catch (const Failure& failure) {
+        EXPECT_EQ(failure.error().kind, ErrorKind::config) << failure.what();
+    }
+}
+
 TEST_F(MaintainedCluster, LosesDataOnlyIfTheActionAcceptsIt) {
     sim_.stop_time();
     sim_.lag("pg3", 4096);

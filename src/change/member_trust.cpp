@@ -1,0 +1,27 @@
+#include "change/member_trust.hpp"
+
+#include <algorithm>
+
+namespace patroni::change {
+
+Result<void> check_trust(const Seeds& seeds, const std::string& user, const Origin& api) {
+    if (user.empty() || api.tls || seeds.kind != Seeds::Kind::api ||
+        std::ranges::none_of(seeds.endpoints, &Origin::tls)) {
+        return {};
+    }
+    return Error{.kind = ErrorKind::config,
+                 .message = api.text() +
+                            " uses http, but was listed by a host with https, so the password is "
+                            "not sent there. To send it, name that address as the source"};
+}
+
+Result<void> check_trust(const Seeds& seeds, const std::string& user, const OperationPlan& plan) {
+    for (const PlannedRequest& request : plan.requests) {
+        if (auto trusted = check_trust(seeds, user, request.api); !trusted) {
+            return trusted;
+        }
+    }
+    return {};
+}
+
+}  // namespace patroni::change
