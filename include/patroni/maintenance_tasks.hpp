@@ -45,11 +45,19 @@ struct ChangeReport {
     }
 };
 
+namespace detail {
+
+/// Returns a switchover. The compiler warns where a `Change` is made without an action.
+[[gnu::warning("a Change without an action is a switchover: write Change{SwitchLeader{}}")]]
+Action default_action();
+
+}  // namespace detail
+
 /// One action: it is planned, checked, carried out and verified.
 struct Change {
     using Report = ChangeReport;
 
-    Action action = SwitchLeader{};
+    Action action = detail::default_action();
     /// "demo", or "demo/0" for a group of a Citus cluster. Empty: `Seeds::scope`, or the cluster of
     /// the members. The same applies to the other tasks.
     std::string cluster = {};

@@ -146,6 +146,10 @@ std::string_view to_string(Progress::Kind kind) noexcept {
     return k_names[static_cast<std::size_t>(kind)];
 }
 
+Action detail::default_action() {
+    return SwitchLeader{};
+}
+
 std::vector<std::string> StepsReport::fingerprints() const {
     std::set<std::string> found;
     for (const ChangeReport& step : steps) {
