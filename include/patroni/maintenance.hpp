@@ -7,6 +7,7 @@
 #include <patroni/operation.hpp>
 #include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
+#include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
 
 #include <chrono>
@@ -28,8 +29,11 @@ struct MaintenanceOptions {
     Discovery known = {};
     /// If true, PostgreSQL is asked before a restart whether it would start with its configuration
     /// files, and before a leader change for the risks of `run_doctor`. That needs libpq at run
-    /// time, and PGUSER and a password in the environment.
-    bool checks_server_files = false;
+    /// time, and a login. Without a login, the plan has a note.
+    bool checks_server_files = true;
+    /// The login for those checks. An empty user: that of libpq's variables, such as PGUSER.
+    std::string postgres_user = {};
+    Secret postgres_password = {};  ///< Only with `postgres_user`. Empty: libpq looks for one.
 };
 
 /// Something that has happened during a task.

@@ -9,16 +9,18 @@ namespace patroni::doctor {
 
 std::vector<DoctorFinding> leader_change_risks(const ClusterStatus& status,
                                                const std::string& candidate, const Value& dynamic,
+                                               const postgres::Parameters& login,
                                                const config::Environment& environment) {
     const MemberHealth* next = candidate.empty() ? status.heir() : status.find(candidate);
     if (next == nullptr || status.leader() == nullptr) {
         return {};
     }
     ClusterFacts cluster{.status = status, .dynamic = dynamic};
+    const bool can_log_in = !login.empty() || has_libpq_user(environment);
     for (const MemberHealth* member : {status.leader(), next}) {
-        if (has_libpq_user(environment) && member->postgres && !member->error) {
+        if (can_log_in && member->postgres && !member->error) {
             cluster.servers.push_back(
-                read_server(*member, {}, environment, std::chrono::seconds(1), Depth::risks));
+                read_server(*member, login, environment, std::chrono::seconds(1), Depth::risks));
         }
     }
     return promotion_risks(cluster, next->name);

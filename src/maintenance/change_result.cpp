@@ -111,12 +111,12 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
 }
 
 void Changer::check_new_files(const std::string& cluster, ChangeReport& report) {
-    const config::Environment& environment = session_.options().environment;
-    if (!environment.set("PGUSER")) {
+    const ServerLogin& login = session_.options().login;
+    if (!login.is_possible()) {
         return;
     }
     if (const auto now = session_.status(cluster)) {
-        check_files_after(*now, environment, report);
+        check_files_after(*now, login, report);
     } else {
         report.warnings.push_back(
             {.kind = Finding::Kind::not_checked,

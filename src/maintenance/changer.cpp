@@ -76,9 +76,8 @@ Result<void> Changer::check(ChangeReport& report) {
         return checked;
     }
     if (plan.status && !plan.refusal) {
-        change::add_findings(plan,
-                             check_files_before(plan, *plan.status, session_.options().environment,
-                                                run_options().anyway));
+        change::add_findings(plan, check_files_before(plan, *plan.status, session_.options().login,
+                                                      run_options().anyway));
     }
     auto checked = check_replication(plan);
     report.fingerprint = fingerprint_for(plan);
@@ -172,7 +171,7 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
         return std::vector{std::move(refusal)};
     }
     const auto files =
-        check_files_before(plan, now, session_.options().environment, run_options().anyway);
+        check_files_before(plan, now, session_.options().login, run_options().anyway);
     if (find_refusal(files) != nullptr) {
         return files;
     }

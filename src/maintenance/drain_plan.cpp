@@ -177,7 +177,7 @@ void Drainer::check_cluster(DrainedMember& local) {
         check_switchover(local, now);
     } else {
         append(local.findings,
-               check_files_of({local.member}, now, session_.options().environment, options.anyway));
+               check_files_of({local.member}, now, session_.options().login, options.anyway));
     }
 }
 

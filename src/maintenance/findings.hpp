@@ -3,7 +3,6 @@
 #include <patroni/finding.hpp>
 
 #include <algorithm>
-#include <iterator>
 #include <string>
 #include <utility>
 #include <vector>
@@ -24,8 +23,16 @@ inline Finding make_note(Finding::Kind kind, std::string member, std::string mes
     return {kind, Finding::Severity::note, std::move(member), std::move(message)};
 }
 
+/// Leaves out repetitions, because the steps of a task share some checks.
 inline void append(std::vector<Finding>& findings, std::vector<Finding> more) {
-    std::ranges::move(more, std::back_inserter(findings));
+    for (Finding& finding : more) {
+        const auto is_same = [&](const Finding& other) {
+            return other.severity == finding.severity && other.message == finding.message;
+        };
+        if (std::ranges::none_of(findings, is_same)) {
+            findings.push_back(std::move(finding));
+        }
+    }
 }
 
 }  // namespace patroni::maintenance

@@ -83,6 +83,16 @@ Seeds choose_scope(Seeds seeds, Drain& /*task*/) {
     return seeds;
 }
 
+ServerLogin login_of(const MaintenanceOptions& options) {
+    ServerLogin login{.environment = config::Environment::of_process(),
+                      .is_enabled = options.checks_server_files};
+    if (!options.postgres_user.empty()) {
+        login.parameters.emplace_back("user", options.postgres_user);
+        login.parameters.emplace_back("password", options.postgres_password.reveal());
+    }
+    return login;
+}
+
 /// Throws Failure.
 template <class Task>
 typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& options, Task task,
@@ -104,8 +114,7 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
                                             .known = options.known,
                                             .log = log_of(options.member)}},
                      .member = options.member,
-                     .environment = options.checks_server_files ? config::Environment::of_process()
-                                                                : config::Environment()});
+                     .login = login_of(options)});
     Changer changer(session, {.reports_cluster = reports_cluster});
     return carry_out(changer, task, seeds);
 }

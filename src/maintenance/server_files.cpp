@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "doctor/change_risks.hpp"
+#include "doctor/server_reader.hpp"
 #include "postgres/start_faults.hpp"
 
 #include <algorithm>
@@ -17,7 +18,7 @@ struct FileCheck {
 };
 
 FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& names,
-                     const config::Environment& environment) {
+                     const ServerLogin& login) {
     FileCheck check;
     std::map<std::string, std::vector<std::string>> members_by_faults;
     std::vector<std::string> unchecked;
@@ -28,10 +29,17 @@ FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& n
             member.error || member.server_version.value_or(90500) < 90500) {
             continue;
         }
-        const auto files = postgres::server_files(member.postgres, environment);
+        if (!member.postgres) {
+            unchecked.push_back(shown_word(member.name));
+            error = "the source has no address of PostgreSQL";
+            continue;
+        }
+        const auto files =
+            postgres::server_files(*member.postgres, login.parameters, login.environment);
         if (!files) {
             unchecked.push_back(shown_word(member.name));
-            error = files.error().message;
+            error = postgres::without_password(files.error().message,
+                                               doctor::password_in(login.parameters));
             continue;
         }
         // pg_hba_file_rules exists since 10.
@@ -68,10 +76,23 @@ std::vector<std::string> restarted_members(const OperationPlan& plan, const Clus
 
 }  // namespace
 
+bool ServerLogin::is_possible() const {
+    return is_enabled && (!parameters.empty() || doctor::has_libpq_user(environment));
+}
+
 std::vector<Finding> check_files_of(const std::vector<std::string>& members,
-                                    const ClusterStatus& now,
-                                    const config::Environment& environment, bool anyway) {
-    FileCheck check = read_files(now, members, environment);
+                                    const ClusterStatus& now, const ServerLogin& login,
+                                    bool anyway) {
+    if (!login.is_enabled || members.empty()) {
+        return {};
+    }
+    if (!login.is_possible()) {
+        return {{.kind = Finding::Kind::server_files,
+                 .severity = Finding::Severity::note,
+                 .message = "it was not checked whether PostgreSQL would start again. That needs a "
+                            "login, such as PGUSER"}};
+    }
+    FileCheck check = read_files(now, members, login);
     if (!check.fault.empty() && !anyway) {
         return {{.kind = Finding::Kind::server_files,
                  .severity = Finding::Severity::refusal,
@@ -88,12 +109,13 @@ std::vector<Finding> check_files_of(const std::vector<std::string>& members,
 }
 
 std::vector<Finding> check_files_before(const OperationPlan& plan, const ClusterStatus& now,
-                                        const config::Environment& environment, bool anyway) {
-    auto findings = check_files_of(restarted_members(plan, now), now, environment,
+                                        const ServerLogin& login, bool anyway) {
+    auto findings = check_files_of(restarted_members(plan, now), now, login,
                                    anyway || std::holds_alternative<FailOver>(plan.action));
-    if (plan.leader_request && find_refusal(findings) == nullptr) {
-        for (const DoctorFinding& risk : doctor::leader_change_risks(
-                 now, plan.leader_request->candidate.value_or(""), plan.seen.config, environment)) {
+    if (plan.leader_request && login.is_possible() && find_refusal(findings) == nullptr) {
+        for (const DoctorFinding& risk :
+             doctor::leader_change_risks(now, plan.leader_request->candidate.value_or(""),
+                                         plan.seen.config, login.parameters, login.environment)) {
             findings.push_back({.kind = Finding::Kind::risk,
                                 .member = risk.member,
                                 .message = shown_word(risk.member) + " " + risk.cause +
@@ -104,13 +126,12 @@ std::vector<Finding> check_files_before(const OperationPlan& plan, const Cluster
     return findings;
 }
 
-void check_files_after(const ClusterStatus& now, const config::Environment& environment,
-                       ChangeReport& report) {
+void check_files_after(const ClusterStatus& now, const ServerLogin& login, ChangeReport& report) {
     std::vector<std::string> names;
     for (const MemberHealth& member : now.members) {
         names.push_back(member.name);
     }
-    FileCheck check = read_files(now, names, environment);
+    FileCheck check = read_files(now, names, login);
     for (std::string& warning : check.warnings) {
         report.warnings.push_back(
             {.kind = Finding::Kind::server_files, .message = std::move(warning)});

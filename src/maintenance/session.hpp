@@ -2,7 +2,7 @@
 
 #include "advice/candidate_choice.hpp"
 #include "client/cluster_reader.hpp"
-#include "config/environment.hpp"
+#include "maintenance/server_files.hpp"
 #include "maintenance/step_loop.hpp"
 
 #include <patroni/member.hpp>
@@ -25,8 +25,7 @@ public:
     struct Options {
         ClusterReader::Options reading = {};
         MemberOptions member = {};
-        /// With PGUSER, the configuration files of servers are checked.
-        config::Environment environment = {};
+        ServerLogin login = {};
     };
 
     Session(StepLoop& loop, const Seeds& seeds, Options options);

@@ -61,10 +61,12 @@ Error query_error(const HostPort& postgres, std::string_view text,
                             "settings: " + escape_untrusted(trim(why), 300)};
 }
 
-Result<Connection> connect_to(const HostPort& postgres, const config::Environment& environment) {
+Result<Connection> connect_to(const HostPort& postgres, const Parameters& login,
+                              const config::Environment& environment) {
     Parameters parameters = {{"host", postgres.host},
                              {"port", std::to_string(postgres.port)},
                              {"fallback_application_name", "libpatroni"}};
+    parameters.insert(parameters.end(), login.begin(), login.end());
     if (!environment.set("PGDATABASE")) {
         parameters.emplace_back("dbname", "postgres");
     }
@@ -175,7 +177,7 @@ Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
     if (!has_login(postgres, environment)) {
         return ServerSettings();
     }
-    auto connection = connect_to(*postgres, environment);
+    auto connection = connect_to(*postgres, {}, environment);
     if (!connection) {
         return connection.error();
     }
@@ -190,16 +192,13 @@ Result<ServerSettings> server_settings(const std::optional<HostPort>& postgres,
     return settings;
 }
 
-Result<ServerFiles> server_files(const std::optional<HostPort>& postgres,
+Result<ServerFiles> server_files(const HostPort& postgres, const Parameters& login,
                                  const config::Environment& environment) {
-    if (!has_login(postgres, environment)) {
-        return ServerFiles();
-    }
-    auto connection = connect_to(*postgres, environment);
+    auto connection = connect_to(postgres, login, environment);
     if (!connection) {
         return connection.error();
     }
-    return server_files(std::bind_front(&Connection::query, &*connection), *postgres, environment);
+    return server_files(std::bind_front(&Connection::query, &*connection), postgres, environment);
 }
 
 Result<ServerFiles> server_files(const Query& query, const HostPort& postgres,

@@ -127,6 +127,11 @@ std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs) {
     if (plan.leader_request && plan.status) {
         text += "Failover candidates:\n" + candidate_lines(*plan.status);
     }
+    for (const patroni::Finding& finding : plan.findings) {
+        if (finding.severity == patroni::Finding::Severity::note) {
+            text += "  " + finding.message + "\n";
+        }
+    }
     for (const auto& warning : plan.warnings) {
         text += "! " + warning + "\n";
     }

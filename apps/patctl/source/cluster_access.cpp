@@ -134,9 +134,10 @@ patroni::maintenance::Session& ClusterAccess::session() {
                     return load_known_members(seeds, terminal_.environment);
                 },
             .on_report = std::bind_front(&ClusterAccess::on_report, this)};
-        session_.emplace(loop_, source_.seeds,
-                         patroni::maintenance::Session::Options{std::move(reading), member_options_,
-                                                                terminal_.environment});
+        session_.emplace(
+            loop_, source_.seeds,
+            patroni::maintenance::Session::Options{
+                std::move(reading), member_options_, {.environment = terminal_.environment}});
     }
     return *session_;
 }

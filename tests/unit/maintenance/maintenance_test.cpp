@@ -197,6 +197,21 @@ TEST_F(StoppedAnnouncement, OfADrainIsWithdrawn) {
     EXPECT_FALSE(report.members.at(0).was_replaced);
 }
 
+TEST_F(MaintainedCluster, HasAFindingIfItsFilesCannotBeChecked) {
+    const auto findings_with = [&](const MaintenanceOptions& options) {
+        return Maintenance(dcs(), options)
+            .run(Change{RestartMembers{}}, {.dry_run = true})
+            .plan.findings;
+    };
+    const auto is_about_files = Field(&Finding::kind, Finding::Kind::server_files);
+    EXPECT_THAT(findings_with({}), Contains(is_about_files));
+    EXPECT_THAT(findings_with({.checks_server_files = false}), Not(Contains(is_about_files)));
+    // The simulator has no SQL, so the login fails.
+    EXPECT_THAT(findings_with({.postgres_user = "postgres"}),
+                Contains(::testing::AllOf(is_about_files,
+                                          Field(&Finding::severity, Finding::Severity::warning))));
+}
+
 TEST_F(MaintainedCluster, HasACandidateAndAState) {
     const auto is_pg3 = [](const MemberHealth& member) { return member.name == "pg3"; };
     EXPECT_EQ(maintenance_.run(ChooseCandidate{is_pg3}).name, "pg3");
