@@ -6,6 +6,24 @@
 #include <algorithm>
 
 namespace patroni::advice {
+namespace {
+
+/// The best running member with such tags, if Patroni will promote none by itself.
+const MemberHealth* best_survivor(const ClusterStatus& cluster, bool (*has_tags)(const Value&)) {
+    if (cluster.verdict != Verdict::no_leader || cluster.lock_holder || cluster.paused == true ||
+        std::ranges::any_of(cluster.members, &MemberHealth::takes_over)) {
+        return nullptr;
+    }
+    for (const MemberHealth* member : cluster.successors()) {
+        if (is_responding(*member) && member->state == "running" && !member->watchdog_failed &&
+            has_tags(member->tags)) {
+            return member;
+        }
+    }
+    return nullptr;
+}
+
+}  // namespace
 
 bool is_responding(const MemberHealth& member) {
     return member.role_source == FactSource::live;
@@ -16,15 +34,18 @@ bool is_starting(const MemberHealth& member) {
 }
 
 const MemberHealth* last_resort(const ClusterStatus& cluster) {
-    const auto successors = cluster.successors();
-    const auto alive = std::ranges::find_if(successors, [](const MemberHealth* member) {
-        return is_responding(*member) && member->state == "running" && !member->watchdog_failed &&
-               codec::allows_promotion(member->tags);
-    });
-    const bool has_no_successor = cluster.verdict == Verdict::no_leader && !cluster.lock_holder &&
-                                  cluster.paused != true &&
-                                  std::ranges::none_of(cluster.members, &MemberHealth::takes_over);
-    return has_no_successor && alive != successors.end() ? *alive : nullptr;
+    return best_survivor(cluster, codec::allows_promotion);
+}
+
+const MemberHealth* withheld_by_tag(const ClusterStatus& cluster) {
+    return best_survivor(cluster, [](const Value& tags) { return !codec::allows_promotion(tags); });
+}
+
+const MemberHealth* manual_successor(const ClusterStatus& cluster) {
+    if (cluster.paused == true && cluster.verdict == Verdict::no_leader) {
+        return cluster.heir();
+    }
+    return last_resort(cluster);
 }
 
 bool starts_as_primary(const ClusterStatus& cluster, const MemberHealth& member) {

@@ -14,6 +14,12 @@ bool is_starting(const MemberHealth& member);
 /// The best member for a manual failover if there will be no automatic one. nullptr: there is none.
 const MemberHealth* last_resort(const ClusterStatus& cluster);
 
+/// The same among the members whose tags forbid a promotion.
+const MemberHealth* withheld_by_tag(const ClusterStatus& cluster);
+
+/// The member to which a manual failover is advised, during a pause too. nullptr: there is none.
+const MemberHealth* manual_successor(const ClusterStatus& cluster);
+
 /// True if a start would make this member a primary. While a cluster is paused, Patroni starts
 /// PostgreSQL in its last role.
 bool starts_as_primary(const ClusterStatus& cluster, const MemberHealth& member);

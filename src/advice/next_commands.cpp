@@ -73,11 +73,8 @@ private:
             (has_no_leader || cluster_.verdict == Verdict::split || has_former_leader())) {
             add("resume", " --dry-run");
         }
-        if (const auto* member = last_resort(cluster_)) {
+        if (const auto* member = manual_successor(cluster_)) {
             add_for("failover", *member);
-        }
-        if (is_paused() && has_no_leader && cluster_.heir() != nullptr) {
-            add_for("failover", *cluster_.heir());
         }
     }
 

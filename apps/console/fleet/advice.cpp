@@ -4,7 +4,6 @@
 #include "advice/state_text.hpp"
 #include "advice/words.hpp"
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "console/pages/shapes.hpp"
 #include "console/watch/write_outage.hpp"
 #include "patctl/render/change.hpp"
@@ -25,30 +24,9 @@ namespace {
 using patroni::ClusterStatus;
 using patroni::MemberHealth;
 
-bool has_open(const Row& row, std::string_view kind) {
-    const auto& problems = row.cluster->problems();
-    return std::ranges::any_of(problems, [&](const TimedProblem& problem) {
-        return problem.is_open() && problem.what.kind == kind;
-    });
-}
-
 bool has_lost_store(const Row& row) {
     return std::ranges::any_of(row.cluster->problems(), &patroni::advice::is_dcs_loss,
                                &TimedProblem::what);
-}
-
-/// The member for a manual failover, if there is no leader. `is_allowed`: false selects members
-/// whose tags forbid it. nullptr: no such member responds.
-const MemberHealth* best_candidate(const Row& row, bool is_allowed = true) {
-    const auto others = row.cluster->status().successors();
-    const auto next = std::ranges::find_if(others, [&](const MemberHealth* one) {
-        return one->observed_at && !one->watchdog_failed &&
-               patroni::codec::allows_promotion(one->tags) == is_allowed;
-    });
-    return has_open(row, problem_kind::no_leader) && row.cluster->status().leader() == nullptr &&
-                   !has_lost_store(row) && next != others.end()
-               ? *next
-               : nullptr;
 }
 
 /// False if no primary is known to hold the leader lock. Then the user must choose one.
@@ -188,21 +166,22 @@ std::string candidate_text(const WatchedCluster& cluster) {
 }
 
 std::string critical_advice(const Row& row, const TimedProblem& problem) {
-    if (const MemberHealth* stopped = patroni::advice::stopped_leader(row.cluster->status())) {
+    const ClusterStatus& status = row.cluster->status();
+    if (const MemberHealth* stopped = patroni::advice::stopped_leader(status)) {
         return "Start PostgreSQL on " + stopped->name +
                ": it has all WAL, and Patroni does not start it while the cluster is paused.";
     }
-    if (const MemberHealth* next = best_candidate(row)) {
+    if (has_lost_store(row) || row.store->is_down()) {
+        return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
+    }
+    if (const MemberHealth* next = patroni::advice::manual_successor(status)) {
         return "You can fail over to " + next->name + " manually. It " +
                patroni::advice::missing_wal_text(*next) + ".";
     }
-    if (const MemberHealth* next = best_candidate(row, false)) {
+    if (const MemberHealth* next = patroni::advice::withheld_by_tag(status)) {
         return next->name + " " + next->obstacle +
                ": Patroni promotes it only without that tag. It " +
                patroni::advice::missing_wal_text(*next) + ".";
-    }
-    if (has_lost_store(row) || row.store->is_down()) {
-        return "Repair the DCS first: until Patroni reaches it, no member can be leader.";
     }
     if (patroni::advice::is_blocked_by_strict_mode(problem.what)) {
         return "Turning off synchronous_mode_strict lets writes continue, but a failover can then "
@@ -285,15 +264,8 @@ std::vector<Step> next_steps(const Row& row) {
     }
     const StatusStyle style{
         .format = patctl::Format::pretty, .source = row.store->options, .scope = status.scope};
-    bool has_failover = false;
     for (std::string& command : next_commands(status, true, style)) {
-        has_failover = has_failover || command.starts_with("patctl failover");
         steps.push_back(step_of(std::move(command)));
-    }
-    if (const MemberHealth* next = best_candidate(row); next != nullptr && !has_failover) {
-        steps.push_back(step_of(
-            patroni::advice::command_text("failover", row.store->options, row.cluster->name()) +
-            " --candidate " + patroni::shell_word(next->name) + " --dry-run"));
     }
     for (Step& step : steps) {
         if (const auto at = step.command.rfind(" --dry-run"); at != std::string::npos) {

@@ -277,6 +277,19 @@ TEST_F(ConsoleFleet, SuggestsAManualFailover) {
     EXPECT_THAT(late, HasSubstr("patctl failover --etcd3 HOST two --candidate b2 --dry-run"));
 }
 
+TEST_F(ConsoleFleet, SuggestsNoFailoverToAReplicaThatIsNotRunning) {
+    sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
+    watch();
+    sim_.fail_starts("a2");
+    sim_.crash_postgres("a2");
+    sim_.kill("a1");
+    sim_.expire();
+    ASSERT_TRUE(run_until([&] { return fleet_.find("eu1", "one")->cluster->has_critical(); }));
+    const std::string page = document(cluster_page(fleet_, *fleet_.find("eu1", "one"), true));
+    EXPECT_THAT(page, Not(HasSubstr("fail over to a2")));
+    EXPECT_THAT(page, Not(HasSubstr("patctl failover")));
+}
+
 TEST_F(ConsoleFleet, PredictsASwitchoverOnlyFromSwitchovers) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2", "a3"}});
     watch();
