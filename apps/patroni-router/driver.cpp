@@ -1,5 +1,6 @@
 #include "patroni-router/driver.hpp"
 
+#include "base/start_thread.hpp"
 #include "base/text.hpp"
 #include "patroni-router/driver_actions.hpp"
 #include "patroni-router/pgbouncer.hpp"
@@ -157,7 +158,7 @@ private:
 
 Driver::Driver(DriverSettings settings, std::function<void(const std::string&)> log)
     : settings_(settings), worker_(std::make_shared<Worker>(std::move(settings), std::move(log))) {
-    std::thread([worker = worker_] { worker->run(); }).detach();
+    patroni::start_thread([worker = worker_] { worker->run(); }).detach();
 }
 
 Driver::~Driver() {

@@ -1,5 +1,6 @@
 #include "doctor/api_check.hpp"
 
+#include "base/start_task.hpp"
 #include "base/text.hpp"
 #include "doctor/findings.hpp"
 
@@ -83,9 +84,11 @@ std::vector<DoctorFinding> check_api(const Request& request,
     };
     std::vector<std::future<bool>> answers;
     for (auto& member : members) {
-        const auto when =
-            answers.size() < k_max_threads ? std::launch::async : std::launch::deferred;
-        answers.push_back(std::async(when, is_open, std::ref(member)));
+        if (answers.size() < k_max_threads) {
+            answers.push_back(start_task(is_open, std::ref(member)));
+        } else {
+            answers.push_back(std::async(std::launch::deferred, is_open, std::ref(member)));
+        }
     }
     std::vector<std::string> open;
     for (std::size_t i = 0; i < members.size(); ++i) {

@@ -1,6 +1,7 @@
 #include "doctor/cluster_reader.hpp"
 
 #include "base/proxy.hpp"
+#include "base/start_task.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/host_logins.hpp"
 #include "doctor/host_reader.hpp"
@@ -69,8 +70,8 @@ public:
             if (route && *route && !(*route)->is_local && tasks.size() >= k_max_hosts) {
                 route = Error{.kind = ErrorKind::unreachable, .message = "only 32 hosts are read"};
             }
-            tasks.push_back(std::async(std::launch::async, &ClusterReader::read_member, this,
-                                       member, std::move(route)));
+            tasks.push_back(
+                start_task(&ClusterReader::read_member, this, member, std::move(route)));
         }
         ClusterFacts cluster{
             .status = status_, .source = request_.source, .dynamic = published_.config};

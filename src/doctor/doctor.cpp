@@ -4,6 +4,7 @@
 #include "advice/words.hpp"
 #include "base/deadline_after.hpp"
 #include "base/proxy.hpp"
+#include "base/start_task.hpp"
 #include "base/text.hpp"
 #include "codec/pod_text.hpp"
 #include "config/load.hpp"
@@ -218,8 +219,8 @@ void check_servers(Client& client, const StatusReport& status, const Request& re
     auto published = published_clusters(client, status, request);
     std::vector<std::future<ClusterResult>> results;
     for (const auto& cluster : status.clusters) {
-        results.push_back(std::async(std::launch::async, &read_cluster, std::cref(cluster),
-                                     published[cluster.scope], std::cref(request), end));
+        results.push_back(start_task(&read_cluster, std::cref(cluster), published[cluster.scope],
+                                     std::cref(request), end));
     }
     for (auto& result : results) {
         add_result(result.get(), report);
@@ -258,7 +259,7 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
                      .remedy = "Ask for the permission to create pods/exec"});
             }
         }
-        auto risks = std::async(std::launch::async, [&] {
+        auto risks = start_task([&] {
             return is_direct(status) ? check_api(request, report.members)
                                      : std::vector<DoctorFinding>();
         });
@@ -394,8 +395,7 @@ DoctorReport run(const Request& given) {
     const Request request = with_locked_trace(given);
     const auto timeout = request.options.timeout;
     const Deadline end = std::chrono::steady_clock::now() + timeout * 7 / 4;
-    const std::shared_future store =
-        std::async(std::launch::async, &check_store, std::cref(request));
+    const std::shared_future store = start_task(&check_store, std::cref(request));
     // Hosts show the state without the DCS.
     const bool needs_store =
         has_store(request) && !own_scope(request) && !request.options.uses_ssh &&

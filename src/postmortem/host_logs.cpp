@@ -1,3 +1,4 @@
+#include "base/start_task.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/pod_text.hpp"
@@ -168,7 +169,7 @@ Logs read_host_logs(const ClusterStatus& status, const Cluster& published,
     for (const MemberHealth& member : doctor::members_with_own(status, request)) {
         const auto route = doctor::route_to(request, status.scope, member);
         if (route && *route && tasks.size() < doctor::k_max_hosts) {
-            tasks.push_back(std::async(std::launch::async, read, member, **route));
+            tasks.push_back(start_task(read, member, **route));
         } else {
             logs.unread.push_back(shown_word(member.name) + ", its host: " +
                                   (!route && !member.pod && codec::has_pods(status)

@@ -1,5 +1,6 @@
 #include "console/history/event_history.hpp"
 
+#include "base/start_thread.hpp"
 #include "console/history/event_rows.hpp"
 #include "console/history/history_file.hpp"
 
@@ -161,7 +162,7 @@ private:
     std::unique_lock<std::mutex> lock_for_writer() {
         std::unique_lock lock(mutex_);
         if (!writer_.joinable()) {
-            writer_ = std::thread([this] { run(); });
+            writer_ = patroni::start_thread([this] { run(); });
         }
         return lock;
     }

@@ -1,5 +1,6 @@
 #include "console/watch/quorum_watch.hpp"
 
+#include "base/start_task.hpp"
 #include "base/text.hpp"
 #include "client/quorum_forecast.hpp"
 #include "console/history/events.hpp"
@@ -55,9 +56,8 @@ void QuorumWatch::update(const std::string& store, const patroni::Seeds& seeds,
     }
     if ((seeds.kind == Kind::etcd2 || seeds.kind == Kind::etcd3) && !nodes_.valid() &&
         steady_clock::now() >= next_check_) {
-        nodes_ = std::async(std::launch::async, [seeds] {
-            return patroni::read_etcd_nodes(seeds, {.timeout = k_check_timeout});
-        });
+        nodes_ = patroni::start_task(
+            [seeds] { return patroni::read_etcd_nodes(seeds, {.timeout = k_check_timeout}); });
     }
 }
 

@@ -2,7 +2,7 @@
 
 #include "base/named_file.hpp"
 #include "base/run_program.hpp"
-#include "base/start_thread.hpp"
+#include "base/start_task.hpp"
 #include "base/system.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
@@ -138,8 +138,7 @@ void TokenSource::run_again() {
     const auto now = std::chrono::steady_clock::now();
     if (!program_.words.empty() && !next_.valid() && now - started_at_ >= program_.limit) {
         started_at_ = now;
-        const BlockedSignals blocked;
-        next_ = std::async(std::launch::async, run, program_);
+        next_ = start_task(run, program_);
     }
 }
 
