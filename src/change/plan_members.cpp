@@ -81,9 +81,9 @@ void warn_of_raised_limits(OperationPlan& plan) {
     }
     for (const PublishedMember& member : plan.seen.members) {
         if (member.pending_restart && !has_request(plan, member.name)) {
-            warn(plan,
-                 joined(raised, ", ") + (raised.size() == 1 ? " is" : " are") +
-                     " raised. Restart the replicas first, or they stop: use --pending --rolling");
+            warn(plan, joined(raised, ", ") + (raised.size() == 1 ? " is" : " are") +
+                           " raised. Restart the replicas first, or they stop. A rolling restart "
+                           "does that");
             return;
         }
     }

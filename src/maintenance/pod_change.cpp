@@ -156,8 +156,10 @@ Result<Outcome> run_in_pod(const OperationPlan& plan, const std::string& member,
                      .message = "It " + codec::pod_cause(*target->pod)};
     }
     if (would_interrupt(plan, member)) {
-        return Error{.kind = ErrorKind::conflict,
-                     .message = "It is being created or restarted; only --anyway interrupts that"};
+        return Error{
+            .kind = ErrorKind::conflict,
+            .message =
+                "It is being created or restarted; only a forced reinitialization interrupts that"};
     }
     const codec::PodAccess pod(seeds, plan.scope, host->name, *host->pod);
     const std::atomic<bool> is_cancelled = false;
