@@ -74,7 +74,8 @@ struct RunOptions {
     std::vector<std::string> approved_plans = {};
     /// Cancels the task: no further step begins. Before the first step, that is an Error of kind
     /// `cancelled`. Later, the report has what was done. A change that was already sent has an
-    /// `unknown` outcome. An announced one is withdrawn, which takes up to 5 s.
+    /// `unknown` outcome. An announced one is withdrawn, which takes up to 5 s. Within the
+    /// last `loop_wait`, Patroni can miss that, so the outcome stays `unknown`.
     std::stop_token stop = {};
     /// Called after each step, and while the task is waiting.
     std::function<void(const Progress&)> on_progress = {};

@@ -2,6 +2,8 @@
 
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "change/member_trust.hpp"
+#include "change/plan.hpp"
 #include "codec/dynamic_config.hpp"
 #include "codec/fields.hpp"
 #include "maintenance/changer.hpp"
@@ -57,27 +59,16 @@ public:
         return left > left.zero() ? "announced for " + to_iso(at()) : "due now";
     }
 
-    Action withdrawal() const {
-        if (switchover() != nullptr) {
-            return CancelScheduledSwitchover{};
-        }
-        CancelRestarts action;
-        for (const PlannedRequest& request : plan_.requests) {
-            action.which.names.push_back(request.member);
-        }
-        return action;
+    /// False if the cluster has no scheduled switchover, or that of somebody else.
+    bool is_switchover_in(const Cluster& seen) const {
+        const auto& scheduled = seen.scheduled_switchover;
+        return scheduled && is_its_time(scheduled->at) && scheduled->to == switchover()->candidate;
     }
 
-    /// False if the cluster has no schedule, or that of somebody else.
-    bool is_announced_in(const Cluster& seen) const {
-        if (switchover() != nullptr) {
-            return seen.scheduled_switchover && is_its_time(seen.scheduled_switchover->at);
-        }
-        return std::ranges::all_of(plan_.requests, [&](const PlannedRequest& request) {
-            const PublishedMember* member = seen.find(request.member);
-            return member != nullptr &&
-                   is_its_time(codec::text_field(member->scheduled_restart, "schedule"));
-        });
+    /// The same for the restart of a member.
+    bool is_restart_of(const PublishedMember* member) const {
+        return member != nullptr &&
+               is_its_time(codec::text_field(member->scheduled_restart, "schedule"));
     }
 
 private:
@@ -144,21 +135,69 @@ void set_pending(const AnnouncedChange& change, ChangeReport& report) {
     report.outcome->message = report.problem->message;
 }
 
-/// Returns true if the announcement is gone. It needs a loop that was not stopped.
-bool send_withdrawal(const AnnouncedChange& change, const std::string& cluster,
-                     const Session& stopped) {
-    StepLoop loop({.timeout = k_withdrawal_limit, .waits = false});
-    Session session(loop, stopped.given_seeds(), stopped.options());
-    Changer changer(session, {});
-    auto plan = changer.plan(cluster, change.withdrawal());
-    if (!plan || plan->refusal || !change.is_announced_in(plan->seen) ||
-        change.at() - wall_now() < k_last_withdrawal) {
-        return false;
-    }
-    ChangeReport report;
-    report.plan = *std::move(plan);
-    return changer.execute(report) && report.outcome->kind == OutcomeKind::done;
+bool may_happen(const Outcome& outcome) {
+    return outcome.kind == OutcomeKind::scheduled || outcome.kind == OutcomeKind::unknown;
 }
+
+/// The members that have accepted their request, or may have. A stop skips the others.
+std::vector<std::string> pending_members(const ChangeReport& report) {
+    std::vector<std::string> names;
+    for (const auto& step : report.steps) {
+        if (step.outcome && may_happen(*step.outcome)) {
+            names.push_back(step.member);
+        }
+    }
+    return names;
+}
+
+/// Removes an announcement with a loop of its own, because that of the task was stopped. Each
+/// function returns true if nothing of the announcement is left.
+class Withdrawal {
+public:
+    Withdrawal(const AnnouncedChange& change, std::string cluster, const Session& stopped)
+        : change_(change),
+          cluster_(std::move(cluster)),
+          stopped_(stopped),
+          session_(loop_, stopped.seeds(), stopped.options()) {}
+
+    bool of_switchover() {
+        const auto plan = changer_.plan(cluster_, CancelScheduledSwitchover{});
+        return plan && change_.is_switchover_in(plan->seen) && send(*plan);
+    }
+
+    bool of_restarts(const std::vector<std::string>& members) {
+        const auto all = changer_.plan(cluster_, CancelRestarts{});
+        CancelRestarts own;
+        for (const std::string& name : members) {
+            if (all && change_.is_restart_of(all->seen.find(name))) {
+                own.which.names.push_back(name);
+            }
+        }
+        if (own.which.names.empty()) {
+            return false;
+        }
+        return send(change::make_plan(all->seen, own)) && own.which.names == members;
+    }
+
+private:
+    bool send(const OperationPlan& plan) {
+        const std::string& user = stopped_.options().member.user;
+        if (plan.refusal || !change::check_trust(stopped_.given_seeds(), user, plan) ||
+            change_.at() - wall_now() < k_last_withdrawal) {
+            return false;
+        }
+        ChangeReport report;
+        report.plan = plan;
+        return changer_.execute(report) && report.outcome->kind == OutcomeKind::done;
+    }
+
+    const AnnouncedChange& change_;
+    std::string cluster_;
+    const Session& stopped_;
+    StepLoop loop_{{.timeout = k_withdrawal_limit, .waits = false}};
+    Session session_;
+    Changer changer_{session_, {}};
+};
 
 }  // namespace
 
@@ -228,11 +267,14 @@ void await_announced(ChangeReport& report, Session& session) {
 
 void withdraw_announced(ChangeReport& report, const Session& session) {
     Outcome& outcome = *report.outcome;
-    if (outcome.kind != OutcomeKind::scheduled && outcome.kind != OutcomeKind::unknown) {
+    const std::vector<std::string> members = pending_members(report);
+    if (!may_happen(outcome) && members.empty()) {
         return;
     }
     const AnnouncedChange change(report.plan);
-    const bool is_withdrawn = send_withdrawal(change, report.plan.seen.scope, session);
+    Withdrawal withdrawal(change, report.plan.seen.scope, session);
+    const bool is_withdrawn = change.switchover() != nullptr ? withdrawal.of_switchover()
+                                                             : withdrawal.of_restarts(members);
     outcome = {};
     report.is_verified = false;
     if (!is_withdrawn) {

@@ -185,6 +185,13 @@ TEST_F(StoppedAnnouncement, OfARestartIsWithdrawn) {
     expect_withdrawn(run(Change{RestartMembers{.which = {.names = {"pg2"}}}}));
 }
 
+TEST_F(StoppedAnnouncement, IsWithdrawnOnTheMembersThatHaveIt) {
+    sim_.fault("pg3", Fault::silent());
+    const auto report = run(Change{RestartMembers{.which = {.names = {"pg2", "pg3"}}}});
+    EXPECT_FALSE(report.succeeded());
+    EXPECT_FALSE(is_announced());
+}
+
 TEST_F(StoppedAnnouncement, OfARollingRestartIsWithdrawn) {
     const auto report = run(RollingRestart{});
     expect_withdrawn(report.steps.at(0));
