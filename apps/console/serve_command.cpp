@@ -27,7 +27,7 @@ using patctl::Terminal;
 using patroni::Result;
 
 /// For running changes when the program is stopped.
-constexpr std::chrono::seconds k_grace{6};
+constexpr auto k_grace = patctl::k_grace_of_change + std::chrono::seconds(3);
 constexpr std::uint16_t k_default_port = 8010;
 constexpr std::string_view k_default_address = "127.0.0.1:8010";
 

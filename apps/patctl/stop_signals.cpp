@@ -22,14 +22,17 @@ namespace {
 
 }  // namespace
 
-StopSignals::StopSignals(patroni::Runtime& runtime, std::function<void()> stop,
+StopSignals::StopSignals(patroni::Runtime& runtime, const std::function<void()>& stop,
                          std::chrono::seconds grace)
+    : StopSignals([&runtime, stop] { runtime.post(stop); }, grace) {}
+
+StopSignals::StopSignals(std::function<void()> stop, std::chrono::seconds grace)
     : stop_(std::move(stop)), grace_(grace) {
     sigemptyset(&signals_);
     sigaddset(&signals_, SIGINT);
     sigaddset(&signals_, SIGTERM);
     pthread_sigmask(SIG_BLOCK, &signals_, &old_);
-    waiter_ = std::thread([this, &runtime] { wait(runtime); });
+    waiter_ = std::thread([this] { wait(); });
 }
 
 StopSignals::~StopSignals() {
@@ -40,7 +43,7 @@ StopSignals::~StopSignals() {
 }
 
 /// Runs on its own thread, so the rules for signal handlers do not apply.
-void StopSignals::wait(patroni::Runtime& runtime) const {
+void StopSignals::wait() const {
     using std::chrono::steady_clock;
     int first = 0;
     steady_clock::time_point end;
@@ -59,7 +62,7 @@ void StopSignals::wait(patroni::Runtime& runtime) const {
             return;
         }
         if (received > 0) {
-            runtime.post([this] { stop_(); });
+            stop_();
         }
         if (first == 0) {
             first = received;

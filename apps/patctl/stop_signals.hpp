@@ -10,19 +10,25 @@
 
 namespace patctl {
 
-/// Calls `stop` on the thread of `runtime` after SIGINT or SIGTERM. Create it before other threads,
-/// because they inherit the blocked signals. `runtime` must outlive it. If the object still exists
+/// The grace time of a change. The withdrawal of its announcement takes up to 5 s.
+inline constexpr std::chrono::seconds k_grace_of_change{8};
+
+/// Calls `stop` after SIGINT or SIGTERM. Create it before other threads,
+/// because they inherit the blocked signals. If the object still exists
 /// after `grace`, for example because nothing reads standard output, the signal ends the process.
 class StopSignals {
 public:
-    StopSignals(patroni::Runtime& runtime, std::function<void()> stop,
+    /// `stop` is called on another thread, even while this one is blocked.
+    StopSignals(std::function<void()> stop, std::chrono::seconds grace);
+    /// `stop` is called on the thread of `runtime`, which must outlive this object.
+    StopSignals(patroni::Runtime& runtime, const std::function<void()>& stop,
                 std::chrono::seconds grace = std::chrono::seconds(2));
     ~StopSignals();
     StopSignals(const StopSignals&) = delete;
     StopSignals& operator=(const StopSignals&) = delete;
 
 private:
-    void wait(patroni::Runtime& runtime) const;
+    void wait() const;
 
     std::function<void()> stop_;
     std::chrono::seconds grace_;

@@ -9,6 +9,7 @@
 #include "console/site/hidden_paths.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/render/words.hpp"
+#include "patctl/stop_signals.hpp"
 #include "transport/digest.hpp"
 
 #include <algorithm>
@@ -36,7 +37,7 @@ constexpr std::array k_kinds{
 };
 
 /// For results of running changes when the program stops.
-constexpr std::chrono::seconds k_stop_timeout{4};
+constexpr auto k_stop_timeout = patctl::k_grace_of_change + std::chrono::seconds(1);
 constexpr std::size_t k_max_changes = 1000;
 constexpr int k_max_plans_per_user = 4;
 constexpr std::size_t k_max_planning_users = 10;

@@ -53,6 +53,9 @@ private:
             return std::move(cluster).error();
         }
         cluster_ = *std::move(cluster);
+        if (!make_action) {  // That can run an editor, which has its own use for Ctrl-C.
+            dialog_.begin_checks();
+        }
         auto planned = plan(std::move(action), make_action);
         if (!planned) {
             return std::move(planned).error();

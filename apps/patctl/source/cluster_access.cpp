@@ -155,10 +155,8 @@ void ClusterAccess::on_report(const patroni::Seeds& seeds, const patroni::Status
 }
 
 void ClusterAccess::catch_signals() {
-    constexpr std::chrono::seconds k_grace{
-        8};  // The withdrawal of an announcement takes up to 5 s.
     if (!signals_) {
-        signals_.emplace(loop_.runtime(), [this] { stop_.request_stop(); }, k_grace);
+        signals_.emplace([this] { stop_.request_stop(); }, k_grace_of_change);
     }
 }
 

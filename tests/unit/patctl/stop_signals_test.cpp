@@ -2,8 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <chrono>
 #include <csignal>
+#include <cstdlib>
 #include <thread>
 #include <unistd.h>
 
@@ -22,6 +24,22 @@ void run_stalled(int signal) {
 }
 
 using StopSignalsDeathTest = ::testing::TestWithParam<int>;
+
+/// Simulates a call of libpq, during which no event loop runs.
+[[noreturn]] void wait_without_a_loop(int signal) {
+    std::atomic<bool> is_stopped = false;
+    const ::patctl::StopSignals signals([&] { is_stopped = true; }, std::chrono::seconds(30));
+    ::kill(::getpid(), signal);
+    while (!is_stopped) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    }
+    std::_Exit(0);
+}
+
+TEST_P(StopSignalsDeathTest, StopATaskThatRunsNoLoop) {
+    GTEST_FLAG_SET(death_test_style, "threadsafe");
+    EXPECT_EXIT(wait_without_a_loop(GetParam()), ::testing::ExitedWithCode(0), "");
+}
 
 TEST_P(StopSignalsDeathTest, EndABlockedProgram) {
     GTEST_FLAG_SET(death_test_style, "threadsafe");
