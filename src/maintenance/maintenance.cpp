@@ -84,8 +84,10 @@ Seeds choose_scope(Seeds seeds, Drain& /*task*/) {
 }
 
 ServerLogin login_of(const MaintenanceOptions& options) {
-    ServerLogin login{.environment = config::Environment::of_process(),
-                      .is_enabled = options.checks_server_files};
+    if (!options.checks_server_files) {
+        return {.is_enabled = false};
+    }
+    ServerLogin login{.environment = config::Environment::of_process()};
     if (!options.postgres_user.empty()) {
         login.parameters.emplace_back("user", options.postgres_user);
         login.parameters.emplace_back("password", options.postgres_password.reveal());

@@ -112,7 +112,7 @@ std::vector<Finding> check_files_before(const OperationPlan& plan, const Cluster
                                         const ServerLogin& login, bool anyway) {
     auto findings = check_files_of(restarted_members(plan, now), now, login,
                                    anyway || std::holds_alternative<FailOver>(plan.action));
-    if (plan.leader_request && login.is_possible() && find_refusal(findings) == nullptr) {
+    if (plan.leader_request && find_refusal(findings) == nullptr) {
         for (const DoctorFinding& risk :
              doctor::leader_change_risks(now, plan.leader_request->candidate.value_or(""),
                                          plan.seen.config, login.parameters, login.environment)) {

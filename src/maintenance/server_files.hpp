@@ -16,7 +16,7 @@ struct ServerLogin {
     config::Environment environment = {};
     /// The user and the password. Empty: those of libpq's variables.
     postgres::Parameters parameters = {};
-    /// If false, the checks send nothing and have no finding.
+    /// If false, the other fields are empty, and the missing login is no finding.
     bool is_enabled = true;
 
     bool is_possible() const;
