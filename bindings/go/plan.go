@@ -12,7 +12,7 @@ type Step struct {
 	Group    *int     `json:"group"`
 	Summary  string   `json:"summary"`  // `switch over from "pg1" to "pg2"`
 	Warnings []string `json:"warnings"` // Side effects.
-	Result   *Result  `json:"outcome"`  // nil in a plan that was not refused.
+	Result   *Result  `json:"outcome"`  // In a plan, only for a refusal or if there is nothing to do.
 	Verified bool     `json:"verified"` // The cluster shows the result.
 	Error    *Error   `json:"error"`
 

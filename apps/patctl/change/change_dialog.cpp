@@ -2,6 +2,7 @@
 
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "change/fingerprint.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/change.hpp"
@@ -134,7 +135,7 @@ void ChangeDialog::print_empty_plan(std::string_view command, const std::string&
     nothing.outcome.emplace().kind = patroni::OutcomeKind::done;
     nothing.outcome->reason = Reason::nothing_to_do;
     nothing.outcome->message = message;
-    nothing.fingerprint = patroni::StepsReport().fingerprints().front();
+    nothing.fingerprint = patroni::change::k_approves_nothing;
     terminal_.out(render::step_line("", conclude(command, cluster, nothing), format));
 }
 

@@ -113,7 +113,7 @@ def _steps(response: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     for step in steps:
         if step["error"]:
             raise error_from(step["error"])
-    if not steps and response["exit_code"] != 0:  # The drain of a replica has no step.
+    if not steps and response["exit_code"] != 0:  # A drain of a replica carries out no step.
         message = response["message"] or f"patctl exited with code {response['exit_code']}"
         if response["exit_code"] == EXIT_USAGE:
             raise ConfigurationError(message, "config")
