@@ -60,7 +60,8 @@ func NoWait() ChangeOption {
 // Kind. If the Delivery is MayHaveBeenSent, the change may be complete or still running. A change is never repeated.
 //
 // When the context ends, no further step begins, and an announced change is withdrawn. The call then waits up to 10 s for the result. Its error
-// is ErrCancelled or ErrTimeout, and says what was done. It also matches ErrIncomplete or ErrUnknown if they apply.
+// is ErrCancelled or ErrTimeout, and says what was done. It also matches ErrIncomplete or ErrUnknown if they apply. Patroni can miss a withdrawal
+// in the last loop_wait, which is ErrUnknown.
 func (w *Watcher) Switchover(ctx context.Context, change Switchover, options ...ChangeOption) (*ChangeResult, error) {
 	return w.carryOut(ctx, change, options)
 }

@@ -83,6 +83,21 @@ func TestCancelledChangeIsWithdrawn(t *testing.T) {
 	}
 }
 
+func TestNoChangeAfterTheEndOfTheContext(t *testing.T) {
+	w := startSimulator(t).watch()
+	if _, err := w.Select(within(t, time.Minute), Primary); err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	cancel()
+	for attempt := 0; attempt < 20; attempt++ {
+		var failure *Error
+		if _, err := w.Pause(ctx); !errors.As(err, &failure) || failure.Kind != ErrCancelled || failure.Delivery != NotSent {
+			t.Fatal(err)
+		}
+	}
+}
+
 func TestRejectedChangeIsAnError(t *testing.T) {
 	w := startSimulator(t).watch()
 	ctx := within(t, time.Minute)

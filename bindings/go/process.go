@@ -199,6 +199,9 @@ func (p *process) answer(received line) {
 
 // send sends a request and waits for the response. It returns false if the program ended before.
 func (p *process) send(ctx context.Context, r request) (line, bool, error) {
+	if r.Ask == "execute" && ctx.Err() != nil {
+		return line{}, true, contextError(ctx, NotSent, "the context had ended before the change")
+	}
 	answer := make(chan line, 1)
 	p.mu.Lock()
 	p.waiting[r.ID] = answer
