@@ -91,7 +91,7 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
         except asyncio.CancelledError as cancellation:
             self._follower.stop(request)
             await asyncio.wait([future], timeout=STOP_LIMIT)
-            raise cancellation from report_stop(request.future)
+            raise cancellation from report_stop(request)
         finally:
             future.cancel()
 

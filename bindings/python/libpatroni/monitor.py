@@ -91,7 +91,7 @@ class Monitor(BaseMonitor, Changes[Outcome]):
             self._follower.stop(request)
             if not future.cancelled():
                 concurrent.futures.wait([future], STOP_LIMIT)
-            raise interruption from report_stop(future)
+            raise interruption from report_stop(request)
         return future.result()
 
     def _events(self, subscription: Subscription) -> Iterator[Event]:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Mapping
-from concurrent.futures import Future
 from dataclasses import dataclass, replace
 from typing import Any, Callable, TypeVar
 
@@ -87,24 +86,22 @@ class BasePlan:
     refusal: str | None
 
 
-def report_stop(change: Future[Outcome]) -> BaseException:
+def report_stop(change: Request[Outcome]) -> BaseException:
     """Logs what a stopped change has done, and returns it as an exception."""
     report = _stop_as_error(change)
     log(logging.WARNING, "a change was stopped: %s", report)
     return report
 
 
-def _stop_as_error(change: Future[Outcome]) -> BaseException:
-    if change.cancelled():
+def _stop_as_error(change: Request[Outcome]) -> BaseException:
+    """The outcome of the last step would hide the steps that did not begin."""
+    if change.future.cancelled():
         return PatroniError("cancelled before anything was sent", "cancelled")
-    if not change.done():
+    if not change.future.done():
         return PatroniError("patctl has not reported the result. Check the cluster", "cancelled", "may_have_been_sent")
-    error = change.exception()
-    if error:
-        return error
-    outcome = change.result()
-    delivery = "may_have_been_sent" if outcome.kind == "unknown" else "answered"
-    return PatroniError(f"its outcome is {outcome.kind}: {outcome.message}", "cancelled", delivery)
+    if change.response.get("failure"):
+        return change_error_from(change.response["failure"])
+    return change.future.exception() or PatroniError("it was complete before the stop", "cancelled", "answered")
 
 
 def _steps(response: Mapping[str, Any]) -> list[Mapping[str, Any]]:

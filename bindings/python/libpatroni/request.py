@@ -22,6 +22,8 @@ class Request(Generic[T]):
         self.future: Future[T] = Future()
         self.is_repeatable = is_repeatable
         self.is_sent = False
+        #: The answer of patctl, before `read` has converted it.
+        self.response: Mapping[str, Any] = {}
         self._fields = {"ask": ask, **{name: value for name, value in fields.items() if value is not None}}
         self._read = read
         self._deadline = None if wait is None else time.monotonic() + wait
@@ -46,7 +48,8 @@ class Request(Generic[T]):
                 mark(error, is_temporary=not error.is_lasting)
             self.future.set_exception(error)
             return
+        self.response = response or {}
         try:
-            self.future.set_result(self._read(response or {}))
+            self.future.set_result(self._read(self.response))
         except Exception as failure:  # noqa: BLE001  The caller gets it from the future.
             self.future.set_exception(failure)

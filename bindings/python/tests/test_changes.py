@@ -16,6 +16,7 @@ from libpatroni import (
     PatroniError,
     is_retryable,
 )
+from libpatroni.plan import Change, report_stop
 
 
 @pytest.fixture
@@ -64,6 +65,14 @@ def test_a_cancelled_task_withdraws_its_change(monitor, simulator, patctl):
             assert not is_announced(monitor)
 
     asyncio.run(main())
+
+
+def test_a_stopped_plan_is_not_reported_by_its_last_step():
+    done = {"error": None, "outcome": {"kind": "done", "reason": "none", "message": ""}, "verified": True, "notices": []}
+    failure = {"kind": "incomplete", "reason": None, "delivery": "answered", "message": "stopped"}
+    request = Change(("restart", "--rolling")).execute()
+    request.finish({"exit_code": 1, "message": "stopped", "steps": [done], "failure": failure}, None)
+    assert report_stop(request).kind == "incomplete"
 
 
 def test_ctrl_c_withdraws_a_change(monitor, caplog):
