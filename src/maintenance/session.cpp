@@ -155,6 +155,14 @@ Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& 
 
 Result<ClusterStatus> Session::settle(const std::string& cluster, const Missing& missing) {
     const auto end = steady_clock::now() + k_reconnect_time;
+    // Unlike `await`, it does not wait for a cluster to appear: its name is probably wrong.
+    auto first = status(cluster);
+    if (!first && first.error().kind == ErrorKind::not_found) {
+        return first;
+    }
+    if (first && !missing(*first)) {
+        return first;
+    }
     return await(cluster, [&](const ClusterStatus& seen) {
         return steady_clock::now() < end ? missing(seen) : std::nullopt;
     });

@@ -59,6 +59,12 @@ TEST_F(MaintainedCluster, IsNotRestartedWhileAMemberIsDown) {
     EXPECT_THAT(report.steps, IsEmpty());
 }
 
+TEST_F(MaintainedCluster, IsNotAwaitedUnderAWrongName) {
+    const auto give_up = [](const Progress& progress) { throw std::logic_error(progress.message); };
+    EXPECT_THROW(maintenance_.run(RollingRestart{.cluster = "dmeo"}, {.on_progress = give_up}),
+                 Failure);
+}
+
 TEST_F(MaintainedCluster, IsDrainedOnlyWithTheApprovedPlan) {
     const auto preview = maintenance_.run(Drain{.host = "pg1"}, {.dry_run = true});
     ASSERT_TRUE(preview.succeeded());
