@@ -146,6 +146,7 @@ void Changer::check_approval(OperationPlan& plan, const Value& task) {
         fingerprints_[plan.seen.scope] = make_fingerprint(plan, task);
     } else {
         plan.refusal = change::refuse_other_plan(plan);
+        plan.refusal->message.insert(0, "the task differs from the approved one, or ");
     }
 }
 

@@ -53,6 +53,13 @@ Result<void> ChangeDialog::confirm(const std::string& name, bool is_destructive)
     return {};
 }
 
+std::string ChangeDialog::announce_option() const {
+    if (!options_.announced) {
+        return {};
+    }
+    return " --announce=" + std::to_string(options_.announced->count());
+}
+
 std::string ChangeDialog::text_of(const Finding& finding, const std::string& cluster) const {
     if (!finding.command.empty()) {
         return finding.message + ":  " + access_.command_line(finding.command, cluster);

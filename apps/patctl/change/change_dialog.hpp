@@ -31,6 +31,8 @@ public:
     /// `cancelled` after a "no".
     patroni::Result<void> confirm(const std::string& name, bool is_destructive);
 
+    /// Repeats --announce for a further command, after a blank. Empty without that option.
+    std::string announce_option() const;
     /// The message, with its command or with the option that applies.
     std::string text_of(const patroni::Finding& finding, const std::string& cluster) const;
     /// Prints the notes and warnings. Returns the refusal, if there is one.

@@ -144,7 +144,7 @@ private:
     }
 
     void print_next_steps() {
-        if (report_.outcome->kind == OutcomeKind::unknown) {
+        if (report_.outcome->kind == OutcomeKind::unknown && !report_.problem) {
             terminal_.out("Check the cluster before you repeat it:  patctl status" +
                           access_.source().described + " " +
                           patroni::shell_word(report_.plan.scope) + "\n");

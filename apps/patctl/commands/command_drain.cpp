@@ -166,7 +166,7 @@ private:
             if (old.was_replaced) {
                 reporter_.say("  " + access_.command_line("switchover", old.cluster) +
                               " --candidate " + patroni::shell_word(old.member) +
-                              (options_.announced ? " --announce" : "") + "\n");
+                              dialog_.announce_option() + "\n");
             }
         }
     }

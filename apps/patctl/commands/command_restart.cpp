@@ -110,13 +110,12 @@ private:
         }
         return "Another member is the leader now. To switch back:  " +
                access_.command_line("switchover", report.cluster) + " --candidate " +
-               shell_word(report.old_leader) + (options_.announced ? " --announce" : "") + "\n";
+               shell_word(report.old_leader) + dialog_.announce_option() + "\n";
     }
 
     std::string remaining_command(const RollingRestartReport& report) const {
         std::string command = access_.command_line("restart", report.cluster) + " --rolling" +
-                              (options_.announced ? " --announce" : "") +
-                              (options_.pending ? " --pending" : "");
+                              dialog_.announce_option() + (options_.pending ? " --pending" : "");
         if (options_.postgres_version) {
             command += " --pg-version " + shell_word(*options_.postgres_version);
         }

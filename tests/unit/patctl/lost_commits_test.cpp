@@ -245,6 +245,13 @@ TEST_F(ApprovedPlans, AreRefusedIfTheirSettingHasChanged) {
                 HasSubstr("no longer matches the plan"));
 }
 
+TEST_F(ApprovedPlans, AreRefusedWithAnotherOption) {
+    start();
+    const std::string condition = condition_of(run({"restart", "--dry-run", "-fjson"}));
+    EXPECT_THAT(run({"restart", "--anyway", "--yes", condition}).out,
+                HasSubstr("differs from the approved one"));
+}
+
 TEST_F(ApprovedPlans, ApproveNoStepIfTheDryRunHadNone) {
     start();
     for (Words words : {Words{"drain", "pg2"}, Words{"restart", "--rolling", "--pending"},
