@@ -2,8 +2,8 @@
 
 #include "change/config_changes.hpp"
 #include "codec/document_values.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/json.hpp"
+#include "codec/setting_value.hpp"
 #include "transport/digest.hpp"
 
 #include <cstdint>
