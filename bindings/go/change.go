@@ -147,7 +147,7 @@ func (w *Watcher) apply(ctx context.Context, r request) (*ChangeResult, error) {
 	return answer.Result, nil
 }
 
-// stoppedError returns the error of a change whose context has ended. It is nil if the change has succeeded all the same.
+// stoppedError returns the error of a change whose context has ended. It is nil if the change has succeeded anyway.
 func stoppedError(ctx context.Context, received line) error {
 	failure := received.Error
 	if failure == nil {

@@ -59,7 +59,7 @@ public:
         return left > left.zero() ? "announced for " + to_iso(at()) : "due now";
     }
 
-    /// False if the cluster has no scheduled switchover, or that of somebody else.
+    /// False if the cluster has no scheduled switchover, or that of another request.
     bool is_switchover_in(const Cluster& seen) const {
         const auto& scheduled = seen.scheduled_switchover;
         return scheduled && is_its_time(scheduled->at) && scheduled->to == switchover()->candidate;
