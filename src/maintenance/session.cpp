@@ -157,7 +157,7 @@ Result<ClusterStatus> Session::settle(const std::string& cluster, const Missing&
     const auto end = steady_clock::now() + k_reconnect_time;
     // Unlike `await`, it does not wait for a cluster to appear: its name is probably wrong.
     auto first = status(cluster);
-    if (!first && first.error().kind == ErrorKind::not_found) {
+    if (!first && (first.error().kind == ErrorKind::not_found || loop_.is_stopped())) {
         return first;
     }
     if (first && !missing(*first)) {
