@@ -1,5 +1,5 @@
+#include "base/float_text.hpp"
 #include "check.hpp"
-#include "codec/float_text.hpp"
 #include "codec/json.hpp"
 #include "codec/yaml.hpp"
 
@@ -13,7 +13,7 @@ namespace {
 void check_numbers(const Value& value) {
     if (const Value::Number* number = value.if_number()) {
         const double before = number->as_double();
-        const std::string text = codec::float_text(before);
+        const std::string text = float_text(before);
         fuzz::check(Value::Number{text}.as_double() == before || text.ends_with("inf"),
                     "a float that was written as Python does reads back");
         fuzz::check(text.find_first_of(".en") != std::string::npos, "it is not taken for an int");

@@ -32,6 +32,7 @@ add_dependencies(patroni_base patroni_version)
 # <linux/tcp.h> conflicts with the header of the C library.
 set_source_files_properties(base/system.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON
     COMPILE_DEFINITIONS $<$<BOOL:${PATRONI_POSIX_ONLY}>:PATRONI_POSIX_ONLY>)
+patroni_layer(settings)
 patroni_layer(codec patroni_boost patroni::yaml)
 patroni_layer(protocol patroni_boost)
 patroni_layer(topology)

@@ -2,7 +2,6 @@
 #include "base/closest.hpp"
 #include "base/named_file.hpp"
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "codec/yaml.hpp"
 #include "config/config_file.hpp"
 #include "config/environment.hpp"
@@ -12,6 +11,7 @@
 #include "patroni-router/pause_file.hpp"
 #include "patroni-router/router_settings.hpp"
 #include "patroni-router/router_values.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
@@ -99,7 +99,8 @@ private:
         Section top(configuration_, "");
         if (top.has("status_listen")) {
             const std::string text = top.text("status_listen");
-            const bool is_off = codec::parse_bool(Value(text)) == false;  // "False" for YAML's off.
+            const bool is_off =
+                settings::parse_bool(Value(text)) == false;  // "False" for YAML's off.
             settings_.status = is_off ? std::nullopt : parse_address(top, "status_listen", text);
         }
         if (top.has("control")) {

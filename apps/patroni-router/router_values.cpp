@@ -47,7 +47,7 @@ std::optional<ListenAddress> parse_address(Section& section, std::string_view ke
 void read_selector(Section& section, Selector& selector) {
     read_role(section, selector);
     if (const std::string lag = section.text("max_lag"); !lag.empty()) {
-        const auto bytes = codec::number_in(lag, "B");
+        const auto bytes = settings::number_in(lag, "B");
         bytes && *bytes >= 0 ? void(selector.max_lag_bytes = static_cast<std::uint64_t>(*bytes))
                              : section.fail("max_lag", "expected a size, such as 16MB");
     }

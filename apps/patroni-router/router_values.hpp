@@ -3,9 +3,9 @@
 // Reads single values of patroni-router.yml. The Section keeps the first error.
 
 #include "base/text.hpp"
-#include "codec/quantity.hpp"
 #include "config/section.hpp"
 #include "patroni-router/router_settings.hpp"
+#include "settings/quantity.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -27,7 +27,7 @@ void read_duration(config::Section& section, std::string_view key, auto& value,
     if (text.empty()) {
         return;
     }
-    const auto seconds = codec::number_in(text, "s");
+    const auto seconds = settings::number_in(text, "s");
     if (!seconds || !(*seconds >= min_seconds && *seconds <= 86400)) {
         return section.fail(key, min_seconds == 0 ? "expected a time, such as 30s or 500ms"
                                                   : "expected a time of at least a second");

@@ -1,7 +1,7 @@
 #include "codec/dcs_values.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 #include "simulator/patroni/cluster_state.hpp"
 
 #include <array>
@@ -58,7 +58,7 @@ void note_restart(MemberState& member, std::string_view name, const std::string&
 
 std::chrono::milliseconds wal_receiver_timeout_of(const Value& config) {
     const Value* value = parameter(config, "wal_receiver_timeout");
-    const auto number = value == nullptr ? std::nullopt : codec::parse_int(*value, "ms");
+    const auto number = value == nullptr ? std::nullopt : settings::parse_int(*value, "ms");
     if (!number || *number < 0 || !std::in_range<std::int32_t>(*number)) {
         return k_wal_receiver_timeout;
     }
@@ -74,7 +74,7 @@ SimulatedSync sync_of(const ClusterState& cluster) {
     if (cluster.since(4) && *mode == Value("quorum")) {
         return SimulatedSync::quorum;
     }
-    return codec::is_truthy(mode) ? SimulatedSync::sync : SimulatedSync::off;
+    return settings::is_truthy(mode) ? SimulatedSync::sync : SimulatedSync::off;
 }
 
 }  // namespace
@@ -106,7 +106,7 @@ Value first_config(const ClusterState& cluster) {
 }
 
 void apply_config(ClusterState& cluster) {
-    if (codec::ignored_reason(cluster.config).empty()) {
+    if (settings::ignored_reason(cluster.config).empty()) {
         apply_seconds(cluster, "ttl", cluster.ttl);
         apply_seconds(cluster, "loop_wait", cluster.loop_wait);
         apply_seconds(cluster, "retry_timeout", cluster.retry_timeout);
@@ -143,11 +143,11 @@ void set_config(ClusterState& cluster, Value config) {
 std::int64_t config_integer(const ClusterState& cluster, std::string_view key,
                             std::int64_t otherwise) {
     return cluster.config.find(key) == nullptr ? otherwise
-                                               : codec::number_in_effect(cluster.config, key);
+                                               : settings::number_in_effect(cluster.config, key);
 }
 
 bool config_flag(const ClusterState& cluster, std::string_view key) {
-    return codec::is_truthy(cluster.config.find(key));
+    return settings::is_truthy(cluster.config.find(key));
 }
 
 }  // namespace patroni::simulation

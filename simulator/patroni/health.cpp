@@ -1,8 +1,8 @@
 #include "simulator/patroni/health.hpp"
 
 #include "base/url_encoding.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 
@@ -117,7 +117,7 @@ bool is_healthy_2_1(const ClusterState& cluster, const MemberState& member,
     bool replica =
         running && sql_role_is_replica(cluster, member) && !member.has_tag("noloadbalance");
     if (const auto limit = find_parameter(query, "lag")) {
-        const auto bytes = codec::parse_int(*limit, "B");
+        const auto bytes = settings::parse_int(*limit, "B");
         replica = replica && !(bytes && lags(cluster, member, member.replayed, *bytes));
     }
     const bool in_set = !member.primary && cluster.in_sync_set(member);
@@ -187,9 +187,9 @@ bool is_ready(const ClusterState& cluster, const MemberState& member, std::strin
         return false;
     }
     const Query query = parse_query(target);
-    std::int64_t limit = codec::number_in_effect(cluster.config, "maximum_lag_on_failover");
+    std::int64_t limit = settings::number_in_effect(cluster.config, "maximum_lag_on_failover");
     if (const auto text = find_parameter(query, "lag")) {
-        limit = codec::parse_int(*text, "B").value_or(limit);
+        limit = settings::parse_int(*text, "B").value_or(limit);
     }
     const bool by_write = find_parameter(query, "mode") == "write";
     return !lags(cluster, member, by_write ? member.location : member.replayed, limit);

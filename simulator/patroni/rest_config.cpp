@@ -1,5 +1,5 @@
 // PATCH and PUT /config, and the requests between Patroni's members.
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 #include "simulator/patroni/rest_call.hpp"
 #include "simulator/patroni/transitions.hpp"
 
@@ -46,7 +46,7 @@ void patch_config(const RestCall& call) {
         return;
     }
     Value config = call.cluster().config;
-    if (codec::patch_config(config, *request)) {
+    if (settings::patch_config(config, *request)) {
         if (call.cluster().loses_race()) {
             call.error(409);
             return;

@@ -1,6 +1,6 @@
 // POST and DELETE /restart, POST /reinitialize.
 #include "codec/dcs_values.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 #include "simulator/patroni/rest_call.hpp"
 #include "simulator/patroni/restart_filter.hpp"
 
@@ -184,7 +184,7 @@ void post_reinitialize(const RestCall& call) {
     if (call.fails_without_store()) {
         return;
     }
-    const bool force = codec::is_truthy(request.find("force"));
+    const bool force = settings::is_truthy(request.find("force"));
     std::string problem;
     if (!call.cluster().lock) {
         problem = "Cluster has no leader, can not reinitialize";

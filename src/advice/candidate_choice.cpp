@@ -5,7 +5,7 @@
 #include "base/refused.hpp"
 #include "base/text.hpp"
 #include "codec/pod_text.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -50,9 +50,9 @@ Result<void> check_leader(const ClusterStatus& cluster) {
 }
 
 std::string standby_with_lower_limits(const ClusterStatus& cluster, const MemberHealth& leader) {
-    const auto raised = codec::raised_limits(leader.pending_restart_reason);
+    const auto raised = settings::raised_limits(leader.pending_restart_reason);
     const auto found = std::ranges::find_if(cluster.members, [&](const auto& member) {
-        const auto pending = codec::raised_limits(member.pending_restart_reason);
+        const auto pending = settings::raised_limits(member.pending_restart_reason);
         return !cluster.is_led_by(member.name) && std::ranges::any_of(pending, [&](auto limit) {
             return std::ranges::count(raised, limit) == 0;
         });

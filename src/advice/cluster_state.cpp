@@ -1,7 +1,7 @@
 #include "advice/cluster_state.hpp"
 
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 
@@ -34,11 +34,12 @@ bool is_starting(const MemberHealth& member) {
 }
 
 const MemberHealth* last_resort(const ClusterStatus& cluster) {
-    return best_survivor(cluster, codec::allows_promotion);
+    return best_survivor(cluster, settings::allows_promotion);
 }
 
 const MemberHealth* withheld_by_tag(const ClusterStatus& cluster) {
-    return best_survivor(cluster, [](const Value& tags) { return !codec::allows_promotion(tags); });
+    return best_survivor(cluster,
+                         [](const Value& tags) { return !settings::allows_promotion(tags); });
 }
 
 const MemberHealth* manual_successor(const ClusterStatus& cluster) {

@@ -5,8 +5,8 @@
 #include "base/text.hpp"
 #include "change/member_polls.hpp"
 #include "change/plan.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <map>
@@ -120,7 +120,7 @@ private:
         }
         for (const auto& [name, status] : statuses) {
             positions_[name] = position_of(status.standby_position(), status.timeline);
-            if (status.watchdog_failed || !codec::allows_promotion(status.tags)) {
+            if (status.watchdog_failed || !settings::allows_promotion(status.tags)) {
                 exclude(name);
             }
         }
@@ -171,7 +171,7 @@ private:
     }
 
     milliseconds max_wait() const {
-        const milliseconds ha_loop = codec::loop_wait(plan_.seen.config) + k_publish_delay;
+        const milliseconds ha_loop = settings::loop_wait(plan_.seen.config) + k_publish_delay;
         return std::min(
             timeout_, has_response_ ? k_max_wait : std::clamp(ha_loop, k_max_wait, 3 * k_max_wait));
     }

@@ -1,11 +1,11 @@
 #include "change/config_changes.hpp"
 
 #include "base/text.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/json.hpp"
-#include "codec/postgres_settings.hpp"
-#include "codec/quantity.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/postgres_settings.hpp"
+#include "settings/quantity.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -15,15 +15,15 @@
 namespace patroni::change {
 namespace {
 
-using codec::DynamicSetting;
-using codec::Reading;
-using codec::SettingType;
+using settings::DynamicSetting;
+using settings::Reading;
+using settings::SettingType;
 
 /// Adds every setting below a map, with its full name. An empty map is a value, and so is a map
 /// where Patroni expects another type.
 void flatten(const Value& value, const std::string& name, std::vector<ConfigChange>& settings) {
     const Value::Object* fields = value.if_object();
-    const DynamicSetting* known = codec::find_dynamic_setting(name);
+    const DynamicSetting* known = settings::find_dynamic_setting(name);
     if (fields == nullptr || (fields->empty() && !name.empty()) ||
         (known != nullptr && known->reading != Reading::map)) {
         settings.push_back({name, {}, value});
@@ -50,30 +50,30 @@ std::vector<ConfigChange> flattened(const Value& config) {
 }
 
 bool is_same_value(const ConfigChange& change) {
-    const std::string old_text = codec::scalar_text(change.before);
-    const std::string new_text = codec::scalar_text(change.now);
-    const auto* known = codec::find_dynamic_setting(change.setting);
+    const std::string old_text = settings::scalar_text(change.before);
+    const std::string new_text = settings::scalar_text(change.now);
+    const auto* known = settings::find_dynamic_setting(change.setting);
     if (known != nullptr && known->reading != Reading::text) {
         return known->reading == Reading::word  // All others are the same level.
                    ? equals_ignoring_case(old_text, "logical") ==
                          equals_ignoring_case(new_text, "logical")
-                   : codec::read_number(*known, change.before).value_or(known->default_value) ==
-                         codec::read_number(*known, change.now).value_or(known->default_value);
+                   : settings::read_number(*known, change.before).value_or(known->default_value) ==
+                         settings::read_number(*known, change.now).value_or(known->default_value);
     }
     const auto name = std::string_view(change.setting).substr(k_parameters.size());
-    const auto rules = codec::postgres_setting_rules(name);
+    const auto rules = settings::postgres_setting_rules(name);
     switch (rules.empty() ? SettingType::any : rules.back().type) {
         case SettingType::boolean:
         case SettingType::word_or_boolean:
-            if (const auto flag = codec::parse_bool(change.before)) {
-                return flag == codec::parse_bool(change.now);
+            if (const auto flag = settings::parse_bool(change.before)) {
+                return flag == settings::parse_bool(change.now);
             }
             break;
         case SettingType::integer:
         case SettingType::real: {
             const auto unit = rules.back().unit;
-            const auto a = codec::number_in(old_text, unit);
-            const auto b = codec::number_in(new_text, unit);
+            const auto a = settings::number_in(old_text, unit);
+            const auto b = settings::number_in(new_text, unit);
             return a && b && std::nearbyint(*a) == std::nearbyint(*b);
         }
         case SettingType::word:

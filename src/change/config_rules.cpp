@@ -4,14 +4,14 @@
 #include "base/postgres_version.hpp"
 #include "base/text.hpp"
 #include "change/slot_rules.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/hba_lines.hpp"
 #include "codec/json.hpp"
-#include "codec/parameter_conflicts.hpp"
-#include "codec/parameter_values.hpp"
-#include "codec/postgres_settings.hpp"
-#include "codec/quantity.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/hba_lines.hpp"
+#include "settings/parameter_conflicts.hpp"
+#include "settings/parameter_values.hpp"
+#include "settings/postgres_settings.hpp"
+#include "settings/quantity.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
@@ -25,10 +25,10 @@
 namespace patroni::change {
 namespace {
 
-using codec::DynamicSetting;
-using codec::Reading;
-using codec::SettingRule;
-using codec::SettingType;
+using settings::DynamicSetting;
+using settings::Reading;
+using settings::SettingRule;
+using settings::SettingType;
 
 constexpr std::int64_t k_newest_postgres = 180000;
 
@@ -82,9 +82,9 @@ bool is_switch(const DynamicSetting& setting) {
 
 /// The intended value, even if Patroni cannot read it: 16777216 for "16MB" in bytes, 1 for "y".
 std::optional<double> intended_number(const DynamicSetting& setting, const Value& value) {
-    std::string text = codec::scalar_text(value);
+    std::string text = settings::scalar_text(value);
     if (is_switch(setting)) {
-        const auto flag = codec::postgres_boolean(text);
+        const auto flag = settings::postgres_boolean(text);
         return flag ? std::optional(*flag ? 1.0 : 0.0) : std::nullopt;
     }
     if (setting.reading == Reading::python_int) {
@@ -94,7 +94,7 @@ std::optional<double> intended_number(const DynamicSetting& setting, const Value
     while (digits.size() > 1 && digits[0] == '0' && is_digit(digits[1])) {
         digits.remove_prefix(1);  // Otherwise it would be octal.
     }
-    return value.if_bool() != nullptr ? std::nullopt : codec::number_in(digits, setting.unit);
+    return value.if_bool() != nullptr ? std::nullopt : settings::number_in(digits, setting.unit);
 }
 
 /// An unambiguous form of a number or switch.
@@ -106,14 +106,14 @@ std::string plain(const DynamicSetting& setting, double number) {
 
 std::string number_fault(const DynamicSetting& setting, const Value& value) {
     if (setting.name == "synchronous_mode" &&
-        codec::is_quorum_mode(Value::object({{"synchronous_mode", value}}))) {
+        settings::is_quorum_mode(Value::object({{"synchronous_mode", value}}))) {
         return {};
     }
     const auto wanted = intended_number(setting, value);
     if (!wanted) {
         return expected(is_switch(setting) ? "true or false" : "a number", value);
     }
-    const auto read = codec::read_number(setting, value);
+    const auto read = settings::read_number(setting, value);
     if (read != wanted) {
         return (read ? "Patroni reads " + in_quotes(shown(value)) + " as " + plain(setting, *read)
                      : "Patroni cannot read " + in_quotes(shown(value))) +
@@ -131,7 +131,7 @@ std::string number_fault(const DynamicSetting& setting, const Value& value) {
 /// One port, or a list for several hosts: "5432,5433".
 bool is_port(const Value& value) {
     constexpr int k_max = 65535;
-    return std::ranges::all_of(split(codec::scalar_text(value), ','), [](std::string_view port) {
+    return std::ranges::all_of(split(settings::scalar_text(value), ','), [](std::string_view port) {
         const auto number = parse_integer<int>(port);
         return number && *number > 0 && *number <= k_max;
     });
@@ -148,30 +148,30 @@ bool is_list_of_texts(const Value& value) {
 std::string fault_of(const DynamicSetting& setting, const Value& value) {
     switch (setting.reading) {
         case Reading::list:
-            return value.if_array() != nullptr || !codec::is_set(&value)
+            return value.if_array() != nullptr || !settings::is_set(&value)
                        ? std::string()
                        : expected("a list", value);
         case Reading::texts:
             if (setting.name == "postgresql.pg_hba" && is_list_of_texts(value)) {
-                return codec::hba_fault(*value.if_array());
+                return settings::hba_fault(*value.if_array());
             }
-            return !codec::is_set(&value) || is_list_of_texts(value)
+            return !settings::is_set(&value) || is_list_of_texts(value)
                        ? std::string()
                        : expected("a list of strings", value);
         case Reading::map:
-            return value.if_object() != nullptr || !codec::is_set(&value)
+            return value.if_object() != nullptr || !settings::is_set(&value)
                        ? std::string()
                        : expected("a map of settings", value);
         case Reading::text:
             return value.if_string() != nullptr ? std::string() : expected("a string", value);
         case Reading::port:
-            return is_port(value) || !codec::is_set(&value) ? std::string()
-                                                            : expected("a port", value);
+            return is_port(value) || !settings::is_set(&value) ? std::string()
+                                                               : expected("a port", value);
         case Reading::word: {
             // Patroni translates the first, an old name, for the version of the server.
             constexpr std::array<std::string_view, 3> k_levels = {"hot_standby", "replica",
                                                                   "logical"};
-            return std::ranges::count(k_levels, to_lower(codec::scalar_text(value))) > 0
+            return std::ranges::count(k_levels, to_lower(settings::scalar_text(value))) > 0
                        ? std::string()
                        : expected("replica or logical", value);
         }
@@ -183,22 +183,23 @@ std::string fault_of(const DynamicSetting& setting, const Value& value) {
 /// Empty: no problem that can be found without the server.
 std::string value_fault(std::string_view name, const SettingRule& rule, const Value& value,
                         std::int64_t version) {
-    const bool is_switch = codec::parse_bool(value).has_value();
+    const bool is_switch = settings::parse_bool(value).has_value();
     switch (rule.type) {
         case SettingType::any:
-            return codec::parameter_text_fault(name, codec::scalar_text(value), version);
+            return settings::parameter_text_fault(name, settings::scalar_text(value), version);
         case SettingType::boolean:
             return is_switch ? std::string() : expected("on or off", value);
         case SettingType::integer:
         case SettingType::real:
-            return codec::parameter_number_fault(name, rule, codec::scalar_text(value), version);
+            return settings::parameter_number_fault(name, rule, settings::scalar_text(value),
+                                                    version);
         case SettingType::word:
         case SettingType::word_or_boolean:
             break;
     }
     const bool takes_switch = rule.type == SettingType::word_or_boolean;
     return (is_switch && takes_switch) ||
-                   std::ranges::count(rule.words, to_lower(codec::scalar_text(value))) > 0
+                   std::ranges::count(rule.words, to_lower(settings::scalar_text(value))) > 0
                ? std::string()
                : expected(
                      "one of " + (takes_switch ? "on, off, " : std::string()) + joined(rule.words),
@@ -222,16 +223,17 @@ std::string fault_in_all_versions(std::string_view name, const std::vector<Setti
 /// Patroni replaces it, or PostgreSQL does not start.
 ConfigFault parameter_fault(std::string_view name, const Value& value,
                             const ServerVersions& versions) {
-    if (const auto similar = codec::similar_postgres_setting(name); !similar.empty()) {
+    if (const auto similar = settings::similar_postgres_setting(name); !similar.empty()) {
         return {{}, "is not a PostgreSQL parameter; did you mean " + std::string(similar) + "?"};
     }
     if (value.is_container()) {
         return {{}, expected("one value", value)};
     }
-    if (auto fault = codec::parameter_line_fault(name, codec::scalar_text(value)); !fault.empty()) {
+    if (auto fault = settings::parameter_line_fault(name, settings::scalar_text(value));
+        !fault.empty()) {
         return {{}, std::move(fault)};
     }
-    const auto rules = codec::postgres_setting_rules(name);
+    const auto rules = settings::postgres_setting_rules(name);
     if (rules.empty()) {
         return {};
     }
@@ -244,7 +246,7 @@ ConfigFault parameter_fault(std::string_view name, const Value& value,
     bool stops_server = false;  // Patroni passes texts on without a check.
     for (const std::int64_t version : versions) {
         const std::string server = "PostgreSQL " + postgres_version(version);
-        const auto rule = codec::postgres_setting_rule(name, version);
+        const auto rule = settings::postgres_setting_rule(name, version);
         if (!rule) {
             problems.push_back("has no effect on " + server + ", which does not have it");
         } else if (auto problem = value_fault(name, *rule, value, version); !problem.empty()) {
@@ -261,28 +263,28 @@ ConfigFault parameter_fault(std::string_view name, const Value& value,
 /// Patroni checks only a lower limit of the parameters that it passes on the command line.
 std::string upper_limit_fault(const DynamicSetting& setting, const Value& value,
                               const ServerVersions& versions) {
-    const auto number = codec::read_number(setting, value);
+    const auto number = settings::read_number(setting, value);
     if (!setting.name.starts_with(k_parameters) || setting.reading != Reading::parse_int ||
         !number) {
         return {};
     }
     const ConfigFault fault =
         parameter_fault(setting.name.substr(k_parameters.size()),
-                        Value(*codec::parse_int(value, setting.unit)), versions);
+                        Value(*settings::parse_int(value, setting.unit)), versions);
     return fault.is_harmless ? std::string() : fault.problem;
 }
 
 /// What the parameters need from each other, and from the hosts.
 std::vector<ConfigFault> start_faults(const Value& config, const ServerVersions& versions) {
-    const codec::Parameters parameters = codec::parameters_of(config);
+    const settings::Parameters parameters = settings::parameters_of(config);
     std::vector<ConfigFault> faults;
     for (const std::int64_t version :
          versions.empty() ? ServerVersions{k_newest_postgres} : versions) {
-        for (auto& [name, problem] : codec::parameter_conflicts(parameters, version)) {
+        for (auto& [name, problem] : settings::parameter_conflicts(parameters, version)) {
             faults.push_back({std::string(k_parameters) + name, std::move(problem)});
         }
     }
-    for (auto& [name, problem] : codec::host_requirements(parameters)) {
+    for (auto& [name, problem] : settings::host_requirements(parameters)) {
         faults.push_back({std::string(k_parameters) + name, std::move(problem), true});
     }
     return faults;
@@ -292,7 +294,7 @@ std::vector<ConfigFault> start_faults(const Value& config, const ServerVersions&
 std::string name_fault(std::string_view name) {
     // The first part that Patroni does not know may be the mistake.
     std::size_t end = name.find('.');
-    while (end != std::string_view::npos && codec::find_dynamic_setting(name.substr(0, end))) {
+    while (end != std::string_view::npos && settings::find_dynamic_setting(name.substr(0, end))) {
         end = name.find('.', end + 1);
     }
     const bool is_map = end != std::string_view::npos;
@@ -300,12 +302,12 @@ std::string name_fault(std::string_view name) {
     const std::string_view level = name.substr(0, name.rfind('.') + 1);
     const std::string_view last = name.substr(level.size());
     if (!is_map && (level.empty() || level == "postgresql.") &&
-        !codec::postgres_setting_rules(last).empty()) {
+        !settings::postgres_setting_rules(last).empty()) {
         return "is a PostgreSQL parameter: use -p " + std::string(last) +
                "=VALUE, or postgresql.parameters." + std::string(last);
     }
     std::vector<std::string_view> known;
-    for (const DynamicSetting& setting : codec::dynamic_settings()) {
+    for (const DynamicSetting& setting : settings::dynamic_settings()) {
         if (setting.name.substr(0, setting.name.rfind('.') + 1) == level &&
             (!is_map || setting.reading == Reading::map)) {
             known.push_back(setting.name.substr(level.size()));
@@ -313,7 +315,7 @@ std::string name_fault(std::string_view name) {
     }
     std::string similar = std::string(closest(last, known));
     if (similar.empty() && level.empty() && !is_map) {
-        const auto parameter = codec::similar_postgres_setting(last);
+        const auto parameter = settings::similar_postgres_setting(last);
         similar = parameter.empty() ? "" : std::string(k_parameters) + std::string(parameter);
     } else if (!similar.empty()) {
         similar.insert(0, level);
@@ -336,7 +338,7 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
     if (const auto place = other_place(name); !place.empty()) {
         return {{}, "has no effect here: it is set by " + std::string(place), true};
     }
-    if (const auto* known = codec::find_dynamic_setting(name); known != nullptr) {
+    if (const auto* known = settings::find_dynamic_setting(name); known != nullptr) {
         std::string fault = fault_of(*known, setting.now);
         return {{}, fault.empty() ? upper_limit_fault(*known, setting.now, versions) : fault};
     }
@@ -377,13 +379,13 @@ std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& v
     std::ranges::move(slot_faults(config, versions), std::back_inserter(faults));
     const Value* standby = config.find("standby_cluster");
     const auto* source = standby != nullptr ? standby->if_object() : nullptr;
-    if (source != nullptr && !codec::is_standby_cluster(config) &&
+    if (source != nullptr && !settings::is_standby_cluster(config) &&
         std::ranges::any_of(*source,
-                            [](const auto& field) { return codec::is_set(&field.second); })) {
+                            [](const auto& field) { return settings::is_set(&field.second); })) {
         faults.push_back(
             {"standby_cluster", "has no effect without a host, a port or a restore_command"});
     }
-    if (!codec::has_time_to_retry(config)) {
+    if (!settings::has_time_to_retry(config)) {
         faults.push_back(
             {"ttl",
              "must be at least loop_wait + 2 * retry_timeout. Raise ttl, or lower these two"});
@@ -417,14 +419,14 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
     std::vector<ConfigFault> faults;
     for (const ConfigChange& change : changes) {
         if (*versions.begin() < k_quorum && change.setting == "synchronous_mode" &&
-            codec::is_quorum_mode(Value::object({{change.setting, change.now}}))) {
+            settings::is_quorum_mode(Value::object({{change.setting, change.now}}))) {
             faults.push_back(
                 {change.setting,
                  "quorum needs Patroni 4.0 or later; earlier versions treat it as off"});
         }
         if (*versions.begin() < k_quorum &&
             change.setting == "postgresql.parameters.wal_log_hints" &&
-            codec::parse_bool(change.now) == false) {
+            settings::parse_bool(change.now) == false) {
             faults.push_back({change.setting, "Patroni before 4.0 always has it on"});
         }
         const auto* known = std::ranges::find(k_since, change.setting, &SettingOfVersion::name);
@@ -450,10 +452,10 @@ std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& c
         }
         const auto name = std::string_view(change.setting).substr(k_parameters.size());
         const bool waits = versions.empty()
-                               ? codec::needs_restart(name, 0)
+                               ? settings::needs_restart(name, 0)
                                : std::ranges::any_of(versions, [&](std::int64_t version) {
-                                     return codec::postgres_setting_rule(name, version) &&
-                                            codec::needs_restart(name, version);
+                                     return settings::postgres_setting_rule(name, version) &&
+                                            settings::needs_restart(name, version);
                                  });
         if (waits && !is_same_value(change)) {
             names.push_back(escape_untrusted(name));

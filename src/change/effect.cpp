@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 #include "change/plan.hpp"
 #include "codec/pod_text.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -77,7 +77,7 @@ public:
     /// response, the configuration must show the mode as well.
     bool operator()(const SetPause& action) const {
         return (!is_unanswered() || now_.config.is_null() ||
-                codec::is_truthy(now_.config.find("pause")) == action.on) &&
+                settings::is_truthy(now_.config.find("pause")) == action.on) &&
                std::ranges::all_of(now_.members, [&](const PublishedMember& member) {
                    return plan_.seen.find(member.name) == nullptr || !member.api ||
                           codec::is_down(member.pod) || member.paused == action.on;
@@ -85,7 +85,7 @@ public:
     }
     bool operator()(const ChangeConfig& action) const {
         Value config = now_.config;
-        return config.if_object() != nullptr && !codec::patch_config(config, action.patch);
+        return config.if_object() != nullptr && !settings::patch_config(config, action.patch);
     }
     /// The leader follows the configuration one HA loop later.
     bool operator()(const DemoteCluster&) const {
@@ -147,7 +147,7 @@ private:
     /// nullopt: the configuration is unknown.
     std::optional<bool> is_configured_standby() const {
         return now_.config.if_object() != nullptr
-                   ? std::optional(codec::is_standby_cluster(now_.config))
+                   ? std::optional(settings::is_standby_cluster(now_.config))
                    : std::nullopt;
     }
 

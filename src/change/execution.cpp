@@ -7,10 +7,10 @@
 #include "change/change_leader.hpp"
 #include "change/plan_match.hpp"
 #include "change/plan_parts.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/member_decoder.hpp"
 #include "rest/command_outcome.hpp"
 #include "rest/member_caller.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include <patroni/capability.hpp>
 
@@ -148,7 +148,7 @@ private:
     /// then, it is hung, and the DCS is more reliable.
     milliseconds max_response_time() const {
         constexpr std::chrono::seconds k_least{10};
-        return 2 * std::max(codec::loop_wait(plan_.seen.config), k_least) + k_least;
+        return 2 * std::max(settings::loop_wait(plan_.seen.config), k_least) + k_least;
     }
 
     void change_leader() {

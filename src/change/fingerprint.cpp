@@ -3,7 +3,7 @@
 #include "change/config_changes.hpp"
 #include "codec/document_values.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 #include "transport/digest.hpp"
 
 #include <cstdint>
@@ -94,7 +94,7 @@ private:
         const Value before = plan_.seen.config.is_null() ? Value::object() : plan_.seen.config;
         Value after = action.replaces ? Value::object() : before;
         if (action.patch.if_object() != nullptr) {
-            codec::patch_config(after, action.patch);
+            settings::patch_config(after, action.patch);
         }
         return array_of(config_changes(before, after), [](const ConfigChange& change) {
             return Value(Value::Array{change.setting, change.before, change.now});

@@ -2,8 +2,8 @@
 
 #include "base/operation_of.hpp"
 #include "change/member_polls.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/member_decoder.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -66,7 +66,8 @@ Operation LossCheck::finish(std::string new_leader, milliseconds timeout,
     poll_.cancel();
     new_leader_ = std::move(new_leader);
     // A member responds with the history that it read at the start of its last HA loop.
-    const milliseconds ha_loop = io_.watch ? milliseconds(0) : codec::loop_wait(plan_.seen.config);
+    const milliseconds ha_loop =
+        io_.watch ? milliseconds(0) : settings::loop_wait(plan_.seen.config);
     deadline_ =
         steady_clock::now() + std::min({timeout, k_history_delay + ha_loop, k_max_history_wait});
     done_ = std::move(done);

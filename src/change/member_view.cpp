@@ -2,8 +2,8 @@
 
 #include "base/text.hpp"
 #include "codec/dcs_values.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 
@@ -87,9 +87,9 @@ void add_config(Cluster& cluster, std::string_view text) {
     auto [config, problem] = codec::read_config(text);
     if (!config.is_null()) {
         cluster.config = std::move(config);
-        cluster.paused = codec::is_truthy(cluster.config.find("pause"));
-        cluster.standby_cluster = codec::is_standby_cluster(cluster.config);
-        problem = codec::ignored_reason(cluster.config);
+        cluster.paused = settings::is_truthy(cluster.config.find("pause"));
+        cluster.standby_cluster = settings::is_standby_cluster(cluster.config);
+        problem = settings::ignored_reason(cluster.config);
     }
     if (!problem.empty()) {
         cluster.problems.push_back(

@@ -2,9 +2,9 @@
 
 #include "base/text.hpp"
 #include "change/plan_parts.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/setting_value.hpp"
 #include "rest/command_outcome.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -14,7 +14,7 @@ namespace patroni::change {
 std::vector<const PublishedMember*> candidates(const Cluster& seen) {
     std::vector<const PublishedMember*> found;
     for (const PublishedMember& member : seen.members) {
-        if (member.name != seen.leader && codec::allows_promotion(member.tags)) {
+        if (member.name != seen.leader && settings::allows_promotion(member.tags)) {
             found.push_back(&member);
         }
     }
@@ -78,7 +78,7 @@ void request_any_member(OperationPlan& plan, const char* call, std::string summa
 Value pending_on_leader(const OperationPlan& plan) {
     const PublishedMember* leader = find_leader(plan.seen);
     return leader != nullptr
-               ? codec::pending_changes(leader->pending_restart_reason, plan.seen.config)
+               ? settings::pending_changes(leader->pending_restart_reason, plan.seen.config)
                : Value();
 }
 

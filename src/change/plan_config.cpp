@@ -3,8 +3,8 @@
 #include "change/plan_parts.hpp"
 #include "change/slot_rules.hpp"
 #include "codec/dcs_values.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
@@ -83,8 +83,8 @@ void warn_of_new_role(OperationPlan& plan, const Value& now) {
         const Value* next = now.find("standby_cluster")->find(field);
         return (old != nullptr ? *old : Value()) != (next != nullptr ? *next : Value());
     };
-    if (codec::is_standby_cluster(now)) {
-        if (!codec::is_standby_cluster(before)) {
+    if (settings::is_standby_cluster(now)) {
+        if (!settings::is_standby_cluster(before)) {
             warn(plan,
                  "the cluster becomes read-only, and its members become copies of the source "
                  "server. Commits that only this cluster has are lost");
@@ -94,7 +94,7 @@ void warn_of_new_role(OperationPlan& plan, const Value& now) {
                 "the standby cluster will replicate from another source. That fails if it is not a "
                 "copy of the same data");
         }
-    } else if (codec::is_standby_cluster(before)) {
+    } else if (settings::is_standby_cluster(before)) {
         warn(plan,
              "the cluster stops replicating and accepts writes. Make sure that its source is no "
              "longer the primary for the same clients");
@@ -147,7 +147,8 @@ ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, cons
             .push_back((place != action.places.end() ? place->second + ": " : "") +
                        escape_untrusted(fault.setting, 128) + ": " + fault.problem);
     }
-    if (auto ignored = codec::ignored_reason(config); !ignored.empty() && review.faults.empty()) {
+    if (auto ignored = settings::ignored_reason(config);
+        !ignored.empty() && review.faults.empty()) {
         review.faults.push_back(std::move(ignored));
     }
     return review;
@@ -221,7 +222,7 @@ void plan_action(OperationPlan& plan, const ChangeConfig& action) {
     }
     const Value before = unknown.empty() ? plan.seen.config : Value::object();
     Value config = action.replaces ? Value::object() : before;
-    if (action.patch.if_object() == nullptr || !codec::patch_config(config, action.patch) ||
+    if (action.patch.if_object() == nullptr || !settings::patch_config(config, action.patch) ||
         config == plan.seen.config) {
         return refuse(plan, Reason::nothing_to_do, "the configuration already has these values");
     }
@@ -241,8 +242,8 @@ void plan_action(OperationPlan& plan, const ChangeConfig& action) {
     std::ranges::copy(review.faults, std::back_inserter(plan.warnings));
     std::ranges::copy(review.remarks, std::back_inserter(plan.warnings));
     warn_of_new_role(plan, config);
-    if (codec::is_truthy(config.find("synchronous_mode_strict")) &&
-        !codec::is_truthy(before.find("synchronous_mode_strict"))) {
+    if (settings::is_truthy(config.find("synchronous_mode_strict")) &&
+        !settings::is_truthy(before.find("synchronous_mode_strict"))) {
         warn(plan, "synchronous_mode_strict blocks commits while there is no synchronous standby");
     }
     warn_of_restart(plan, config, changes);
@@ -275,8 +276,8 @@ void plan_action(OperationPlan& plan, const DemoteCluster& action) {
                       "a standby cluster needs a host, a port or a restore command");
     }
     Value config = plan.seen.config.is_null() ? Value::object() : plan.seen.config;
-    const bool is_standby = codec::is_standby_cluster(config);
-    const bool is_changed = codec::patch_config(config, standby_patch(source, config));
+    const bool is_standby = settings::is_standby_cluster(config);
+    const bool is_changed = settings::patch_config(config, standby_patch(source, config));
     change_role(plan, Role::standby_leader, is_standby && !is_changed,
                 is_standby ? "let the standby cluster replicate from another source"
                            : "make the cluster a standby cluster");
@@ -284,7 +285,7 @@ void plan_action(OperationPlan& plan, const DemoteCluster& action) {
 }
 
 void plan_action(OperationPlan& plan, const PromoteCluster&) {
-    change_role(plan, Role::primary, !codec::is_standby_cluster(plan.seen.config),
+    change_role(plan, Role::primary, !settings::is_standby_cluster(plan.seen.config),
                 "turn the standby cluster into a regular cluster");
     warn_of_new_role(plan, Value::object());
 }

@@ -1,8 +1,8 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
 #include "change/plan_parts.hpp"
-#include "codec/setting_value.hpp"
 #include "rest/encode.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -36,8 +36,8 @@ bool is_synchronous(const OperationPlan& plan, std::string_view member) {
 std::string quorum_refusal(const OperationPlan& plan) {
     const PublishedMember* leader = find_leader(plan.seen);
     const bool is_quorum = plan.seen.quorum_mode && plan.seen.sync && leader != nullptr;
-    return is_quorum && codec::switchover_quorum(leader->patroni_version,
-                                                 plan.seen.sync->quorum.value_or(0), true) > 0
+    return is_quorum && settings::switchover_quorum(leader->patroni_version,
+                                                    plan.seen.sync->quorum.value_or(0), true) > 0
                ? "Patroni " + escape_untrusted(leader->patroni_version, 32) + " on the leader " +
                      in_quotes(leader->name) +
                      " refuses a named candidate while commits need a quorum. "

@@ -1,8 +1,8 @@
 #include "base/text.hpp"
 #include "change/plan_parts.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/setting_value.hpp"
 #include "rest/encode.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 
@@ -17,7 +17,7 @@ std::vector<const PublishedMember*> restart_order(const OperationPlan& plan) {
     for (const PublishedMember& member : plan.seen.members) {
         order.push_back(&member);
     }
-    const bool is_leader_first = codec::lowers_limits(pending_on_leader(plan));
+    const bool is_leader_first = settings::lowers_limits(pending_on_leader(plan));
     std::ranges::stable_partition(order, [&](const auto* member) {
         return (member->name == plan.seen.leader) == is_leader_first;
     });
@@ -75,7 +75,7 @@ void request_each_member(OperationPlan& plan, const WhichMembers& which, const c
 /// A standby stops if its primary has higher limits, such as `max_connections`.
 void warn_of_raised_limits(OperationPlan& plan) {
     const Value reason = pending_on_leader(plan);
-    const auto raised = codec::raised_limits(reason);
+    const auto raised = settings::raised_limits(reason);
     if (raised.empty() || !has_request(plan, *plan.seen.leader)) {
         return;
     }
@@ -94,13 +94,13 @@ void warn_of_raised_limits(OperationPlan& plan) {
 void warn_of_kept_limits(OperationPlan& plan) {
     const Cluster& seen = plan.seen;
     const PublishedMember* leader = find_leader(seen);
-    const auto kept_by_leader = codec::lowered_limits(pending_on_leader(plan));
+    const auto kept_by_leader = settings::lowered_limits(pending_on_leader(plan));
     for (const PlannedRequest& request : plan.requests) {
         if (leader != nullptr && request.member == leader->name && !seen.standby_cluster) {
             return;  // The replicas restart later, and then accept the lower limits.
         }
-        auto kept = codec::lowered_limits(
-            codec::pending_changes(seen.find(request.member)->pending_restart_reason, seen.config));
+        auto kept = settings::lowered_limits(settings::pending_changes(
+            seen.find(request.member)->pending_restart_reason, seen.config));
         if (!seen.standby_cluster) {
             std::erase_if(kept, [&](std::string_view limit) {
                 return std::ranges::count(kept_by_leader, limit) == 0;
@@ -120,7 +120,7 @@ void warn_of_kept_limits(OperationPlan& plan) {
 void warn_of_overridden_settings(OperationPlan& plan) {
     for (const PublishedMember& member : plan.seen.members) {
         const Value& reason = member.pending_restart_reason;
-        const Value changes = codec::pending_changes(reason, plan.seen.config);
+        const Value changes = settings::pending_changes(reason, plan.seen.config);
         if (changes == reason || !has_request(plan, member.name)) {
             continue;
         }

@@ -7,7 +7,7 @@
 #include "change/member_polls.hpp"
 #include "change/plan_parts.hpp"
 #include "change/read_schedule.hpp"
-#include "codec/dynamic_config.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include <algorithm>
 #include <map>
@@ -369,7 +369,7 @@ private:
         const auto at = planned ? Timestamp::parse(planned->at) : std::nullopt;
         return std::holds_alternative<CancelScheduledSwitchover>(plan_.action) && at && at->time &&
                !plan_.seen.paused.value_or(false) &&
-               *at->time - wall_now() < codec::loop_wait(plan_.seen.config);
+               *at->time - wall_now() < settings::loop_wait(plan_.seen.config);
     }
 
     const ClusterIo& io_;
@@ -401,7 +401,7 @@ private:
     std::set<std::string> unresponsive_;
     /// Ends before `deadline_`, so that slow members do not hide the result.
     transport::SteadyTime config_deadline_ = std::min(
-        steady_clock::now() + codec::loop_wait(plan_.seen.config) + k_config_delay + interval(),
+        steady_clock::now() + settings::loop_wait(plan_.seen.config) + k_config_delay + interval(),
         deadline_ - k_interval - interval());
     Operation step_;
 };

@@ -4,11 +4,11 @@
 #include "client/diagnosis_steps.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
 #include "dcs/backend.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "discovery/dcs_members.hpp"
 #include "discovery/registrator.hpp"
+#include "settings/setting_value.hpp"
 #include "transport/connect_limit.hpp"
 #include "transport/http_client.hpp"
 
@@ -129,7 +129,7 @@ private:
         const auto document = response ? codec::parse_json(response->body) : Result<Value>();
         const Value* health = document ? document->find("health") : nullptr;
         DiagnosisStep& step = diagnosis_.steps.back();
-        if (health != nullptr && codec::scalar_text(*health) == "false") {
+        if (health != nullptr && settings::scalar_text(*health) == "false") {
             step.state = DiagnosisStep::State::failed;
             // etcd has a reason since version 3.5.
             const std::string reason =

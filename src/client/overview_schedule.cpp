@@ -3,7 +3,7 @@
 #include "base/random_engine.hpp"
 #include "base/text.hpp"
 #include "codec/dcs_contact.hpp"
-#include "codec/dynamic_config.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -178,7 +178,8 @@ OverviewSchedule::Responses OverviewSchedule::with_dcs(const Responses& response
     // The DCS may be down for all, unless a member has reached it after another one had failed.
     std::erase_if(usable, [&](const Response& response) {
         const auto silence = codec::dcs_silence(*response.status, clock);
-        return shortest_loss && silence && *shortest_loss - *silence <= codec::loop_wait(config_);
+        return shortest_loss && silence &&
+               *shortest_loss - *silence <= settings::loop_wait(config_);
     });
     return usable;
 }

@@ -5,10 +5,10 @@
 #include "base/logging.hpp"
 #include "base/text.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
 #include "dcs/etcd2/etcd2_requests.hpp"
 #include "dcs/etcd3/etcd3_requests.hpp"
 #include "dcs/find_endpoints.hpp"
+#include "settings/setting_value.hpp"
 #include "transport/connect_limit.hpp"
 #include "transport/http_client.hpp"
 
@@ -34,7 +34,7 @@ std::optional<bool> etcd_health(const Result<protocol::Response>& response) {
     }
     const auto document = codec::parse_json(response->body);
     const Value* health = document ? document->find("health") : nullptr;
-    return health != nullptr ? codec::parse_bool(*health) : std::nullopt;
+    return health != nullptr ? settings::parse_bool(*health) : std::nullopt;
 }
 
 /// Lists the nodes of etcd, resolves their names, and checks their health. Each of these steps

@@ -3,9 +3,9 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/dcs_values.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/gone_members.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <map>
@@ -89,16 +89,16 @@ private:
         status_ = read(find("status") ? "status" : "optime/leader", &read_status);
         cluster_.leader_lsn = status_.leader_lsn;
         cluster_.slots = status_.slots;
-        report("config", ignored_reason(cluster_.config));
-        report("config", loop_failure_reason(cluster_.config));
+        report("config", settings::ignored_reason(cluster_.config));
+        report("config", settings::loop_failure_reason(cluster_.config));
         if (!cluster_.config.is_null()) {
-            cluster_.paused = is_truthy(cluster_.config.find("pause"));
+            cluster_.paused = settings::is_truthy(cluster_.config.find("pause"));
         }
-        cluster_.standby_cluster = is_standby_cluster(cluster_.config);
+        cluster_.standby_cluster = settings::is_standby_cluster(cluster_.config);
         // The key can be left over from before the mode was switched off.
-        if (is_synchronous(cluster_.config)) {
+        if (settings::is_synchronous(cluster_.config)) {
             cluster_.sync = sync_;
-            cluster_.quorum_mode = is_quorum_mode(cluster_.config);
+            cluster_.quorum_mode = settings::is_quorum_mode(cluster_.config);
         }
         const FailoverRequest request = read("failover", &read_failover);
         if (request.scheduled_at) {

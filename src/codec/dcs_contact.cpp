@@ -1,6 +1,6 @@
 #include "codec/dcs_contact.hpp"
 
-#include "codec/dynamic_config.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include <patroni/capability.hpp>
 
@@ -29,7 +29,7 @@ std::optional<std::chrono::seconds> dcs_silence(const MemberStatus& status, Wall
 
 bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now, bool can_retry) {
     const auto silence = dcs_silence(status, now);
-    return silence && *silence - k_clock_margin > loop_wait(config) &&
+    return silence && *silence - k_clock_margin > settings::loop_wait(config) &&
            (can_retry || status.cluster_unlocked || status.failsafe_mode_is_active);
 }
 

@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <clocale>
@@ -98,7 +98,7 @@ std::optional<Lsn> known_lsn(const Value* value) {
     if (const std::uint64_t* natural = value->if_uint()) {
         return *natural != 0 ? std::optional(Lsn(*natural)) : std::nullopt;
     }
-    const auto bytes = python_int(*value);  // Annotations on Kubernetes are strings.
+    const auto bytes = settings::python_int(*value);  // Annotations on Kubernetes are strings.
     return bytes && *bytes > 0 ? std::optional(Lsn(static_cast<std::uint64_t>(*bytes)))
                                : std::nullopt;
 }
@@ -173,8 +173,8 @@ Read<std::optional<SyncState>> read_sync(std::string_view text) {
     }
     SyncState state{std::move(*leader), split_names(text_field(object, "sync_standby")), {}};
     if (const Value* quorum = object.find("quorum"); quorum != nullptr && !quorum->is_null()) {
-        state.quorum = python_int(*quorum);
-        if (!state.quorum && is_set(quorum)) {
+        state.quorum = settings::python_int(*quorum);
+        if (!state.quorum && settings::is_set(quorum)) {
             return {std::nullopt,
                     "the quorum is not a number"};  // Patroni ignores the whole key then.
         }

@@ -1,6 +1,6 @@
 // Methods of the structs in the public headers.
+#include "base/float_text.hpp"
 #include "base/text.hpp"
-#include "codec/float_text.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/json.hpp"
 #include "codec/pod_text.hpp"
@@ -82,7 +82,7 @@ const MemberHealth* ClusterStatus::starting_leader() const noexcept {
 
 Value::Value(double value) {
     if (std::isfinite(value)) {
-        data_ = Number{codec::float_text(value)};
+        data_ = Number{float_text(value)};
     }
 }
 

@@ -2,7 +2,7 @@
 #include "base/url_encoding.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/fields.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -64,9 +64,9 @@ void read_data(Read<PublishedMember>& decoded, const Value& data) {
     }
     member.pooler = postgres_address(text_field(data, "proxy_url"));
     if (const Value* url = data.find("api_url"); url && !url->is_null() && !member.api) {
-        decoded.problem =
-            "api_url is not the address of a REST API: " + shown_address(scalar_text(*url)) +
-            ". Check restapi.connect_address of that member";
+        decoded.problem = "api_url is not the address of a REST API: " +
+                          shown_address(settings::scalar_text(*url)) +
+                          ". Check restapi.connect_address of that member";
     }
     member.role_reported = text_field(data, "role");
     member.role = parse_role(member.role_reported);

@@ -1,14 +1,16 @@
 #include "codec/document_values.hpp"
 #include "codec/documents.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 namespace patroni::codec {
 
 Value config_document(const Value& config) {
-    const auto number = [&](std::string_view name) { return number_in_effect(config, name); };
+    const auto number = [&](std::string_view name) {
+        return settings::number_in_effect(config, name);
+    };
     const Value configured = object_field(object_field(config, "postgresql"), "parameters");
     Value parameters = Value::object();
     if (const auto* all = configured.if_object()) {
@@ -19,8 +21,8 @@ Value config_document(const Value& config) {
         }
     }
     std::string_view mode = "off";
-    if (is_synchronous(config)) {
-        mode = is_quorum_mode(config) ? "quorum" : "on";
+    if (settings::is_synchronous(config)) {
+        mode = settings::is_quorum_mode(config) ? "quorum" : "on";
     }
     return Value::object(
         {{"format", "patroni.config/1"},
@@ -28,10 +30,10 @@ Value config_document(const Value& config) {
          {"loop_wait", number("loop_wait")},
          {"retry_timeout", number("retry_timeout")},
          {"maximum_lag_on_failover", number("maximum_lag_on_failover")},
-         {"paused", is_truthy(config.find("pause"))},
-         {"failsafe_mode", is_truthy(config.find("failsafe_mode"))},
+         {"paused", settings::is_truthy(config.find("pause"))},
+         {"failsafe_mode", settings::is_truthy(config.find("failsafe_mode"))},
          {"synchronous_mode", mode},
-         {"synchronous_mode_strict", is_truthy(config.find("synchronous_mode_strict"))},
+         {"synchronous_mode_strict", settings::is_truthy(config.find("synchronous_mode_strict"))},
          {"parameters", std::move(parameters)},
          {"settings", config}});
 }

@@ -1,8 +1,8 @@
 #include "codec/json.hpp"
 #include "codec/pasted_character.hpp"
-#include "codec/setting_value.hpp"
 #include "codec/yaml.hpp"
 #include "codec/yaml_tree.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -77,7 +77,7 @@ private:
             note_pasted(path, use);
         }
         if (with_lines && node.meaning != ScalarKind::text && !read.is_null() &&
-            scalar_text(read) != node.text && path.size() <= max_path_bytes) {
+            settings::scalar_text(read) != node.text && path.size() <= max_path_bytes) {
             document_.retyped.insert(path);
         }
         return read;

@@ -1,7 +1,7 @@
 #include "codec/yaml_scalar.hpp"
 
+#include "base/float_text.hpp"
 #include "base/text.hpp"
-#include "codec/float_text.hpp"
 
 #include <algorithm>
 #include <cmath>

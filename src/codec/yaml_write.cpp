@@ -1,5 +1,5 @@
+#include "base/float_text.hpp"
 #include "base/text.hpp"
-#include "codec/float_text.hpp"
 #include "codec/yaml.hpp"
 #include "codec/yaml_scalar.hpp"
 

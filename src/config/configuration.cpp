@@ -2,7 +2,7 @@
 
 #include "base/text.hpp"
 #include "codec/pasted_character.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -81,7 +81,7 @@ void patch_map(Value& base, Places& places, const Value& over, const Places& ove
             replace_places(places, over_places, key_path);
         } else if (old != nullptr && old->if_object() != nullptr && value.if_object() != nullptr) {
             patch_map(*old, places, value, over_places, key_path);
-        } else if (old == nullptr || !codec::same_text(*old, value)) {
+        } else if (old == nullptr || !settings::same_text(*old, value)) {
             base.set(key, value);
             replace_places(places, over_places, key_path);
         }

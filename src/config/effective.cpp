@@ -1,6 +1,6 @@
 #include "config/effective.hpp"
 
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <array>
 #include <utility>
@@ -85,7 +85,7 @@ private:
     Result<void> fill_empty() {
         const Value before = made_.value();
         for (const auto& [key, value] : *before.if_object()) {
-            if (!codec::is_set(&value)) {
+            if (!settings::is_set(&value)) {
                 made_.set_derived(key, Value::object());
             }
         }
@@ -96,7 +96,7 @@ private:
     Result<void> check_parameters() {
         const Value* postgresql = made_.value().find("postgresql");
         const Value* parameters = postgresql != nullptr ? postgresql->find("parameters") : nullptr;
-        if (codec::is_set(parameters) && parameters->if_object() == nullptr) {
+        if (settings::is_set(parameters) && parameters->if_object() == nullptr) {
             return made_.error_at("postgresql.parameters",
                                   "expected a map such as {work_mem: 16MB}");
         }
@@ -131,7 +131,8 @@ private:
                 return made_.error_at(path + "." + key, "expected a string");
             }
         }
-        const std::string auth = codec::scalar_text(*user) + ":" + codec::scalar_text(*password);
+        const std::string auth =
+            settings::scalar_text(*user) + ":" + settings::scalar_text(*password);
         // A copy, because `set` changes the map of places.
         const Place* place = made_.place(path);
         made_.set(section, "auth", auth, place != nullptr ? Place(*place) : Place{});

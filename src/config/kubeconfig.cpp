@@ -8,10 +8,10 @@
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
 #include "codec/yaml.hpp"
 #include "config/proxy_environment.hpp"
 #include "config/section.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -173,13 +173,13 @@ void read_impersonation(Section& user, const Configuration& entry, Seeds& seeds)
         }
     }
     for (const Value& group : codec::list_field(entry.value(), "as-groups")) {
-        headers.emplace_back("Impersonate-Group", codec::scalar_text(group));
+        headers.emplace_back("Impersonate-Group", settings::scalar_text(group));
     }
     if (const Value extra = codec::object_field(entry.value(), "as-user-extra"); !extra.is_null()) {
         for (const auto& [name, values] : *extra.if_object()) {
             for (const Value& value : codec::list_field(extra, name)) {
                 headers.emplace_back("Impersonate-Extra-" + percent_encode_query(name),
-                                     codec::scalar_text(value));
+                                     settings::scalar_text(value));
             }
         }
     }
@@ -263,7 +263,7 @@ std::optional<Configuration> Kubeconfig::entry(const std::string& kind,
         const Value::Array& entries = codec::list_field(file.value(), kind + "s");
         for (std::size_t i = 0; i < entries.size(); ++i) {
             const Value* found = entries[i].find("name");
-            if (found == nullptr || codec::scalar_text(*found) != name) {
+            if (found == nullptr || settings::scalar_text(*found) != name) {
                 continue;
             }
             const std::string path = kind + "s[" + std::to_string(i) + "]." + kind;
@@ -280,8 +280,8 @@ std::optional<Configuration> Kubeconfig::entry(const std::string& kind,
 
 std::string Kubeconfig::current_context() const {
     for (const Configuration& file : files_) {
-        if (const Value* name = file.find("current-context"); codec::is_set(name)) {
-            return codec::scalar_text(*name);
+        if (const Value* name = file.find("current-context"); settings::is_set(name)) {
+            return settings::scalar_text(*name);
         }
     }
     return {};
@@ -292,8 +292,8 @@ std::string Kubeconfig::choice_of_contexts() const {
     for (const Configuration& file : files_) {
         for (const Value& context : codec::list_field(file.value(), "contexts")) {
             const Value* name = context.find("name");
-            if (name != nullptr && std::ranges::count(names, codec::scalar_text(*name)) == 0) {
-                names.push_back(codec::scalar_text(*name));
+            if (name != nullptr && std::ranges::count(names, settings::scalar_text(*name)) == 0) {
+                names.push_back(settings::scalar_text(*name));
             }
         }
     }

@@ -1,9 +1,9 @@
 #include "config/settings.hpp"
 
-#include "codec/setting_value.hpp"
 #include "codec/yaml.hpp"
 #include "config/section.hpp"
 #include "config/store_sections.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
@@ -75,7 +75,7 @@ std::string place_of(const Configuration& configuration, std::string_view path) 
 /// A string such as `scope`. `make_effective` has changed an empty one to `{}`.
 Result<std::string> top_text(const Configuration& configuration, const char* key) {
     const Value* value = configuration.value().find(key);
-    if (value == nullptr || !codec::is_set(value)) {
+    if (value == nullptr || !settings::is_set(value)) {
         return std::string();
     }
     if (value->is_container()) {
@@ -86,7 +86,7 @@ Result<std::string> top_text(const Configuration& configuration, const char* key
         written != nullptr && written->is_retyped && configuration.dialect() == Dialect::patctl) {
         return configuration.error_at(key, std::string(codec::k_retyped));
     }
-    return codec::scalar_text(*value);
+    return settings::scalar_text(*value);
 }
 
 /// True if the certificate is not verified, or any server with a certificate of a public CA is
@@ -119,7 +119,7 @@ Configuration with_namespace(Configuration read) {
     const Place* place = read.place("namespace");
     if (name_space != nullptr && section != nullptr && section->if_object() != nullptr) {
         read.set("kubernetes", "namespace",
-                 codec::is_set(name_space) ? Value(*name_space) : Value(""),
+                 settings::is_set(name_space) ? Value(*name_space) : Value(""),
                  place != nullptr ? Place(*place) : Place{});
     }
     return read;
@@ -132,10 +132,10 @@ constexpr std::array<std::string_view, 7> k_ctl_keys = {
 Result<std::optional<MemberAuth>> read_auth(const Configuration& configuration) {
     for (const std::string section : {"ctl", "restapi"}) {
         const Value* auth = configuration.find(section + ".auth");
-        if (auth == nullptr || !codec::is_set(auth)) {
+        if (auth == nullptr || !settings::is_set(auth)) {
             continue;
         }
-        const std::string text = codec::scalar_text(*auth);
+        const std::string text = settings::scalar_text(*auth);
         const auto colon = text.find(':');
         if (auth->if_string() == nullptr || colon == std::string::npos) {
             return configuration.error_at(section + ".auth", "expected username:password");

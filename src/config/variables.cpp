@@ -2,8 +2,8 @@
 
 #include "base/closest.hpp"
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "codec/yaml.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
@@ -150,7 +150,7 @@ Value convert(Kind kind, const std::string& text) {
         case Kind::map:
             return parse_map(text);
         case Kind::boolean: {
-            const auto truth = codec::parse_bool(Value(text));
+            const auto truth = settings::parse_bool(Value(text));
             return truth ? Value(*truth) : Value();
         }
         case Kind::text:
@@ -316,7 +316,7 @@ void add_consul_variables(const Environment& environment, Configuration& configu
     const auto add = [&](const char* key, std::string_view name, Value value) {
         configuration.set("consul", key, std::move(value), Place{std::string(name), 0});
     };
-    const auto is_absent = [&](const char* key) { return !codec::is_set(given.find(key)); };
+    const auto is_absent = [&](const char* key) { return !settings::is_set(given.find(key)); };
     const auto token = environment.set("CONSUL_HTTP_TOKEN");
     if (token && is_absent("token")) {
         add("token", "CONSUL_HTTP_TOKEN", *token);

@@ -4,8 +4,8 @@
 #include "advice/words.hpp"
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "doctor/log_errors.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
@@ -79,7 +79,7 @@ const Value* ClusterFacts::dynamic_value(std::string_view key) const {
 
 bool ClusterFacts::is_on(std::string_view member, const std::string& key) const {
     const Value* own = host(member).config.configuration.find("postgresql." + key);
-    return codec::is_set(own != nullptr ? own : dynamic_value("postgresql." + key));
+    return settings::is_set(own != nullptr ? own : dynamic_value("postgresql." + key));
 }
 
 std::vector<LogError> ClusterFacts::log_of(std::string_view member) const {

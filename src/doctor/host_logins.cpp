@@ -2,9 +2,9 @@
 
 #include "base/host.hpp"
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "doctor/server_reader.hpp"
 #include "postgres/server_settings.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
@@ -159,7 +159,7 @@ std::string socket_directory(const HostFacts& host) {
     const std::string_view directory =
         postmaster ? postmaster->socket_directory : trim(split(configured, ',').front());
     const bool is_used =
-        codec::is_set(host.config.configuration.find("postgresql.use_unix_socket")) ||
+        settings::is_set(host.config.configuration.find("postgresql.use_unix_socket")) ||
         (postmaster && postmaster->listen_address.empty());
     return std::string(is_used && directory.starts_with('/') ? directory : "");
 }

@@ -1,9 +1,9 @@
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "doctor/host_reader.hpp"
 #include "doctor/log_errors.hpp"
 #include "doctor/log_evidence.hpp"
 #include "doctor/log_records.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -54,7 +54,7 @@ public:
         for (const Value* configured :
              {host_.parameter(name), dynamic_.find(std::string("postgresql.parameters.") + name)}) {
             if (value.empty() && configured != nullptr && !configured->is_container()) {
-                value = codec::scalar_text(*configured);
+                value = settings::scalar_text(*configured);
             }
         }
         return value;
@@ -141,7 +141,7 @@ void read_logs(HostShell& shell, const Value& dynamic, std::string output, HostF
     const LogFile own_output =
         output.empty() ? reader.output() : LogFile{"log of the pod", std::move(output)};
     const std::string collector = reader.parameter("logging_collector");
-    const bool has_collector = codec::postgres_boolean(collector) == true;
+    const bool has_collector = settings::postgres_boolean(collector) == true;
     const auto file = has_collector || collector.empty() ? reader.postgres_file() : std::nullopt;
     // With a collector, the output has only the errors of a start that has not reached its log.
     add_postgres(own_output, !has_collector, logs);

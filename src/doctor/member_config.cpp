@@ -1,8 +1,8 @@
 #include "doctor/member_config.hpp"
 
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "config/load.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -120,7 +120,7 @@ int similarity(const MemberConfig& config, const MemberHealth& member) {
 std::string MemberConfig::text(std::string_view key) const {
     const Value* value = configuration.find(key);
     return value != nullptr && !value->is_null() && !value->is_container()
-               ? codec::scalar_text(*value)
+               ? settings::scalar_text(*value)
                : std::string();
 }
 

@@ -1,8 +1,8 @@
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "codec/setting_value.hpp"
 #include "doctor/findings.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 
@@ -147,7 +147,7 @@ void add_obstacles(const ClusterFacts& cluster, std::vector<Finding>& findings) 
                                 .effect = "The cluster accepts no writes",
                                 .remedy = watchdog_remedy(member.name)});
         } else if (member.can_take_over == false && member.role_source == FactSource::live &&
-                   !codec::allows_promotion(member.tags)) {
+                   !settings::allows_promotion(member.tags)) {
             const std::string name = escape_untrusted(member.name);
             findings.push_back({.kind = "no_candidate",
                                 .cause = "cannot be promoted: it " + member.obstacle,

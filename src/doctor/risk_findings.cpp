@@ -1,6 +1,6 @@
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "doctor/findings.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <set>
@@ -136,7 +136,7 @@ void add_trade_offs(const ClusterFacts& cluster, const MemberHealth& leader,
     const Value* mode = cluster.dynamic_value("failsafe_mode");
     // It exists since Patroni 3.0.
     if (leader.patroni_version >= "3" && !cluster.dynamic.is_null() &&
-        (mode == nullptr || codec::parse_bool(*mode) != true)) {
+        (mode == nullptr || settings::parse_bool(*mode) != true)) {
         findings.push_back({.kind = "no_failsafe_mode",
                             .cause = "failsafe_mode is off",
                             .severity = std::nullopt,
@@ -153,7 +153,7 @@ std::vector<Finding> risk_findings(const ClusterFacts& cluster) {
         add_rival_unit(host, findings);
     }
     for (const MemberHealth* member : cluster.status.successors()) {
-        if (codec::allows_promotion(member->tags)) {
+        if (settings::allows_promotion(member->tags)) {
             add_new(promotion_risks(cluster, member->name), findings);
         }
     }

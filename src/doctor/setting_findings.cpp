@@ -1,9 +1,9 @@
 #include "base/text.hpp"
 #include "change/config_rules.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/setting_value.hpp"
 #include "doctor/findings.hpp"
 #include "postgres/start_faults.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <map>
@@ -15,8 +15,8 @@ using postgres::SettingLine;
 
 /// True if Patroni takes this parameter only from the dynamic configuration. Paths can be local.
 bool is_dynamic_only(const std::string& name) {
-    const auto* setting = codec::find_dynamic_setting("postgresql.parameters." + name);
-    return setting != nullptr && setting->reading != codec::Reading::text;
+    const auto* setting = settings::find_dynamic_setting("postgresql.parameters." + name);
+    return setting != nullptr && setting->reading != settings::Reading::text;
 }
 
 bool is_altered(const SettingLine& line) {
@@ -47,7 +47,7 @@ void add_overrides(const ServerFacts& server, std::vector<Finding>& findings) {
     for (const auto& [name, lines] : lines_by_name(server)) {
         const SettingLine& last = lines.back();
         if (name == "default_transaction_read_only" && !server.is_standby &&
-            codec::postgres_boolean(last.value) == true) {
+            settings::postgres_boolean(last.value) == true) {
             findings.push_back({.kind = "read_only",
                                 .cause = "is the primary, but default_transaction_read_only is on",
                                 .severity = Severity::critical,

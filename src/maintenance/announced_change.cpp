@@ -4,10 +4,10 @@
 #include "base/wall_now.hpp"
 #include "change/member_trust.hpp"
 #include "change/plan.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/fields.hpp"
 #include "maintenance/changer.hpp"
 #include "rest/command_outcome.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include <algorithm>
 
@@ -33,7 +33,7 @@ public:
     WallTime at() const {
         return switchover() != nullptr ? *switchover()->at : *restart()->how.schedule;
     }
-    std::chrono::seconds loop_wait() const { return codec::loop_wait(plan_.seen.config); }
+    std::chrono::seconds loop_wait() const { return settings::loop_wait(plan_.seen.config); }
 
     bool is_done(const ClusterStatus& seen) const {
         if (switchover() != nullptr) {
@@ -119,7 +119,7 @@ void set_new_leader(const SwitchLeader& switchover, const std::string& leader, O
 /// Patroni checks for a scheduled restart once per HA loop, and then sleeps until its time.
 std::chrono::seconds notice_for(const OperationPlan& plan, std::chrono::seconds wanted) {
     return std::holds_alternative<RestartMembers>(plan.action)
-               ? std::max(wanted, codec::loop_wait(plan.seen.config) + std::chrono::seconds(1))
+               ? std::max(wanted, settings::loop_wait(plan.seen.config) + std::chrono::seconds(1))
                : wanted;
 }
 

@@ -4,12 +4,12 @@
 #include "change/checks.hpp"
 #include "change/fingerprint.hpp"
 #include "codec/document_values.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/setting_value.hpp"
 #include "maintenance/announced_change.hpp"
 #include "maintenance/findings.hpp"
 #include "maintenance/rolling_restart.hpp"
 #include "maintenance/server_files.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -206,7 +206,7 @@ std::optional<Finding> RollingRestarter::find_lost_replica(const ClusterStatus& 
 void RollingRestarter::order_members() {
     const std::string& leader = report_.old_leader;
     is_leader_first_ = std::ranges::count(report_.members, leader) > 0 &&
-                       codec::lowers_limits(codec::pending_changes(
+                       settings::lowers_limits(settings::pending_changes(
                            before_.find(leader)->pending_restart_reason, restart_.seen.config));
     std::ranges::stable_partition(report_.members, [&](const std::string& name) {
         return name == leader ? is_leader_first_ : !is_healthy(before_, name);

@@ -1,9 +1,9 @@
 #include "postgres/server_settings.hpp"
 
 #include "base/text.hpp"
-#include "codec/quantity.hpp"
-#include "codec/setting_value.hpp"
 #include "postgres/connection.hpp"
+#include "settings/quantity.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -13,8 +13,8 @@
 namespace patroni::postgres {
 namespace {
 
-using codec::number_in;
-using codec::postgres_boolean;
+using settings::number_in;
+using settings::postgres_boolean;
 
 /// Returns nullopt if this user may not read them, or the server is older than 9.5.
 std::optional<std::vector<SettingLine>> read_lines(Connection& connection, std::string_view name) {
@@ -125,7 +125,7 @@ Result<ServerSettings> read_settings(const Query& query, const HostPort& postgre
 }  // namespace
 
 std::string ServerSetting::fault_of(const Value& wanted) const {
-    const std::string given = codec::scalar_text(wanted);
+    const std::string given = settings::scalar_text(wanted);
     const std::string shown = escape_untrusted(given, 60);
     if (type == "enum") {
         const std::string words = to_lower(choices);
@@ -144,7 +144,7 @@ std::string ServerSetting::fault_of(const Value& wanted) const {
     const auto lowest = number_in(least, {});
     const auto highest = number_in(most, {});
     if (!number) {
-        return shown + " is not valid: expected a number" + codec::valid_units(unit);
+        return shown + " is not valid: expected a number" + settings::valid_units(unit);
     }
     return lowest && highest && (*number < *lowest || *number > *highest)
                ? shown + " is not from " + least + " to " + most +
@@ -157,8 +157,8 @@ bool ServerSetting::differs_from(const Value& wanted) const {
 }
 
 bool ServerSetting::is_same(const Value& one, const Value& other) const {
-    const std::string left = codec::scalar_text(one);
-    const std::string right = codec::scalar_text(other);
+    const std::string left = settings::scalar_text(one);
+    const std::string right = settings::scalar_text(other);
     if (type == "integer" || type == "real") {
         const auto a = number_in(left, unit);
         const auto b = number_in(right, unit);

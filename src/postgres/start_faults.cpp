@@ -1,8 +1,8 @@
 #include "postgres/start_faults.hpp"
 
 #include "base/text.hpp"
-#include "codec/parameter_conflicts.hpp"
-#include "codec/parameter_values.hpp"
+#include "settings/parameter_conflicts.hpp"
+#include "settings/parameter_values.hpp"
 
 #include <algorithm>
 #include <array>
@@ -43,20 +43,20 @@ std::string line_fault(const ServerFiles& files, const FileSetting& row) {
         return {};
     }
     const std::int64_t version = running_version(files);
-    const auto rule = codec::postgres_setting_rule(row.name, version);
+    const auto rule = settings::postgres_setting_rule(row.name, version);
     std::string fault;
-    if (rule && rule->type == codec::SettingType::any) {
-        fault = codec::parameter_text_fault(row.name, row.line.value, version);
+    if (rule && rule->type == settings::SettingType::any) {
+        fault = settings::parameter_text_fault(row.name, row.line.value, version);
     } else if (rule && rule->max_value > rule->min_value) {
-        fault = codec::parameter_number_fault(row.name, *rule, row.line.value, version);
+        fault = settings::parameter_number_fault(row.name, *rule, row.line.value, version);
     }
     return fault.empty() && !is_inconclusive ? escape_untrusted(row.error, 200) : fault;
 }
 
 /// The last line of each parameter. Patroni repeats its command line in postgresql.conf, and that
 /// takes precedence over ALTER SYSTEM.
-codec::Parameters next_parameters(const ServerFiles& files) {
-    codec::Parameters parameters;
+settings::Parameters next_parameters(const ServerFiles& files) {
+    settings::Parameters parameters;
     for (const FileSetting& row : files.lines) {
         const ServerSetting* setting = running_setting(files, row.name);
         if (setting == nullptr || setting->source != "command line" ||
@@ -100,7 +100,7 @@ std::vector<std::string> start_faults(const ServerFiles& files) {
         }
     }
     for (const auto& [name, problem] :
-         codec::parameter_conflicts(next_parameters(files), running_version(files))) {
+         settings::parameter_conflicts(next_parameters(files), running_version(files))) {
         faults.push_back(name + ": " + problem);
     }
     for (const std::string& line : files.invalid_hba_lines) {

@@ -1,8 +1,8 @@
 #include "rest/command_outcome.hpp"
 
-#include "codec/dynamic_config.hpp"
 #include "codec/json.hpp"
 #include "protocol/response_parser.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include <utility>
 
@@ -101,7 +101,7 @@ std::optional<Outcome> config_outcome(const Capability& row, const protocol::Res
             Outcome outcome;
             outcome.kind = OutcomeKind::done;
             outcome.config = std::move(*config);
-            const std::string ignored = codec::ignored_reason(outcome.config);
+            const std::string ignored = settings::ignored_reason(outcome.config);
             outcome.message = ignored.empty() ? "written; members apply it within loop_wait"
                                               : "written, but " + ignored;
             return outcome;

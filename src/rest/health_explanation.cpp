@@ -1,7 +1,7 @@
 #include "base/url_encoding.hpp"
-#include "codec/setting_value.hpp"
 #include "rest/health_conditions.hpp"
 #include "rest/health_route.hpp"
+#include "settings/setting_value.hpp"
 
 #include <patroni/health_explanation.hpp>
 
@@ -63,7 +63,7 @@ private:
         if (!text) {
             return;
         }
-        limit_ = codec::parse_int(*text, "B");
+        limit_ = settings::parse_int(*text, "B");
         const bool is_readiness = check_.route == HealthRoute::readiness;
         if (is_readiness && !since({4, 1, 0})) {
             remark("/readiness ignores the lag parameter before Patroni 4.1");

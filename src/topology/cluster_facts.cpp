@@ -1,8 +1,8 @@
 #include "topology/cluster_facts.hpp"
 
 #include "base/text.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/member_health.hpp"
 #include "topology/selection.hpp"
 
@@ -28,8 +28,8 @@ std::string upstream_of(const Cluster& standby_cluster) {
     const Value* port = config.find("port");
     return host == nullptr
                ? std::string()
-               : codec::scalar_text(*host) + ":" +
-                     (port != nullptr ? codec::scalar_text(*port) : std::string("5432"));
+               : settings::scalar_text(*host) + ":" +
+                     (port != nullptr ? settings::scalar_text(*port) : std::string("5432"));
 }
 
 /// Sets `paused` and `failsafe`. The members' own responses take precedence over published values.
@@ -64,7 +64,7 @@ std::chrono::seconds valid_ttl(std::int64_t ttl) {
 SyncSummary stored_sync(const Cluster& cluster) {
     SyncSummary sync;
     sync.quorum_mode = cluster.quorum_mode;
-    sync.strict = codec::is_truthy(cluster.config.find("synchronous_mode_strict"));
+    sync.strict = settings::is_truthy(cluster.config.find("synchronous_mode_strict"));
     sync.leader = cluster.sync->leader;
     sync.standbys = cluster.sync->standbys;
     sync.quorum = cluster.sync->quorum;
@@ -112,8 +112,9 @@ std::optional<SyncSummary> find_sync(const ClusterStatus& cluster, const Publish
         return stored_sync(*published.cluster());
     }
     auto sync = sync_from_roles(cluster.members);
-    const bool may_be_synchronous =
-        published.config().is_null() ? is_store_silent : codec::is_synchronous(published.config());
+    const bool may_be_synchronous = published.config().is_null()
+                                        ? is_store_silent
+                                        : settings::is_synchronous(published.config());
     if (sync.standbys.empty() && published.cluster() == nullptr && may_be_synchronous) {
         sync = published.lock_known() ? sync_from_roles(published.members())
                                       : sync_from_primary(cluster);
@@ -125,9 +126,9 @@ std::optional<SyncSummary> find_sync(const ClusterStatus& cluster, const Publish
 
 SyncSummary sync_without_standbys(const Value& config) {
     SyncSummary sync;
-    sync.quorum_mode = codec::is_quorum_mode(config);
-    sync.strict = codec::is_truthy(config.find("synchronous_mode_strict"));
-    sync.commits_wait = codec::commits_wait_for_standby(config);
+    sync.quorum_mode = settings::is_quorum_mode(config);
+    sync.strict = settings::is_truthy(config.find("synchronous_mode_strict"));
+    sync.commits_wait = settings::commits_wait_for_standby(config);
     return sync;
 }
 
@@ -141,14 +142,14 @@ void set_cluster_facts(ClusterStatus& cluster, const PublishedView& published,
     cluster.scheduled_switchover = published.scheduled_switchover();
     cluster.paused = published.paused();
     set_modes(cluster, responses);
-    if (const auto ttl = codec::number_in_effect(published.config(), "ttl"); ttl > 0) {
+    if (const auto ttl = settings::number_in_effect(published.config(), "ttl"); ttl > 0) {
         cluster.ttl = valid_ttl(ttl);
     }
     cluster.promoted_at = published.promoted_at();
-    cluster.primary_start_timeout = codec::primary_start_timeout(published.config());
+    cluster.primary_start_timeout = settings::primary_start_timeout(published.config());
     cluster.sync = find_sync(cluster, published, is_store_silent);
     if (cluster.sync && !published.config().is_null()) {
-        cluster.sync->commits_wait = codec::commits_wait_for_standby(published.config());
+        cluster.sync->commits_wait = settings::commits_wait_for_standby(published.config());
     }
 }
 

@@ -2,10 +2,10 @@
 
 #include "base/earlier.hpp"
 #include "base/host.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/fields.hpp"
 #include "codec/member_decoder.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/possible_successor.hpp"
 #include "topology/selection.hpp"
@@ -102,7 +102,7 @@ RouteRules::Config route_config(const Cluster& cluster,
     const auto unseen = std::ranges::find(cluster.gone, true, &GoneMember::may_have_led);
     return {.standby_cluster = cluster.standby_cluster,
             .paused = cluster.paused == true,
-            .failsafe_mode = codec::is_truthy(cluster.config.find("failsafe_mode")),
+            .failsafe_mode = settings::is_truthy(cluster.config.find("failsafe_mode")),
             .handing_over = leader_handing_over(cluster),
             .unseen_leader = unseen != cluster.gone.end() ? unseen->name : "",
             .address_owner = owner_of_leader_address(members, cluster.leader)};
@@ -199,7 +199,7 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
 /// the key `failsafe` still has its REST API.
 void LiveCluster::find_failsafe_leader(const Cluster& cluster) {
     if (cluster.leader || !rules_.last_leader().empty() ||
-        !codec::is_truthy(cluster.config.find("failsafe_mode"))) {
+        !settings::is_truthy(cluster.config.find("failsafe_mode"))) {
         return;
     }
     const auto found = std::ranges::find_if(
@@ -342,7 +342,7 @@ void LiveCluster::set_announced_stops(const Members& members, const Value& confi
     if (scheduled_switchover_ && scheduled_switchover_->from.value_or(leader) == leader) {
         add(leader, scheduled_switchover_->at, false);
     }
-    stops_.set_plans(plans, codec::loop_wait(config), now);
+    stops_.set_plans(plans, settings::loop_wait(config), now);
 }
 
 // Members

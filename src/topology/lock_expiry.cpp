@@ -1,7 +1,7 @@
 #include "topology/lock_expiry.hpp"
 
 #include "codec/dcs_contact.hpp"
-#include "codec/dynamic_config.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -33,9 +33,9 @@ constexpr int k_gateway_timeout = 504;
 }  // namespace
 
 LockTiming lock_timing(const Value& config) {
-    const std::int64_t ttl = codec::number_in_effect(config, "ttl");
+    const std::int64_t ttl = settings::number_in_effect(config, "ttl");
     return {.ttl = seconds(std::clamp<std::int64_t>(ttl, 1, k_max_ttl_seconds)),
-            .loop_wait = codec::loop_wait(config)};
+            .loop_wait = settings::loop_wait(config)};
 }
 
 StopSign stop_sign(const Error& error) {

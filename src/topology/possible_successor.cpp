@@ -1,6 +1,6 @@
 #include "topology/possible_successor.hpp"
 
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <patroni/problem_kind.hpp>
 
@@ -16,14 +16,14 @@ bool has_missed_dcs_for_ttl(const MemberHealth& member, const ClusterStatus& clu
 /// known only from `GET /cluster`.
 bool stays_asynchronous(const MemberHealth& member, const ClusterStatus& cluster,
                         const Value& config) {
-    return codec::is_synchronous(config) && !codec::is_quorum_mode(config) &&
+    return settings::is_synchronous(config) && !settings::is_quorum_mode(config) &&
            cluster.lock_source != FactSource::none && member.role == Role::replica &&
            member.state == "running";
 }
 
 bool stays_ineligible(const MemberHealth& member, const ClusterStatus& cluster,
                       const Value& config) {
-    return !codec::allows_promotion(member.tags) || member.watchdog_failed ||
+    return !settings::allows_promotion(member.tags) || member.watchdog_failed ||
            has_missed_dcs_for_ttl(member, cluster) || stays_asynchronous(member, cluster, config);
 }
 

@@ -2,9 +2,9 @@
 
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/pod_text.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/lag.hpp"
 
 #include <algorithm>
@@ -22,7 +22,7 @@ bool reports_wal_source(const PublishedMember& member) {
 /// not published, so another member must report its source.
 bool lacks_stream(const PublishedMember& standby, bool is_leader, const Cluster& cluster) {
     return standby.state != "streaming" && !(is_leader && reports_wal_source(standby)) &&
-           !codec::is_truthy(standby.tags.find("nostream")) &&
+           !settings::is_truthy(standby.tags.find("nostream")) &&
            knows_replication(standby.patroni_version) &&
            std::ranges::any_of(cluster.members, reports_wal_source);
 }
@@ -98,7 +98,7 @@ bool is_running(const PublishedMember& member) {
 
 std::vector<ClusterProblem> published_problems(const Cluster& cluster) {
     std::vector<ClusterProblem> problems;
-    const auto max_lag = codec::number_in_effect(cluster.config, "maximum_lag_on_failover");
+    const auto max_lag = settings::number_in_effect(cluster.config, "maximum_lag_on_failover");
     for (const PublishedMember& member : cluster.members) {
         check_published(member, cluster, max_lag, problems);
     }
@@ -135,7 +135,7 @@ std::optional<ClusterProblem> service_problem(const Cluster& cluster) {
 Verdict published_verdict(const Cluster& cluster, bool has_problem) {
     if (!cluster.leader) {
         const bool may_have_primary =
-            cluster.paused == true || codec::is_truthy(cluster.config.find("failsafe_mode"));
+            cluster.paused == true || settings::is_truthy(cluster.config.find("failsafe_mode"));
         return may_have_primary ? Verdict::unknown : Verdict::no_leader;
     }
     const PublishedMember* leader = holder_of_lock(cluster);

@@ -2,9 +2,9 @@
 
 #include "base/proxy.hpp"
 #include "base/text.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/pod_text.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/analysis/severity.hpp"
@@ -29,7 +29,7 @@ bool holds_without_response(const ClusterProblem& problem) {
 void add_lock_problems(const Cluster& stored, WallTime now, ClusterStatus& cluster) {
     const bool has_candidate =
         std::ranges::any_of(stored.members, [](const PublishedMember& member) {
-            return is_running(member) && codec::allows_promotion(member.tags);
+            return is_running(member) && settings::allows_promotion(member.tags);
         });
     if (stored.lock_expired_at && has_candidate && cluster.paused != true) {
         if (auto overdue = overdue_promotion(PublishedView(stored), *stored.lock_expired_at, now)) {
@@ -49,10 +49,10 @@ void add_lock_problems(const Cluster& stored, WallTime now, ClusterStatus& clust
 
 /// Returns a problem if the leader should have renewed its lock by now.
 std::optional<ClusterProblem> late_renewal(const Cluster& stored, WallTime now) {
-    const std::chrono::seconds retries(
-        std::clamp<std::int64_t>(codec::number_in_effect(stored.config, "retry_timeout"), 0, 3600));
+    const std::chrono::seconds retries(std::clamp<std::int64_t>(
+        settings::number_in_effect(stored.config, "retry_timeout"), 0, 3600));
     if (!stored.leader || !stored.lock_renewed_at ||
-        now - *stored.lock_renewed_at <= codec::loop_wait(stored.config) + retries) {
+        now - *stored.lock_renewed_at <= settings::loop_wait(stored.config) + retries) {
         return std::nullopt;
     }
     return ClusterProblem{problem_kind::leader_unseen, *stored.leader,

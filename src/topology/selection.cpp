@@ -2,7 +2,7 @@
 
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 
@@ -24,7 +24,7 @@ bool has_running_state(const TopologyMember& member) {
 /// Patroni compares tags as text, ignoring case.
 bool has_tag(const Value& tags, std::string_view name, std::string_view wanted) {
     const Value* tag = tags.find(name);
-    return tag != nullptr && equals_ignoring_case(codec::scalar_text(*tag), wanted);
+    return tag != nullptr && equals_ignoring_case(settings::scalar_text(*tag), wanted);
 }
 
 std::string role_mismatch(const TopologyMember& member, Target target) {
@@ -64,7 +64,7 @@ std::string state_mismatch(const TopologyMember& member,
     if (!is_standby(member.role)) {
         return "";
     }
-    if (codec::is_truthy(member.tags.find("noloadbalance"))) {
+    if (settings::is_truthy(member.tags.find("noloadbalance"))) {
         return "has the noloadbalance tag";
     }
     if (max_lag_bytes && !member.lag) {

@@ -1,7 +1,7 @@
 #include "topology/status_report.hpp"
 
 #include "base/sort_by.hpp"
-#include "codec/dynamic_config.hpp"
+#include "settings/dynamic_config.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/analysis/health_rules.hpp"
@@ -213,7 +213,7 @@ private:
             fill_lag(member, leader, record != records_.end() ? record->second : nullptr, view_);
         }
         const auto max_lag = static_cast<std::uint64_t>(std::max<std::int64_t>(
-            codec::number_in_effect(view_.config(), "maximum_lag_on_failover"), 0));
+            settings::number_in_effect(view_.config(), "maximum_lag_on_failover"), 0));
         for (auto& member : status_.members) {
             check_health(member, leader, status_, max_lag, status_.problems);
         }
@@ -242,7 +242,7 @@ private:
                               std::back_inserter(status_.problems));
         }
         const std::string ignored =
-            view_.source() == FactSource::cluster ? codec::ignored_reason(view_.config()) : "";
+            view_.source() == FactSource::cluster ? settings::ignored_reason(view_.config()) : "";
         if (!ignored.empty()) {
             status_.problems.push_back({problem_kind::bad_value, "", "GET /config: " + ignored});
         }

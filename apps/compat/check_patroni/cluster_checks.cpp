@@ -3,8 +3,8 @@
 #include "check_patroni/check_failure.hpp"
 #include "check_patroni/checks.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
 #include "python/python_text.hpp"
+#include "settings/setting_value.hpp"
 #include "transport/digest.hpp"
 
 #include <algorithm>
@@ -231,7 +231,7 @@ Report find_pause(MemberApi& api, const Parsed&) {
     const Value cluster = api.get("cluster");
     members_of(cluster);
     return {{{"is_in_maintenance",
-              patroni::codec::is_set(cluster.find("pause")) ? 1.0 : 0.0,
+              patroni::settings::is_set(cluster.find("pause")) ? 1.0 : 0.0,
               {},
               Threshold("0:0")}}};
 }

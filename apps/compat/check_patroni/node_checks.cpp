@@ -1,8 +1,8 @@
 #include "base/url_encoding.hpp"
 #include "check_patroni/check_failure.hpp"
 #include "check_patroni/checks.hpp"
-#include "codec/setting_value.hpp"
 #include "python/python_text.hpp"
+#include "settings/setting_value.hpp"
 
 #include <array>
 
@@ -113,7 +113,7 @@ Report is_pending_restart(MemberApi& api, const Parsed&) {
         throw Unknown("the answer is no JSON document");
     }
     return {{{"is_pending_restart",
-              patroni::codec::is_set(status.find("pending_restart")) ? 1.0 : 0.0,
+              patroni::settings::is_set(status.find("pending_restart")) ? 1.0 : 0.0,
               {},
               Threshold("0:0")}},
             "This node doesn't have the pending restart flag.",

@@ -1,8 +1,8 @@
 #include "check_patroni/report.hpp"
 
+#include "base/float_text.hpp"
 #include "base/text.hpp"
 #include "check_patroni/check_failure.hpp"
-#include "codec/float_text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -22,7 +22,7 @@ int state_of(const Metric& metric) {
 std::string number(double value) {
     const bool is_integer = value == std::trunc(value) && std::abs(value) < 1e15;
     return is_integer ? std::to_string(static_cast<std::int64_t>(value))
-                      : patroni::codec::float_text(value);
+                      : patroni::float_text(value);
 }
 
 std::string sentence(const Metric& metric) {

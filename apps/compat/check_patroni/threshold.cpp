@@ -1,7 +1,7 @@
 #include "check_patroni/threshold.hpp"
 
+#include "base/float_text.hpp"
 #include "check_patroni/check_failure.hpp"
-#include "codec/float_text.hpp"
 #include "python/python_text.hpp"
 
 #include <optional>
@@ -13,7 +13,7 @@ namespace {
 std::optional<double> read_end(std::string_view text, std::string& written) {
     if (text.find('.') != std::string_view::npos) {
         const auto real = python::parse_float(text);
-        written = real ? patroni::codec::float_text(*real) : "";
+        written = real ? patroni::float_text(*real) : "";
         return real;
     }
     const auto integer = python::parse_int(text);

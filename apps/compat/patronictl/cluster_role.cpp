@@ -1,10 +1,10 @@
 #include "patronictl/cluster_role.hpp"
 
-#include "codec/setting_value.hpp"
 #include "patronictl/member_table.hpp"
 #include "patronictl/patronictl_api.hpp"
 #include "patronictl/prompts.hpp"
 #include "python/python_text.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 
@@ -116,7 +116,7 @@ private:
                            ", leader state: " + shown(leader_field("state"));
         const Value* old_state = old_leader_state();
         if (demote_ && cluster_.leader && cluster_.leader->name != old_leader_ &&
-            patroni::codec::is_set(old_state)) {
+            patroni::settings::is_set(old_state)) {
             const std::string* text = old_state->if_string();
             line += ", previous leader state: " +
                     (text ? python::repr(*text) : python::str(*old_state));

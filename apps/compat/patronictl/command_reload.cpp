@@ -1,8 +1,8 @@
-#include "codec/setting_value.hpp"
 #include "patronictl/members.hpp"
 #include "patronictl/patronictl_api.hpp"
 #include "patronictl/patronictl_commands.hpp"
 #include "python/python_text.hpp"
+#include "settings/setting_value.hpp"
 
 #include <array>
 
@@ -13,7 +13,7 @@ namespace {
 /// is 10 s.
 std::string loop_wait_text(const DcsCluster& cluster) {
     const patroni::Value* value = cluster.config.find("loop_wait");
-    return patroni::codec::is_set(value) ? python::str(*value) : "10";
+    return patroni::settings::is_set(value) ? python::str(*value) : "10";
 }
 
 int run_reload(Session& session, const Parsed& parsed) {

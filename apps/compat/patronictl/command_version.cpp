@@ -1,9 +1,9 @@
 #include "base/postgres_version.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
 #include "patronictl/members.hpp"
 #include "patronictl/patronictl_commands.hpp"
 #include "python/python_text.hpp"
+#include "settings/setting_value.hpp"
 
 #include <patroni/member.hpp>
 
@@ -46,7 +46,7 @@ std::string versions(const Value& document) {
     const Value version = get(get(document, "patroni", Value::object()), "version");
     const Value server = get(document, "server_version");
     std::string text = "Patroni " + python::str(version);
-    if (patroni::codec::is_set(&server)) {
+    if (patroni::settings::is_set(&server)) {
         if (server.if_int() == nullptr) {
             throw Fail("'<' not supported between instances of " + type_of(server) + " and 'int'");
         }

@@ -3,9 +3,9 @@
 #include "base/text.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
 #include "patronictl/patronictl_failure.hpp"
 #include "patronictl/schedule.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -98,12 +98,12 @@ std::string DcsMember::text(std::string_view field) const {
 }
 
 bool DcsMember::has(std::string_view field) const {
-    return patroni::codec::is_set(data.find(field));
+    return patroni::settings::is_set(data.find(field));
 }
 
 bool DcsMember::nofailover() const {
     const Value* tags = data.find("tags");
-    return tags != nullptr && !patroni::codec::allows_promotion(*tags);
+    return tags != nullptr && !patroni::settings::allows_promotion(*tags);
 }
 
 const DcsMember* DcsCluster::find(std::string_view name) const {
@@ -133,7 +133,7 @@ const Value& DcsCluster::readable_config() const {
 }
 
 bool DcsCluster::paused() const {
-    return patroni::codec::is_truthy(config.find("pause"));
+    return patroni::settings::is_truthy(config.find("pause"));
 }
 
 DcsCluster view_of(const std::map<std::string, StoredKey>& keys, const std::string& path,

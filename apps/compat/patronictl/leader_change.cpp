@@ -1,12 +1,12 @@
 // `switchover` and `failover`.
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "patronictl/member_table.hpp"
 #include "patronictl/patronictl_api.hpp"
 #include "patronictl/patronictl_commands.hpp"
 #include "patronictl/prompts.hpp"
 #include "patronictl/schedule.hpp"
 #include "python/python_text.hpp"
+#include "settings/setting_value.hpp"
 
 #include <patroni/leader_change.hpp>
 
@@ -86,13 +86,13 @@ private:
             throw Fail("This cluster has no leader");
         }
         if (!wanted_.leader) {
-            wanted_.leader =
-                wanted_.force
-                    ? leader_
-                    : prompt(session_.streams(),
-                             patroni::codec::is_standby_cluster(cluster_.config) ? "Standby Leader"
-                                                                                 : "Primary",
-                             leader_);
+            wanted_.leader = wanted_.force
+                                 ? leader_
+                                 : prompt(session_.streams(),
+                                          patroni::settings::is_standby_cluster(cluster_.config)
+                                              ? "Standby Leader"
+                                              : "Primary",
+                                          leader_);
         }
         if (*wanted_.leader != leader_) {
             throw Fail("Member " + *wanted_.leader + " is not the leader of cluster " +
@@ -145,7 +145,7 @@ private:
     /// In synchronous mode only the synchronous standbys are known to have every transaction.
     /// Another member can be promoted, but only after a confirmation.
     void confirm_asynchronous(const std::string& candidate) const {
-        const bool is_asked = patroni::codec::is_synchronous(cluster_.config) && cluster_.sync &&
+        const bool is_asked = patroni::settings::is_synchronous(cluster_.config) && cluster_.sync &&
                               !cluster_.sync->contains(candidate) &&
                               !patroni::equals_ignoring_case(cluster_.sync->leader, candidate);
         if (is_asked && !confirm(session_.streams(),

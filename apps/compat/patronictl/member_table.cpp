@@ -1,12 +1,12 @@
 #include "patronictl/member_table.hpp"
 
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "patronictl/member_rows.hpp"
 #include "patronictl/output.hpp"
 #include "patronictl/patronictl_failure.hpp"
 #include "python/difflib.hpp"
 #include "python/python_text.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
@@ -84,7 +84,7 @@ Positions positions_of(const MemberRow& row) {
     Positions out{or_empty(row.find("receive_lsn")), megabytes(row.find("receive_lag")),
                   or_empty(row.find("replay_lsn")), megabytes(row.find("replay_lag"))};
     if (is_unknown(row.find("receive_lsn")) && is_unknown(row.find("replay_lsn")) &&
-        patroni::codec::is_set(lsn) && !is_unknown(lsn)) {
+        patroni::settings::is_set(lsn) && !is_unknown(lsn)) {
         const bool streams = *row.find("state") == Value("streaming");
         (streams ? out.receive_lsn : out.replay_lsn) = *lsn;
         (streams ? out.receive_lag : out.replay_lag) = megabytes(row.find("lag"));
@@ -120,7 +120,7 @@ Value scheduled_restart(const Value* restart) {
 /// In text formats the tags are YAML. The other formats keep the object.
 Value tags_cell(const Value* tags, std::string_view format) {
     const bool as_text = is_drawn(format) || format == "tsv";
-    if (!as_text || !patroni::codec::is_set(tags)) {
+    if (!as_text || !patroni::settings::is_set(tags)) {
         return or_empty(tags);
     }
     return std::string(patroni::trim(config_yaml(*tags, format != "pretty")));
@@ -159,7 +159,7 @@ Value cell_of(const Shape& shape, std::int64_t group, const MemberRow& row,
         return field == "replay_lsn" ? positions.replay_lsn : positions.replay_lag;
     }
     if (field == "pending_restart") {
-        return patroni::codec::is_set(row.find(field)) ? "*" : "";
+        return patroni::settings::is_set(row.find(field)) ? "*" : "";
     }
     if (field == "pending_restart_reason") {
         return restart_reasons(row.find(field), is_drawn(shape.format));
@@ -183,7 +183,7 @@ std::vector<std::string> columns_of(const RowsOfGroup& rows, bool citus, bool ex
         for (const auto& [group, members] : rows) {
             for (const auto& row : members) {
                 shown = shown || (row.find("host") != nullptr &&
-                                  patroni::codec::is_set(row.find(field_of(column))));
+                                  patroni::settings::is_set(row.find(field_of(column))));
             }
         }
         if (shown) {

@@ -1,11 +1,11 @@
 // `pause` and `resume` set the maintenance mode, in which Patroni neither fails over nor starts
 // PostgreSQL.
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
 #include "patronictl/members.hpp"
 #include "patronictl/patronictl_api.hpp"
 #include "patronictl/patronictl_commands.hpp"
 #include "python/python_text.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
@@ -35,7 +35,7 @@ bool has_mode(const DcsMember& member, bool on) {
 /// Patroni's `loop_wait`, in seconds and as text for the message.
 std::pair<double, std::string> loop_wait(const DcsCluster& cluster) {
     const Value* value = cluster.config.find("loop_wait");
-    if (!patroni::codec::is_set(value)) {
+    if (!patroni::settings::is_set(value)) {
         return {10, "10"};
     }
     const auto number =

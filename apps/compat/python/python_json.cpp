@@ -1,7 +1,7 @@
 #include "python/python_json.hpp"
 
+#include "base/float_text.hpp"
 #include "base/text.hpp"
-#include "codec/float_text.hpp"
 #include "codec/json.hpp"
 #include "python/python_text.hpp"
 
@@ -45,7 +45,7 @@ public:
             return patroni::Value::Number{std::isnan(*real) ? "NaN"
                                           : std::isinf(*real)
                                               ? (*real < 0 ? "-Infinity" : "Infinity")
-                                              : patroni::codec::float_text(*real)};
+                                              : patroni::float_text(*real)};
         }
         if (!value.is_none() && unfit_.empty()) {
             unfit_ = "JSON cannot hold " + std::string(what) + " such as " +

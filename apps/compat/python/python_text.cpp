@@ -1,8 +1,8 @@
 #include "python/python_text.hpp"
 
+#include "base/float_text.hpp"
 #include "base/text.hpp"
-#include "codec/float_text.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
@@ -134,7 +134,7 @@ void append(std::string& out, const Value& value) {
     } else if (const auto* integer = value.if_integer()) {
         out += integer->digits;
     } else if (const auto* real = value.if_real()) {
-        out += patroni::codec::float_text(*real);
+        out += patroni::float_text(*real);
     } else if (const auto* bytes = value.if_bytes()) {
         append_bytes(out, bytes->data);
     } else if (const auto* other = value.if_other()) {
@@ -182,7 +182,7 @@ std::optional<std::string> text_of(const patroni::Value* value) {
 }
 
 std::optional<std::int64_t> parse_int(std::string_view text) {
-    auto digits = patroni::codec::plain_number(text);
+    auto digits = patroni::settings::plain_number(text);
     if (!digits) {
         return std::nullopt;
     }
@@ -195,7 +195,7 @@ std::optional<std::int64_t> parse_int(std::string_view text) {
 }
 
 std::optional<double> parse_float(std::string_view text) {
-    const auto digits = patroni::codec::plain_number(text);
+    const auto digits = patroni::settings::plain_number(text);
     if (!digits || digits->empty()) {
         return std::nullopt;
     }

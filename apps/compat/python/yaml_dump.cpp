@@ -1,6 +1,6 @@
 #include "base/base64.hpp"
+#include "base/float_text.hpp"
 #include "base/text.hpp"
-#include "codec/float_text.hpp"
 #include "codec/yaml_scalar.hpp"
 #include "python/python_text.hpp"
 #include "python/python_yaml.hpp"
@@ -138,7 +138,7 @@ std::optional<Scalar> scalar_of(const Value& value) {
         return Scalar{integer->digits, "!!int", ScalarKind::integer};
     }
     if (const auto* real = value.if_real()) {
-        return Scalar{patroni::codec::yaml_float_text(*real), "!!float", ScalarKind::real};
+        return Scalar{patroni::yaml_float_text(*real), "!!float", ScalarKind::real};
     }
     if (const auto* text = value.if_text()) {
         return Scalar{*text, "!!str", ScalarKind::text};

@@ -2,8 +2,8 @@
 
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "codec/setting_value.hpp"
 #include "patctl/source/console_client.hpp"
+#include "settings/setting_value.hpp"
 
 #include <patroni/version.hpp>
 
@@ -38,7 +38,7 @@ std::optional<patroni::HostPort> address_of(const MemberHealth& member) {
 bool has_tag(const MemberHealth& member, const std::string& word) {
     const auto* tags = member.tags.if_object();
     return tags != nullptr && std::ranges::any_of(*tags, [&](const auto& tag) {
-               return contains(tag.first + "=" + patroni::codec::scalar_text(tag.second), word);
+               return contains(tag.first + "=" + patroni::settings::scalar_text(tag.second), word);
            });
 }
 

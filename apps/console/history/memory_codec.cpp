@@ -3,9 +3,9 @@
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
 #include "config/known_members.hpp"
 #include "console/api/api_documents.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -42,7 +42,7 @@ Value published_row(const Cluster& cluster) {
             config.set(name, *value);
         }
     }
-    if (!patroni::codec::commits_wait_for_standby(cluster.config)) {
+    if (!patroni::settings::commits_wait_for_standby(cluster.config)) {
         const Value parameters = Value::object({{"synchronous_commit", "local"}});
         config.set("postgresql", Value::object({{"parameters", parameters}}));
     }
@@ -107,7 +107,7 @@ Value leadership_row(const Leadership::Memory& memory) {
 Leadership::Memory leadership_of(const Value& row) {
     std::vector<std::string> standbys;
     for (const Value& name : list_field(row, "standbys")) {
-        standbys.push_back(patroni::codec::scalar_text(name));
+        standbys.push_back(patroni::settings::scalar_text(name));
     }
     return {.leader = string_field(row, "leader"),
             .leaderless_since = read_time(row, "leaderless_since"),

@@ -3,10 +3,10 @@
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "codec/fields.hpp"
-#include "codec/setting_value.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 
@@ -57,7 +57,7 @@ Html member_choices(const Row& row, const ChangeKind& kind, const Change* change
             kind.target != Target::candidate
                 ? one->name != status.lock_holder
                 : *one->can_take_over || (kind.can_lose_data && one->observed_at &&
-                                          patroni::codec::allows_promotion(one->tags));
+                                          patroni::settings::allows_promotion(one->tags));
         std::string about = patroni::advice::role_text(*one) + ", ";
         about += kind.target == Target::candidate && !*one->can_take_over
                      ? one->obstacle

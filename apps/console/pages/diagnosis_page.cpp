@@ -1,10 +1,10 @@
 #include "advice/words.hpp"
 #include "codec/fields.hpp"
-#include "codec/setting_value.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "console/site/hidden_paths.hpp"
 #include "patctl/render/words.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 
@@ -25,7 +25,7 @@ Html paragraph(const std::string& text) {
 
 Html finding_card(const Value& finding) {
     Html html;
-    const bool is_risk = patroni::codec::is_set(finding.find("risk"));
+    const bool is_risk = patroni::settings::is_set(finding.find("risk"));
     const std::string severity = is_risk ? "risk" : text_field(finding, "severity");
     const std::string member = text_field(finding, "member");
     html << "<section class=\"card finding"_html << (severity == "critical" ? " crit" : "")

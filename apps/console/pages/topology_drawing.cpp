@@ -1,8 +1,8 @@
 #include "base/byte_size.hpp"
-#include "codec/setting_value.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/member_health.hpp"
 
 #include <algorithm>
@@ -40,7 +40,7 @@ const MemberHealth* source_of(const MemberHealth& member, const ClusterStatus& s
         }
     }
     if (const auto* tag = member.tags.find("replicatefrom")) {
-        const auto* named = status.find(patroni::codec::scalar_text(*tag));
+        const auto* named = status.find(patroni::settings::scalar_text(*tag));
         if (named != nullptr && named != &member) {
             return named;
         }

@@ -3,9 +3,9 @@
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
 #include "codec/fields.hpp"
-#include "codec/setting_value.hpp"
 #include "console/api/api_documents.hpp"
 #include "console/site/hidden_paths.hpp"
+#include "settings/setting_value.hpp"
 
 #include <utility>
 
@@ -27,7 +27,7 @@ std::string causes_of(const Value& incident) {
     std::string text = text_field(incident, "cause");
     const char* separator = text.starts_with("no_failover") ? " after " : " or ";
     for (const Value& other : patroni::codec::list_field(incident, "other_causes")) {
-        text += std::exchange(separator, " or ") + patroni::codec::scalar_text(other);
+        text += std::exchange(separator, " or ") + patroni::settings::scalar_text(other);
     }
     return text;
 }

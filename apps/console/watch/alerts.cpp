@@ -1,8 +1,8 @@
 #include "console/watch/alerts.hpp"
 
-#include "codec/setting_value.hpp"
 #include "console/history/events.hpp"
 #include "console/watch/write_outage.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/member_health.hpp"
 
 #include <algorithm>
@@ -69,8 +69,8 @@ bool has_certificate_problem(const WatchedCluster* cluster) {
 bool follows_from_member(const WatchedCluster& cluster, const ClusterProblem& problem) {
     const auto could_help = [&](const MemberHealth& member) {
         return !member.healthy && (problem.kind == problem_kind::no_candidate
-                                       ? patroni::codec::allows_promotion(member.tags)
-                                       : !patroni::codec::is_truthy(member.tags.find("nosync")));
+                                       ? patroni::settings::allows_promotion(member.tags)
+                                       : !patroni::settings::is_truthy(member.tags.find("nosync")));
     };
     return problem.kind == problem_kind::former_leader_unseen ||
            ((problem.kind == problem_kind::no_candidate ||

@@ -2,7 +2,7 @@
 
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/assign_responses.hpp"
 #include "topology/member_health.hpp"
 #include "topology/status_report.hpp"
@@ -300,7 +300,7 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     if (is_store_down) {
         leadership_.on_store_down();
     }
-    const bool is_standby = patroni::codec::is_standby_cluster(published_->config);
+    const bool is_standby = patroni::settings::is_standby_cluster(published_->config);
     const auto stops = [&](const auto& problem) { return stops_writes(status_, problem); };
     leadership_.on_poll(status_, !is_standby && std::ranges::any_of(status_.problems, stops), now);
     roles_.add(status_, now);
@@ -361,7 +361,7 @@ void WatchedCluster::update_problems(WallTime now) {
 void WatchedCluster::update_write_outage(WallTime now) {
     const auto problem = std::ranges::find_if(
         problems_, [&](const TimedProblem& one) { return stops_writes(status_, one.what); });
-    if (problem == problems_.end() || patroni::codec::is_standby_cluster(published_->config)) {
+    if (problem == problems_.end() || patroni::settings::is_standby_cluster(published_->config)) {
         writes_down_since_.reset();
     } else if (!writes_down_since_) {
         // A leader that was unreachable for longer than its ttl has renewed its lock, so it was

@@ -1,7 +1,7 @@
 #include "console/watch/write_meter.hpp"
 
-#include "codec/setting_value.hpp"
 #include "rest/member_api.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -106,7 +106,7 @@ std::vector<std::string> needed_standbys(const ClusterStatus& status) {
                              [&](const auto& name) {
                                  const MemberHealth* member = status.find(name);
                                  return receives_wal(member) &&
-                                        !patroni::codec::is_truthy(member->tags.find("nosync"));
+                                        !patroni::settings::is_truthy(member->tags.find("nosync"));
                              });
     }
     return names;

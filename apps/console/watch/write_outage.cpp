@@ -1,9 +1,9 @@
 #include "console/watch/write_outage.hpp"
 
 #include "advice/cluster_state.hpp"
-#include "codec/dynamic_config.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/next_steps.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include <algorithm>
 
@@ -16,7 +16,7 @@ std::optional<WriteOutage> write_outage(const WatchedCluster& cluster) {
     const patroni::ClusterStatus& status = cluster.status();
     WriteOutage outage{*cluster.writes_down_since()};
     const std::chrono::seconds loop_wait(
-        patroni::codec::number_in_effect(cluster.published().config, "loop_wait"));
+        patroni::settings::number_in_effect(cluster.published().config, "loop_wait"));
     const patroni::WallTime latest =
         outage.since + loop_wait +
         (status.starting_leader() != nullptr ? status.primary_start_timeout : status.ttl);

@@ -2,12 +2,12 @@
 
 #include "base/named_file.hpp"
 #include "base/text.hpp"
-#include "codec/postgres_settings.hpp"
-#include "codec/setting_value.hpp"
 #include "codec/yaml.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/reporter.hpp"
 #include "postgres/server_settings.hpp"
+#include "settings/postgres_settings.hpp"
+#include "settings/setting_value.hpp"
 
 #include <patroni/operations.hpp>
 
@@ -94,7 +94,7 @@ Result<void> set(const std::string& pair, Draft& draft) {
     for (auto part = path.rbegin(); part != path.rend(); ++part) {
         patch = Value(Value::Object{{*part, std::move(patch)}});
     }
-    patroni::codec::patch_config(draft.config, patch);
+    patroni::settings::patch_config(draft.config, patch);
     return {};
 }
 
@@ -107,14 +107,14 @@ void write_texts(Value& patch) {
     }
     Value texts = Value::object();
     for (const auto& [name, value] : *parameters->if_object()) {
-        const auto rules = patroni::codec::postgres_setting_rules(name);
+        const auto rules = patroni::settings::postgres_setting_rules(name);
         const bool is_text =
-            !rules.empty() && rules.back().type == patroni::codec::SettingType::any;
+            !rules.empty() && rules.back().type == patroni::settings::SettingType::any;
         if (is_text && value.if_bool() != nullptr) {
             texts.set(name, *value.if_bool() ? "true" : "false");
         }
     }
-    patroni::codec::patch_config(
+    patroni::settings::patch_config(
         patch, Value::object({{"postgresql", Value::object({{"parameters", texts}})}}));
 }
 
@@ -159,7 +159,7 @@ Result<void> check_with_server(const patroni::Cluster& seen, const ChangeConfig&
         // about parameters of other versions.
         const bool is_unknown = setting == settings->end() && sees_all &&
                                 name.find('.') == std::string::npos &&
-                                patroni::codec::postgres_setting_rules(name).empty();
+                                patroni::settings::postgres_setting_rules(name).empty();
         std::string fault = is_unknown ? "PostgreSQL on the leader has no such parameter"
                             : setting == settings->end() ? std::string()
                                                          : setting->second.fault_of(value);
@@ -244,7 +244,7 @@ Result<ChangeConfig> edit_config(const patroni::Cluster& seen, const Options& op
         if (!settings) {
             return settings.error();
         }
-        patroni::codec::patch_config(draft.config, *settings);
+        patroni::settings::patch_config(draft.config, *settings);
     }
     for (const auto& pair : options.settings) {
         if (auto done = set(pair, draft); !done) {

@@ -1,11 +1,11 @@
 #include "patctl/change/setting_sources.hpp"
 
 #include "base/text.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
 #include "patctl/change/config_edit.hpp"
 #include "patctl/render/words.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -42,8 +42,8 @@ const Value* find_setting(const Value& config, const std::string& name) {
                : value;
 }
 
-std::string plain(const patroni::codec::DynamicSetting& setting, double number) {
-    using patroni::codec::Reading;
+std::string plain(const patroni::settings::DynamicSetting& setting, double number) {
+    using patroni::settings::Reading;
     const bool is_switch = setting.reading == Reading::is_truthy ||
                            setting.reading == Reading::is_set ||
                            setting.reading == Reading::parse_bool;
@@ -74,7 +74,7 @@ std::optional<std::string> parameter_of(std::string_view setting, const Value& c
         return std::string(setting.substr(k_parameters.size()));
     }
     const std::string_view section = setting.substr(0, setting.find('.'));
-    return section == "postgresql" || patroni::codec::find_dynamic_setting(section) != nullptr ||
+    return section == "postgresql" || patroni::settings::find_dynamic_setting(section) != nullptr ||
                    config.find(section) != nullptr
                ? std::nullopt
                : std::optional<std::string>(setting);
@@ -82,20 +82,21 @@ std::optional<std::string> parameter_of(std::string_view setting, const Value& c
 
 std::vector<SettingSource> sources_in(const Value& config, const std::string& setting) {
     const Value* value = find_setting(config, setting);
-    const auto* known = patroni::codec::find_dynamic_setting(setting);
-    const bool is_number = known != nullptr && patroni::codec::read_number(*known, 0).has_value();
+    const auto* known = patroni::settings::find_dynamic_setting(setting);
+    const bool is_number =
+        known != nullptr && patroni::settings::read_number(*known, 0).has_value();
     // Members cannot override this one.
     const bool may_be_members =
         setting.starts_with(k_postgresql) && setting != "postgresql.use_slots";
     // Patroni applies nothing after a wrong value, and lowers these two if they leave no time.
-    const bool is_applied = patroni::codec::ignored_reason(config).empty() &&
-                            (patroni::codec::has_time_to_retry(config) ||
+    const bool is_applied = patroni::settings::ignored_reason(config).empty() &&
+                            (patroni::settings::has_time_to_retry(config) ||
                              (setting != "loop_wait" && setting != "retry_timeout"));
     const State found = may_be_members || !is_applied ? State::not_known : State::counts;
     std::vector<SettingSource> sources;
     const bool is_set = value != nullptr && !value->is_null();
     const bool is_read =
-        is_set && (!is_number || patroni::codec::read_number(*known, *value).has_value());
+        is_set && (!is_number || patroni::settings::read_number(*known, *value).has_value());
     if (is_set) {
         sources.push_back({.setting = setting,
                            .source = "cluster",
@@ -133,7 +134,7 @@ std::vector<SettingSource> sources_in(const patroni::MemberHealth& member, const
         return {{.setting = parameter}};
     }
     const bool will_change =
-        patroni::codec::pending_changes(reason, config).find(parameter) != nullptr;
+        patroni::settings::pending_changes(reason, config).find(parameter) != nullptr;
     return {
         {.setting = parameter, .value = shown(change->find("old_value")), .state = State::counts},
         {.setting = parameter,

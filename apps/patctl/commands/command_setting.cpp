@@ -1,6 +1,4 @@
 #include "base/text.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/postgres_settings.hpp"
 #include "patctl/change/change_dialog.hpp"
 #include "patctl/change/setting_sources.hpp"
 #include "patctl/commands/commands.hpp"
@@ -8,6 +6,8 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/command_output.hpp"
 #include "patctl/render/words.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/postgres_settings.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -40,7 +40,7 @@ public:
             }
             add(sources_in(config, name));
             if (sources_.back().state == State::not_known) {
-                const auto why = patroni::codec::ignored_reason(config);
+                const auto why = patroni::settings::ignored_reason(config);
                 notes_.insert(!why.empty() ? why
                               : name.starts_with("postgresql.")
                                   ? "the local configuration of a member takes precedence for " +
@@ -80,7 +80,7 @@ private:
     }
 
     Result<void> explain(const std::string& parameter) {
-        if (const auto meant = patroni::codec::similar_postgres_setting(parameter);
+        if (const auto meant = patroni::settings::similar_postgres_setting(parameter);
             !meant.empty()) {
             return misuse(render::safe(parameter) + " is not a setting; did you mean " +
                           std::string(meant) + "?");

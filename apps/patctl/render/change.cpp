@@ -4,10 +4,10 @@
 #include "advice/words.hpp"
 #include "base/text.hpp"
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/table.hpp"
 #include "patctl/render/words.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <cstdio>

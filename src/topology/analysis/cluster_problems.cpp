@@ -4,8 +4,8 @@
 #include "base/certificate_expiry.hpp"
 #include "base/host.hpp"
 #include "base/text.hpp"
-#include "codec/dynamic_config.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/published_health.hpp"
 
 #include <algorithm>
@@ -57,7 +57,7 @@ bool is_listed(const MemberHealth& primary, const std::string& name) {
 
 /// True if the standby confirms no commits; nullopt if that is unknown.
 std::optional<bool> is_stalled(const MemberHealth& standby, const Value& config) {
-    if (standby.is_stalled == false && codec::commits_wait_for_replay(config)) {
+    if (standby.is_stalled == false && settings::commits_wait_for_replay(config)) {
         return standby.is_replay_stalled;
     }
     return standby.is_stalled;
@@ -112,10 +112,10 @@ bool may_have_lost_standby(const MemberHealth& primary, const PublishedView& pub
 
 /// How many of the standbys must confirm each commit.
 std::size_t needed_standbys(const Standbys& standbys, const Value& config) {
-    if (!codec::is_quorum_mode(config)) {
+    if (!settings::is_quorum_mode(config)) {
         return standbys.count();
     }
-    const auto configured = codec::number_in_effect(config, "synchronous_node_count");
+    const auto configured = settings::number_in_effect(config, "synchronous_node_count");
     return std::min(standbys.count(), static_cast<std::size_t>(configured));
 }
 
@@ -185,11 +185,11 @@ std::string shared_names_text(const MemberHealth& primary) {
 
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published) {
     const MemberHealth* leader = cluster.find(cluster.primary.value_or(""));
-    if (leader == nullptr || !codec::is_synchronous(published.config())) {
+    if (leader == nullptr || !settings::is_synchronous(published.config())) {
         return {};
     }
     const Standbys standbys = find_standbys(cluster, *leader, published.config());
-    const bool commits_wait = codec::commits_wait_for_standby(published.config());
+    const bool commits_wait = settings::commits_wait_for_standby(published.config());
     const std::size_t needed = commits_wait ? needed_standbys(standbys, published.config()) : 0;
     if (standbys.count() - standbys.stalled.size() < needed) {
         const std::string& name = standbys.stalled.front();
@@ -203,7 +203,7 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     if (!standbys.working.empty()) {
         return {};
     }
-    if (commits_wait && codec::is_truthy(published.config().find("synchronous_mode_strict")) &&
+    if (commits_wait && settings::is_truthy(published.config().find("synchronous_mode_strict")) &&
         std::ranges::none_of(leader->replication, confirms_commits)) {
         return {{problem_kind::writes_wait, "",
                  "commits are blocked: synchronous_mode_strict is on, but there is no synchronous "
@@ -231,7 +231,7 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
 
 bool waits_for_unconfirmed_standby(const ClusterStatus& cluster, const PublishedView& published) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
-    if (primary == nullptr || !codec::commits_wait_for_standby(published.config()) ||
+    if (primary == nullptr || !settings::commits_wait_for_standby(published.config()) ||
         std::ranges::count(cluster.problems, problem_kind::not_synchronous,
                            &ClusterProblem::kind) == 0) {
         return false;
@@ -279,7 +279,7 @@ Problems find_config_problems(const ClusterStatus& cluster, const PublishedView&
         const auto version = Version::parse(member.patroni_version);
         return version && *version < Version{3, 2, 0};
     });
-    if (is_affected && !codec::has_time_to_retry(published.config())) {
+    if (is_affected && !settings::has_time_to_retry(published.config())) {
         problems.push_back({problem_kind::misconfigured, "",
                             "ttl is less than loop_wait + 2 * retry_timeout: the leader can lose "
                             "its lock while the DCS is slow"});

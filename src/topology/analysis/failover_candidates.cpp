@@ -1,9 +1,9 @@
 #include "topology/analysis/failover_candidates.hpp"
 
 #include "base/text.hpp"
-#include "codec/dynamic_config.hpp"
 #include "codec/pod_text.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/promotion_rules.hpp"
 #include "topology/member_health.hpp"
@@ -73,7 +73,7 @@ bool is_synchronous_on_primary(const ClusterStatus& cluster, const MemberHealth&
 /// with the last commit is not known in advance.
 bool has_every_commit(const ClusterStatus& cluster, const PublishedView& published,
                       const MemberHealth& member) {
-    return codec::is_synchronous(published.config()) && cluster.sync &&
+    return settings::is_synchronous(published.config()) && cluster.sync &&
            cluster.sync->commits_wait == true && member.role == Role::sync_standby &&
            member.healthy && member.lag_source == FactSource::live &&
            member.receive_lag_bytes == 0U && is_synchronous_on_primary(cluster, member);
@@ -100,8 +100,9 @@ void check_candidates(ClusterStatus& cluster, const PublishedView& published,
 Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedView&) {
     // A single node, or replicas that all have the nofailover tag, are intended.
     const auto others = cluster.successors();
-    const bool is_intended = std::ranges::none_of(
-        others, [](const MemberHealth* member) { return codec::allows_promotion(member->tags); });
+    const bool is_intended = std::ranges::none_of(others, [](const MemberHealth* member) {
+        return settings::allows_promotion(member->tags);
+    });
     if (is_intended || *others.front()->can_take_over) {
         return {};
     }
@@ -120,7 +121,7 @@ bool has_streaming_replica(const ClusterStatus& cluster) {
     };
     return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
         return member.role_source == FactSource::live && member.replication_state == "streaming" &&
-               !codec::is_truthy(member.tags.find("replicatefrom")) &&
+               !settings::is_truthy(member.tags.find("replicatefrom")) &&
                !streams_from_standby(member);
     });
 }
@@ -129,8 +130,8 @@ std::optional<ClusterProblem> overdue_promotion(const PublishedView& published, 
                                                 WallTime now) {
     // An HA loop can have begun just before, and each of them can repeat its requests to the DCS.
     const std::chrono::seconds retries(std::clamp<std::int64_t>(
-        codec::number_in_effect(published.config(), "retry_timeout"), 0, 3600));
-    if (now - free_since <= 2 * codec::loop_wait(published.config()) + retries) {
+        settings::number_in_effect(published.config(), "retry_timeout"), 0, 3600));
+    if (now - free_since <= 2 * settings::loop_wait(published.config()) + retries) {
         return std::nullopt;
     }
     const bool has_pods = published.cluster() != nullptr && codec::has_pods(*published.cluster());

@@ -4,7 +4,7 @@
 #include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "codec/pod_text.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/lag.hpp"
 #include "topology/selection.hpp"
 
@@ -219,7 +219,7 @@ private:
                                 : ""));
         }
         if (tells_replication(member_) && member_.replication_state != "streaming" &&
-            !codec::is_truthy(member_.tags.find("nostream"))) {
+            !settings::is_truthy(member_.tags.find("nostream"))) {
             add_reason(problem_kind::not_streaming, member_.replication_state
                                                         ? "is in archive recovery, not streaming"
                                                         : "is not streaming");

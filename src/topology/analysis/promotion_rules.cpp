@@ -3,7 +3,7 @@
 #include "base/byte_size.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -29,7 +29,7 @@ std::string own_obstacle(const MemberHealth& member) {
                    ? "does not report its state"
                    : "is not responding";
     }
-    if (!codec::allows_promotion(member.tags)) {
+    if (!settings::allows_promotion(member.tags)) {
         return "has the nofailover tag";
     }
     if (member.role == Role::uninitialized) {
@@ -52,7 +52,7 @@ PromotionRules::PromotionRules(const ClusterStatus& cluster, const PublishedView
       stored_(published.cluster()),
       max_lag_(max_lag),
       min_timeline_(stored_ != nullptr && !stored_->standby_cluster &&
-                            codec::is_truthy(stored_->config.find("check_timeline"))
+                            settings::is_truthy(stored_->config.find("check_timeline"))
                         ? stored_->timeline
                         : 0) {
     if (const auto& sync = cluster.sync) {
@@ -68,7 +68,7 @@ PromotionRules::PromotionRules(const ClusterStatus& cluster, const PublishedView
             }
         }
     } else {
-        is_synchronous_ = stored_ == nullptr && codec::is_synchronous(published.config());
+        is_synchronous_ = stored_ == nullptr && settings::is_synchronous(published.config());
     }
     if (stored_ != nullptr) {
         request_ = stored_->waiting_switchover ? stored_->waiting_switchover
@@ -77,7 +77,7 @@ PromotionRules::PromotionRules(const ClusterStatus& cluster, const PublishedView
     for (const MemberHealth& member : cluster.members) {
         if (is_competitor(member)) {
             competitors_.push_back({&member, position_of(member),
-                                    codec::failover_priority(member.tags),
+                                    settings::failover_priority(member.tags),
                                     is_last_leader(member.name)});
         }
         if (second_primary_ == nullptr && is_second_primary(member)) {
@@ -98,7 +98,7 @@ std::string PromotionRules::obstacle(const MemberHealth& member) const {
         return cluster_.sync ? "is not synchronous" : "may not be synchronous";
     }
     if (stored_ != nullptr && !stored_->failsafe.empty() &&
-        codec::is_truthy(stored_->config.find("failsafe_mode")) &&
+        settings::is_truthy(stored_->config.find("failsafe_mode")) &&
         std::ranges::count(stored_->failsafe, member.name) == 0) {
         return "is missing in the failsafe key";
     }
@@ -131,7 +131,7 @@ bool PromotionRules::has_quorum(const MemberHealth& member) const {
 bool PromotionRules::is_second_primary(const MemberHealth& member) const {
     return cluster_.primaries_seen.size() > 1 && cluster_.lock_holder != member.name &&
            std::ranges::count(cluster_.primaries_seen, member.name) > 0 &&
-           codec::allows_promotion(member.tags) && !member.watchdog_failed &&
+           settings::allows_promotion(member.tags) && !member.watchdog_failed &&
            (!is_synchronous_ || is_synchronous(member.name)) &&
            (stored_ == nullptr || stored_->find(member.name) != nullptr);
 }
@@ -146,8 +146,8 @@ bool PromotionRules::is_last_leader(const std::string& member) const {
 
 /// True even before the `sync` key exists.
 bool PromotionRules::lacks_synchronous_place(const MemberHealth& member) const {
-    return stored_ != nullptr && codec::is_synchronous(stored_->config) && !stored_->quorum_mode &&
-           !is_synchronous(member.name);
+    return stored_ != nullptr && settings::is_synchronous(stored_->config) &&
+           !stored_->quorum_mode && !is_synchronous(member.name);
 }
 
 /// Patroni measures the lag from the position that the last leader published, on any timeline.
@@ -162,8 +162,8 @@ std::uint64_t PromotionRules::lag_of(const MemberHealth& member) const {
 
 bool PromotionRules::may_compete(const MemberHealth& member) const {
     return member.role_source == FactSource::live && !cluster_.is_led_by(member.name) &&
-           (member.received_lsn || member.replayed_lsn) && codec::allows_promotion(member.tags) &&
-           !member.watchdog_failed;
+           (member.received_lsn || member.replayed_lsn) &&
+           settings::allows_promotion(member.tags) && !member.watchdog_failed;
 }
 
 /// In synchronous mode, only members that can have the last commit compete.
@@ -178,7 +178,7 @@ bool PromotionRules::is_healthy_competitor(const MemberHealth& member) const {
 bool PromotionRules::is_next_leader(const MemberHealth& member) const {
     if (member.role_source != FactSource::live || member.state != "running" ||
         member.role == Role::primary || member.role == Role::uninitialized ||
-        !codec::allows_promotion(member.tags) || cluster_.is_led_by(member.name)) {
+        !settings::allows_promotion(member.tags) || cluster_.is_led_by(member.name)) {
         return false;
     }
     if (cluster_.paused == true) {
@@ -216,7 +216,7 @@ bool PromotionRules::wins_request(const MemberHealth& member,
 /// leader may have more; the others do not wait for it.
 bool PromotionRules::wins_race(const MemberHealth& member) const {
     const std::uint64_t position = position_of(member);
-    const std::int64_t priority = codec::failover_priority(member.tags);
+    const std::int64_t priority = settings::failover_priority(member.tags);
     std::int64_t votes = is_quorum_ && is_synchronous(member.name) ? 0 : -1;
     bool has_most_wal = true;
     for (const Competitor& other : competitors_) {
@@ -264,7 +264,7 @@ bool PromotionRules::has_switchover_quorum(std::int64_t candidates,
     const MemberHealth* leader = cluster_.leader();
     const std::int64_t quorum =
         is_quorum_ && leader != nullptr
-            ? codec::switchover_quorum(leader->patroni_version, quorum_, has_named_candidate)
+            ? settings::switchover_quorum(leader->patroni_version, quorum_, has_named_candidate)
             : 0;
     return candidates - 1 >= quorum;
 }

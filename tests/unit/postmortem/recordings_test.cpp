@@ -1,10 +1,10 @@
 // Real events, as they were recorded and as other set-ups would have logged them.
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
 #include "postmortem/clocks.hpp"
 #include "postmortem/incidents.hpp"
 #include "postmortem/log_sources.hpp"
 #include "postmortem/postmortem.hpp"
+#include "settings/setting_value.hpp"
 
 #include <gmock/gmock.h>
 
@@ -90,7 +90,7 @@ protected:
     }
 
     static double number(const Value& value) {
-        return value.is_null() ? -100 : std::stod(codec::scalar_text(value));
+        return value.is_null() ? -100 : std::stod(settings::scalar_text(value));
     }
 
     Value truth_ = truth_of(GetParam());

@@ -4,8 +4,8 @@
 #include "codec/cluster_decoder.hpp"
 #include "codec/json.hpp"
 #include "codec/member_decoder.hpp"
-#include "codec/quantity.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/quantity.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/selection.hpp"
 #include "topology/status_report.hpp"
 
@@ -20,8 +20,8 @@ using std::chrono::milliseconds;
 
 /// "42.1s", "100ms", "2min" or a number of seconds.
 milliseconds time_of(const Value& value) {
-    const std::string text = codec::scalar_text(value);
-    const auto in_milliseconds = codec::number_in(text, "ms");
+    const std::string text = settings::scalar_text(value);
+    const auto in_milliseconds = settings::number_in(text, "ms");
     const bool has_unit = !text.empty() && is_letter(text.back());
     return milliseconds(
         static_cast<std::int64_t>(in_milliseconds.value_or(0) * (has_unit ? 1 : 1000)));
@@ -40,7 +40,7 @@ std::string joined_texts(const Value& list) {
     std::vector<std::string> texts;
     if (const auto* items = list.if_array()) {
         for (const Value& item : *items) {
-            texts.push_back(codec::scalar_text(item));
+            texts.push_back(settings::scalar_text(item));
         }
     }
     return joined(texts);
@@ -103,7 +103,7 @@ Selector parse_selector(const std::string& text) {
         const auto value = words[i].substr(equals + 1);
         if (key == "max_lag") {
             selector.max_lag_bytes =
-                static_cast<std::uint64_t>(codec::number_in(value, "B").value_or(0));
+                static_cast<std::uint64_t>(settings::number_in(value, "B").value_or(0));
         } else if (key == "or_primary") {
             selector.or_primary = value == "true";
         } else {
@@ -149,7 +149,7 @@ WallTime ConformancePlayer::wall_time() const {
 
 void ConformancePlayer::play_phase(const Phase& phase) {
     const Value* at = phase.find("at");
-    phase_ = at != nullptr ? codec::scalar_text(*at) : "(no time)";
+    phase_ = at != nullptr ? settings::scalar_text(*at) : "(no time)";
     advance(start_ + time_of(at != nullptr ? *at : Value()));
     check_words(phase);
     change_world(phase);
@@ -402,11 +402,11 @@ void ConformancePlayer::expect(const Value& expected) {
     const Topology& topology = *cluster_.topology();
     for (const auto& [name, value] : fields(&expected)) {
         if (name == "route") {
-            compare(name, codec::scalar_text(value), route_of(topology));
+            compare(name, settings::scalar_text(value), route_of(topology));
         } else if (name == "generation") {
             for (const auto& [member, generation] : fields(&value)) {
                 const auto* found = topology.find(member);
-                compare("generation of " + member, codec::scalar_text(generation),
+                compare("generation of " + member, settings::scalar_text(generation),
                         std::to_string(found != nullptr ? found->generation : 0));
             }
         } else if (name == "cut") {
@@ -416,12 +416,12 @@ void ConformancePlayer::expect(const Value& expected) {
         } else if (name == "select") {
             expect_selections(value);
         } else if (name == "kind") {
-            compare(name, codec::scalar_text(value), std::string(to_string(topology.kind)));
+            compare(name, settings::scalar_text(value), std::string(to_string(topology.kind)));
         } else if (name == "ask") {
             const auto probe = cluster_.probe();
-            compare(name, codec::scalar_text(value), probe ? probe->member : "nobody");
+            compare(name, settings::scalar_text(value), probe ? probe->member : "nobody");
         } else if (name == "why") {
-            const std::string part = codec::scalar_text(value);
+            const std::string part = settings::scalar_text(value);
             if (topology.why_not_writable.find(part) == std::string::npos) {
                 compare(name, part, "'" + topology.why_not_writable + "'");
             }
@@ -453,7 +453,7 @@ void ConformancePlayer::expect_events(const Value& expected) {
     }
     auto from = kinds.begin();
     for (const Value& event : *expected.if_array()) {
-        from = std::find(from, kinds.end(), codec::scalar_text(event));
+        from = std::find(from, kinds.end(), settings::scalar_text(event));
         if (from == kinds.end()) {
             return compare("events", joined_texts(expected), joined(kinds));
         }

@@ -1,7 +1,7 @@
 #include "topology/analysis/cluster_problems.hpp"
 
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 #include "unit/topology/analysis/two_members.hpp"
 
 #include <gmock/gmock.h>

@@ -1,5 +1,5 @@
 #include "codec/json.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 #include "unit/topology/analysis/two_members.hpp"
 
 #include <gmock/gmock.h>
@@ -134,7 +134,7 @@ TEST(SyncProblems, OneUnnamedStandbyOfAQuorumIsEnough) {
 TEST(SyncProblems, ANewPrimaryWaitsForTheFormerQuorum) {
     const auto after_promotion = [](const char* mode) {
         auto picture = two_members(mode);
-        cluster_in(picture).quorum_mode = codec::is_quorum_mode(cluster_in(picture).config);
+        cluster_in(picture).quorum_mode = settings::is_quorum_mode(cluster_in(picture).config);
         cluster_in(picture).sync = SyncState{"r", {"p"}, {}};
         return picture.only();
     };

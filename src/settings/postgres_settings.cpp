@@ -1,12 +1,12 @@
-#include "codec/postgres_settings.hpp"
+#include "settings/postgres_settings.hpp"
 
 #include "base/closest.hpp"
 #include "base/text.hpp"
-#include "codec/postgres_setting_tables.hpp"
+#include "settings/postgres_setting_tables.hpp"
 
 #include <algorithm>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 using tables::Group;
@@ -66,4 +66,4 @@ bool needs_restart(std::string_view setting, std::int64_t version) {
     return has(tables::k_need_restart, setting) && !is_read_later;
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

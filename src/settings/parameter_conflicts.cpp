@@ -1,14 +1,14 @@
-#include "codec/parameter_conflicts.hpp"
+#include "settings/parameter_conflicts.hpp"
 
 #include "base/text.hpp"
-#include "codec/postgres_settings.hpp"
-#include "codec/quantity.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/postgres_settings.hpp"
+#include "settings/quantity.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <cmath>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 std::string parameter_text(const Parameters& parameters, std::string_view name) {
@@ -210,4 +210,4 @@ std::vector<ParameterFault> host_requirements(const Parameters& parameters) {
     return found;
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

@@ -1,17 +1,17 @@
-#include "codec/dynamic_config.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include "codec/json.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 using ::testing::HasSubstr;
 
 Value config_of(std::string_view text) {
-    return parse_json(text).value();
+    return codec::parse_json(text).value();
 }
 
 /// The results are those of Patroni 4.1.5's GlobalConfig and Config.
@@ -66,23 +66,24 @@ TEST(DynamicConfig, OneInvalidValueBlocksAllChanges) {
 
 /// Patroni 4.1.5 showed these after ALTER SYSTEM and a reload.
 TEST(DynamicConfig, PendingChangesIgnoreAlterSystem) {
-    const Value reason = parse_json(R"({"max_connections":{"old_value":"50","new_value":"77"},)"
-                                    R"("shared_buffers":{"old_value":"8MB","new_value":"12MB"}})")
-                             .value();
+    const Value reason =
+        codec::parse_json(R"({"max_connections":{"old_value":"50","new_value":"77"},)"
+                          R"("shared_buffers":{"old_value":"8MB","new_value":"12MB"}})")
+            .value();
     const auto changes = [&](const char* config) {
-        return pending_changes(reason, parse_json(config).value());
+        return pending_changes(reason, codec::parse_json(config).value());
     };
     const Value buffers = Value::object({{"shared_buffers", *reason.find("shared_buffers")}});
     EXPECT_EQ(changes(R"({"postgresql":{"parameters":{"max_connections":50}}})"), buffers);
     EXPECT_EQ(changes("{}"), buffers) << "the default is 100";
     EXPECT_EQ(changes(R"({"postgresql":{"parameters":{"max_connections":"77"}}})"), reason);
     EXPECT_EQ(changes("null"), reason) << "unknown reason";
-    EXPECT_EQ(pending_changes({}, parse_json("{}").value()), Value());
+    EXPECT_EQ(pending_changes({}, codec::parse_json("{}").value()), Value());
 }
 
 TEST(DynamicConfig, InvalidSlotsStopTheHaLoop) {
     const auto fails = [](const char* config) {
-        return !loop_failure_reason(parse_json(config).value()).empty();
+        return !loop_failure_reason(codec::parse_json(config).value()).empty();
     };
     EXPECT_TRUE(fails(R"({"slots": "x"})"));
     EXPECT_TRUE(fails(R"({"permanent_slots": [1], "slots": {}})"));
@@ -91,4 +92,4 @@ TEST(DynamicConfig, InvalidSlotsStopTheHaLoop) {
 }
 
 }  // namespace
-}  // namespace patroni::codec
+}  // namespace patroni::settings

@@ -1,12 +1,12 @@
 // tools/write_postgres_settings writes the lists of this file. Each name has a blank behind it.
 #pragma once
 
-#include "codec/postgres_settings.hpp"
+#include "settings/postgres_settings.hpp"
 
 #include <cstdint>
 #include <string_view>
 
-namespace patroni::codec::tables {
+namespace patroni::settings::tables {
 
 /// Settings with the same SettingRule.
 struct Group {
@@ -478,4 +478,4 @@ inline constexpr std::string_view k_time_zones =
     "US/Hawaii US/Indiana-Starke US/Michigan US/Mountain US/Pacific US/Samoa UTC Universal "
     "W-SU WET Zulu ";
 
-}  // namespace patroni::codec::tables
+}  // namespace patroni::settings::tables

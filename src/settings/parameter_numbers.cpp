@@ -1,13 +1,13 @@
+#include "base/float_text.hpp"
 #include "base/text.hpp"
-#include "codec/float_text.hpp"
-#include "codec/parameter_values.hpp"
-#include "codec/quantity.hpp"
+#include "settings/parameter_values.hpp"
+#include "settings/quantity.hpp"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 /// 64 and "kB" are "64kB"; 16 and "8kB" are "128kB".
@@ -81,4 +81,4 @@ std::string parameter_number_fault(std::string_view name, const SettingRule& rul
     return wanted.empty() ? wanted : instead(wanted);
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

@@ -1,13 +1,12 @@
-#include "codec/dynamic_config.hpp"
+#include "settings/dynamic_config.hpp"
 
 #include "base/text.hpp"
-#include "codec/json.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 constexpr std::string_view k_parameters = "postgresql.parameters.";
@@ -189,7 +188,7 @@ std::string loop_failure_reason(const Value& config) {
         return slots->if_object() != nullptr
                    ? std::string()
                    : std::string(name) + " is " +
-                         in_quotes(text != nullptr ? *text : to_json(*slots)) +
+                         in_quotes(text != nullptr ? *text : slots->to_json()) +
                          ", so every HA loop of Patroni fails: no member can stay leader or take "
                          "over. Set it to a map of slots";
     }
@@ -199,7 +198,7 @@ std::string loop_failure_reason(const Value& config) {
 std::string ignored_reason(const Value& config) {
     const auto explain = [](std::string_view name, const Value& value, const char* wanted) {
         const std::string* text = value.if_string();
-        return std::string(name) + " is " + in_quotes(text != nullptr ? *text : to_json(value)) +
+        return std::string(name) + " is " + in_quotes(text != nullptr ? *text : value.to_json()) +
                ", which Patroni cannot read. Members ignore changes of ttl, loop_wait, "
                "retry_timeout and postgresql until it is " +
                wanted;
@@ -221,4 +220,4 @@ std::string ignored_reason(const Value& config) {
     return {};
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

@@ -1,4 +1,4 @@
-#include "codec/quantity.hpp"
+#include "settings/quantity.hpp"
 
 #include "base/read_double.hpp"
 #include "base/text.hpp"
@@ -9,7 +9,7 @@
 #include <cmath>
 #include <cstdint>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 constexpr std::array k_quantity_units = {
@@ -96,4 +96,4 @@ std::optional<double> converted(double number, std::string_view unit, std::strin
     return has_smaller ? std::nearbyint(number / step) * step : number;
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

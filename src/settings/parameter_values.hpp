@@ -3,13 +3,13 @@
 // `version` is a `server_version`. Names are compared without case.
 #pragma once
 
-#include "codec/postgres_settings.hpp"
+#include "settings/postgres_settings.hpp"
 
 #include <cstdint>
 #include <string>
 #include <string_view>
 
-namespace patroni::codec {
+namespace patroni::settings {
 
 /// Finds a name or a value that makes its line in postgresql.conf a syntax error.
 std::string parameter_line_fault(std::string_view name, std::string_view value);
@@ -22,4 +22,4 @@ std::string parameter_number_fault(std::string_view name, const SettingRule& rul
 std::string parameter_text_fault(std::string_view name, std::string_view value,
                                  std::int64_t version);
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

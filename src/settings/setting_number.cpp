@@ -1,14 +1,14 @@
 #include "base/read_double.hpp"
 #include "base/text.hpp"
-#include "codec/quantity.hpp"
-#include "codec/setting_value.hpp"
+#include "settings/quantity.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <charconv>
 #include <cmath>
 #include <limits>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 constexpr std::string_view k_digits = "0123456789";
@@ -146,4 +146,4 @@ std::optional<std::int64_t> parse_int(const Value& value, std::string_view base_
     return number ? std::optional(nearest(std::nearbyint(*number))) : std::nullopt;
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

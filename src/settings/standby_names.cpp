@@ -1,11 +1,11 @@
-#include "codec/standby_names.hpp"
+#include "settings/standby_names.hpp"
 
 #include "base/text.hpp"
 
 #include <algorithm>
 #include <string>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 std::size_t length_while(std::string_view text, bool (*is_part)(char)) {
@@ -66,4 +66,4 @@ std::size_t quoted_name_length(std::string_view text) {
     return end == std::string_view::npos ? 0 : end + 1;
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

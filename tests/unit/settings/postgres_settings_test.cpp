@@ -1,9 +1,9 @@
-#include "codec/postgres_settings.hpp"
+#include "settings/postgres_settings.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 using ::testing::IsEmpty;
@@ -21,4 +21,4 @@ TEST(PostgresSettings, AreFoundByTheWholeName) {
 }
 
 }  // namespace
-}  // namespace patroni::codec
+}  // namespace patroni::settings

@@ -1,4 +1,4 @@
-#include "codec/hba_lines.hpp"
+#include "settings/hba_lines.hpp"
 
 #include "base/text.hpp"
 
@@ -7,7 +7,7 @@
 #include <sstream>
 #include <string_view>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 constexpr std::array<std::string_view, 6> k_connection_types{
@@ -53,4 +53,4 @@ std::string hba_fault(const Value::Array& lines) {
     return {};
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

@@ -1,10 +1,9 @@
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
+#include "base/float_text.hpp"
 #include "base/text.hpp"
-#include "codec/float_text.hpp"
-#include "codec/json.hpp"
-#include "codec/parameter_conflicts.hpp"
-#include "codec/quantity.hpp"
+#include "settings/parameter_conflicts.hpp"
+#include "settings/quantity.hpp"
 
 #include <patroni/version.hpp>
 
@@ -12,7 +11,7 @@
 #include <array>
 #include <string_view>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 /// Patroni compares switches as `str(value).lower()`.
@@ -33,7 +32,7 @@ std::string scalar_text(const Value& value) {
     if (number != nullptr && number->text.find_first_not_of("-0123456789") != std::string::npos) {
         return float_text(number->as_double());
     }
-    return value.is_null() || value.is_container() ? "None" : to_json(value);
+    return value.is_null() || value.is_container() ? "None" : value.to_json();
 }
 
 bool same_text(const Value& a, const Value& b) {
@@ -191,4 +190,4 @@ bool is_synchronous(const Value& config) {
            !is_standby_cluster(config);
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

@@ -1,12 +1,12 @@
-#include "codec/quantity.hpp"
+#include "settings/quantity.hpp"
 
 #include <gtest/gtest.h>
 
 namespace patroni::testing {
 namespace {
 
-using codec::number_in;
-using codec::parse_quantity;
+using settings::number_in;
+using settings::parse_quantity;
 
 TEST(Quantity, MatchesPostgresql) {
     EXPECT_EQ(parse_quantity("100")->number, 100);

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::codec {
+namespace patroni::settings {
 
 /// Values as in postgresql.conf, by name in lower case.
 using Parameters = std::map<std::string, std::string, std::less<>>;
@@ -28,4 +28,4 @@ std::vector<ParameterFault> parameter_conflicts(const Parameters& parameters, st
 /// Values that need something on each host, such as a locale.
 std::vector<ParameterFault> host_requirements(const Parameters& parameters);
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

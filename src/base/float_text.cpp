@@ -1,4 +1,4 @@
-#include "codec/float_text.hpp"
+#include "base/float_text.hpp"
 
 #include <charconv>
 #include <cmath>
@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::codec {
+namespace patroni {
 namespace {
 
 /// The number d.ddd * 10^exponent.
@@ -71,4 +71,4 @@ std::string yaml_float_text(double number) {
     return text;
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni

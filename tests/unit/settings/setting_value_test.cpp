@@ -1,4 +1,4 @@
-#include "codec/setting_value.hpp"
+#include "settings/setting_value.hpp"
 
 #include "base/text.hpp"
 #include "codec/json.hpp"
@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 std::optional<std::int64_t> whole(const Value& number) {
@@ -17,7 +17,7 @@ TEST(SettingValue, MatchesPatroni) {
     const std::string lines = patroni::testing::read_test_file("patroni_values/cases.jsonl");
     std::size_t cases = 0;
     for (const std::string_view line : split(trim(lines), '\n')) {
-        const Value made = parse_json(line).value();
+        const Value made = codec::parse_json(line).value();
         const Value& value = *made.find("value");
         EXPECT_EQ(python_int(value), whole(*made.find("int"))) << line;
         EXPECT_EQ(parse_int(value), whole(*made.find("parse_int"))) << line;
@@ -39,4 +39,4 @@ TEST(SettingValue, ClampsLargeNumbers) {
 }
 
 }  // namespace
-}  // namespace patroni::codec
+}  // namespace patroni::settings

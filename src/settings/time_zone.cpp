@@ -1,12 +1,12 @@
-#include "codec/time_zone.hpp"
+#include "settings/time_zone.hpp"
 
 #include "base/closest.hpp"
 #include "base/text.hpp"
-#include "codec/postgres_settings.hpp"
+#include "settings/postgres_settings.hpp"
 
 #include <algorithm>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 // Each `skip_` function removes one part of a POSIX zone, and returns false if it is invalid.
@@ -83,4 +83,4 @@ std::string_view similar_time_zone(std::string_view text) {
     return contains(text, "/") ? closest(text, time_zone_names()) : "";
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings

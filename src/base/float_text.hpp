@@ -4,7 +4,7 @@
 
 #include <string>
 
-namespace patroni::codec {
+namespace patroni {
 
 /// As Python's `repr`: "1.5", "3.0", "1e+20", "inf", "nan".
 std::string float_text(double number);
@@ -12,4 +12,4 @@ std::string float_text(double number);
 /// As PyYAML: "1.0e+20", ".inf", ".nan".
 std::string yaml_float_text(double number);
 
-}  // namespace patroni::codec
+}  // namespace patroni

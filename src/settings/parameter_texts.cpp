@@ -1,8 +1,8 @@
 #include "base/text.hpp"
-#include "codec/parameter_values.hpp"
-#include "codec/setting_value.hpp"
-#include "codec/standby_names.hpp"
-#include "codec/time_zone.hpp"
+#include "settings/parameter_values.hpp"
+#include "settings/setting_value.hpp"
+#include "settings/standby_names.hpp"
+#include "settings/time_zone.hpp"
 
 #include <algorithm>
 #include <array>
@@ -10,7 +10,7 @@
 #include <set>
 #include <vector>
 
-namespace patroni::codec {
+namespace patroni::settings {
 namespace {
 
 using Words = std::vector<std::string_view>;
@@ -264,4 +264,4 @@ std::string parameter_text_fault(std::string_view name, std::string_view value,
     return {};
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::settings
