@@ -4,7 +4,7 @@
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
-#include "codec/problem_kinds.hpp"
+#include "topology/problem_kinds.hpp"
 
 #include <algorithm>
 #include <array>
@@ -14,7 +14,7 @@
 namespace patroni::advice {
 namespace {
 
-using codec::Remedy;
+using topology::Remedy;
 
 /// Several commands are suggested in this order.
 constexpr std::array k_commands = {
@@ -25,7 +25,7 @@ constexpr std::array k_commands = {
 };
 
 Remedy remedy_of(const ClusterProblem& problem) {
-    const codec::ProblemKind* row = codec::find_problem_kind(problem.kind);
+    const topology::ProblemKind* row = topology::find_problem_kind(problem.kind);
     if (row == nullptr) {
         return Remedy::none;
     }

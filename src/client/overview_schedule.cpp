@@ -2,8 +2,8 @@
 
 #include "base/random_engine.hpp"
 #include "base/text.hpp"
-#include "codec/dcs_contact.hpp"
 #include "settings/dynamic_config.hpp"
+#include "topology/dcs_contact.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -65,7 +65,7 @@ std::set<Origin> silent_members(const OverviewSchedule::Responses& responses) {
 }
 
 bool has_overview(const Response& response) {
-    return response.status != nullptr && codec::has_cluster_route(*response.status);
+    return response.status != nullptr && topology::has_cluster_route(*response.status);
 }
 
 }  // namespace
@@ -82,7 +82,7 @@ OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, 
     if (is_current) {
         const bool is_overdue = now >= due_at_ + interval_ / 2;
         std::erase_if(usable, [&](const Response& one) {
-            const auto silence = codec::dcs_silence(*one.status, clock);
+            const auto silence = topology::dcs_silence(*one.status, clock);
             return now < due_at_ || (!is_overdue && silence > k_recent_dcs_contact);
         });
         keeps_details_ = false;
@@ -100,7 +100,8 @@ OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, 
     if (!usable.empty()) {
         return {.error = error_};
     }
-    return {.error = codec::cluster_not_requested(able.front().api, *able.front().status, clock)};
+    return {.error =
+                topology::cluster_not_requested(able.front().api, *able.front().status, clock)};
 }
 
 void OverviewSchedule::on_read(OverviewRead read, const Responses& responses, Time now) {
@@ -168,8 +169,8 @@ OverviewSchedule::Responses OverviewSchedule::with_dcs(const Responses& response
     std::optional<seconds> shortest_loss;
     for (const Response& response : responses) {
         const MemberStatus& status = *response.status;
-        if (codec::has_lost_dcs(status, config_, clock, is_repeated)) {
-            const seconds silence = *codec::dcs_silence(status, clock);
+        if (topology::has_lost_dcs(status, config_, clock, is_repeated)) {
+            const seconds silence = *topology::dcs_silence(status, clock);
             shortest_loss = std::min(shortest_loss.value_or(silence), silence);
         } else {
             usable.push_back(response);
@@ -177,7 +178,7 @@ OverviewSchedule::Responses OverviewSchedule::with_dcs(const Responses& response
     }
     // The DCS may be down for all, unless a member has reached it after another one had failed.
     std::erase_if(usable, [&](const Response& response) {
-        const auto silence = codec::dcs_silence(*response.status, clock);
+        const auto silence = topology::dcs_silence(*response.status, clock);
         return shortest_loss && silence &&
                *shortest_loss - *silence <= settings::loop_wait(config_);
     });

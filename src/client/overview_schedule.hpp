@@ -15,7 +15,7 @@
 namespace patroni {
 
 /// Decides when a client without a DCS sends `GET /cluster` for one cluster, and keeps the last
-/// result. codec/dcs_contact.hpp says why that request is dangerous.
+/// result. topology/dcs_contact.hpp says why that request is dangerous.
 ///
 /// It is sent at the start, after the members have reported a change, and otherwise rarely. It goes
 /// to one member that still reaches the DCS. No I/O and no clock.
@@ -43,7 +43,7 @@ public:
 
     explicit OverviewSchedule(Reader reader) : reader_(reader) {}
 
-    /// `is_repeated`: the caller will try again; see `codec::has_lost_dcs`.
+    /// `is_repeated`: the caller will try again; see `topology::has_lost_dcs`.
     Decision decide(const Responses& responses, Time now, WallTime clock, bool is_repeated);
     void on_read(OverviewRead read, const Responses& responses, Time now);
     void on_failure(Error error, Time now);

@@ -2,9 +2,9 @@
 
 #include "base/wall_now.hpp"
 #include "client/postgres_port.hpp"
-#include "codec/dcs_contact.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
+#include "topology/dcs_contact.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/published_status.hpp"
 
@@ -175,7 +175,7 @@ void StatusRound::read_groups() {
 /// Patroni before 1.6.1 reports no names at all. Its keys are usually in the etcd of registrator.
 void StatusRound::find_names(const topology::Group& group) {
     const bool lacks_name = std::ranges::any_of(responses_of(group.members), [&](const auto& one) {
-        return one.status != nullptr && !codec::has_cluster_route(*one.status) &&
+        return one.status != nullptr && !topology::has_cluster_route(*one.status) &&
                !one.status->name && !memory_->poll.published.contains(one.api);
     });
     if (!uses_member_names_ || !lacks_name || seeds_.kind != Seeds::Kind::registrator ||

@@ -4,9 +4,9 @@
 #include "base/sort_by.hpp"
 #include "base/text.hpp"
 #include "codec/member_decoder.hpp"
-#include "codec/missing_cluster.hpp"
 #include "dcs/backend.hpp"
 #include "discovery/dcs_members.hpp"
+#include "discovery/missing_cluster.hpp"
 #include "discovery/registrator.hpp"
 
 #include <algorithm>
@@ -35,7 +35,7 @@ constexpr std::chrono::milliseconds k_list_timeout{500};
 std::string existing_clusters_text(Seeds seeds, dcs::Snapshot all) {
     const std::string wanted = std::exchange(seeds.scope, "");
     const auto others = members_of_snapshot(seeds, std::move(all));
-    return codec::missing_cluster_hint(wanted, others ? *others : Discovery());
+    return missing_cluster_hint(wanted, others ? *others : Discovery());
 }
 
 Operation read_dcs(transport::HttpClient& http, const Request& request,

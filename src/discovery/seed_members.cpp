@@ -1,9 +1,9 @@
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "codec/dcs_contact.hpp"
 #include "discovery/discover.hpp"
 #include "rest/member_api.hpp"
+#include "topology/dcs_contact.hpp"
 
 namespace patroni::discovery {
 namespace {
@@ -23,7 +23,7 @@ Discovery from_status(const Origin& seed, const MemberStatus& status) {
     discovery.seed = seed;
     const std::string rest =
         ", so only this member is known. For the others, use --members, --etcd or --registrator";
-    if (!codec::has_cluster_route(status)) {
+    if (!topology::has_cluster_route(status)) {
         discovery.problems.push_back(
             {"seed_without_cluster", seed.text(),
              "Patroni " + status.patroni_version +
@@ -69,17 +69,17 @@ private:
         const Value config = request_.known && request_.known->configs.contains(status.scope)
                                  ? request_.known->configs.at(status.scope)
                                  : Value();
-        return codec::has_lost_dcs(status, config, wall_now(), request_.is_repeated);
+        return topology::has_lost_dcs(status, config, wall_now(), request_.is_repeated);
     }
 
     void on_status(const Result<MemberStatus>& status, transport::SteadyTime end_of_share) {
         const Origin& seed = request_.seeds.endpoints[index_];
-        if (status && !codec::has_cluster_route(*status) && status->version) {
+        if (status && !topology::has_cluster_route(*status) && status->version) {
             return finish(from_status(seed, *status));
         }
         if (status && is_without_dcs(*status)) {
             is_dcs_lost_ = true;
-            return on_failed(codec::cluster_not_requested(seed, *status, wall_now()));
+            return on_failed(topology::cluster_not_requested(seed, *status, wall_now()));
         }
         if (status) {
             return get_cluster(index_, request_.deadline);

@@ -3,7 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
-#include "codec/problem_kinds.hpp"
+#include "topology/problem_kinds.hpp"
 
 namespace patroni::doctor {
 
@@ -355,7 +355,7 @@ std::string member_advice(const MemberHealth& member, const Seeds& seeds) {
             return "A proxy in front of Patroni requires credentials. Patroni itself answers reads "
                    "without them.";
         case ErrorKind::conflict:
-            return std::string(codec::find_problem_kind(problem_kind::name_mismatch)->advice);
+            return std::string(topology::find_problem_kind(problem_kind::name_mismatch)->advice);
         default:
             return error.delivery == Delivery::answered
                        ? "Another web server listens there. " + std::string(k_api_port)
@@ -388,7 +388,7 @@ std::string replication_advice(const MemberHealth& member) {
 
 std::string reason_advice(std::string_view reason, const ClusterStatus& cluster,
                           const MemberHealth& member) {
-    const auto* kind = codec::find_problem_kind(reason);
+    const auto* kind = topology::find_problem_kind(reason);
     if (kind != nullptr && !kind->advice.empty()) {
         return std::string(kind->advice);
     }

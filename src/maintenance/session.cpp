@@ -1,7 +1,7 @@
 #include "maintenance/session.hpp"
 
 #include "base/refused.hpp"
-#include "codec/missing_cluster.hpp"
+#include "discovery/missing_cluster.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -63,11 +63,11 @@ std::string Session::missing_cluster_hint(const std::string& scope) const {
     Seeds all = seeds_;
     all.scope.clear();
     try {
-        return codec::missing_cluster_hint(
+        return discovery::missing_cluster_hint(
             scope, Client(std::move(all), options_.reading.client).discover(k_status_timeout));
     } catch (const Failure& failure) {
         const bool is_empty = failure.error().kind == ErrorKind::not_found;
-        return is_empty ? codec::missing_cluster_hint(scope, {}) : std::string();
+        return is_empty ? discovery::missing_cluster_hint(scope, {}) : std::string();
     }
 }
 

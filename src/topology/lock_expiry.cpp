@@ -1,7 +1,7 @@
 #include "topology/lock_expiry.hpp"
 
-#include "codec/dcs_contact.hpp"
 #include "settings/dynamic_config.hpp"
+#include "topology/dcs_contact.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -68,7 +68,7 @@ void LockExpiry::on_response(const MemberStatus& status, Time probed_at, Time no
     // In failsafe mode, the HA loop keeps the replicas from a promotion without the DCS.
     if (status.dcs_last_seen.value_or(0) > 0 && !status.failsafe_mode_is_active) {
         const auto wall = clock_.wall + std::chrono::floor<milliseconds>(now - clock_.time);
-        const seconds age = std::min(*codec::dcs_silence(status, wall), seconds(k_max_ttl_seconds));
+        const seconds age = std::min(*dcs_silence(status, wall), seconds(k_max_ttl_seconds));
         leader_.dcs_seen_at = now - (wall - std::chrono::floor<seconds>(wall)) - age;
     }
     // A Patroni that wakes up responds as primary until its HA loop has read the DCS.

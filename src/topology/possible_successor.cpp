@@ -7,7 +7,7 @@
 namespace patroni::topology {
 namespace {
 
-/// Longer than the test of `codec::has_lost_dcs`: a replica with a slow HA loop can be promoted.
+/// Longer than the test of `has_lost_dcs`: a replica with a slow HA loop can be promoted.
 bool has_missed_dcs_for_ttl(const MemberHealth& member, const ClusterStatus& cluster) {
     return member.store_seen_at && *member.observed_at - *member.store_seen_at > cluster.ttl;
 }

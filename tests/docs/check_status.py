@@ -10,7 +10,7 @@ SOURCES = ["src/topology/**/*.cpp", "src/discovery/*.cpp", "src/codec/cluster*.c
 KIND = r'(?:"|problem_kind::)([a-z0-9_]+)"?\s*,'
 REASON = re.compile(r"\badd_reason\(\s*" + KIND)
 PROBLEM = re.compile(r"\b(?:(?:push_back|emplace_back|insert)\(\s*(?:[\w.>-]+begin\(\),\s*)?\{?|return (?:ClusterProblem)?\{\s*\{?)\s*" + KIND)
-TABLE = read("src/codec/problem_kinds.cpp")
+TABLE = read("src/topology/problem_kinds.cpp")
 # A Problem that the patterns above do not find: it is a variable, or its kind is not a literal.
 HIDDEN = re.compile(r"\b(?:Cluster)?Problem\b\s*\w*\s*\{\s*[\"{]|\.kind = \"")
 

@@ -3,10 +3,10 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/json.hpp"
-#include "codec/problem_kinds.hpp"
 #include "config/known_members.hpp"
 #include "console/pages/shapes.hpp"
 #include "topology/member_health.hpp"
+#include "topology/problem_kinds.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -51,7 +51,7 @@ void sort_newest_first(std::vector<Event>& events) {
 
 std::vector<std::string_view> problem_kinds() {
     std::vector<std::string_view> kinds;
-    for (const patroni::codec::ProblemKind& row : patroni::codec::problem_kinds()) {
+    for (const patroni::topology::ProblemKind& row : patroni::topology::problem_kinds()) {
         kinds.push_back(row.kind);
     }
     kinds.insert(kinds.end(), k_lasting_problems.begin(), k_lasting_problems.end());

@@ -3,9 +3,9 @@
 #include "base/text.hpp"
 #include "base/utf8.hpp"
 #include "base/wall_now.hpp"
-#include "codec/problem_kinds.hpp"
 #include "console/history/events.hpp"
 #include "patctl/render/words.hpp"
+#include "topology/problem_kinds.hpp"
 
 #include <algorithm>
 #include <array>
@@ -197,7 +197,7 @@ std::string capitalized(std::string text) {
 }
 
 std::string problem_name(std::string_view kind) {
-    if (const auto* row = patroni::codec::find_problem_kind(kind)) {
+    if (const auto* row = patroni::topology::find_problem_kind(kind)) {
         return std::string(row->title);
     }
     const auto found = std::ranges::find(k_names, kind, &ProblemName::kind);

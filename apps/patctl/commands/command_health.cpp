@@ -1,6 +1,5 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "codec/dcs_contact.hpp"
 #include "codec/member_decoder.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
@@ -9,6 +8,7 @@
 #include "patctl/render/words.hpp"
 #include "patctl/source/member_choice.hpp"
 #include "patctl/source/source.hpp"
+#include "topology/dcs_contact.hpp"
 
 #include <patroni/health_explanation.hpp>
 #include <patroni/member.hpp>
@@ -87,9 +87,10 @@ private:
             throw Failure(misuse(render::safe(answer_.target) +
                                  " is not a health check; use patctl api GET"));
         }
-        facts.dcs_lost = patroni::codec::has_lost_dcs(facts.status, {}, patroni::wall_now(), false);
+        facts.dcs_lost =
+            patroni::topology::has_lost_dcs(facts.status, {}, patroni::wall_now(), false);
         if (facts.dcs_lost) {
-            answer_.not_known.push_back(to_line(patroni::codec::cluster_not_requested(
+            answer_.not_known.push_back(to_line(patroni::topology::cluster_not_requested(
                 answer_.api, facts.status, patroni::wall_now())));
         } else {
             read_cluster(facts);

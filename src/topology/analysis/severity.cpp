@@ -1,6 +1,6 @@
 #include "topology/analysis/severity.hpp"
 
-#include "codec/problem_kinds.hpp"
+#include "topology/problem_kinds.hpp"
 
 #include <algorithm>
 #include <array>
@@ -42,7 +42,7 @@ std::string_view common_kind(std::string_view kind) {
 }
 
 void set_severity(ClusterProblem& problem, const ClusterStatus& cluster, bool has_hidden_primary) {
-    const codec::ProblemKind* row = codec::find_problem_kind(problem.kind);
+    const ProblemKind* row = find_problem_kind(problem.kind);
     if (row == nullptr) {
         return;
     }

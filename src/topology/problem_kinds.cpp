@@ -1,9 +1,9 @@
-#include "codec/problem_kinds.hpp"
+#include "topology/problem_kinds.hpp"
 
 #include <algorithm>
 #include <array>
 
-namespace patroni::codec {
+namespace patroni::topology {
 namespace kind_table {
 namespace {
 
@@ -102,4 +102,4 @@ const ProblemKind* find_problem_kind(std::string_view kind) noexcept {
     return found == kinds.end() ? nullptr : &*found;
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::topology

@@ -9,7 +9,7 @@
 #include <chrono>
 #include <optional>
 
-namespace patroni::codec {
+namespace patroni::topology {
 
 // Without the DCS, `GET /cluster`, `/config` and `/history` each block one of Patroni's five REST
 // threads for `retry_timeout`, even after the client has left. The leader's `POST /failsafe` then
@@ -32,4 +32,4 @@ bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now,
 /// The reason why `GET /cluster` was not sent to this member.
 Error cluster_not_requested(const Origin& member, const MemberStatus& status, WallTime now);
 
-}  // namespace patroni::codec
+}  // namespace patroni::topology

@@ -1,4 +1,4 @@
-#include "codec/dcs_contact.hpp"
+#include "topology/dcs_contact.hpp"
 
 #include "settings/dynamic_config.hpp"
 
@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <string>
 
-namespace patroni::codec {
+namespace patroni::topology {
 namespace {
 
 /// `dcs_last_seen` has whole seconds, and clocks that differ by two seconds are not corrected.
@@ -45,4 +45,4 @@ Error cluster_not_requested(const Origin& member, const MemberStatus& status, Wa
             .delivery = Delivery::answered};
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::topology

@@ -4,10 +4,10 @@
 
 #include <string>
 
-namespace patroni::codec {
+namespace patroni::discovery {
 
 /// Returns the end of a message about a cluster that does not exist: "; did you mean ...?". `all`
 /// has the clusters of the namespace.
 std::string missing_cluster_hint(const std::string& wanted, const Discovery& all);
 
-}  // namespace patroni::codec
+}  // namespace patroni::discovery

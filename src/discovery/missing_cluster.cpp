@@ -1,4 +1,4 @@
-#include "codec/missing_cluster.hpp"
+#include "discovery/missing_cluster.hpp"
 
 #include "base/closest.hpp"
 #include "base/text.hpp"
@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::codec {
+namespace patroni::discovery {
 
 std::string missing_cluster_hint(const std::string& wanted, const Discovery& all) {
     constexpr std::size_t k_max_names = 10;
@@ -31,4 +31,4 @@ std::string missing_cluster_hint(const std::string& wanted, const Discovery& all
            (more > 0 ? " and " + std::to_string(more) + " more" : "");
 }
 
-}  // namespace patroni::codec
+}  // namespace patroni::discovery
