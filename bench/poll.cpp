@@ -4,8 +4,8 @@
 // second. "report": StatusRound for all members at the same time, with GET /cluster of each cluster
 // and the analysis.
 #include "bench/report.hpp"
-#include "client/status_round.hpp"
 #include "rest/member_api.hpp"
+#include "status/status_round.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>

@@ -1,11 +1,11 @@
 #include "follow/follow_command.hpp"
 
-#include "client/known_members_writer.hpp"
 #include "client/runtime_impl.hpp"
 #include "config/known_members.hpp"
 #include "follow/follower.hpp"
 #include "follow/input_reader.hpp"
 #include "follow/socket_clients.hpp"
+#include "monitor/known_members_writer.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"

@@ -3,13 +3,13 @@
 #include "advice/status_document.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "client/pool_guard_access.hpp"
 #include "client/runtime_impl.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
 #include "follow/change_answer.hpp"
 #include "follow/output_lines.hpp"
 #include "patctl/failure.hpp"
+#include "pool/pool_guard_access.hpp"
 #include "serve/patctl_process.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "patroni-router/watched_clusters.hpp"
 
 #include "base/text.hpp"
-#include "client/known_members_writer.hpp"
 #include "client/runtime_impl.hpp"
 #include "config/known_members.hpp"
+#include "monitor/known_members_writer.hpp"
 
 #include <chrono>
 #include <utility>

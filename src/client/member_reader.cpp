@@ -7,10 +7,10 @@
 #include "change/plan.hpp"
 #include "client/call_loop.hpp"
 #include "client/make_member_access.hpp"
-#include "client/status_round.hpp"
 #include "codec/json.hpp"
 #include "rest/member_api.hpp"
 #include "rest/send.hpp"
+#include "status/status_round.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -2,7 +2,7 @@
 
 #include "advice/words.hpp"
 #include "base/text.hpp"
-#include "client/quorum_forecast.hpp"
+#include "diagnosis/quorum_forecast.hpp"
 #include "doctor/connection_advice.hpp"
 #include "doctor/findings.hpp"
 

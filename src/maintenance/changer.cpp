@@ -7,8 +7,8 @@
 #include "change/fingerprint.hpp"
 #include "change/member_trust.hpp"
 #include "change/plan_match.hpp"
-#include "client/plan_check.hpp"
 #include "maintenance/announced_change.hpp"
+#include "maintenance/plan_check.hpp"
 #include "maintenance/pod_change.hpp"
 #include "maintenance/server_files.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "change/loss_check.hpp"
-#include "client/change_client.hpp"
+#include "maintenance/change_client.hpp"
 #include "maintenance/session.hpp"
 
 #include <patroni/maintenance_tasks.hpp>

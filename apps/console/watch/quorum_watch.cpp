@@ -2,8 +2,8 @@
 
 #include "base/start_task.hpp"
 #include "base/text.hpp"
-#include "client/quorum_forecast.hpp"
 #include "console/history/events.hpp"
+#include "diagnosis/quorum_forecast.hpp"
 
 namespace console {
 namespace {

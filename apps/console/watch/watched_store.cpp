@@ -4,9 +4,9 @@
 #include "base/logging.hpp"
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
-#include "client/stall_check.hpp"
 #include "console/watch/poll_pace.hpp"
 #include "dcs/backend.hpp"
+#include "status/stall_check.hpp"
 
 #include <algorithm>
 

@@ -1,13 +1,13 @@
 #pragma once
 
 #include "client/call_loop.hpp"
-#include "client/observe_member.hpp"
 #include "client/store_watcher.hpp"
 #include "console/watch/absence_detector.hpp"
 #include "console/watch/quorum_watch.hpp"
 #include "console/watch/watched_cluster.hpp"
 #include "dcs/backend.hpp"
 #include "serve/metrics_page.hpp"
+#include "status/observe_member.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <patroni/client.hpp>

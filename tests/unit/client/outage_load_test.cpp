@@ -1,9 +1,9 @@
 // Which requests the servers get while they are in trouble.
 #include "base/wall_now.hpp"
-#include "client/known_members_writer.hpp"
-#include "client/status_round.hpp"
 #include "config/known_members.hpp"
 #include "discovery/discover.hpp"
+#include "monitor/known_members_writer.hpp"
+#include "status/status_round.hpp"
 #include "support/idle_clock.hpp"
 #include "support/scripted_server.hpp"
 #include "support/test_with_folder.hpp"

@@ -1,6 +1,6 @@
 // Servers with a wrong certificate, or without TLS on an https port, and an unresponsive name
 // server.
-#include "client/status_round.hpp"
+#include "status/status_round.hpp"
 #include "support/descriptors.hpp"
 #include "support/idle_clock.hpp"
 #include "transport/cares_resolver.hpp"

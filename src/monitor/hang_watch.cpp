@@ -1,0 +1,148 @@
+#include "monitor/hang_watch.hpp"
+
+#include "base/random_engine.hpp"
+#include "status/hang_check.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+/// With its jitter, it also spreads the probes of many programs.
+constexpr std::chrono::milliseconds k_review_interval{1000};
+/// TCP repeats a lost SYN after one second.
+constexpr std::chrono::milliseconds k_port_connect_timeout{2500};
+constexpr std::chrono::milliseconds k_port_response_timeout{3000};
+
+}  // namespace
+
+HangWatch::HangWatch(transport::HttpClient& http, std::shared_ptr<ClusterWatcher> watcher,
+                     bool has_dcs)
+    : http_(http), watcher_(std::move(watcher)), has_dcs_(has_dcs), timer_(http.context()) {}
+
+void HangWatch::add(const std::weak_ptr<ReadPool>& pool) {
+    if (!is_stopped_) {
+        pools_.insert(pool);
+        review();
+    }
+}
+
+void HangWatch::stop() {
+    is_stopped_ = true;
+    timer_.stop();
+}
+
+void HangWatch::review() {
+    const auto self = shared_from_this();  // A callback may destroy the Monitor.
+    std::erase_if(pools_, [](const auto& pool) { return pool.expired(); });
+    if (!pools_.empty()) {
+        timer_.start(with_jitter(k_review_interval), [this] { review(); });
+    }
+    const auto used = review_pools();
+    forget_unused(used);
+    for (const auto& [endpoint, use] : used) {
+        if (is_stopped_) {
+            return;
+        }
+        Server& server = servers_[endpoint];
+        server.pool = use.pool;
+        if (server.rules.is_due(use.facts, std::chrono::steady_clock::now())) {
+            probe(endpoint, server);
+        }
+        // For a new pool, and for a member that has joined again.
+        if (server.rules.is_hung()) {
+            withhold(use.pool, endpoint);
+        }
+    }
+}
+
+std::map<HostPort, HangWatch::Use> HangWatch::review_pools() {
+    std::map<HostPort, Use> used;
+    for (const auto& weak : pools_) {
+        const auto pool = is_stopped_ ? nullptr : weak.lock();
+        if (!pool) {
+            continue;
+        }
+        const Selector& selector = pool->selector();
+        const auto cluster = watcher_->topology(selector.scope, selector.group);
+        if (!cluster) {
+            continue;
+        }
+        const std::vector<ServerUse> servers = pool->review(*cluster);
+        for (const ServerUse& server : servers) {
+            Use& use = used[server.endpoint];
+            use.pool = {.scope = cluster->scope, .group = cluster->group};
+            use.facts = {.key = key_state_of(*cluster, server.endpoint, has_dcs_),
+                         .used_at = std::max(use.facts.used_at, server.used_at),
+                         .failed_at = std::max(use.facts.failed_at, server.failed_at),
+                         .servers = std::max(use.facts.servers, servers.size())};
+        }
+    }
+    return used;
+}
+
+void HangWatch::forget_unused(const std::map<HostPort, Use>& used) {
+    for (const auto& [endpoint, server] : servers_) {
+        if (!is_stopped_ && !used.contains(endpoint) && server.rules.is_hung()) {
+            watcher_->report_hung(server.pool, endpoint, false);
+        }
+    }
+    std::erase_if(servers_, [&](const auto& entry) { return !used.contains(entry.first); });
+}
+
+void HangWatch::probe(const HostPort& endpoint, Server& server) {
+    const auto now = std::chrono::steady_clock::now();
+    probe_port(http_, endpoint, server.rules.on_probe(now), k_port_connect_timeout,
+               now + k_port_response_timeout,
+               [weak = weak_from_this(), endpoint](const Result<PortResponse>& response) {
+                   if (const auto self = weak.lock(); self && response) {
+                       self->on_response(endpoint, *response);
+                   }
+               });
+}
+
+void HangWatch::on_response(const HostPort& endpoint, PortResponse response) {
+    const auto found = servers_.find(endpoint);
+    if (is_stopped_ || found == servers_.end()) {
+        return;
+    }
+    auto& [pool, rules] = found->second;
+    const bool was_hung = rules.is_hung();
+    rules.on_response(response, key_of(pool, endpoint), std::chrono::steady_clock::now());
+    if (rules.is_hung()) {
+        withhold(pool, endpoint);
+    } else if (was_hung) {
+        watcher_->report_hung(pool, endpoint, false);
+        inform_pools(endpoint, false);
+    }
+}
+
+/// The Monitor comes first, so that the pools replace their connections on another member.
+void HangWatch::withhold(const Selector& pool, const HostPort& endpoint) {
+    watcher_->report_hung(pool, endpoint, true);
+    const auto cluster = watcher_->topology(pool.scope, pool.group);
+    const auto is_selectable = [&](const TopologyMember& member) {
+        return member.postgres == endpoint && !member.unreachable;
+    };
+    if (cluster && std::ranges::any_of(cluster->members, is_selectable)) {
+        watcher_->report_refused(pool, endpoint, ErrorKind::timeout);
+    }
+    inform_pools(endpoint, true);
+}
+
+void HangWatch::inform_pools(const HostPort& endpoint, bool is_hung) {
+    for (const auto& weak : pools_) {
+        if (const auto pool = weak.lock(); pool && !is_stopped_) {
+            pool->set_hung(endpoint, is_hung);
+        }
+    }
+}
+
+KeyState HangWatch::key_of(const Selector& pool, const HostPort& endpoint) const {
+    const auto cluster = watcher_->topology(pool.scope, pool.group);
+    return cluster ? key_state_of(*cluster, endpoint, has_dcs_) : KeyState::unknown;
+}
+
+}  // namespace patroni

@@ -1,0 +1,75 @@
+#pragma once
+
+#include "monitor/cluster_watcher.hpp"
+#include "monitor/hang_rules.hpp"
+#include "monitor/read_servers.hpp"
+#include "transport/http_client.hpp"
+#include "transport/loop_timer.hpp"
+
+#include <patroni/topology.hpp>
+
+#include <map>
+#include <memory>
+#include <set>
+#include <vector>
+
+namespace patroni {
+
+/// The guard of a read pool, as a HangWatch calls it on the Monitor's loop.
+class ReadPool {
+public:
+    ReadPool() = default;
+    virtual ~ReadPool() = default;
+    ReadPool(const ReadPool&) = delete;
+    ReadPool& operator=(const ReadPool&) = delete;
+
+    virtual const Selector& selector() const noexcept = 0;
+    /// Clears the connections that have become stale, and returns the servers of the pool.
+    virtual std::vector<ServerUse> review(const Topology& cluster) = 0;
+    /// Called again and again, also for servers of other pools.
+    virtual void set_hung(const HostPort& endpoint, bool is_hung) = 0;
+};
+
+/// Finds the hung servers among those with read connections. All pools of a Monitor share the
+/// probes. The pools cut their connections to a hung server, and the Monitor does not select it.
+///
+/// It reviews the pools every second, because a change of the lag has no event. That sends nothing.
+class HangWatch : public std::enable_shared_from_this<HangWatch> {
+public:
+    /// `http` must exist until `stop`. `has_dcs`: the source of the Monitor is a DCS.
+    HangWatch(transport::HttpClient& http, std::shared_ptr<ClusterWatcher> watcher, bool has_dcs);
+
+    /// Watches the servers of the pool while it exists. Call it again for each new server.
+    void add(const std::weak_ptr<ReadPool>& pool);
+    /// No callback runs after this. A callback may call it.
+    void stop();
+
+private:
+    struct Server {
+        Selector pool;  ///< Names its cluster.
+        HangRules rules;
+    };
+    struct Use {
+        Selector pool;
+        HangRules::Facts facts;
+    };
+
+    void review();
+    std::map<HostPort, Use> review_pools();
+    void forget_unused(const std::map<HostPort, Use>& used);
+    void probe(const HostPort& endpoint, Server& server);
+    void on_response(const HostPort& endpoint, PortResponse response);
+    void withhold(const Selector& pool, const HostPort& endpoint);
+    void inform_pools(const HostPort& endpoint, bool is_hung);
+    KeyState key_of(const Selector& pool, const HostPort& endpoint) const;
+
+    transport::HttpClient& http_;
+    std::shared_ptr<ClusterWatcher> watcher_;
+    bool has_dcs_;
+    bool is_stopped_ = false;
+    transport::LoopTimer timer_;
+    std::set<std::weak_ptr<ReadPool>, std::owner_less<>> pools_;
+    std::map<HostPort, Server> servers_;
+};
+
+}  // namespace patroni

@@ -1,0 +1,82 @@
+#include "monitor/known_members_writer.hpp"
+
+#include "client/runtime_impl.hpp"
+#include "config/known_members.hpp"
+#include "transport/loop_timer.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+namespace patroni {
+namespace {
+
+/// The file has all clusters of the source, and thousands of them change all the time.
+constexpr std::chrono::seconds k_write_interval{2};
+
+bool has_same_members(const Topology& left, const Topology& right) {
+    const auto stored = [](const TopologyMember& member) {
+        return std::tie(member.name, member.api, member.postgres, member.holds_lock);
+    };
+    return std::ranges::equal(left.members, right.members, {}, stored, stored);
+}
+
+class KnownMembersWriter {
+public:
+    KnownMembersWriter(Runtime& runtime, Seeds source, config::Environment environment)
+        : source_(std::move(source)),
+          environment_(std::move(environment)),
+          timer_(runtime.impl().context) {}
+
+    void on_event(const std::shared_ptr<const Topology>& now) {
+        if (now->members.empty()) {
+            clusters_.erase({now->scope, now->group});
+        }
+        if (now->store_lost || now->members.empty()) {
+            return;
+        }
+        auto& before = clusters_[{now->scope, now->group}];
+        if (before && has_same_members(*before, *now)) {
+            return;
+        }
+        before = now;
+        if (!std::exchange(is_due_, true)) {
+            timer_.start(written_at_ + k_write_interval, [this] { write(); });
+        }
+    }
+
+private:
+    void write() {
+        is_due_ = false;
+        written_at_ = std::chrono::steady_clock::now();
+        std::vector<std::shared_ptr<const Topology>> clusters;
+        for (const auto& [name, cluster] : clusters_) {
+            clusters.push_back(cluster);
+        }
+        config::save_known_members(source_, clusters, environment_);
+    }
+
+    Seeds source_;
+    config::Environment environment_;
+    std::map<std::pair<std::string, std::optional<int>>, std::shared_ptr<const Topology>> clusters_;
+    transport::LoopTimer timer_;
+    std::chrono::steady_clock::time_point written_at_{};
+    bool is_due_ = false;
+};
+
+}  // namespace
+
+Operation keep_known_members(Runtime& runtime, Monitor& monitor, Seeds source,
+                             config::Environment environment) {
+    return monitor.start_events([writer = std::make_shared<KnownMembersWriter>(
+                                     runtime, std::move(source), std::move(environment))](
+                                    const TopologyEvent& event) { writer->on_event(event.now); });
+}
+
+}  // namespace patroni

@@ -1,0 +1,196 @@
+#include "base/logging.hpp"
+#include "base/start_thread.hpp"
+#include "base/text.hpp"
+#include "client/shared_store.hpp"
+#include "dcs/find_endpoints.hpp"
+#include "monitor/blocked_selection.hpp"
+#include "monitor/monitor_impl.hpp"
+
+namespace patroni {
+namespace {
+
+std::unique_ptr<dcs::Backend> store_of(CallLoop& loop, const Seeds& seeds) {
+    if (seeds.endpoints.empty() && !dcs::must_find_endpoints(seeds)) {
+        throw Failure(Error{.kind = ErrorKind::config, .message = "the seeds have no endpoint"});
+    }
+    return is_store(seeds.kind) ? open_store(loop, seeds).value() : nullptr;
+}
+
+void log_event(const Log& log, const TopologyEvent& event) {
+    using Kind = TopologyEvent::Kind;
+    const bool is_warning = event.kind == Kind::cut || event.kind == Kind::split ||
+                            event.kind == Kind::store_lost || event.kind == Kind::ended;
+    std::string message(to_string(event.kind));
+    if (!event.now->scope.empty()) {
+        message.insert(0, escape_untrusted(event.now->scope) + ": ");
+    }
+    if (!event.member.empty()) {
+        message += " " + escape_untrusted(event.member);
+    }
+    if (!event.why.empty()) {
+        message += ": " + event.why;
+    }
+    write_log(log, is_warning ? LogLevel::warning : LogLevel::info, std::move(message));
+}
+
+}  // namespace
+
+Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
+    : source_{seeds, options.member_tls},
+      own_(runtime == nullptr ? std::make_unique<Runtime>() : nullptr),
+      runtime_(runtime == nullptr ? *own_ : *runtime),
+      loop_(&runtime_, {.log = log_of(options)}) {
+    store_ = store_of(loop_, seeds);
+    watcher_ = std::make_shared<ClusterWatcher>(
+        loop_.http(), std::move(seeds), store_.get(),
+        std::make_shared<const TlsSettings>(std::move(options.member_tls)),
+        std::move(options.known),
+        topology::LiveCluster::Options{{options.lock_grace, options.early_hold},
+                                       {options.planned_hold, options.hold_limit}});
+    hang_watch_ = std::make_shared<HangWatch>(loop_.http(), watcher_, store_ != nullptr);
+    if (options.log.is_enabled(LogLevel::warning)) {  // A trace is only about requests.
+        watcher_->add(user_callback(
+            runtime_, ClusterWatcher::Listener([log = options.log](const TopologyEvent& event) {
+                log_event(log, event);
+            })));
+    }
+    post([](ClusterWatcher& watcher) { watcher.start(); });
+    if (own_) {
+        own_->impl().on_discarded_exception = [this, is_logging = false]() mutable {
+            // The log itself may throw, which leads here again.
+            if (!std::exchange(is_logging, true)) {
+                write_log(loop_.log(), LogLevel::warning,
+                          "a callback has thrown an exception, and the Monitor continues");
+                is_logging = false;
+            }
+        };
+        thread_ = start_thread([this] { runtime_.run_until_stopped(); });
+    }
+}
+
+void Monitor::Impl::stop_thread() {
+    closed_.request_stop();
+    if (thread_.joinable()) {
+        // Posted, so that the selections that were started before are ended too.
+        runtime_.post([this] { runtime_.stop(); });
+        thread_.join();
+    }
+}
+
+Monitor::Impl::~Impl() {
+    stop_thread();
+    if (own_) {
+        own_->impl().on_discarded_exception = nullptr;  // It uses `loop_`, which ends first.
+    }
+    hang_watch_->stop();
+    watcher_->stop();
+}
+
+void Monitor::Impl::close() {
+    closed_.request_stop();
+    post([](ClusterWatcher& watcher) { watcher.refuse_selections(); });
+}
+
+void Monitor::Impl::watch_for_hangs(std::weak_ptr<ReadPool> pool) const {
+    runtime_.post([weak = std::weak_ptr(hang_watch_), pool = std::move(pool)] {
+        if (const auto watch = weak.lock()) {
+            watch->add(pool);
+        }
+    });
+}
+
+/// The watcher assigns the number on the loop, after the Operation was returned.
+template <class... Arguments>
+Operation Monitor::Impl::add(Arguments... arguments) const {
+    struct State {
+        int number = 0;
+        bool cancelled = false;
+    };
+    const auto state = std::make_shared<State>();
+    post([state, ... arguments = std::move(arguments)](ClusterWatcher& watcher) mutable {
+        state->number = watcher.add(std::move(arguments)...);
+        if (state->cancelled) {
+            watcher.remove(state->number);
+        }
+    });
+    const auto cancel = [&runtime = runtime_, weak = std::weak_ptr(watcher_), state] {
+        if (weak.expired()) {
+            return;
+        }
+        runtime.post([weak, state] {
+            state->cancelled = true;
+            if (const auto watcher = weak.lock(); watcher && state->number != 0) {
+                watcher->remove(state->number);
+            }
+        });
+    };
+    return only_for(owner(), Operation(cancel));
+}
+
+Monitor::Monitor(std::string_view source, MonitorOptions options)
+    : Monitor(Seeds::from_url(source).value(), std::move(options)) {}
+Monitor::Monitor(Seeds seeds, MonitorOptions options)
+    : impl_(std::make_unique<Impl>(nullptr, std::move(seeds), std::move(options))) {}
+Monitor::Monitor(Runtime& runtime, Seeds seeds, MonitorOptions options)
+    : impl_(std::make_unique<Impl>(&runtime, std::move(seeds), std::move(options))) {}
+
+Monitor::~Monitor() {
+    abandon_if_inherited(impl_);
+    if (impl_) {
+        // A running callback can use `impl_`, which libc++ resets before it destroys the object.
+        impl_->stop_thread();
+    }
+}
+
+std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
+                                                  std::optional<int> group) const {
+    if (impl_->owner().is_inherited()) {
+        return nullptr;
+    }
+    return impl_->watcher().topology(std::string(scope), group);
+}
+
+Selection Monitor::select(Selector selector, std::chrono::milliseconds wait) {
+    return select_until(std::stop_token(), std::move(selector), wait);
+}
+
+Selection Monitor::select_until(std::stop_token stop, Selector selector,
+                                std::chrono::milliseconds wait) {
+    refuse_if_inherited(impl_->owner());
+    if (impl_->running_in_this_thread()) {
+        throw Failure(Error{.kind = ErrorKind::config,
+                            .message = "Monitor::select cannot wait in a callback: use "
+                                       "start_select"});
+    }
+    const auto blocked = std::make_shared<BlockedSelection>();
+    const std::stop_callback on_close(impl_->closed(), [&] { blocked->end(monitor_closed()); });
+    Operation selection =
+        start_select(std::move(selector), wait,
+                     [blocked](Result<Selection> result) { blocked->end(std::move(result)); });
+    const std::stop_callback on_stop(std::move(stop), [&] {
+        blocked->end(selection_cancelled());
+        selection.cancel();
+    });
+    return blocked->wait().value();
+}
+
+Operation Monitor::start_select(Selector selector, std::chrono::milliseconds wait,
+                                Callback<void(Result<Selection>)> done) {
+    refuse_if_inherited(impl_->owner());
+    refuse_if_empty(done);
+    return impl_->add(std::move(selector), wait, user_callback(impl_->runtime(), std::move(done)));
+}
+
+Operation Monitor::start_events(Callback<void(const TopologyEvent&)> listener) {
+    refuse_if_inherited(impl_->owner());
+    refuse_if_empty(listener);
+    return impl_->add(user_callback(impl_->runtime(), std::move(listener)));
+}
+
+void Monitor::close() {
+    if (!impl_->owner().is_inherited()) {
+        impl_->close();
+    }
+}
+
+}  // namespace patroni

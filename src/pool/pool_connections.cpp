@@ -1,0 +1,278 @@
+#include "pool/pool_connections.hpp"
+
+#include "base/deadline_after.hpp"
+#include "base/earlier.hpp"
+#include "topology/selection.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <fcntl.h>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+using std::chrono::steady_clock;
+using ClosedCounts = PoolStatistics::Closed;
+
+/// A server can end a session just after any check, and `on_clear` finds stale connections without
+/// one. So a busy pool checks a connection only this often, which saves 5 % of a short query.
+/// pgxpool's interval is one second.
+constexpr std::chrono::milliseconds k_check_interval{1};
+
+/// nullopt for a limit of zero.
+std::optional<steady_clock::time_point> end_of_limit(steady_clock::time_point start,
+                                                     std::chrono::milliseconds limit) {
+    if (limit.count() == 0) {
+        return std::nullopt;
+    }
+    return start + std::min(limit, k_longest_timeout);
+}
+
+PoolCloseReason reason_of_cut(PoolEntry::Cut cut) {
+    switch (cut) {
+        case PoolEntry::Cut::stale:
+            return &ClosedCounts::stale;
+        case PoolEntry::Cut::cancelled:
+        case PoolEntry::Cut::overdue:
+            return &ClosedCounts::interrupted;
+        case PoolEntry::Cut::none:
+            break;
+    }
+    return nullptr;
+}
+
+}  // namespace
+
+Selector primary_of_cluster(const Selector& selector) {
+    if (selector.target == Selector::Target::primary) {
+        return selector;
+    }
+    return {.scope = selector.scope, .group = selector.group};
+}
+
+PoolConnections::PoolConnections(Monitor& monitor, const PoolOptions& options,
+                                 const PoolGuard& guard, bool trusts_recent_checks)
+    : monitor_(monitor),
+      options_(options),
+      guard_(guard),
+      trusts_recent_checks_(trusts_recent_checks),
+      primary_(primary_of_cluster(options.selector)),
+      timer_([this] { return on_timer(); }) {
+    if (has_time_limits()) {
+        timer_.start();
+    }
+}
+
+PoolEntry* PoolConnections::take(const Selector& wanted) {
+    Entries closing;
+    const std::lock_guard lock(mutex_);
+    for (auto next = idle_.begin(); next != idle_.end();) {
+        const auto entry = next++;
+        PoolCloseReason reason = why_unusable(*entry);
+        if (reason == nullptr && !matches(*entry, wanted)) {
+            continue;
+        }
+        if (reason == nullptr) {
+            reason = check(*entry);
+        }
+        if (reason == nullptr) {
+            in_use_.splice(in_use_.begin(), idle_, entry);
+            return &*entry;
+        }
+        discard(idle_, entry, reason, closing);
+    }
+    return nullptr;
+}
+
+PoolEntry* PoolConnections::add(PoolCore::Slot slot, std::uint64_t generation) {
+    Descriptor duplicate(::fcntl(slot.socket, F_DUPFD_CLOEXEC, 0));
+    if (duplicate.number() < 0) {
+        throw Failure(Error{.kind = ErrorKind::limit,
+                            .code = std::error_code(errno, std::system_category()),
+                            .message = "cannot duplicate the socket of a new connection. Check the "
+                                       "limit of open files, and the driver's socket()",
+                            .endpoint = slot.endpoint.text()});
+    }
+    Entries opened;
+    PoolEntry& entry = opened.emplace_back();
+    static_cast<PoolCore::Slot&>(entry) = std::move(slot);
+    entry.duplicate = std::move(duplicate);
+    entry.generation = generation;
+    entry.opened_at = steady_clock::now();
+    // With the mutex, so that `on_clear` finds every connection that was current before it.
+    const std::lock_guard lock(mutex_);
+    if (is_closed_) {
+        ++closed_.pool_closed;
+        return nullptr;
+    }
+    if (!is_current(entry)) {
+        ++closed_.stale;
+        return nullptr;
+    }
+    in_use_.splice(in_use_.begin(), opened);
+    return &entry;
+}
+
+void PoolConnections::release(PoolEntry& entry, PoolCloseReason reason) noexcept {
+    // It ends last, so the next call finds this connection idle or closed.
+    const PoolQueue::Turn turn = std::move(entry.turn);
+    Entries closing;
+    const std::lock_guard lock(mutex_);
+    const auto place = std::ranges::find(in_use_, &entry, [](PoolEntry& one) { return &one; });
+    if (has_time_limits()) {
+        entry.idle_since = steady_clock::now();
+    }
+    if (const PoolCloseReason cut = reason_of_cut(entry.cut)) {
+        reason = cut;
+    } else if (reason == nullptr) {
+        reason = why_unusable(entry);
+    }
+    if (reason != nullptr) {
+        return discard(in_use_, place, reason, closing);
+    }
+    idle_.splice(idle_.begin(), in_use_, place);
+    if (const auto time = expiry(entry)) {
+        timer_.wake_at(*time);
+    }
+}
+
+void PoolConnections::set_deadline(PoolEntry& entry, Time deadline) {
+    timer_.start();
+    const std::lock_guard lock(mutex_);
+    entry.deadline = deadline;
+    timer_.wake_at(deadline);
+}
+
+void PoolConnections::clear_deadline(PoolEntry& entry) noexcept {
+    const std::lock_guard lock(mutex_);
+    entry.deadline.reset();
+}
+
+bool PoolConnections::is_current(const PoolEntry& entry) const {
+    return guard_.is_current(entry.endpoint, entry.generation);
+}
+
+void PoolConnections::on_clear(const PoolClear& clear) {
+    const auto is_cleared = [&](const PoolEntry& entry) {
+        return entry.endpoint == clear.endpoint && entry.generation <= clear.generation;
+    };
+    Entries closing;
+    const std::lock_guard lock(mutex_);
+    for (PoolEntry& entry : in_use_) {
+        if (!is_cleared(entry)) {
+            continue;
+        }
+        entry.is_cleared = true;
+        if (clear.cut_in_use) {
+            entry.shut_down(PoolEntry::Cut::stale);
+        }
+    }
+    for (auto next = idle_.begin(); next != idle_.end();) {
+        if (const auto entry = next++; is_cleared(*entry)) {
+            discard(idle_, entry, &ClosedCounts::stale, closing);
+        }
+    }
+}
+
+void PoolConnections::close() {
+    Entries closing;
+    const std::lock_guard lock(mutex_);
+    is_closed_ = true;
+    closed_.pool_closed += idle_.size();
+    closing.swap(idle_);
+}
+
+PoolStatistics PoolConnections::statistics() const {
+    const std::lock_guard lock(mutex_);
+    return {.in_use = in_use_.size(), .idle = idle_.size(), .closed = closed_};
+}
+
+/// A replica can fall behind, or lose its role. In a pool for writes, the guard decides alone.
+bool PoolConnections::matches(const PoolEntry& entry, const Selector& selector) const {
+    if (options_.selector.target == Selector::Target::primary) {
+        return true;
+    }
+    const auto now = monitor_.topology(selector.scope, selector.group);
+    const auto is_its_server = [&](const TopologyMember* member) {
+        return member->postgres == entry.endpoint;
+    };
+    return now && std::ranges::any_of(topology::matching_members(*now, selector), is_its_server);
+}
+
+/// Asks the guard and the socket about an idle connection.
+PoolCloseReason PoolConnections::check(PoolEntry& entry) const {
+    if (trusts_recent_checks_) {
+        const Time now = steady_clock::now();
+        if (now - entry.checked_at < k_check_interval) {
+            return nullptr;
+        }
+        entry.checked_at = now;
+    }
+    if (!is_current(entry)) {
+        return &ClosedCounts::stale;
+    }
+    return entry.has_received() ? &ClosedCounts::broken : nullptr;
+}
+
+PoolCloseReason PoolConnections::why_unusable(const PoolEntry& entry) const {
+    if (is_closed_) {
+        return &ClosedCounts::pool_closed;
+    }
+    const bool is_selected = matches(entry, options_.selector) ||
+                             (entry.is_primary_for_reads && matches(entry, primary_));
+    if (!is_selected || entry.is_cleared) {
+        return &ClosedCounts::stale;
+    }
+    return has_time_limits() ? why_expired(entry, steady_clock::now()) : nullptr;
+}
+
+bool PoolConnections::has_time_limits() const noexcept {
+    return options_.max_age.count() != 0 || options_.max_idle_time.count() != 0;
+}
+
+PoolCloseReason PoolConnections::why_expired(const PoolEntry& entry, Time now) const {
+    const auto time = expiry(entry);
+    if (!time || now < *time) {
+        return nullptr;
+    }
+    const bool is_too_old = time == end_of_limit(entry.opened_at, options_.max_age);
+    return is_too_old ? &ClosedCounts::max_age : &ClosedCounts::max_idle_time;
+}
+
+std::optional<PoolConnections::Time> PoolConnections::expiry(const PoolEntry& entry) const {
+    return earlier(end_of_limit(entry.opened_at, options_.max_age),
+                   end_of_limit(entry.idle_since, options_.max_idle_time));
+}
+
+/// The caller destroys `closing` after it has released the mutex.
+void PoolConnections::discard(Entries& from, Entries::iterator entry, PoolCloseReason reason,
+                              Entries& closing) {
+    ++(closed_.*reason);
+    closing.splice(closing.end(), from, entry);
+}
+
+std::optional<PoolConnections::Time> PoolConnections::on_timer() {
+    Entries closing;
+    const std::lock_guard lock(mutex_);
+    const Time now = steady_clock::now();
+    std::optional<Time> due;
+    for (PoolEntry& entry : in_use_) {
+        if (entry.deadline && *entry.deadline <= now) {
+            entry.shut_down(PoolEntry::Cut::overdue);
+        } else {
+            due = earlier(due, entry.deadline);
+        }
+    }
+    for (auto next = idle_.begin(); next != idle_.end();) {
+        const auto entry = next++;
+        if (const PoolCloseReason reason = why_expired(*entry, now)) {
+            discard(idle_, entry, reason, closing);
+        } else {
+            due = earlier(due, expiry(*entry));
+        }
+    }
+    return due;
+}
+
+}  // namespace patroni

@@ -1,0 +1,55 @@
+#pragma once
+
+#include "base/descriptor.hpp"
+#include "pool/pool_queue.hpp"
+
+#include <patroni/lsn.hpp>
+#include <patroni/pool_core.hpp>
+
+#include <atomic>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace patroni {
+
+/// The counter of the reason for which a connection is closed. nullptr: it stays open.
+using PoolCloseReason = std::uint64_t PoolStatistics::Closed::*;
+
+/// An open connection of a Pool. While it is in use, only its caller changes it, except for `cut`.
+struct PoolEntry : PoolCore::Slot {
+    using Time = std::chrono::steady_clock::time_point;
+
+    /// Why the pool has shut down the socket of a connection in use.
+    enum class Cut { none, stale, cancelled, overdue };
+
+    /// The first reason is kept. Thread-safe.
+    void shut_down(Cut reason) noexcept;
+    /// An idle session receives data when PostgreSQL ends it. A notification counts as that too.
+    bool has_received() const noexcept;
+    /// True if the socket has failed, or if one side has closed it.
+    bool has_hung_up() const noexcept;
+
+    /// A driver closes its socket after an error, and the number can be reused.
+    Descriptor duplicate;
+    std::uint64_t generation = 0;
+    Time opened_at;
+    Time idle_since;  ///< Only if the pool has a limit for it.
+    Time checked_at;  ///< When it was last found current, with a quiet socket.
+    /// The guard has cleared it while it was in use. Only with the mutex of PoolConnections.
+    bool is_cleared = false;
+    std::atomic<Cut> cut = Cut::none;
+
+    // While it is in use
+    PoolQueue::Turn turn;
+    std::optional<Time> deadline;         ///< Changed only with the mutex of PoolConnections.
+    std::optional<std::string> reported;  ///< An SQLSTATE of `Lease::report_error`.
+
+    // For reads with a CommitPosition
+    bool is_primary_for_reads = false;     ///< It stays open although the selector excludes it.
+    std::optional<std::int64_t> timeline;  ///< Of a primary. It never changes within a session.
+    Lsn replayed;                          ///< By a replica. It never decreases within a session.
+};
+
+}  // namespace patroni

@@ -1,0 +1,385 @@
+#include "monitor/monitor_impl.hpp"
+#include "monitor/read_servers.hpp"
+#include "pool/pool_guard_access.hpp"
+
+#include <patroni/pool_guard.hpp>
+
+#include <chrono>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace patroni {
+namespace {
+
+using std::chrono::steady_clock;
+
+enum class Meaning {
+    nothing,
+    cannot_connect,  ///< It accepts no connections now.
+    session_ended,   ///< It has ended only this session.
+    terminated,      ///< It has ended this session, and perhaps all others.
+    lost,            ///< It is down or accepts no writes.
+};
+
+/// A write in a read-only transaction also fails with 25006. So that error closes no session in
+/// use: a read-only session cannot lose writes.
+Meaning meaning_of(std::uint64_t generation, std::string_view sqlstate, bool is_for_writes) {
+    if (sqlstate == "25006") {
+        return is_for_writes ? Meaning::lost : Meaning::nothing;
+    }
+    // idle_in_transaction_session_timeout, transaction_timeout, database_dropped,
+    // idle_session_timeout
+    if (sqlstate == "25P03" || sqlstate == "25P04" || sqlstate == "57P04" || sqlstate == "57P05") {
+        return Meaning::session_ended;
+    }
+    // 57P01 admin_shutdown, 57P02 crash_shutdown, 57P03 cannot_connect_now; 08: connections.
+    const bool is_connection = sqlstate.empty() || sqlstate.starts_with("08");
+    const bool is_shutdown = sqlstate == "57P01" || sqlstate == "57P02" || sqlstate == "57P03";
+    if (!is_connection && !is_shutdown) {
+        return Meaning::nothing;
+    }
+    if (generation == 0) {
+        return Meaning::cannot_connect;
+    }
+    return sqlstate == "57P01" ? Meaning::terminated : Meaning::lost;
+}
+
+/// A shutdown ends all sessions with 57P01, pg_terminate_backend only one. Two within this time
+/// count as a shutdown.
+constexpr std::chrono::seconds k_shutdown_time{10};
+constexpr std::size_t k_max_ended = 1000;
+
+}  // namespace
+
+/// Shared by the guard and its callbacks. The generations of one server from `first` to `last` are
+/// current. Without `generation_per_connection`, that is always one generation.
+class PoolGuard::State final : public ReadPool, public std::enable_shared_from_this<State> {
+public:
+    State(Monitor& monitor, Selector selector, PoolGuardOptions options)
+        : monitor_(monitor), selector_(std::move(selector)), options_(options) {}
+
+    std::uint64_t generation(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes) {
+        const std::lock_guard lock(mutex_);
+        const auto topology = monitor_.topology(selector_.scope, selector_.group);
+        const TopologyMember* member = find(topology.get(), endpoint);
+        const bool is_draining = member != nullptr && !member->draining.empty();
+        if (is_draining || (is_for_writes() && (member == nullptr || !member->writable))) {
+            return 0;
+        }
+        if (reads_.is_hung(endpoint)) {
+            return 0;
+        }
+        if (!is_for_writes() && member != nullptr) {
+            add_read_connection(endpoint, max_lag_bytes);
+        }
+        Connections& connections = connections_to(member, endpoint);
+        return options_.generation_per_connection ? ++connections.last : connections.last;
+    }
+
+    bool is_current(const HostPort& endpoint, std::uint64_t generation) {
+        const std::lock_guard lock(mutex_);
+        const Connections* connections = find_connections(endpoint, generation);
+        if (connections == nullptr || connections->ended.contains(generation)) {
+            return false;
+        }
+        if (is_for_writes()) {
+            return true;
+        }
+        reads_.on_used(endpoint, steady_clock::now());
+        const auto topology = monitor_.topology(selector_.scope, selector_.group);
+        return !topology || reads_.why_stale(endpoint, *topology).empty();
+    }
+
+    std::vector<ServerUse> review(const Topology& cluster) override {
+        std::vector<PoolClear> cleared;
+        std::vector<ServerUse> servers;
+        {
+            const std::lock_guard lock(mutex_);
+            for (auto& [endpoint, reason] : reads_.take_stale(cluster, steady_clock::now())) {
+                cleared.push_back({endpoint, clear_all(endpoint), false, std::move(reason)});
+            }
+            servers = reads_.servers();
+        }
+        for (const PoolClear& clear : cleared) {
+            notify(clear);
+        }
+        return servers;
+    }
+
+    void set_hung(const HostPort& endpoint, bool is_hung) override {
+        std::uint64_t stale = 0;
+        {
+            const std::lock_guard lock(mutex_);
+            if (!reads_.set_hung(endpoint, is_hung) || !is_hung) {
+                return;
+            }
+            stale = clear_all(endpoint);
+        }
+        notify({endpoint, stale, true, "PostgreSQL at " + endpoint.text() + " is not responding"});
+    }
+
+    void on_failure(const HostPort& endpoint) {
+        const std::lock_guard lock(mutex_);
+        reads_.on_failed(endpoint, steady_clock::now());
+    }
+
+    /// The previous callback is not running when this function returns.
+    void set_clear(Callback<void(const PoolClear&)> clear) {
+        const std::lock_guard lock(calling_);
+        clear_ = std::move(clear);
+    }
+
+    void on_event(const TopologyEvent& event) {
+        const bool is_cut = event.kind == TopologyEvent::Kind::cut && is_for_writes();
+        const TopologyMember* member = event.now->find(event.member);
+        if (member == nullptr || !member->postgres || !is_watched(*event.now)) {
+            return;
+        }
+        const bool is_draining =
+            event.kind == TopologyEvent::Kind::draining && !member->draining.empty();
+        if (!is_draining && !is_cut) {
+            return;
+        }
+        std::uint64_t cleared = 0;
+        {
+            const std::lock_guard lock(mutex_);
+            const auto newest = monitor_.topology(selector_.scope, selector_.group);
+            const TopologyMember* now = find(newest.get(), *member->postgres);
+            Connections& connections =
+                connections_to(now != nullptr ? now : member, *member->postgres);
+            if (is_draining) {
+                clear(connections, connections.last);
+            }
+            cleared = connections.first - 1;
+        }
+        notify({*member->postgres, cleared, is_cut, event.why});
+    }
+
+    /// Returns the last stale generation if the error affects more than its own connection. Errors
+    /// of stale connections are ignored.
+    std::optional<std::uint64_t> on_error(const HostPort& endpoint, std::uint64_t generation,
+                                          Meaning meaning) {
+        const std::lock_guard lock(mutex_);
+        Connections* connections = find_connections(endpoint, generation);
+        if (connections == nullptr) {
+            return std::nullopt;
+        }
+        if (!options_.generation_per_connection) {
+            clear(*connections, generation);
+            return generation;
+        }
+        const bool is_first_error = connections->ended.insert(generation).second;
+        bool is_server_down = meaning == Meaning::lost && is_first_error;
+        std::uint64_t stale = connections->last;
+        if (meaning == Meaning::terminated) {
+            // A session is terminated only once, so the second error comes from another session,
+            // even with the same generation.
+            auto& before = connections->terminated;
+            const auto now = steady_clock::now();
+            if (before && generation <= before->last && now - before->at < k_shutdown_time) {
+                is_server_down = true;
+                stale = before->last;  // Later connections were opened after the shutdown.
+            } else {
+                before = {now, connections->last};
+            }
+        }
+        if (!is_server_down && connections->ended.size() <= k_max_ended) {
+            return std::nullopt;
+        }
+        clear(*connections, stale);
+        return stale;
+    }
+
+    void notify(const PoolClear& cleared) {
+        const std::lock_guard lock(calling_);
+        if (clear_) {
+            clear_(cleared);
+        }
+    }
+
+    bool is_for_writes() const { return selector_.target == Selector::Target::primary; }
+    const OwningProcess& owner() const noexcept { return owner_; }
+    Monitor& monitor() noexcept { return monitor_; }
+    const Selector& selector() const noexcept override { return selector_; }
+
+    Operation events;
+    /// In a child process, the state owns itself so that it is never destroyed.
+    std::shared_ptr<State> abandoned;
+
+private:
+    struct Termination {
+        steady_clock::time_point at;
+        std::uint64_t last;
+    };
+
+    struct Connections {
+        std::uint64_t member_generation = 1;  ///< When `first` was opened.
+        std::uint64_t first = 1;              ///< Earlier ones are stale.
+        std::uint64_t last = 0;
+        std::set<std::uint64_t> ended;  ///< Since `first` was opened.
+        std::optional<Termination> terminated;
+    };
+
+    static void clear(Connections& connections, std::uint64_t stale) {
+        connections.first = stale + 1;
+        connections.ended.erase(connections.ended.begin(), connections.ended.upper_bound(stale));
+        connections.terminated.reset();
+    }
+
+    /// For reads. Returns the last stale generation.
+    std::uint64_t clear_all(const HostPort& endpoint) {
+        Connections& connections = connections_to(nullptr, endpoint);
+        clear(connections, connections.last);
+        return connections.last;
+    }
+
+    void add_read_connection(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes) {
+        if (reads_.on_opened(endpoint, max_lag_bytes, steady_clock::now())) {
+            monitor_.impl_->watch_for_hangs(weak_from_this());
+        }
+    }
+
+    /// All connections are stale if the member has a new generation.
+    Connections& connections_to(const TopologyMember* member, const HostPort& endpoint) {
+        Connections& connections = connections_[endpoint];
+        if (is_for_writes() && member != nullptr) {
+            follow_member(connections, member->generation);
+        }
+        if (!options_.generation_per_connection) {
+            connections.last = connections.first;
+        }
+        return connections;
+    }
+
+    void follow_member(Connections& connections, std::uint64_t now) const {
+        const std::uint64_t before = std::exchange(connections.member_generation, now);
+        if (now == before) {
+            return;
+        }
+        if (options_.generation_per_connection) {
+            return clear(connections, connections.last);
+        }
+        // Keeps in step with the member. Its generation starts over if the cluster is recreated.
+        const std::uint64_t steps = now > before ? now - before : 1;
+        clear(connections, connections.first + steps - 1);
+    }
+
+    /// nullptr: all connections of this generation are stale.
+    Connections* find_connections(const HostPort& endpoint, std::uint64_t generation) {
+        const auto topology = monitor_.topology(selector_.scope, selector_.group);
+        const TopologyMember* member = find(topology.get(), endpoint);
+        // Without a writable member, the last primary may only be restarting.
+        if (is_for_writes() &&
+            (member == nullptr || (topology->writable && topology->writable != member->name))) {
+            return nullptr;
+        }
+        Connections& connections = connections_to(member, endpoint);
+        const bool is_known = generation >= connections.first && generation <= connections.last;
+        return is_known ? &connections : nullptr;
+    }
+
+    bool is_watched(const Topology& topology) const {
+        const auto watched = monitor_.topology(selector_.scope, selector_.group);
+        return watched && watched->scope == topology.scope && watched->group == topology.group;
+    }
+
+    static const TopologyMember* find(const Topology* topology, const HostPort& endpoint) {
+        if (topology != nullptr) {
+            for (const TopologyMember& member : topology->members) {
+                if (member.postgres == endpoint) {
+                    return &member;
+                }
+            }
+        }
+        return nullptr;
+    }
+
+    OwningProcess owner_;
+    Monitor& monitor_;
+    const Selector selector_;
+    const PoolGuardOptions options_;
+    std::mutex mutex_;
+    std::map<HostPort, Connections> connections_;
+    ReadServers reads_;   ///< Empty in a guard for writes.
+    std::mutex calling_;  ///< Held while `clear_` is called.
+    Callback<void(const PoolClear&)> clear_;
+};
+
+PoolGuard::PoolGuard(Monitor& monitor, Selector selector)
+    : PoolGuard(monitor, std::move(selector), PoolGuardOptions()) {}
+
+PoolGuard::PoolGuard(Monitor& monitor, Selector selector, PoolGuardOptions options)
+    : state_(std::make_shared<State>(monitor, std::move(selector), options)) {
+    state_->events =
+        monitor.start_events([weak = std::weak_ptr(state_)](const TopologyEvent& event) {
+            if (const auto state = weak.lock()) {
+                state->on_event(event);
+            }
+        });
+}
+
+PoolGuard::~PoolGuard() {
+    if (state_->owner().is_inherited()) {
+        State& state = *state_;
+        state.abandoned = std::move(state_);
+        return;
+    }
+    state_->set_clear(nullptr);
+    state_->events.cancel();
+}
+
+std::uint64_t PoolGuard::generation(const HostPort& endpoint) const {
+    return PoolGuardAccess::generation(*this, endpoint, state_->selector().max_lag_bytes);
+}
+
+std::uint64_t PoolGuardAccess::generation(const PoolGuard& guard, const HostPort& endpoint,
+                                          std::optional<std::uint64_t> max_lag_bytes) {
+    PoolGuard::State& state = *guard.state_;
+    return state.owner().is_inherited() ? 0 : state.generation(endpoint, max_lag_bytes);
+}
+
+bool PoolGuard::is_current(const HostPort& endpoint, std::uint64_t generation) const {
+    return !state_->owner().is_inherited() && state_->is_current(endpoint, generation);
+}
+
+void PoolGuard::on_clear(Callback<void(const PoolClear&)> clear) {
+    if (!state_->owner().is_inherited()) {
+        state_->set_clear(user_callback(state_->monitor().impl_->runtime(), std::move(clear)));
+    }
+}
+
+void PoolGuard::report_error(const HostPort& endpoint, std::uint64_t generation,
+                             std::string_view sqlstate) {
+    const Meaning meaning = meaning_of(generation, sqlstate, state_->is_for_writes());
+    if (meaning == Meaning::nothing || state_->owner().is_inherited()) {
+        return;
+    }
+    if (meaning != Meaning::session_ended) {
+        state_->on_failure(endpoint);
+    }
+    auto& monitor = *state_->monitor().impl_;
+    if (meaning == Meaning::cannot_connect) {
+        const auto kind = sqlstate == "08001" ? ErrorKind::timeout : ErrorKind::connect_refused;
+        return monitor.post([pool = state_->selector(), endpoint, kind](ClusterWatcher& watcher) {
+            watcher.report_refused(pool, endpoint, kind);
+        });
+    }
+    const auto cleared = state_->on_error(endpoint, generation, meaning);
+    if (meaning == Meaning::session_ended && !cleared) {
+        return;
+    }
+    monitor.post([weak = std::weak_ptr(state_), pool = state_->selector(), endpoint, cleared,
+                  sqlstate = std::string(sqlstate)](ClusterWatcher& watcher) {
+        if (const auto state = weak.lock(); state && cleared) {
+            state->notify({endpoint, *cleared, false,
+                           sqlstate.empty() ? "a connection failed" : "SQLSTATE " + sqlstate});
+        }
+        watcher.report_lost_session(pool, endpoint);
+    });
+}
+
+}  // namespace patroni

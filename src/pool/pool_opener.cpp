@@ -1,0 +1,182 @@
+#include "pool/pool_opener.hpp"
+
+#include "base/deadline_after.hpp"
+#include "base/start_thread.hpp"
+#include "client/call_loop.hpp"
+#include "pool/pool_sqlstate.hpp"
+#include "status/hang_check.hpp"
+
+#include <utility>
+
+namespace patroni {
+namespace {
+
+/// Generous, because a server without a response is withdrawn from all callers.
+constexpr std::chrono::milliseconds k_port_timeout_after_failure{1000};
+/// For `PoolGuard::report_error`.
+constexpr std::string_view k_server_not_responding = "08001";
+
+PortResponse probe_after_failure(const HostPort& endpoint) {
+    CallLoop loop(nullptr, {});
+    const auto start = [&](Callback<void(Result<PortResponse>)> done) {
+        probe_port(loop.http(), endpoint, PortRequest::gss, k_port_timeout_after_failure,
+                   deadline_after(2 * k_port_timeout_after_failure), std::move(done));
+    };
+    return loop.block<PortResponse>(start);
+}
+
+}  // namespace
+
+PoolOpener::PoolOpener(PoolCore::Connect connect, const PoolSessions& sessions,
+                       PoolConnections& connections, PoolGuard& guard)
+    : connect_(std::move(connect)), sessions_(sessions), connections_(connections), guard_(guard) {}
+
+PoolOpener::~PoolOpener() {
+    std::list<Opening> all;
+    {
+        const std::lock_guard lock(mutex_);
+        all.swap(openings_);
+    }
+    for (Opening& opening : all) {
+        opening.thread.join();
+    }
+}
+
+PoolEntry* PoolOpener::open(PoolCall& call, const HostPort& endpoint, PoolQueue::Turn& turn) {
+    using State = Opening::State;
+    const std::stop_token cancellation = call.cancellation();
+    std::unique_lock lock(mutex_);
+    // With the mutex, so that `on_clear` finds every attempt that was current before it.
+    const std::uint64_t generation = guard_.generation(endpoint);
+    if (generation == 0) {
+        return nullptr;
+    }
+    Opening& opening = start(endpoint, generation);
+    const auto has_changed = [&] { return opening.state != State::awaited; };
+    if (const auto deadline = call.deadline()) {
+        changed_.wait_until(lock, cancellation, *deadline, has_changed);
+    } else {
+        changed_.wait(lock, cancellation, has_changed);
+    }
+    if (opening.state == State::stale) {
+        opening.state = State::abandoned;
+        return nullptr;
+    }
+    if (opening.state == State::awaited) {
+        opening.state = State::abandoned;
+        opening.turn = std::move(turn);
+        call.throw_if_cancelled();
+        throw Failure(Error{.kind = ErrorKind::timeout,
+                            .message = "the new connection was not open in time. Check the load "
+                                       "of this server, or raise the timeout",
+                            .endpoint = endpoint.text()});
+    }
+    Outcome outcome = std::move(opening.outcome);
+    opening.state = State::ended;
+    lock.unlock();
+    join_ended();
+    if (outcome.exception) {
+        call.throw_if_cancelled();
+        std::rethrow_exception(outcome.exception);
+    }
+    if (outcome.error) {
+        call.last_error = std::move(outcome.error);
+    }
+    return outcome.entry;
+}
+
+void PoolOpener::on_clear(const PoolClear& clear) {
+    const std::lock_guard lock(mutex_);
+    for (Opening& opening : openings_) {
+        if (opening.state == Opening::State::awaited && opening.endpoint == clear.endpoint &&
+            opening.generation <= clear.generation) {
+            opening.state = Opening::State::stale;
+        }
+    }
+    changed_.notify_all();
+}
+
+/// The caller holds the mutex.
+PoolOpener::Opening& PoolOpener::start(const HostPort& endpoint, std::uint64_t generation) {
+    std::list<Opening> started(1);
+    Opening& opening = started.front();
+    opening.endpoint = endpoint;
+    opening.generation = generation;
+    opening.thread = start_thread([this, &opening] { run(opening); });
+    openings_.splice(openings_.end(), started);
+    return opening;
+}
+
+void PoolOpener::run(Opening& opening) {
+    Outcome outcome;
+    try {
+        outcome = connect(opening.endpoint, opening.generation);
+    } catch (...) {
+        outcome.exception = std::current_exception();
+    }
+    std::unique_lock lock(mutex_);
+    if (opening.state != Opening::State::abandoned) {
+        opening.outcome = std::move(outcome);
+        opening.state = Opening::State::delivered;
+        changed_.notify_all();
+        return;
+    }
+    lock.unlock();
+    if (outcome.entry != nullptr) {
+        connections_.release(*outcome.entry);
+    }
+    opening.turn.reset();
+    join_ended();  // If no call ever gets its connection, nothing else joins these threads.
+    lock.lock();
+    opening.state = Opening::State::ended;
+}
+
+PoolOpener::Outcome PoolOpener::connect(const HostPort& endpoint, std::uint64_t generation) {
+    PoolCore::Slot slot;
+    try {
+        slot = connect_(endpoint);
+    } catch (const std::exception& exception) {
+        const auto sqlstate = sessions_.sqlstate(exception);
+        if (!sqlstate || !may_end_session(*sqlstate)) {
+            throw;
+        }
+        if (guard_.is_current(endpoint, generation)) {
+            report_failure(endpoint, *sqlstate);
+        }
+        return {.error =
+                    pool_driver_error(ErrorKind::timeout, "no connection could be opened in time",
+                                      endpoint, exception)};
+    }
+    return {.entry = connections_.add(std::move(slot), generation)};
+}
+
+/// A report withdraws the server from all users of the Monitor. But a rejected login or a wrong
+/// certificate can look like a failed server, so the port decides.
+void PoolOpener::report_failure(const HostPort& endpoint, std::string_view sqlstate) {
+    if (sqlstate.starts_with("57P")) {  // The server is starting or stopping.
+        return guard_.report_error(endpoint, 0, sqlstate);
+    }
+    const PortResponse response = probe_after_failure(endpoint);
+    if (response == PortResponse::unanswered || response == PortResponse::host_silent) {
+        guard_.report_error(endpoint, 0, k_server_not_responding);
+    } else if (response == PortResponse::refused) {
+        guard_.report_error(endpoint, 0, "");
+    }
+}
+
+void PoolOpener::join_ended() {
+    std::list<Opening> ended;
+    {
+        const std::lock_guard lock(mutex_);
+        for (auto next = openings_.begin(); next != openings_.end();) {
+            if (const auto opening = next++; opening->state == Opening::State::ended) {
+                ended.splice(ended.end(), openings_, opening);
+            }
+        }
+    }
+    for (Opening& opening : ended) {
+        opening.thread.join();
+    }
+}
+
+}  // namespace patroni

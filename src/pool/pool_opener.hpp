@@ -1,0 +1,76 @@
+#pragma once
+
+#include "pool/pool_call.hpp"
+#include "pool/pool_connections.hpp"
+#include "pool/pool_queue.hpp"
+#include "pool/pool_sessions.hpp"
+
+#include <patroni/pool_core.hpp>
+#include <patroni/pool_guard.hpp>
+
+#include <condition_variable>
+#include <cstdint>
+#include <exception>
+#include <list>
+#include <mutex>
+#include <optional>
+#include <thread>
+
+namespace patroni {
+
+/// Opens each connection on a thread of its own, because the driver's `connect` cannot be
+/// interrupted. Thread-safe. The destructor waits for these threads.
+class PoolOpener {
+public:
+    PoolOpener(PoolCore::Connect connect, const PoolSessions& sessions,
+               PoolConnections& connections, PoolGuard& guard);
+    ~PoolOpener();
+
+    /// Returns a connection in use, or nullptr if a later try may succeed. Throws the exception of
+    /// the driver for a rejected login.
+    ///
+    /// If the call is cancelled or overdue before, it throws Failure. The attempt then continues
+    /// with `turn`, and its connection becomes idle.
+    PoolEntry* open(PoolCall& call, const HostPort& endpoint, PoolQueue::Turn& turn);
+
+    /// Calls stop waiting for connections that would be stale.
+    void on_clear(const PoolClear& clear);
+
+private:
+    struct Outcome {
+        PoolEntry* entry = nullptr;
+        std::optional<Error> error = {};  ///< A later try may succeed.
+        std::exception_ptr exception = {};
+    };
+    struct Opening {
+        enum class State {
+            awaited,    ///< A call is waiting for it.
+            stale,      ///< The same, but the call is about to leave.
+            delivered,  ///< `outcome` is for the call.
+            abandoned,  ///< The call has left.
+            ended,      ///< Only its thread must be joined.
+        };
+        HostPort endpoint;
+        std::uint64_t generation = 0;
+        State state = State::awaited;
+        Outcome outcome;
+        PoolQueue::Turn turn;  ///< Of the call that has left.
+        std::thread thread;
+    };
+
+    Opening& start(const HostPort& endpoint, std::uint64_t generation);
+    void run(Opening& opening);
+    Outcome connect(const HostPort& endpoint, std::uint64_t generation);
+    void report_failure(const HostPort& endpoint, std::string_view sqlstate);
+    void join_ended();
+
+    const PoolCore::Connect connect_;
+    const PoolSessions& sessions_;
+    PoolConnections& connections_;
+    PoolGuard& guard_;
+    std::mutex mutex_;
+    std::condition_variable_any changed_;
+    std::list<Opening> openings_;
+};
+
+}  // namespace patroni

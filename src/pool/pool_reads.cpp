@@ -1,0 +1,252 @@
+#include "pool/pool_reads.hpp"
+
+#include "pool/pool_position.hpp"
+#include "pool/pool_use.hpp"
+#include "topology/selection.hpp"
+
+#include <algorithm>
+#include <vector>
+
+namespace patroni {
+namespace {
+
+/// For the first response of a replica. After that, the primary is the faster choice.
+constexpr std::chrono::milliseconds k_replica_wait{250};
+
+std::string write_text(const CommitPosition& position) {
+    const std::optional<Lsn> lsn = position.upper ? position.upper : position.lower;
+    return "the write" + (lsn ? " at " + lsn->text() : "") + " on timeline " +
+           std::to_string(position.timeline);
+}
+
+}  // namespace
+
+PoolReads::PoolReads(Monitor& monitor, const Selector& selector, PoolSupply& supply,
+                     PoolHistory& history)
+    : monitor_(monitor),
+      selector_(selector),
+      supply_(supply),
+      history_(history),
+      primary_selector_(primary_of_cluster(selector)) {}
+
+PoolEntry* PoolReads::find(PoolCall& call, PoolQueue::Turn& turn) {
+    if (!supply_.sessions().can_query()) {
+        throw Failure(Error{.kind = ErrorKind::config,
+                            .message = "PoolCallOptions::after needs a driver with `state` and "
+                                       "`query_value`. Use one of patroni/drivers"});
+    }
+    if (!current_term()) {
+        turn.reset();
+        supply_.wait_for_member(call, primary_selector_);
+    }
+    regain(call, turn);
+    PoolEntry* entry = find_with_turn(call, turn);
+    if (entry == nullptr) {
+        turn.reset();
+    }
+    return entry;
+}
+
+void PoolReads::regain(PoolCall& call, PoolQueue::Turn& turn) {
+    if (!turn) {
+        turn = supply_.wait_for_turn(call);
+    }
+}
+
+PoolEntry* PoolReads::find_with_turn(PoolCall& call, PoolQueue::Turn& turn) {
+    const std::optional<Primary> primary = identify_primary(call, turn);
+    if (!primary) {
+        return nullptr;
+    }
+    if (call.options().after.timeline != primary->timeline && !history_.known(primary->timeline)) {
+        turn.reset();
+    }
+    if (!is_kept(call, *primary)) {
+        return nullptr;
+    }
+    regain(call, turn);
+    PoolEntry* entry = find_replica(call, turn, *primary);
+    if (entry == nullptr && !may_read_from(*primary)) {
+        call.last_error = Error{.kind = ErrorKind::timeout,
+                                .message = "no selected replica has replayed " +
+                                           write_text(call.options().after) +
+                                           ". Check their lag, or allow the primary"};
+        return nullptr;
+    }
+    bool has_other_timeline = false;
+    if (entry == nullptr) {
+        entry = find_primary(call, turn);
+        has_other_timeline = entry != nullptr && entry->timeline != primary->timeline;
+    }
+    if (entry != nullptr && (has_other_timeline || current_term() != primary->term)) {
+        supply_.connections().release(*entry);
+        const std::lock_guard lock(mutex_);
+        primary_.reset();
+        return nullptr;
+    }
+    return entry;
+}
+
+std::shared_ptr<const Topology> PoolReads::cluster() const {
+    auto now = monitor_.topology(selector_.scope, selector_.group);
+    return now ? now : std::make_shared<const Topology>();
+}
+
+std::optional<PoolReads::Term> PoolReads::current_term() const {
+    const auto now = cluster();
+    const TopologyMember* member = now->writable ? now->find(*now->writable) : nullptr;
+    if (member == nullptr) {
+        return std::nullopt;
+    }
+    return Term{member->name, member->postgres, member->generation, member->timeline};
+}
+
+/// Queries the primary once for each term.
+std::optional<PoolReads::Primary> PoolReads::identify_primary(PoolCall& call,
+                                                              PoolQueue::Turn& turn) {
+    if (const std::optional<Term> term = current_term()) {
+        const std::lock_guard lock(mutex_);
+        if (primary_ && primary_->term == *term &&
+            primary_->timeline >= call.options().after.timeline) {
+            return primary_;
+        }
+    }
+    PoolEntry* entry = find_primary(call, turn);
+    if (entry == nullptr) {
+        return std::nullopt;
+    }
+    const std::int64_t timeline = *entry->timeline;
+    const HostPort endpoint = entry->endpoint;
+    supply_.connections().release(*entry);
+
+    const std::optional<Term> term = current_term();
+    if (!term || term->postgres != endpoint) {
+        return std::nullopt;
+    }
+    const std::lock_guard lock(mutex_);
+    primary_ = {*term, timeline};
+    return primary_;
+}
+
+/// Returns false if a later try may know more.
+bool PoolReads::is_kept(PoolCall& call, const Primary& primary) {
+    const CommitPosition& position = call.options().after;
+    if (position.timeline == primary.timeline) {
+        return true;
+    }
+    if (position.timeline > primary.timeline) {  // Another Monitor may have seen a promotion first.
+        call.last_error =
+            Error{.kind = ErrorKind::timeout,
+                  .message = "the primary is on timeline " + std::to_string(primary.timeline) +
+                             ", so it lacks " + write_text(position) +
+                             ". Check that the position belongs to this cluster"};
+        return false;
+    }
+    const auto history = history_.find(call, *cluster(), primary.timeline);
+    if (!history) {
+        return false;
+    }
+    switch (fate_of_commit(position, *history)) {
+        case CommitFate::kept:
+            return true;
+        case CommitFate::discarded:
+            throw DiscardedWrite(Error{.kind = ErrorKind::conflict,
+                                       .message = "a failover has discarded " +
+                                                  write_text(position) + ". Write it again"});
+        case CommitFate::uncertain:
+            break;
+    }
+    throw Failure(Error{.kind = ErrorKind::conflict,
+                        .message = "a failover may have discarded " + write_text(position) +
+                                   ". Look for its changes on the primary"});
+}
+
+PoolEntry* PoolReads::find_replica(PoolCall& call, PoolQueue::Turn& turn, const Primary& primary) {
+    const std::optional<Lsn> needed = call.options().after.upper;
+    if (!needed) {
+        return nullptr;
+    }
+    const auto now = cluster();
+    Selector untried = selector_;
+    untried.or_primary = false;
+    untried.names.clear();
+    for (const TopologyMember* member : topology::matching_members(*now, selector_)) {
+        if (topology::is_standby(member->role) && member->timeline == primary.timeline) {
+            untried.names.push_back(member->name);
+        }
+    }
+    for (std::size_t tries = untried.names.size(); tries > 0 && !untried.names.empty(); --tries) {
+        PoolEntry* entry = supply_.find_within(call, turn, untried, k_replica_wait);
+        if (entry == nullptr) {
+            return nullptr;
+        }
+        std::erase_if(untried.names, [&](const std::string& name) {
+            return now->find(name)->postgres == entry->endpoint;
+        });
+        if (entry->replayed < *needed) {
+            const auto replayed = query(call, *entry, k_query_replayed);
+            if (!replayed) {
+                continue;
+            }
+            entry->replayed = Lsn::parse(*replayed).value_or(Lsn());
+        }
+        if (entry->replayed >= *needed) {
+            return entry;
+        }
+        supply_.connections().release(*entry);
+    }
+    return nullptr;
+}
+
+/// The result has its `timeline`.
+PoolEntry* PoolReads::find_primary(PoolCall& call, PoolQueue::Turn& turn) {
+    PoolEntry* entry = supply_.find(call, turn, primary_selector_);
+    if (entry == nullptr) {
+        return nullptr;
+    }
+    entry->is_primary_for_reads = true;
+    if (!entry->timeline) {
+        const auto wal_file = query(call, *entry, k_query_primary_timeline);
+        if (!wal_file) {
+            return nullptr;
+        }
+        entry->timeline = timeline_of_wal_file(*wal_file);
+    }
+    if (!entry->timeline) {  // It is in recovery.
+        supply_.connections().release(*entry);
+        return nullptr;
+    }
+    return entry;
+}
+
+bool PoolReads::may_read_from(const Primary& primary) const {
+    using Target = Selector::Target;
+    const bool is_named =
+        selector_.names.empty() || std::ranges::count(selector_.names, primary.term.member) > 0;
+    return is_named && (selector_.or_primary || selector_.target == Target::primary ||
+                        selector_.target == Target::any);
+}
+
+/// Releases the connection if it throws, or if it returns nullopt because the connection was lost.
+std::optional<std::string> PoolReads::query(PoolCall& call, PoolEntry& entry,
+                                            const char* statement) {
+    const PoolSessions& sessions = supply_.sessions();
+    PoolUse use(supply_.connections(), entry, call, call.cancellation());
+    try {
+        std::string value = sessions.query_value(entry, statement);
+        use.detach();
+        return value;
+    } catch (const std::exception& exception) {
+        const auto sqlstate = sessions.sqlstate(exception);
+        if (!sqlstate || sessions.judge(entry, *sqlstate) != PoolSessions::Verdict::lost) {
+            throw;
+        }
+        call.last_error = pool_driver_error(ErrorKind::timeout,
+                                            "the position of this server was not read in time",
+                                            entry.endpoint, exception);
+        use.release(&PoolStatistics::Closed::broken);
+        return std::nullopt;
+    }
+}
+
+}  // namespace patroni

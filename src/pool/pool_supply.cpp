@@ -1,0 +1,134 @@
+#include "pool/pool_supply.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace patroni {
+
+/// Counts a call that has its turn as waiting while it exists.
+class PoolSupply::Waiting {
+public:
+    explicit Waiting(PoolSupply& supply) : supply_(supply) { ++supply_.waiting_; }
+    ~Waiting() {
+        supply_.count_wait(since_);
+        --supply_.waiting_;
+    }
+    Waiting(const Waiting&) = delete;
+    Waiting& operator=(const Waiting&) = delete;
+
+private:
+    PoolSupply& supply_;
+    const std::chrono::steady_clock::time_point since_ = std::chrono::steady_clock::now();
+};
+
+PoolSupply::PoolSupply(Monitor& monitor, const PoolOptions& options, PoolCore::Connect connect,
+                       PoolCore::ReadSqlstate sqlstate, PoolCore::SessionFunctions functions)
+    : monitor_(monitor),
+      options_(options),
+      guard_(monitor, options.selector, {.generation_per_connection = true}),
+      queue_(options.max_connections),
+      sessions_(std::move(sqlstate), std::move(functions), guard_,
+                options.selector.target == Selector::Target::primary),
+      connections_(monitor, options, guard_, sessions_.knows_state()),
+      opener_(std::move(connect), sessions_, connections_, guard_) {
+    guard_.on_clear([this](const PoolClear& clear) {
+        connections_.on_clear(clear);
+        opener_.on_clear(clear);
+    });
+}
+
+PoolSupply::~PoolSupply() {
+    guard_.on_clear(nullptr);
+}
+
+PoolQueue::Turn PoolSupply::wait_for_turn(PoolCall& call) {
+    if (PoolQueue::Turn turn = queue_.try_enter()) {
+        return turn;
+    }
+    const auto since = std::chrono::steady_clock::now();
+    PoolQueue::Turn turn = queue_.enter(call.wait_deadline(), call.cancellation());
+    count_wait(since);
+    if (turn) {
+        return turn;
+    }
+    throw Failure(Error{.kind = ErrorKind::timeout,
+                        .message = "all " + std::to_string(options_.max_connections) +
+                                   " connections of the pool are in use or being opened. Release "
+                                   "them sooner, or raise PoolOptions::max_connections"});
+}
+
+PoolEntry* PoolSupply::find(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector) {
+    if (PoolEntry* idle = connections_.take(selector)) {
+        return idle;
+    }
+    const Waiting waiting(*this);
+    const HostPort endpoint = select(call, selector, call.wait_left()).value();
+    return take_or_open(call, turn, selector, endpoint);
+}
+
+PoolEntry* PoolSupply::find_within(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector,
+                                   std::chrono::milliseconds wait) {
+    if (PoolEntry* idle = connections_.take(selector)) {
+        return idle;
+    }
+    const Waiting waiting(*this);
+    const Result<HostPort> endpoint = select(call, selector, std::min(wait, call.wait_left()));
+    return endpoint ? take_or_open(call, turn, selector, *endpoint) : nullptr;
+}
+
+void PoolSupply::wait_for_member(PoolCall& call, const Selector& selector) {
+    const Waiting waiting(*this);
+    select(call, selector, call.wait_left()).value();
+}
+
+void PoolSupply::pause(PoolCall& call, std::chrono::milliseconds time) {
+    const Waiting waiting(*this);
+    call.pause(time);
+}
+
+PoolStatistics PoolSupply::statistics() const {
+    PoolStatistics statistics = connections_.statistics();
+    statistics.waiting = waiting_ + queue_.length();
+    statistics.time_waited = std::chrono::nanoseconds(nanoseconds_waited_);
+    return statistics;
+}
+
+Error PoolSupply::with_statistics(Error timeout) const {
+    timeout.message += "\nPool: " + to_line(statistics());
+    return timeout;
+}
+
+void PoolSupply::count_wait(std::chrono::steady_clock::time_point since) noexcept {
+    const std::chrono::nanoseconds waited = std::chrono::steady_clock::now() - since;
+    nanoseconds_waited_ += waited.count();
+}
+
+/// The monitor holds writes while a server refuses connections, so the error keeps the text of the
+/// driver.
+Result<HostPort> PoolSupply::select(PoolCall& call, const Selector& selector,
+                                    std::chrono::milliseconds wait) {
+    try {
+        return monitor_.select_until(call.cancellation(), selector, wait).postgres;
+    } catch (const Failure& failure) {
+        call.throw_if_cancelled();
+        Error error = failure.error();
+        if (call.last_error && !call.last_error->server_text.empty()) {
+            error.server_text = call.last_error->server_text;
+        }
+        error.delivery = Delivery::not_sent;  // It is about the transaction, not the DCS.
+        return error;
+    }
+}
+
+/// Another call may have released a connection during the selection. A server must not get a new
+/// connection while it has an idle one, or it could have more than `max_connections`.
+PoolEntry* PoolSupply::take_or_open(PoolCall& call, PoolQueue::Turn& turn, const Selector& selector,
+                                    const HostPort& endpoint) {
+    if (PoolEntry* idle = connections_.take(selector)) {
+        return idle;
+    }
+    return opener_.open(call, endpoint, turn);
+}
+
+}  // namespace patroni

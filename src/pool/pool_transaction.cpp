@@ -1,0 +1,132 @@
+#include "pool/pool_transaction.hpp"
+
+#include "pool/pool_position.hpp"
+#include "pool/pool_sqlstate.hpp"
+
+#include <stdexcept>
+
+namespace patroni {
+namespace {
+
+/// Prevents a commit whose result would be unknown.
+struct CutBeforeCommit : std::runtime_error {
+    CutBeforeCommit() : std::runtime_error("the pool has closed the connection") {}
+};
+
+Error unknown_commit(const PoolEntry& entry, const std::exception& cause) {
+    Error error = pool_driver_error(ErrorKind::reset,
+                                    "the result of the commit is unknown. Look for its changes on "
+                                    "the primary before you repeat the transaction",
+                                    entry.endpoint, cause);
+    if (entry.cut == PoolEntry::Cut::cancelled) {
+        error.kind = ErrorKind::cancelled;
+    } else if (entry.cut == PoolEntry::Cut::overdue) {
+        error.kind = ErrorKind::timeout;
+    }
+    error.delivery = Delivery::may_have_been_sent;
+    return error;
+}
+
+}  // namespace
+
+PoolTransaction::PoolTransaction(PoolSupply& supply, PoolCall& call, PoolEntry& entry)
+    : supply_(supply),
+      sessions_(supply.sessions()),
+      call_(call),
+      entry_(entry),
+      use_(supply.connections(), entry, call, call.options().stop) {}
+
+bool PoolTransaction::run(const PoolCore::Attempt& attempt, bool is_last,
+                          CommitPosition* position) {
+    bool is_committing = false;
+    try {
+        attempt(entry_, is_committing);
+    } catch (const std::exception& exception) {
+        if (!may_repeat(exception, is_committing, is_last)) {
+            throw;
+        }
+        return false;
+    }
+    if (position != nullptr) {
+        complete(*position);
+    }
+    use_.release(sessions_.check_after_transaction(entry_));
+    return true;
+}
+
+void PoolTransaction::prepare_commit(const PoolSessions& sessions, const PoolEntry& entry,
+                                     CommitPosition* position) {
+    if (position != nullptr) {
+        const std::string response = sessions.query_value(entry, k_query_before_commit);
+        const std::optional<CommitPosition> before = position_before_commit(response);
+        if (!before) {
+            throw Failure(Error{.kind = ErrorKind::decode,
+                                .message = "the server has reported no WAL position, so the "
+                                           "transaction was rolled back. Check the driver",
+                                .endpoint = entry.endpoint.text()});
+        }
+        *position = *before;
+    }
+    if (entry.cut != PoolEntry::Cut::none) {
+        throw CutBeforeCommit();
+    }
+}
+
+/// Releases the connection. Returns false if the exception is for the caller, and throws Failure
+/// if another one is.
+bool PoolTransaction::may_repeat(const std::exception& exception, bool is_committing,
+                                 bool is_last) {
+    using SessionVerdict = PoolSessions::Verdict;
+    const bool is_cut = dynamic_cast<const CutBeforeCommit*>(&exception) != nullptr;
+    const std::optional<std::string> sqlstate = is_cut ? "" : sessions_.sqlstate(exception);
+    // An unknown exception of `commit` does not show that the server has rejected it.
+    const bool is_rejected = sqlstate && sessions_.has_rejected_commit(entry_, *sqlstate);
+    std::optional<Error> unknown;
+    if ((is_committing && !is_rejected) || sqlstate == k_statement_completion_unknown) {
+        unknown = unknown_commit(entry_, exception);
+    }
+    SessionVerdict verdict = SessionVerdict::statement;
+    if (is_cut) {
+        verdict = SessionVerdict::lost;
+    } else if (sqlstate) {
+        verdict = sessions_.judge(entry_, *sqlstate);
+    } else if (is_committing) {
+        verdict = SessionVerdict::suspect;
+    }
+    const HostPort endpoint = entry_.endpoint;
+    const PoolCloseReason reason = close_reason_of(verdict);
+    use_.release(reason != nullptr ? reason : sessions_.check_after_transaction(entry_));
+
+    if (unknown) {
+        throw Failure(*std::move(unknown));
+    }
+    if (verdict == SessionVerdict::statement || verdict == SessionVerdict::suspect) {
+        return false;
+    }
+    call_.throw_if_cancelled();
+    if (call_.is_overdue()) {
+        throw Failure(supply_.with_statistics(
+            Error{.kind = ErrorKind::timeout,
+                  .message = "the transaction did not end in time, and was not "
+                             "committed. Check the server, or raise the timeout",
+                  .endpoint = endpoint.text()}));
+    }
+    if (is_last && verdict == SessionVerdict::lost) {
+        throw Failure(pool_driver_error(ErrorKind::reset,
+                                        "the transaction was rolled back in each attempt. Check "
+                                        "the log of PostgreSQL",
+                                        endpoint, exception));
+    }
+    return !is_last;
+}
+
+/// The commit is confirmed, so no error may reach the caller.
+void PoolTransaction::complete(CommitPosition& position) noexcept {
+    try {
+        position.upper = upper_bound_of_commit(sessions_.query_value(entry_, k_query_after_commit));
+    } catch (...) {
+        position.upper.reset();
+    }
+}
+
+}  // namespace patroni

@@ -1,0 +1,451 @@
+#include "status/member_poll.hpp"
+
+#include "base/wall_now.hpp"
+#include "codec/gone_members.hpp"
+#include "dcs/find_endpoints.hpp"
+#include "status/stall_check.hpp"
+#include "transport/connect_limit.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+using std::chrono::steady_clock;
+using MemberKey = std::pair<std::string, std::string>;  ///< Scope and name.
+
+/// Parts of the time that is left. `GET /cluster` follows after the members.
+constexpr int k_source_percent = 60;
+constexpr int k_members_percent = 80;
+/// For the responses of all members: 60,000 with 2 kB each.
+constexpr std::size_t k_budget_bytes = std::size_t{128} * 1024 * 1024;
+constexpr std::size_t k_min_batch = 8;
+/// `silent_since` is continued if the last poll is not older than this.
+constexpr std::chrono::minutes k_max_gap{1};
+/// After a longer time, a cluster may have had a leader without a promotion.
+constexpr std::chrono::minutes k_max_leaderless_gap{10};
+
+/// True if the source may respond later. A rejected password or a missing cluster is final.
+bool is_temporary(ErrorKind kind) {
+    return kind == ErrorKind::resolve || kind == ErrorKind::connect_refused ||
+           kind == ErrorKind::unreachable || kind == ErrorKind::timeout ||
+           kind == ErrorKind::reset || kind == ErrorKind::http_status;
+}
+
+/// True if the member may still report its own state: for `GET /cluster` Patroni needs the DCS, and
+/// a proxy turns a timeout into a status.
+bool may_report_itself(const Seeds& seeds, const Error& error) {
+    return seeds.kind == Seeds::Kind::api &&
+           (error.kind == ErrorKind::http_status ||
+            (error.delivery != Delivery::not_sent &&
+             (error.kind == ErrorKind::timeout || error.kind == ErrorKind::reset)));
+}
+
+MemberKey key_of(const DiscoveredMember& member) {
+    return {member.scope.value_or(""), member.name.value_or("")};
+}
+
+}  // namespace
+
+transport::SteadyTime part_of(transport::SteadyTime deadline, int percent) {
+    const auto now = steady_clock::now();
+    return now + (deadline - now) * percent / 100;
+}
+
+MemberPoll::MemberPoll(transport::HttpClient& http, discovery::Request request, PollMemory& memory)
+    : http_(http),
+      request_(std::move(request)),
+      memory_(memory),
+      budget_(std::make_shared<transport::Budget>(
+          request_.deadline, transport::Budget::Limits{.bytes = k_budget_bytes})) {}
+
+void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Error>)> done) {
+    owner_ = std::move(owner);
+    done_ = std::move(done);
+    started_at_ = steady_clock::now();
+    memory_.stall_requests = 0;
+    memory_.responses = 0;
+    if (request_.known && wall_now() - request_.known->found_at > k_max_leaderless_gap) {
+        request_.known->promotions_due.clear();
+    }
+    for (const DiscoveredMember& member : known()) {
+        if (member.silent_since && member.api) {
+            were_silent_.insert(*member.api);
+        }
+    }
+    if (request_.listed) {
+        operations_.push_back(
+            http_.wait(std::chrono::milliseconds(0),
+                       [this, owner = owner_.lock()] { on_discovery(*request_.listed); }));
+        return;
+    }
+    auto source = request_;
+    source.deadline = part_of(request_.deadline, k_source_percent);
+    operations_.push_back(
+        discovery::discover(http_, source, [this, owner = owner_.lock()](Result<Discovery> result) {
+            on_discovery(std::move(result));
+        }));
+}
+
+void MemberPoll::restart(Result<Discovery> listed, Callback<void(std::optional<Error>)> done) {
+    done_ = std::move(done);
+    for (std::size_t index = 0; index < observations_.size(); ++index) {
+        if (const auto& api = discovery_.members[index].api) {
+            earlier_.emplace(*api, std::move(observations_[index]));
+        }
+    }
+    source_error_ = seed_error_ = std::nullopt;
+    poll(std::move(listed));
+}
+
+void MemberPoll::cancel() {
+    is_cancelled_ = true;
+    for (auto& operation : operations_) {
+        operation.cancel();
+    }
+}
+
+std::vector<std::string> MemberPoll::waiting_for() const {
+    if (has_ended_.empty()) {
+        return {dcs::first_endpoint(request_.seeds)};
+    }
+    std::vector<std::string> names;
+    for (std::size_t index = 0; index < has_ended_.size(); ++index) {
+        if (!has_ended_[index]) {
+            names.push_back(discovery_.members[index].display_name());
+        }
+    }
+    return names;
+}
+
+void MemberPoll::on_discovery(Result<Discovery> result) {
+    // Reading a long response can use up the time. Then all members would look unreachable.
+    const auto now = steady_clock::now();
+    if (request_.deadline - now < (request_.deadline - started_at_) / 20) {
+        return end(result ? source_too_slow(now - started_at_) : std::move(result).error());
+    }
+    poll(std::move(result));
+}
+
+void MemberPoll::poll(Result<Discovery> listed) {
+    if (!listed) {
+        source_error_ = listed.error();
+        listed = fall_back_to_known(std::move(listed).error());
+    }
+    if (!listed) {
+        return end(std::move(listed).error());
+    }
+    discovery_ = std::move(*listed);
+    if (request_.store != nullptr && !discovery_.is_remembered) {
+        request_.store->find_nodes();
+    }
+    merge_known_members();
+    if (request_.known) {
+        discovery_.promotions_due = request_.known->promotions_due;
+    }
+    add_former_leaders();
+    if (discovery_.seed) {
+        add_unlisted_seeds();
+    }
+    query_members();
+}
+
+Error MemberPoll::source_too_slow(steady_clock::duration elapsed) const {
+    const auto time = std::chrono::duration_cast<std::chrono::milliseconds>(elapsed);
+    return Error{.kind = ErrorKind::timeout,
+                 .message = "no time was left to query the members: reading the source took " +
+                            std::to_string(time.count()) + " ms. Increase --timeout",
+                 .endpoint = dcs::all_endpoints(request_.seeds),
+                 .delivery = Delivery::answered};
+}
+
+/// Returns the members that the source listed last. If none are known, the seeds themselves are
+/// queried; otherwise returns `error`.
+Result<Discovery> MemberPoll::fall_back_to_known(Error error) {
+    const auto& known = request_.known;
+    const bool is_known =
+        known && !std::ranges::all_of(known->members, &DiscoveredMember::is_forgotten);
+    if (!is_temporary(error.kind) || (!is_known && !may_report_itself(request_.seeds, error))) {
+        return error;
+    }
+    Discovery discovery = is_known ? *known : Discovery();
+    std::erase_if(discovery.members, std::mem_fn(&DiscoveredMember::is_forgotten));
+    for (DiscoveredMember& member : discovery.members) {
+        member.seen_at.reset();  // It may have a member key again.
+    }
+    discovery.is_remembered = true;
+    discovery.source = to_string(request_.seeds.kind);
+    const auto age =
+        std::chrono::duration_cast<std::chrono::seconds>(wall_now() - discovery.found_at);
+    discovery.problems = {{std::string(to_string(error.kind)), error.endpoint.raw(),
+                           error.message + (discovery.found_at == WallTime()
+                                                ? "; only the known members are queried"
+                                                : "; these are the members that it listed " +
+                                                      std::to_string(age.count()) + " s ago")}};
+    if (!is_known) {
+        for (const Origin& seed : request_.seeds.endpoints) {
+            discovery.members.emplace_back().api = seed;
+        }
+        discovery.problems.push_back(
+            {"seed_failed", error.endpoint.raw(), "the other members are unknown"});
+        seed_error_ = std::move(error);
+    }
+    return discovery;
+}
+
+void MemberPoll::merge_known_members() {
+    const auto& known = request_.known;
+    if (!known || discovery_.is_remembered) {
+        return;
+    }
+    if (request_.store != nullptr && codec::is_other_store(known->store, request_.store->known())) {
+        *known = {};
+        return;
+    }
+    // The key includes the address, because the members of a list have no names.
+    std::map<std::pair<MemberKey, std::optional<Origin>>, std::optional<WallTime>> silent_since;
+    if (wall_now() - known->found_at < k_max_gap) {
+        for (const DiscoveredMember& member : known->members) {
+            if (member.silent_since) {
+                silent_since.emplace(std::pair(key_of(member), member.api), member.silent_since);
+            }
+        }
+    }
+    std::set<MemberKey> listed;
+    for (DiscoveredMember& member : discovery_.members) {
+        const auto before = silent_since.find({key_of(member), member.api});
+        member.silent_since = before != silent_since.end() ? before->second : std::nullopt;
+        listed.insert(listed.end(), key_of(member));
+    }
+    const bool is_in_overview = is_overview_of_known_cluster();
+    for (DiscoveredMember& member : known->vanished(listed, wall_now())) {
+        add_vanished_member(std::move(member), is_in_overview);
+    }
+}
+
+/// A tunnel can lead to another cluster than before, even to one of the same name.
+bool MemberPoll::is_overview_of_known_cluster() const {
+    const auto& overview = discovery_.seed_overview;
+    return overview && std::ranges::any_of(overview->members, [&](const PublishedMember& member) {
+               return member.api && std::ranges::count(request_.known->members, member.api,
+                                                       &DiscoveredMember::api) > 0;
+           });
+}
+
+void MemberPoll::add_vanished_member(DiscoveredMember member, bool is_in_overview) {
+    member.is_forgotten |= codec::is_renamed(member, discovery_.members);
+    const auto found = discovery_.clusters.find(member.scope.value_or(""));
+    if (found != discovery_.clusters.end()) {
+        Cluster& cluster = found->second;
+        if (member.system_identifier.empty() ||
+            cluster.initialize.value_or("") == member.system_identifier) {
+            codec::add_vanished(cluster.gone, member, cluster.leader);
+        }
+    }
+    auto& overview = discovery_.seed_overview;
+    if (is_in_overview && (!overview->scope || !member.scope || overview->scope == member.scope)) {
+        const PublishedMember* leader = overview->leader();
+        codec::add_vanished(overview->gone, member,
+                            leader != nullptr ? std::optional(leader->name) : std::nullopt);
+    }
+}
+
+/// Stores the members for the next poll. Members that a key still names are kept, published values
+/// are not: they would look new.
+void MemberPoll::remember_members() {
+    if (!request_.known || discovery_.is_remembered || discovery_.source.empty()) {
+        return;
+    }
+    std::vector<DiscoveredMember> members;
+    members.reserve(discovery_.members.size());
+    std::ranges::copy_if(discovery_.members, std::back_inserter(members),
+                         [](const DiscoveredMember& member) { return !member.seen_at; });
+    for (DiscoveredMember& member : members) {
+        const auto cluster = discovery_.clusters.find(member.scope.value_or(""));
+        if (cluster != discovery_.clusters.end()) {
+            member.led_by = codec::leader_of(cluster->second, member.name.value_or(""));
+            member.system_identifier = cluster->second.initialize.value_or("");
+        }
+    }
+    request_.known->configs.clear();
+    for (const auto& [scope, cluster] : discovery_.clusters) {
+        request_.known->configs[scope] = cluster.config;
+        for (const GoneMember& gone : cluster.gone) {
+            if (gone.api && gone.named_by.starts_with('/')) {
+                members.push_back({.name = gone.name,
+                                   .scope = scope,
+                                   .api = gone.api,
+                                   .postgres = gone.postgres,
+                                   .registrator = {}});
+            }
+        }
+    }
+    request_.known->remember(std::move(members), wall_now());
+}
+
+/// A former leader without a member key may still run as a second primary.
+void MemberPoll::add_former_leaders() {
+    const auto add = [this](const std::optional<std::string>& scope,
+                            const std::vector<GoneMember>& all) {
+        for (const GoneMember& gone : all) {
+            if (gone.may_have_led && (gone.api || gone.postgres)) {
+                discovery_.members.push_back({.name = gone.name,
+                                              .scope = scope,
+                                              .api = gone.api,
+                                              .postgres = gone.postgres,
+                                              .registrator = {},
+                                              .seen_at = wall_now()});
+            }
+        }
+    };
+    for (const auto& [scope, cluster] : discovery_.clusters) {
+        add(scope, cluster.gone);
+    }
+    if (const auto& overview = discovery_.seed_overview) {
+        add(overview->scope, overview->gone);
+    }
+}
+
+/// Adds each `--api` address that no member publishes: it can be a primary whose Patroni has
+/// failed. Its row replaces the problem of the source. The seed that responded is in the list,
+/// whatever its address there is.
+void MemberPoll::add_unlisted_seeds() {
+    std::set<Origin> known{*discovery_.seed};
+    for (const auto& member : discovery_.members) {
+        if (member.api) {
+            known.insert(*member.api);
+        }
+    }
+    for (const Origin& seed : request_.seeds.endpoints) {
+        if (!memory_.seeds.is_alias(seed, known) && known.insert(seed).second) {
+            discovery_.members.emplace_back().api = seed;
+            std::erase_if(discovery_.problems, [&](const Problem& problem) {
+                return problem.kind == "seed_failed" && problem.where == seed.text();
+            });
+        }
+    }
+}
+
+void MemberPoll::query_members() {
+    const auto count = discovery_.members.size();
+    observations_.assign(count, {});
+    has_ended_.assign(count, false);
+    pending_ = count;
+    query_batch(0, part_of(request_.deadline, k_members_percent));
+}
+
+/// The event loop runs between two batches, so the first members already respond while the others
+/// are being connected. Batches grow, so that a busy loop needs few turns for thousands of members.
+void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) {
+    const std::size_t count = discovery_.members.size();
+    if (count == 0 || is_cancelled_) {
+        return end(std::nullopt);
+    }
+    const std::size_t next = std::min(count, first + std::max(k_min_batch, first / 8));
+    for (std::size_t index = first; index < next; ++index) {
+        const DiscoveredMember& member = discovery_.members[index];
+        if (const auto seen = member.api ? earlier_.find(*member.api) : earlier_.end();
+            seen != earlier_.end()) {
+            operations_.push_back(http_.wait(
+                std::chrono::milliseconds(0), [this, owner = owner_.lock(), index, seen] {
+                    on_observation(index, topology::Observation(seen->second));
+                }));
+            continue;
+        }
+        operations_.push_back(observe_member(
+            http_, member.api, postgres_of(member), access(index, deadline),
+            {.for_hang = needs_hang_check(member), .after_failure = member.postgres.has_value()},
+            [this, owner = owner_.lock(), index](topology::Observation&& seen) {
+                if (seen.answer && request_.seeds.kind == Seeds::Kind::api) {
+                    ++memory_.responses;
+                }
+                on_observation(index, std::move(seen));
+            }));
+    }
+    if (next < count) {
+        operations_.push_back(http_.wait(
+            std::chrono::milliseconds(0),
+            [this, owner = owner_.lock(), next, deadline] { query_batch(next, deadline); }));
+    }
+}
+
+rest::MemberAccess MemberPoll::access(std::size_t index, transport::SteadyTime deadline) const {
+    transport::Deadlines deadlines{.total = deadline};
+    transport::extend_connect_limit(deadlines);
+    return {.origin = discovery_.members[index].api.value_or(Origin()),
+            .tls = request_.member_tls,
+            .deadlines = deadlines,
+            .budget = budget_,
+            .is_polling = true};
+}
+
+std::optional<HostPort> MemberPoll::postgres_of(const DiscoveredMember& member) const {
+    if (member.postgres || !member.api) {
+        return member.postgres;
+    }
+    const auto published = memory_.published.find(*member.api);
+    return published != memory_.published.end() ? published->second.postgres
+                                                : memory_.seeds.postgres(*member.api);
+}
+
+/// A single request to a member without a known problem needs no check. A program that is run again
+/// and again then blocks one thread at most, because `known` has the members that did not respond.
+bool MemberPoll::needs_hang_check(const DiscoveredMember& member) const {
+    const bool may_be_hung = (member.api && were_silent_.contains(*member.api)) || member.seen_at ||
+                             discovery_.is_remembered;
+    return (request_.is_repeated || may_be_hung) && !memory_.unchecked.contains(member.api);
+}
+
+void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen) {
+    memory_.unchecked.note(discovery_.members[index].api, seen.answer);
+    auto& silent_since = discovery_.members[index].silent_since;
+    silent_since = seen.answer ? std::nullopt : std::optional(silent_since.value_or(seen.at));
+    observations_[index] = std::move(seen);
+    has_ended_[index] = true;
+    if (--pending_ == 0) {
+        if (request_.seeds.kind == Seeds::Kind::api) {
+            memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);
+        }
+        const bool is_silent = std::ranges::none_of(
+            observations_, [](const auto& one) { return one.answer.has_value(); });
+        if (is_silent) {
+            return end(seed_error_);
+        }
+        check_stalls();
+    }
+}
+
+void MemberPoll::check_stalls() {
+    // A repeated poll has the results of the first one.
+    const auto behind = memory_.checks_stalls && !is_cancelled_ && earlier_.empty()
+                            ? standbys_behind(discovery_.members, observations_)
+                            : std::vector<StandbyBehind>();
+    if (behind.empty()) {
+        return end(std::nullopt);
+    }
+    operations_.push_back(check_for_stalls(
+        http_, access(behind.front().index, part_of(request_.deadline, k_members_percent)),
+        discovery_.members, observations_, behind,
+        [this, owner = owner_.lock()](std::size_t requests) {
+            memory_.stall_requests += requests;
+            end(std::nullopt);
+        }));
+}
+
+void MemberPoll::end(std::optional<Error> error) {
+    if (auto done = std::exchange(done_, nullptr)) {
+        if (request_.store != nullptr) {
+            discovery_.store = request_.store->known();
+        }
+        memory_.late_members = budget_->late_hosts();
+        remember_members();
+        done(std::move(error));
+    }
+}
+
+}  // namespace patroni

@@ -1,0 +1,114 @@
+#pragma once
+
+#include "discovery/discover.hpp"
+#include "rest/member_access.hpp"
+#include "status/observe_member.hpp"
+#include "status/unlisted_seeds.hpp"
+#include "topology/grouping.hpp"
+#include "transport/http_client.hpp"
+
+#include <patroni/callback.hpp>
+#include <patroni/discovery.hpp>
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace patroni {
+
+/// Returns the time at `percent` of the time that is left. Successive steps get parts, so that a
+/// dead server does not use up the time of the next step.
+transport::SteadyTime part_of(transport::SteadyTime deadline, int percent);
+
+/// What the polls of one client share.
+struct PollMemory {
+    UncheckedMembers unchecked = {};
+    UnlistedSeeds seeds = {};
+    /// What Patroni has published about the members of a list or of registrator.
+    std::map<Origin, DiscoveredMember> published = {};
+    bool checks_stalls = false;  ///< For a report about the health of the cluster.
+    /// Of the last poll: the requests of the check for stalled standbys.
+    std::size_t stall_requests = 0;
+    /// Of the last poll with member URLs. A server that has two addresses responds twice.
+    std::size_t responses = 0;
+    /// Of the last poll: the members that got a request, but responded too late or never.
+    std::set<HostPort> late_members = {};
+};
+
+/// The first half of a StatusRound: discovers the members and queries all of them at the same time
+/// (`GET /patroni`).
+class MemberPoll {
+public:
+    /// `memory` must outlive this object.
+    MemberPoll(transport::HttpClient& http, discovery::Request request, PollMemory& memory);
+
+    /// `owner` is the object that holds this one; pending requests keep it alive. `done` is called
+    /// once: with the error of the source, or without one after all members responded or failed.
+    void start(std::weak_ptr<void> owner, Callback<void(std::optional<Error>)> done);
+    /// Repeats the poll with a newer list, or with the reason why there is none. Members that were
+    /// already queried get no second request.
+    void restart(Result<Discovery> listed, Callback<void(std::optional<Error>)> done);
+    /// `done` is still called.
+    void cancel();
+
+    const Discovery& discovery() const noexcept { return discovery_; }
+    /// Why the source did not list the members.
+    const std::optional<Error>& source_error() const noexcept { return source_error_; }
+    /// One for each member of the discovery: an error until the member responds.
+    const std::vector<topology::Observation>& observations() const noexcept {
+        return observations_;
+    }
+    std::vector<DiscoveredMember> known() const {
+        return request_.known ? request_.known->members : std::vector<DiscoveredMember>();
+    }
+    rest::MemberAccess access(std::size_t index, transport::SteadyTime deadline) const;
+    /// Returns the members without a response, or the source while it is being read.
+    std::vector<std::string> waiting_for() const;
+
+private:
+    void on_discovery(Result<Discovery> result);
+    void poll(Result<Discovery> listed);
+    Error source_too_slow(std::chrono::steady_clock::duration elapsed) const;
+    Result<Discovery> fall_back_to_known(Error error);
+
+    void merge_known_members();
+    void add_vanished_member(DiscoveredMember member, bool is_in_overview);
+    bool is_overview_of_known_cluster() const;
+    void add_former_leaders();
+    void add_unlisted_seeds();
+    void remember_members();
+
+    void query_members();
+    void query_batch(std::size_t first, transport::SteadyTime deadline);
+    std::optional<HostPort> postgres_of(const DiscoveredMember& member) const;
+    bool needs_hang_check(const DiscoveredMember& member) const;
+    void on_observation(std::size_t index, topology::Observation&& seen);
+    void check_stalls();
+    void end(std::optional<Error> error);
+
+    transport::HttpClient& http_;
+    discovery::Request request_;
+    PollMemory& memory_;
+    std::shared_ptr<transport::Budget> budget_;
+    transport::SteadyTime started_at_{};
+    std::weak_ptr<void> owner_;
+    Callback<void(std::optional<Error>)> done_;
+    /// The error of a seed that did not list the members. It is the result if the seed does not
+    /// report its own state either.
+    std::optional<Error> seed_error_;
+    std::optional<Error> source_error_;
+    Discovery discovery_;
+    std::vector<topology::Observation> observations_;
+    std::vector<bool> has_ended_;
+    std::size_t pending_ = 0;
+    std::map<Origin, topology::Observation> earlier_;  ///< From before `restart`.
+    std::set<Origin> were_silent_;                     ///< In the last poll, however long ago.
+    bool is_cancelled_ = false;
+    std::vector<Operation> operations_;
+};
+
+}  // namespace patroni

@@ -1,0 +1,118 @@
+#include "status/observe_member.hpp"
+
+#include "base/host.hpp"
+#include "base/proxy.hpp"
+#include "base/wall_now.hpp"
+#include "rest/member_api.hpp"
+#include "status/hang_check.hpp"
+#include "status/postgres_port.hpp"
+#include "topology/member_health.hpp"
+#include "transport/connect_limit.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+/// An eighth of the member's time. The rest of the time is for other members.
+milliseconds port_timeout(transport::SteadyTime deadline) {
+    return std::clamp(std::chrono::ceil<milliseconds>((deadline - steady_clock::now()) / 8),
+                      milliseconds(1), k_port_timeout);
+}
+
+/// Patroni reports the state "unknown" if PostgreSQL does not respond to it.
+bool must_check_port(const Result<MemberStatus>& response) {
+    return response
+               ? response->state == "unknown"
+               : topology::is_silent(response.error()) || response.error().kind == ErrorKind::tls;
+}
+
+/// `step` has the running operation.
+void query(transport::HttpClient& http, const std::optional<Origin>& api,
+           const std::optional<HostPort>& port, rest::MemberAccess access,
+           const std::shared_ptr<Operation>& step, Callback<void(topology::Observation)> done) {
+    auto on_response = [&http, api, port, step, started_at = steady_clock::now(),
+                        timeout = port_timeout(access.deadlines.total),
+                        done = std::move(done)](Result<MemberStatus>&& response) mutable {
+        const auto time = steady_clock::now() - started_at;
+        const bool checks_port = port && must_check_port(response) && !is_behind_proxy(api);
+        topology::Observation seen{std::move(response), wall_now(),
+                                   std::chrono::duration_cast<std::chrono::microseconds>(time)};
+        if (!checks_port) {
+            return done(std::move(seen));
+        }
+        *step = check_postgres_port(
+            http, *port, timeout,
+            [seen = std::move(seen), done = std::move(done)](PostgresPort found) mutable {
+                seen.postgres_listens = found.listens;
+                seen.postgres_addresses = std::move(found.addresses);
+                done(std::move(seen));
+            });
+    };
+    if (api) {
+        access.origin = *api;
+        access.by_our_clock = access.is_polling = true;
+        transport::extend_handshake_limit(access.deadlines);
+        *step = rest::get_status(http, access, std::move(on_response));
+    } else {
+        *step = http.wait(milliseconds(0), [on_response = std::move(on_response)]() mutable {
+            on_response(
+                Error{.kind = ErrorKind::config, .message = "its REST API address is unknown"});
+        });
+    }
+}
+
+}  // namespace
+
+void UncheckedMembers::note(const std::optional<Origin>& api,
+                            const Result<MemberStatus>& response) {
+    if (!api || !response || !response->version) {
+        return;
+    }
+    constexpr std::int64_t k_postgres_12 = 120000;
+    if (*response->version < Version{3, 3, 9} ||
+        response->server_version.value_or(k_postgres_12) < k_postgres_12) {
+        apis_.insert(*api);
+    } else {
+        apis_.erase(*api);
+    }
+}
+
+Operation observe_member(transport::HttpClient& http, const std::optional<Origin>& api,
+                         const std::optional<HostPort>& postgres, rest::MemberAccess access,
+                         PortChecks checks, Callback<void(topology::Observation)> done) {
+    const auto step = std::make_shared<Operation>();
+    auto port = is_behind_proxy(api) ? std::nullopt : postgres;
+    if (const std::string ip = port ? ip_of(api, *port) : ""; !ip.empty()) {
+        port->host = ip;
+    }
+    const auto later_port = checks.after_failure ? port : std::nullopt;
+    // A member on another host that publishes localhost does not mean the server on this one.
+    if (!checks.for_hang || !api || !port ||
+        (is_local_host(port->host) && !is_local_host(api->address.host))) {
+        query(http, api, later_port, std::move(access), step, std::move(done));
+        return Operation([step] { step->cancel(); });
+    }
+    const auto deadline = access.deadlines.total;
+    *step = check_for_hang(http, *port, port_timeout(deadline), deadline,
+                           [&http, api, later_port, access = std::move(access), step,
+                            done = std::move(done)](Result<void> checked) mutable {
+                               if (checked) {
+                                   return query(http, api, later_port, std::move(access), step,
+                                                std::move(done));
+                               }
+                               const bool is_hung = checked.error().kind == ErrorKind::timeout;
+                               done({.answer = std::move(checked).error(),
+                                     .at = wall_now(),
+                                     .is_postgres_hung = is_hung});
+                           });
+    return Operation([step] { step->cancel(); });
+}
+
+}  // namespace patroni

@@ -1,0 +1,203 @@
+#include "status/overview_schedule.hpp"
+
+#include "base/random_engine.hpp"
+#include "base/text.hpp"
+#include "settings/dynamic_config.hpp"
+#include "topology/dcs_contact.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+using Response = OverviewSchedule::Response;
+
+/// After a change, keys can still expire or appear without a sign in `GET /patroni`. So the
+/// interval starts with this and doubles.
+constexpr seconds k_min_overview_interval{15};
+constexpr seconds k_status_overview_interval{30};
+constexpr std::chrono::minutes k_monitor_overview_interval{5};
+/// A read that can wait needs a member that has reached the DCS this recently. Otherwise the reads
+/// of many clients could fall into the first HA loop of an outage.
+constexpr seconds k_recent_dcs_contact{3};
+constexpr seconds k_max_overview_retry{64};
+
+std::string state_of(const Response& response) {
+    const MemberStatus* status = response.status;
+    if (status == nullptr) {
+        return response.api.text();
+    }
+    std::string text = response.api.text() + " " + status->role_reported + " " + status->state +
+                       " " + std::to_string(status->timeline.value_or(0)) + " " +
+                       status->system_identifier.value_or("") + " ";
+    for (const bool flag : {status->cluster_unlocked, status->paused, status->sync_standby,
+                            status->quorum_standby, status->pending_restart}) {
+        text += flag ? '1' : '0';
+    }
+    std::set<std::string> standbys;  // A new member shows here.
+    for (const ReplicationConnection& standby : status->replication) {
+        standbys.insert(standby.application_name + " " + standby.sync_state);
+    }
+    return text + joined(standbys);
+}
+
+std::string state_of(const OverviewSchedule::Responses& responses) {
+    std::set<std::string> states;
+    for (const Response& response : responses) {
+        states.insert(state_of(response));
+    }
+    return joined(states, "\n");
+}
+
+std::set<Origin> silent_members(const OverviewSchedule::Responses& responses) {
+    std::set<Origin> silent;
+    for (const Response& response : responses) {
+        if (response.status == nullptr) {
+            silent.insert(response.api);
+        }
+    }
+    return silent;
+}
+
+bool has_overview(const Response& response) {
+    return response.status != nullptr && topology::has_cluster_route(*response.status);
+}
+
+}  // namespace
+
+OverviewSchedule::Decision OverviewSchedule::decide(const Responses& responses, Time now,
+                                                    WallTime clock, bool is_repeated) {
+    Responses able;
+    std::ranges::copy_if(responses, std::back_inserter(able), has_overview);
+    if (last_ && (able.empty() || now > due_at_ + interval_ || has_changed(responses))) {
+        interval_ = milliseconds(0);
+    }
+    const bool is_current = last_ && interval_.count() > 0;
+    Responses usable = with_dcs(able, clock, is_repeated);
+    if (is_current) {
+        const bool is_overdue = now >= due_at_ + interval_ / 2;
+        std::erase_if(usable, [&](const Response& one) {
+            const auto silence = topology::dcs_silence(*one.status, clock);
+            return now < due_at_ || (!is_overdue && silence > k_recent_dcs_contact);
+        });
+        keeps_details_ = false;
+        return {.candidates = choose_candidates(std::move(usable))};
+    }
+    if (!usable.empty() && now >= retry_at_) {
+        keeps_details_ = may_keep_details(responses, now);
+        return {.candidates = choose_candidates(std::move(usable)),
+                .keeps_details = keeps_details_};
+    }
+    last_.reset();
+    if (able.empty()) {
+        return {};
+    }
+    if (!usable.empty()) {
+        return {.error = error_};
+    }
+    return {.error =
+                topology::cluster_not_requested(able.front().api, *able.front().status, clock)};
+}
+
+void OverviewSchedule::on_read(OverviewRead read, const Responses& responses, Time now) {
+    const bool is_complete = !read.config_error || read.config_error->kind == ErrorKind::not_found;
+    interval_ =
+        state_.empty() && is_complete
+            ? max_interval()
+            : std::clamp<milliseconds>(2 * interval_, k_min_overview_interval, max_interval());
+    read_at_ = now;
+    silent_at_read_ = silent_members(responses);
+    if (!keeps_details_) {
+        details_read_at_ = now;
+    }
+    due_at_ = now + with_jitter(interval_);
+    state_ = state_of(responses);
+    if (!read.config_error) {
+        config_ = read.overview.config;
+    }
+    last_ = std::move(read);
+    error_.reset();
+    failures_ = 0;
+    retry_at_ = {};
+}
+
+/// The first failure has no delay, because the caller's time limit may just have been short.
+void OverviewSchedule::on_failure(Error error, Time now) {
+    last_.reset();
+    error_ = std::move(error);
+    if (failures_++ > 0) {
+        const seconds delay(1 << std::min(failures_ - 1, 10));
+        retry_at_ = now + with_jitter(std::min(delay, k_max_overview_retry));
+    }
+}
+
+void OverviewSchedule::require_read_after(Time time) {
+    if (read_at_ < time) {
+        interval_ = milliseconds(0);
+    }
+}
+
+milliseconds OverviewSchedule::max_interval() const {
+    return reader_ == Reader::monitor ? milliseconds(k_monitor_overview_interval)
+                                      : milliseconds(k_status_overview_interval);
+}
+
+/// When a member stops responding, the configuration decides when its leader lock can expire.
+bool OverviewSchedule::may_keep_details(const Responses& responses, Time now) const {
+    return reader_ == Reader::monitor && last_ && !last_->config_error &&
+           std::ranges::includes(silent_at_read_, silent_members(responses)) &&
+           now - details_read_at_ < k_monitor_overview_interval;
+}
+
+bool OverviewSchedule::has_changed(const Responses& responses) const {
+    // The lock can be free for a moment that no member reports.
+    const bool has_new_leader =
+        last_->overview.leader() == nullptr && std::ranges::all_of(responses, [](const auto& one) {
+            return one.status == nullptr || !one.status->cluster_unlocked;
+        });
+    return has_new_leader || state_of(responses) != state_;
+}
+
+OverviewSchedule::Responses OverviewSchedule::with_dcs(const Responses& responses, WallTime clock,
+                                                       bool is_repeated) const {
+    Responses usable;
+    std::optional<seconds> shortest_loss;
+    for (const Response& response : responses) {
+        const MemberStatus& status = *response.status;
+        if (topology::has_lost_dcs(status, config_, clock, is_repeated)) {
+            const seconds silence = *topology::dcs_silence(status, clock);
+            shortest_loss = std::min(shortest_loss.value_or(silence), silence);
+        } else {
+            usable.push_back(response);
+        }
+    }
+    // The DCS may be down for all, unless a member has reached it after another one had failed.
+    std::erase_if(usable, [&](const Response& response) {
+        const auto silence = topology::dcs_silence(*response.status, clock);
+        return shortest_loss && silence &&
+               *shortest_loss - *silence <= settings::loop_wait(config_);
+    });
+    return usable;
+}
+
+std::vector<std::size_t> OverviewSchedule::choose_candidates(Responses responses) const {
+    // A request that has timed out is still awaited, so its member needs no second thread. The
+    // primary is next: in failsafe mode it needs the threads of the replicas, but not its own.
+    const bool is_awaiting = error_ && error_->kind == ErrorKind::timeout;
+    std::ranges::stable_sort(responses, {}, [&](const Response& response) {
+        return std::pair(!is_awaiting || error_->endpoint.raw() != response.api.text(),
+                         response.status->role != Role::primary);
+    });
+    constexpr std::size_t k_max_candidates = 3;
+    responses.resize(std::min(responses.size(), k_max_candidates));
+    std::vector<std::size_t> candidates;
+    std::ranges::transform(responses, std::back_inserter(candidates), &Response::member);
+    return candidates;
+}
+
+}  // namespace patroni

@@ -1,0 +1,205 @@
+#include "status/stall_check.hpp"
+
+#include "base/operation_of.hpp"
+#include "base/text.hpp"
+#include "base/wal_page.hpp"
+#include "rest/member_api.hpp"
+#include "transport/connect_limit.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+using std::chrono::milliseconds;
+using topology::Observation;
+
+constexpr milliseconds k_stall_time{1000};
+/// Few records are larger.
+constexpr std::uint64_t k_max_record_bytes = std::uint64_t{1024} * 1024;
+
+bool waits_for(const MemberStatus& primary, const std::string& standby) {
+    return std::ranges::any_of(primary.replication, [&](const ReplicationConnection& connection) {
+        return (connection.sync_state == "sync" || connection.sync_state == "quorum") &&
+               equals_ignoring_case(connection.application_name, standby);
+    });
+}
+
+/// Without a commit, the primary sends only whole pages, so the last record can be incomplete.
+bool may_lack_end_of_record(Lsn received, Lsn replayed) {
+    return received.bytes() % k_wal_page_bytes == 0 &&
+           received.bytes() - replayed.bytes() < k_max_record_bytes;
+}
+
+bool has_fresh_commit(const Observation& standby, const MemberStatus& primary) {
+    const auto& commit = standby.answer->replayed_timestamp;
+    if (!commit || !commit->time) {
+        return false;
+    }
+    const auto age =
+        standby.at - *commit->time - primary.clock_lag.value_or(std::chrono::seconds(0));
+    return age > -rest::k_max_clock_error && age < k_stall_time;
+}
+
+bool lacks_replay(const Observation& seen, const MemberStatus& primary) {
+    const MemberStatus& standby = *seen.answer;
+    const Lsn received = *standby.received_location;
+    const Lsn replayed = standby.replayed_location.value_or(received);
+    if (replayed >= received) {
+        return false;
+    }
+    if (standby.replay_paused != true && may_lack_end_of_record(received, replayed)) {
+        return false;
+    }
+    return !has_fresh_commit(seen, primary);
+}
+
+class StallCheck : public std::enable_shared_from_this<StallCheck> {
+public:
+    StallCheck(transport::HttpClient& http, rest::MemberAccess access,
+               const std::vector<DiscoveredMember>& members, std::vector<Observation>& observations,
+               Callback<void(std::size_t)> done)
+        : http_(http),
+          access_(std::move(access)),
+          members_(members),
+          observations_(observations),
+          done_(std::move(done)) {
+        access_.is_polling = true;
+        transport::extend_handshake_limit(access_.deadlines);
+    }
+
+    void start(const std::vector<StandbyBehind>& standbys) {
+        for (const StandbyBehind& standby : standbys) {
+            if (standby.lacks_wal) {
+                observations_[standby.index].is_stalled.reset();
+            }
+            if (standby.lacks_replay) {
+                observations_[standby.index].is_replay_stalled.reset();
+            }
+            undecided_.push_back(standby.index);
+        }
+        query_undecided();
+    }
+
+    void cancel() {
+        is_cancelled_ = true;
+        for (Operation& operation : operations_) {
+            operation.cancel();
+        }
+    }
+
+private:
+    void query_undecided() {
+        pending_ = undecided_.size();
+        requests_ += undecided_.size();
+        for (const std::size_t index : std::exchange(undecided_, {})) {
+            access_.origin = *members_[index].api;
+            operations_.push_back(rest::get_status(
+                http_, access_,
+                [self = shared_from_this(), index](const Result<MemberStatus>& response) {
+                    self->on_response(index, response);
+                }));
+        }
+    }
+
+    void decide(std::optional<bool>& is_stalled, bool has_moved) const {
+        if (!is_stalled.has_value() && (has_moved || waited_ >= k_stall_time)) {
+            is_stalled = !has_moved;
+        }
+    }
+
+    void on_response(std::size_t index, const Result<MemberStatus>& response) {
+        if (response && response->received_location) {
+            // A restart sets the positions back, which is no progress.
+            Observation& first = observations_[index];
+            decide(first.is_stalled, response->received_location > first.answer->received_location);
+            decide(first.is_replay_stalled,
+                   response->replayed_location > first.answer->replayed_location);
+            if (!first.is_stalled.has_value() || !first.is_replay_stalled.has_value()) {
+                undecided_.push_back(index);
+            }
+        }
+        if (--pending_ > 0) {
+            return;
+        }
+        // With less time, a working standby can still show its progress.
+        const auto left = access_.deadlines.total - std::chrono::steady_clock::now();
+        const auto delay = std::min(k_stall_time, std::chrono::floor<milliseconds>(left * 3 / 4));
+        if (undecided_.empty() || waited_.count() > 0 || is_cancelled_ || delay.count() <= 0) {
+            return done_(requests_);
+        }
+        operations_.push_back(http_.wait(delay, [self = shared_from_this(), delay] {
+            if (self->is_cancelled_) {
+                return self->done_(self->requests_);
+            }
+            self->waited_ = delay;
+            self->query_undecided();
+        }));
+    }
+
+    transport::HttpClient& http_;
+    rest::MemberAccess access_;
+    const std::vector<DiscoveredMember>& members_;
+    std::vector<Observation>& observations_;
+    Callback<void(std::size_t)> done_;
+    std::vector<Operation> operations_;
+    std::vector<std::size_t> undecided_;
+    std::size_t pending_ = 0;
+    std::size_t requests_ = 0;
+    milliseconds waited_{0};
+    bool is_cancelled_ = false;
+};
+
+}  // namespace
+
+std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& members,
+                                           const std::vector<Observation>& observations) {
+    const auto cluster_of = [](const MemberStatus& status) {
+        return std::pair(status.scope, status.system_identifier);
+    };
+    std::map<std::pair<std::string, std::optional<std::string>>, const MemberStatus*> primaries;
+    for (const Observation& seen : observations) {
+        if (seen.answer && seen.answer->location && !seen.answer->replication.empty()) {
+            primaries.emplace(cluster_of(*seen.answer), &*seen.answer);
+        }
+    }
+    std::vector<StandbyBehind> behind;
+    for (std::size_t index = 0; index < observations.size(); ++index) {
+        const auto& standby = observations[index].answer;
+        if (!standby || !standby->received_location || standby->replication_state != "streaming") {
+            continue;
+        }
+        const auto primary = primaries.find(cluster_of(*standby));
+        if (primary == primaries.end() ||
+            !waits_for(*primary->second, standby->name.value_or(members[index].display_name()))) {
+            continue;
+        }
+        const StandbyBehind found{
+            .index = index,
+            .lacks_wal = *standby->received_location < *primary->second->location,
+            .lacks_replay = lacks_replay(observations[index], *primary->second)};
+        if (found.lacks_wal || found.lacks_replay) {
+            behind.push_back(found);
+        }
+    }
+    return behind;
+}
+
+Operation check_for_stalls(transport::HttpClient& http, rest::MemberAccess access,
+                           const std::vector<DiscoveredMember>& members,
+                           std::vector<Observation>& observations,
+                           const std::vector<StandbyBehind>& behind,
+                           Callback<void(std::size_t)> done) {
+    const auto check = std::make_shared<StallCheck>(http, std::move(access), members, observations,
+                                                    std::move(done));
+    check->start(behind);
+    return operation_of(check);
+}
+
+}  // namespace patroni

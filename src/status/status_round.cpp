@@ -1,0 +1,406 @@
+#include "status/status_round.hpp"
+
+#include "base/wall_now.hpp"
+#include "codec/gone_members.hpp"
+#include "codec/member_decoder.hpp"
+#include "status/postgres_port.hpp"
+#include "topology/dcs_contact.hpp"
+#include "topology/member_identity.hpp"
+#include "topology/published_status.hpp"
+
+#include <algorithm>
+#include <numeric>
+#include <set>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+using std::chrono::duration_cast;
+using std::chrono::microseconds;
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+/// `GET /patroni` and `GET /cluster`.
+constexpr std::size_t k_seed_requests = 2;
+
+bool has_new_member(const ClusterOverview& overview, const Discovery& discovery) {
+    return std::ranges::any_of(overview.members, [&](const PublishedMember& member) {
+        return member.api &&
+               std::ranges::count(discovery.members, member.api, &DiscoveredMember::api) == 0;
+    });
+}
+
+}  // namespace
+
+std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
+    const auto reached = std::ranges::count_if(cluster.members, [&](const MemberHealth& member) {
+        if (member.error && member.error->kind == ErrorKind::timeout) {
+            const auto& api = member.discovered.api;
+            return api && poll.late_members.contains(api->address);
+        }
+        return member.observed_at || (member.error && member.error->delivery != Delivery::not_sent);
+    });
+    const auto rows = static_cast<std::size_t>(std::ranges::count_if(
+        cluster.members,
+        [](const MemberHealth& member) { return member.observed_at.has_value(); }));
+    const std::size_t duplicates = poll.responses - std::min(rows, poll.responses);
+    return std::max<std::size_t>(
+        static_cast<std::size_t>(reached) + duplicates + overview_requests + poll.stall_requests,
+        1);
+}
+
+OverviewSchedule* RoundMemory::schedule_of(const std::string& scope) {
+    const auto found = std::ranges::find_if(schedules, [&](const auto& entry) {
+        return entry.first.empty() || entry.first.starts_with(scope + "/");
+    });
+    return found != schedules.end() ? &found->second : nullptr;
+}
+
+StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request,
+                         std::shared_ptr<RoundMemory> memory,
+                         Callback<void(Result<StatusReport>)> done)
+    : http_(http),
+      deadline_(request.deadline),
+      seeds_(request.seeds),
+      uses_member_names_(request.uses_member_names),
+      accepts_published_(request.accepts_published),
+      memory_(memory ? std::move(memory) : std::make_shared<RoundMemory>()),
+      is_repeated_(std::exchange(memory_->is_repeated, true)),
+      skips_seeds_(memory_->listed.has_value()),
+      done_(std::move(done)),
+      started_at_(steady_clock::now()),
+      members_(http, with_memory(std::move(request)), memory_->poll) {}
+
+discovery::Request StatusRound::with_memory(discovery::Request request) const {
+    request.is_repeated = is_repeated_;
+    if (skips_seeds_) {
+        request.listed = memory_->listed;
+    }
+    return request;
+}
+
+void StatusRound::start() {
+    memory_->overview_requests = asks_seeds() ? k_seed_requests : 0;
+    members_.start(weak_from_this(), [this](std::optional<Error> error) {
+        if (error) {
+            memory_->listed.reset();
+            return std::exchange(done_, nullptr)(*std::move(error));
+        }
+        pending_ = 1;
+        read_clusters();
+        end_step();
+    });
+}
+
+void StatusRound::cancel() {
+    is_cancelled_ = true;
+    members_.cancel();
+    for (const auto& query : queries_) {
+        if (const auto running = query.lock()) {
+            running->cancel();
+        }
+    }
+    for (auto& operation : operations_) {
+        operation.cancel();
+    }
+}
+
+OverviewSchedule& StatusRound::schedule(const std::string& key) {
+    return memory_->schedules.try_emplace(key, memory_->reader).first->second;
+}
+
+/// A member of another cluster may respond at an address.
+OverviewSchedule::Responses StatusRound::responses_of(const Indices& members) const {
+    OverviewSchedule::Responses responses;
+    for (const std::size_t index : members) {
+        const DiscoveredMember& member = members_.discovery().members[index];
+        const auto& answer = members_.observations()[index].answer;
+        const bool is_usable =
+            answer && codec::identity_mismatch(*answer, member.scope.value_or(""), "", "").empty();
+        if (member.api) {
+            responses.push_back({index, *member.api, is_usable ? &*answer : nullptr});
+        }
+    }
+    return responses;
+}
+
+StatusRound::Indices StatusRound::all_members() const {
+    Indices all(members_.discovery().members.size());
+    std::iota(all.begin(), all.end(), 0);
+    return all;
+}
+
+/// The address of a seed can be written in another way. Any member of the cluster will do then.
+std::size_t StatusRound::index_of(const std::string& api, const Indices& members) const {
+    const auto found = std::ranges::find_if(members, [&](std::size_t index) {
+        const auto& own = members_.discovery().members[index].api;
+        return own && own->text() == api;
+    });
+    return found != members.end() ? *found : members.front();
+}
+
+void StatusRound::read_clusters() {
+    const Discovery& discovery = members_.discovery();
+    // Patroni has probably lost its DCS too if this client has.
+    const bool has_lost_dcs = discovery.is_remembered && seeds_.kind != Seeds::Kind::api;
+    if (is_cancelled_ || is_store(seeds_.kind) || has_lost_dcs || discovery.members.empty()) {
+        return;
+    }
+    if (seeds_.kind != Seeds::Kind::api) {
+        return read_groups();
+    }
+    if (discovery.seed_overview && !skips_seeds_) {
+        return read_seed_details();
+    }
+    const auto& error = members_.source_error();
+    if (error && !skips_seeds_ && error->delivery == Delivery::may_have_been_sent) {
+        schedule("").on_failure(*error, steady_clock::now());
+    }
+    read_cluster("", all_members());
+}
+
+void StatusRound::read_groups() {
+    std::set<std::string> keys;
+    for (const auto& group :
+         topology::group_members(members_.discovery(), members_.observations())) {
+        const std::string key = group.scope + "/" + group.system_identifier.value_or("");
+        keys.insert(key);
+        read_cluster(key, group.members);
+        find_names(group);
+    }
+    std::erase_if(memory_->schedules, [&](const auto& one) { return !keys.contains(one.first); });
+}
+
+/// Patroni before 1.6.1 reports no names at all. Its keys are usually in the etcd of registrator.
+void StatusRound::find_names(const topology::Group& group) {
+    const bool lacks_name = std::ranges::any_of(responses_of(group.members), [&](const auto& one) {
+        return one.status != nullptr && !topology::has_cluster_route(*one.status) &&
+               !one.status->name && !memory_->poll.published.contains(one.api);
+    });
+    if (!uses_member_names_ || !lacks_name || seeds_.kind != Seeds::Kind::registrator ||
+        seeds_.registry != Seeds::Registry::etcd2 || group.scope.empty()) {
+        return;
+    }
+    discovery::Request request{seeds_, nullptr, part_of(deadline_, 90)};
+    request.seeds.kind = Seeds::Kind::etcd2;
+    request.seeds.scope = group.scope;
+    ++pending_;
+    operations_.push_back(discovery::discover(
+        http_, request, [self = shared_from_this()](const Result<Discovery>& stored) {
+            if (stored) {
+                topology::add_published(self->memory_->poll.published, self->members_.discovery(),
+                                        stored->members);
+            }
+            self->end_step();
+        }));
+}
+
+void StatusRound::read_seed_details() {
+    const Discovery& discovery = members_.discovery();
+    ClusterOverview overview = *discovery.seed_overview;
+    overview.gone.clear();  // Each round finds them again.
+    const Indices seed{index_of(discovery.seed->text(), all_members())};
+    make_query("", seed, all_members(), std::nullopt)->start_details(std::move(overview));
+}
+
+void StatusRound::read_cluster(const std::string& key, const Indices& members) {
+    OverviewSchedule& reads = schedule(key);
+    auto decision =
+        reads.decide(responses_of(members), steady_clock::now(), wall_now(), is_repeated_);
+    if (!decision.candidates.empty()) {
+        auto earlier = decision.keeps_details ? reads.last() : std::nullopt;
+        return make_query(key, decision.candidates, members, std::move(earlier))->start();
+    }
+    if (reads.last()) {
+        return add_overview(*reads.last(), members);
+    }
+    if (skips_seeds_) {
+        return list_again(decision.error.value_or(no_member_responds()));
+    }
+    if (decision.error) {
+        overviews_.push_back({index_of(decision.error->endpoint.raw(), members), *decision.error});
+    }
+}
+
+Error StatusRound::no_member_responds() const {
+    const std::size_t seed = index_of(seeds_.endpoints.front().text(), all_members());
+    const auto& answer = members_.observations()[seed].answer;
+    return answer ? Error{.kind = ErrorKind::unreachable,
+                          .message = "no member of the cluster responds",
+                          .endpoint = seeds_.endpoints.front().text()}
+                  : answer.error();
+}
+
+std::shared_ptr<OverviewQuery> StatusRound::make_query(const std::string& key,
+                                                       const Indices& candidates,
+                                                       const Indices& members,
+                                                       std::optional<OverviewRead> earlier) {
+    std::vector<OverviewQuery::Candidate> chosen;
+    for (const std::size_t index : candidates) {
+        chosen.push_back(
+            {members_.access(index, deadline_), members_.observations()[index].round_trip});
+    }
+    ++pending_;
+    auto query = std::make_shared<OverviewQuery>(
+        http_, std::move(chosen), std::move(earlier),
+        [self = shared_from_this(), key, members](Result<OverviewRead> read, std::size_t requests) {
+            const std::size_t of_seeds = self->asks_seeds() ? k_seed_requests : 0;
+            auto& counted = self->memory_->overview_requests;
+            counted = std::max(counted, of_seeds + requests);
+            if (!self->is_cancelled_) {
+                self->on_read(key, members, std::move(read));
+            }
+            self->end_step();
+        });
+    queries_.push_back(query);
+    return query;
+}
+
+void StatusRound::on_read(const std::string& key, const Indices& members,
+                          Result<OverviewRead> read) {
+    if (read && read->overview.members.empty() && seeds_.kind == Seeds::Kind::api) {
+        read = discovery::no_member_listed(read->member);
+    }
+    if (!read) {
+        schedule(key).on_failure(read.error(), steady_clock::now());
+    }
+    // A seed that was too slow for the list may fail before the next poll of a Monitor.
+    const bool completes_list = read && seeds_.kind == Seeds::Kind::api &&
+                                memory_->reader == OverviewSchedule::Reader::monitor &&
+                                has_new_member(read->overview, members_.discovery());
+    if (skips_seeds_ || completes_list) {
+        return list_again(std::move(read));
+    }
+    if (!read) {
+        overviews_.push_back({index_of(read.error().endpoint.raw(), members), read.error()});
+        return;
+    }
+    add_overview(*read, members);
+    schedule(key).on_read(*std::move(read), responses_of(members), steady_clock::now());
+}
+
+/// The list of an earlier round is out of date. Only new members are queried.
+void StatusRound::list_again(Result<OverviewRead> read) {
+    const auto& seed = members_.discovery().seed;
+    Result<Discovery> listed =
+        read ? discovery::members_of_overview(seed.value_or(read->member), read->overview)
+             : Result<Discovery>(read.error());
+    ++pending_;
+    members_.restart(std::move(listed), [this, read](std::optional<Error> error) {
+        error_ = std::move(error);
+        if (read && !error_ && !is_cancelled_) {
+            add_overview(*read, all_members());
+            schedule("").on_read(*read, responses_of(all_members()), steady_clock::now());
+        } else if (!read && !error_ && read.error().delivery != Delivery::not_sent) {
+            overviews_.push_back(
+                {index_of(read.error().endpoint.raw(), all_members()), read.error()});
+        }
+        end_step();
+    });
+}
+
+/// The seeds are asked again if no member responds: only a tunnel to a seed may be open. That
+/// request has no check for a hang, so it is not made while a member's PostgreSQL is hung.
+void StatusRound::remember_list() {
+    memory_->listed.reset();
+    const Discovery& discovery = members_.discovery();
+    auto responses = responses_of(all_members());
+    std::erase_if(responses, [](const auto& one) { return one.status == nullptr; });
+    const auto& read = schedule("").last();
+    const bool has_hung_member =
+        std::ranges::any_of(members_.observations(), &topology::Observation::is_postgres_hung);
+    const bool has_seed_responded = std::ranges::any_of(responses, [&](const auto& one) {
+        return std::ranges::count(seeds_.endpoints, one.api) > 0;
+    });
+    if (discovery.seed_overview && read && (!responses.empty() || has_hung_member)) {
+        memory_->listed = discovery::members_of_overview(*discovery.seed, read->overview);
+    } else if (members_.source_error() && (has_seed_responded || has_hung_member)) {
+        memory_->listed = *members_.source_error();
+    }
+}
+
+void StatusRound::add_overview(const OverviewRead& read, const Indices& members) {
+    ClusterOverview overview = read.overview;
+    if (const auto& listed = members_.discovery().seed_overview) {
+        overview.gone = listed->gone;
+    }
+    codec::add_former_leaders(overview, read.history, wall_now(), members_.known());
+    overviews_.push_back(
+        {index_of(read.member.text(), members), std::move(overview), read.config_error});
+    if (!read.history.empty()) {
+        check_former_leaders(overviews_.size() - 1);
+    }
+}
+
+void StatusRound::check_former_leaders(std::size_t overview) {
+    auto& gone = overviews_[overview].overview->gone;
+    for (std::size_t index = 0; index < gone.size(); ++index) {
+        if (!gone[index].may_have_led || !gone[index].postgres) {
+            continue;
+        }
+        ++pending_;
+        const auto left = std::chrono::ceil<milliseconds>(deadline_ - steady_clock::now()) / 2;
+        operations_.push_back(check_postgres_port(
+            http_, *gone[index].postgres, std::clamp(left, milliseconds(1), k_port_timeout),
+            [self = shared_from_this(), overview, index](PostgresPort port) {
+                GoneMember& member = self->overviews_[overview].overview->gone[index];
+                member.postgres_listens = port.listens;
+                member.postgres_addresses = std::move(port.addresses);
+                self->end_step();
+            }));
+    }
+}
+
+void StatusRound::end_step() {
+    if (--pending_ == 0) {
+        std::exchange(done_, nullptr)(make_report());
+    }
+}
+
+/// A list or registrator lacks what only `GET /cluster` has: the names that Patroni uses, and
+/// addresses of PostgreSQL. Returns nullopt if the discovery stays as it is.
+std::optional<Discovery> StatusRound::complete_identities() {
+    if (seeds_.kind != Seeds::Kind::members && seeds_.kind != Seeds::Kind::registrator) {
+        return std::nullopt;
+    }
+    bool has_overview = false;
+    for (const auto& answer : overviews_) {
+        if (answer.overview) {
+            has_overview = true;
+            topology::add_published(memory_->poll.published, members_.discovery(),
+                                    discovery::members_of_overview({}, *answer.overview).members);
+        }
+    }
+    if (has_overview && !uses_member_names_) {
+        return std::nullopt;
+    }
+    return topology::with_identities(members_.discovery(), members_.observations(),
+                                     memory_->poll.published, uses_member_names_);
+}
+
+/// A cancelled round has no report: members without a response would look unreachable.
+Result<StatusReport> StatusRound::make_report() {
+    if (is_cancelled_) {
+        return Error{.kind = ErrorKind::cancelled, .message = "status was cancelled"};
+    }
+    if (error_) {
+        memory_->listed.reset();
+        return *error_;
+    }
+    if (seeds_.kind == Seeds::Kind::api) {
+        remember_list();
+    }
+    const auto completed = complete_identities();
+    StatusReport report = topology::assemble_report(completed ? *completed : members_.discovery(),
+                                                    members_.observations(), overviews_);
+    if (accepts_published_) {
+        topology::set_verdicts_from_pods(members_.discovery(), wall_now(), report);
+    }
+    report.store = members_.discovery().store;
+    report.observed_at = wall_now();
+    report.elapsed = duration_cast<microseconds>(steady_clock::now() - started_at_);
+    return report;
+}
+
+}  // namespace patroni

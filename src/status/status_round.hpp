@@ -1,0 +1,107 @@
+#pragma once
+
+#include "status/member_poll.hpp"
+#include "status/overview_query.hpp"
+#include "status/overview_schedule.hpp"
+#include "topology/status_report.hpp"
+#include "transport/http_client.hpp"
+
+#include <patroni/callback.hpp>
+#include <patroni/result.hpp>
+#include <patroni/status.hpp>
+
+#include <chrono>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni {
+
+/// What the rounds of one client share, so that a round that repeats sends only `GET /patroni`.
+struct RoundMemory {
+    OverviewSchedule::Reader reader = OverviewSchedule::Reader::status;
+    /// This is not the first round, or more will follow anyway.
+    bool is_repeated = false;
+    /// By scope and system identifier. For the seeds of one cluster (`api`), the key is empty.
+    std::map<std::string, OverviewSchedule> schedules = {};
+    /// For `api`: the members that a seed has listed, or why a seed that responds cannot list them.
+    /// nullopt: the seeds must be asked.
+    std::optional<Result<Discovery>> listed = {};
+    /// Of the last round, for one cluster: the requests to the seeds and for `GET /cluster`.
+    std::size_t overview_requests = 0;
+    PollMemory poll = {};
+
+    /// The cost of the last round for a cluster of its report. A member costs nothing if it is
+    /// unreachable, or if an earlier request is still awaited.
+    std::size_t requests_for(const ClusterStatus& cluster) const;
+    /// nullptr if no round has found this cluster without a DCS.
+    OverviewSchedule* schedule_of(const std::string& scope);
+};
+
+/// The work behind `Client::status`, with one deadline:
+/// 1. A MemberPoll discovers and queries all members.
+/// 2. Without a DCS, one member of each cluster gets `GET /cluster` if its OverviewSchedule says
+/// so.
+/// 3. src/topology makes the report.
+///
+/// The object keeps itself alive until `done` was called.
+class StatusRound : public std::enable_shared_from_this<StatusRound> {
+public:
+    /// `memory` is nullptr for a single round.
+    StatusRound(transport::HttpClient& http, discovery::Request request,
+                std::shared_ptr<RoundMemory> memory, Callback<void(Result<StatusReport>)> done);
+
+    void start();
+    void cancel();
+    std::vector<std::string> waiting_for() const { return members_.waiting_for(); }
+
+private:
+    using Indices = std::vector<std::size_t>;  ///< Of members.
+
+    discovery::Request with_memory(discovery::Request request) const;
+    bool asks_seeds() const { return seeds_.kind == Seeds::Kind::api && !skips_seeds_; }
+    OverviewSchedule& schedule(const std::string& key);
+    OverviewSchedule::Responses responses_of(const Indices& members) const;
+    Indices all_members() const;
+    std::size_t index_of(const std::string& api, const Indices& members) const;
+
+    void read_clusters();
+    void read_groups();
+    void find_names(const topology::Group& group);
+    void read_seed_details();
+    void read_cluster(const std::string& key, const Indices& members);
+    Error no_member_responds() const;
+    std::shared_ptr<OverviewQuery> make_query(const std::string& key, const Indices& candidates,
+                                              const Indices& members,
+                                              std::optional<OverviewRead> earlier);
+    void on_read(const std::string& key, const Indices& members, Result<OverviewRead> read);
+    void list_again(Result<OverviewRead> read);
+    void remember_list();
+    void add_overview(const OverviewRead& read, const Indices& members);
+    void check_former_leaders(std::size_t overview);
+    void end_step();
+    Result<StatusReport> make_report();
+    std::optional<Discovery> complete_identities();
+
+    transport::HttpClient& http_;
+    transport::SteadyTime deadline_;
+    Seeds seeds_;
+    bool uses_member_names_;
+    bool accepts_published_;
+    std::shared_ptr<RoundMemory> memory_;
+    bool is_repeated_;
+    bool skips_seeds_;  ///< The list of members is that of an earlier round.
+    Callback<void(Result<StatusReport>)> done_;
+    std::chrono::steady_clock::time_point started_at_;
+    MemberPoll members_;
+    std::optional<Error> error_;  ///< Of the repeated poll.
+    std::vector<std::weak_ptr<OverviewQuery>> queries_;
+    std::vector<topology::OverviewAnswer> overviews_;
+    std::size_t pending_ = 0;
+    bool is_cancelled_ = false;
+    std::vector<Operation> operations_;
+};
+
+}  // namespace patroni
