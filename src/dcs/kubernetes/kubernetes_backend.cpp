@@ -146,7 +146,7 @@ Result<std::shared_ptr<Backend>> make_backend(transport::HttpClient& http, const
     if (!selector) {
         return std::move(selector).error();
     }
-    auto tokens = TokenSource::create(seeds);
+    auto tokens = TokenSource::shared(seeds);
     if (!tokens) {
         return std::move(tokens).error();
     }

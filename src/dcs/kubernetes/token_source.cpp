@@ -8,10 +8,13 @@
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "transport/no_fork.hpp"
 
 #include <chrono>
 #include <filesystem>
+#include <map>
 #include <unistd.h>
+#include <utility>
 
 namespace patroni::dcs::kubernetes {
 namespace {
@@ -34,7 +37,55 @@ Result<Secret> read_token(const std::string& file) {
     return token.empty() ? refused("the file has no token") : Result<Secret>(std::move(token));
 }
 
+/// The sources of this process, by the arguments and the variables of their programs.
+class Logins {
+public:
+    /// nullptr if there is none.
+    static std::shared_ptr<TokenSource> find(const Seeds& seeds) {
+        const transport::NoFork no_fork;
+        const std::lock_guard lock(instance().mutex_);
+        const auto found = instance().sources_.find(key_of(seeds));
+        return found == instance().sources_.end() ? nullptr : found->second.lock();
+    }
+
+    static void add(const Seeds& seeds, const std::shared_ptr<TokenSource>& source) {
+        const transport::NoFork no_fork;
+        const std::lock_guard lock(instance().mutex_);
+        std::erase_if(instance().sources_, [](const auto& one) { return one.second.expired(); });
+        instance().sources_[key_of(seeds)] = source;
+    }
+
+private:
+    using Key = std::pair<std::vector<std::string>, std::vector<std::string>>;
+
+    static Key key_of(const Seeds& seeds) {
+        return {seeds.kubernetes.token_command, seeds.kubernetes.token_environment};
+    }
+    static Logins& instance() {
+        static Logins logins;
+        return logins;
+    }
+
+    std::mutex mutex_;
+    std::map<Key, std::weak_ptr<TokenSource>> sources_;
+};
+
 }  // namespace
+
+Result<std::shared_ptr<TokenSource>> TokenSource::shared(const Seeds& seeds) {
+    const auto& how = seeds.kubernetes;
+    if (how.token_command.empty() || !how.token_file.empty() || !seeds.token.empty()) {
+        return create(seeds);
+    }
+    if (auto known = Logins::find(seeds); known && !known->owner_.is_inherited()) {
+        return known;
+    }
+    auto source = create(seeds);
+    if (source) {
+        Logins::add(seeds, *source);
+    }
+    return source;
+}
 
 Result<std::shared_ptr<TokenSource>> TokenSource::create(const Seeds& seeds,
                                                          std::chrono::milliseconds login_limit,
@@ -92,6 +143,7 @@ TokenSource::~TokenSource() {
 }
 
 std::string TokenSource::certificate_file() const {
+    const std::lock_guard lock(mutex_);
     return certificate_.number() < 0 ? "" : path_of(certificate_);
 }
 
@@ -100,9 +152,11 @@ void TokenSource::set_token(Token token) {
         if (certificate_.number() < 0) {
             certificate_ = open_private_file();
         }
-        // An incomplete certificate is refused by the server.
-        const bool is_written = ::ftruncate(certificate_.number(), 0) == 0 &&
-                                ::pwrite(certificate_.number(), text.data(), text.size(), 0) > 0;
+        // An incomplete certificate is refused by the server. Another thread may be reading the
+        // file, so it is never empty.
+        const bool is_written =
+            ::pwrite(certificate_.number(), text.data(), text.size(), 0) > 0 &&
+            ::ftruncate(certificate_.number(), static_cast<off_t>(text.size())) == 0;
         static_cast<void>(is_written);
     }
     token_ = std::move(token);

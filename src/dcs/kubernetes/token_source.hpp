@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/descriptor.hpp"
+#include "base/owning_process.hpp"
 
 #include <patroni/result.hpp>
 #include <patroni/secret.hpp>
@@ -41,6 +42,10 @@ public:
         const Seeds& seeds, std::chrono::milliseconds login_limit = std::chrono::minutes(5),
         std::chrono::milliseconds limit = std::chrono::seconds(10));
 
+    /// Like `create`, but all backends of this process with the same program share one source. So
+    /// the user logs in once.
+    static Result<std::shared_ptr<TokenSource>> shared(const Seeds& seeds);
+
     /// Empty if no token is needed, or the file is unreadable. The program runs on another thread
     /// before its token expires; only after that does this call wait for it. Thread-safe.
     Secret get();
@@ -64,7 +69,8 @@ private:
     void run_again();
     static Result<Token> run(const TokenProgram& program);
 
-    std::mutex mutex_;  ///< For `token_` and `next_`.
+    OwningProcess owner_;
+    mutable std::mutex mutex_;  ///< For `token_`, `certificate_` and `next_`.
     Token token_;
     Descriptor certificate_;
     std::string file_;

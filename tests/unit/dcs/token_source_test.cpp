@@ -99,5 +99,19 @@ TEST(KubernetesToken, AFileIsReadAgain) {
     }
 }
 
+TEST(TokenSource, IsSharedWhileItIsInUse) {
+    const Seeds seeds = with_program(R"(echo "{\"status\":{\"token\":\"$$\"}}")");
+    auto first = TokenSource::shared(seeds).value();
+    const std::string token = first->get().reveal();
+    EXPECT_EQ(TokenSource::shared(seeds).value()->get().reveal(), token);
+
+    Seeds other_user = seeds;
+    other_user.kubernetes.token_environment.emplace_back("PROFILE=other");
+    EXPECT_NE(TokenSource::shared(other_user).value()->get().reveal(), token);
+
+    first.reset();
+    EXPECT_NE(TokenSource::shared(seeds).value()->get().reveal(), token);
+}
+
 }  // namespace
 }  // namespace patroni::testing::kubernetes
