@@ -223,10 +223,12 @@ Result<void> Changer::execute(ChangeReport& report) {
 
 Result<void> Changer::send(ChangeReport& report) {
     const auto& requests = report.plan.requests;
+    const StepLoop::Waiting waiting(
+        loop(), requests.size() == 1
+                    ? "the response of " + escape_untrusted(requests.front().member)
+                    : "responses");
     auto result = loop().run<OperationResult>(
-        [&](auto done) { return client().send(report.plan, std::move(done)); },
-        requests.size() == 1 ? "the response of " + escape_untrusted(requests.front().member)
-                             : "responses");
+        [&](auto done) { return client().send(report.plan, std::move(done)); });
     if (needs_pod(report.plan, result, session_.seeds()) && !loop().is_cancelled()) {
         try_in_pod(report.plan, result);
     }
@@ -262,11 +264,9 @@ void Changer::try_in_pod(const OperationPlan& plan, Result<OperationResult>& res
 }
 
 void Changer::verify(ChangeReport& report, const OperationResult& result) {
-    auto verified = loop().run<Outcome>(
-        [&](auto done) {
-            return client().verify(report.plan, result, loop().time_left(), std::move(done));
-        },
-        "the result in the cluster");
+    auto verified = loop().run<Outcome>([&](auto done) {
+        return client().verify(report.plan, result, loop().time_left(), std::move(done));
+    });
     if (verified) {
         // The cluster does not show a reload or a restart; its member reports it.
         const auto& action = report.plan.action;

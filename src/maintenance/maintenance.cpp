@@ -105,9 +105,6 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
     if (run_options.stop.stop_requested()) {
         throw Failure(cancelled_early());
     }
-    if (run_options.timeout == std::chrono::milliseconds(0)) {
-        run_options.timeout.reset();
-    }
     const Seeds read_seeds = choose_scope(seeds, task);
     const bool reports_cluster = run_options.on_progress != nullptr;
     StepLoop loop(std::move(run_options));

@@ -1,6 +1,7 @@
 #include "maintenance/step_loop.hpp"
 
 #include "base/deadline_after.hpp"
+#include "client/call_loop.hpp"
 #include "client/runtime_impl.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -18,43 +19,36 @@ constexpr std::chrono::minutes k_change_limit{5};
 
 }  // namespace
 
-StepLoop::StepLoop(RunOptions options, std::string timeout_name)
-    : options_(std::move(options)),
-      timeout_name_(std::move(timeout_name)),
-      stop_callback_(options_.stop, [this] { post_stop(); }) {
+StepLoop::Waiting::Waiting(StepLoop& loop, std::string what) : loop_(loop) {
+    loop_.awaited_ = std::move(what);
+    loop_.next_progress_ = steady_clock::now() + k_progress_interval;
+}
+
+StepLoop::StepLoop(RunOptions options) : options_(std::move(options)) {
+    if (options_.timeout == milliseconds(0)) {
+        options_.timeout.reset();
+    }
     if (options_.timeout) {
         options_.timeout = std::clamp(*options_.timeout, milliseconds(1), k_longest_timeout);
     }
 }
 
-/// Any thread may call it.
-void StepLoop::post_stop() {
-    runtime_.post([this] {
-        if (on_stop_ == OnStop::cancel) {
-            operation_.cancel();
-        }
-    });
-}
-
-void StepLoop::set_operation(Operation operation, OnStop on_stop) {
-    operation_ = std::move(operation);
-    on_stop_ = on_stop;
-    if (is_stopped()) {
-        post_stop();
-    }
-}
-
 void StepLoop::sleep(milliseconds time) {
+    sleep_until([] { return false; }, time);
+}
+
+void StepLoop::sleep_until(const std::function<bool()>& is_over, milliseconds limit) {
+    bool has_passed = false;
     transport::LoopTimer timer(runtime_.impl().context);
-    timer.start(time, [this] { runtime_.stop(); });
-    set_operation(Operation([this] { runtime_.stop(); }), OnStop::cancel);
-    runtime_.run();
-    operation_ = {};
+    timer.start(limit, [&] {
+        has_passed = true;
+        wake();
+    });
+    run_until([&] { return has_passed || is_cancelled() || is_over(); });
 }
 
 void StepLoop::restart_limit() {
     begun_ = change_begun_ = steady_clock::now();
-    has_timed_out_ = false;
 }
 
 StepLoop::Time StepLoop::deadline() const {
@@ -86,31 +80,42 @@ void StepLoop::report_state(std::string message, std::optional<Time> begun) cons
     report({.message = std::move(message), .elapsed = std::chrono::round<milliseconds>(elapsed)});
 }
 
-/// Returns false if the time limit has passed.
-bool StepLoop::run_until(const std::function<bool()>& is_done, const std::string& awaited) {
+void StepLoop::run_until(const std::function<bool()>& is_done) {
     while (!is_done()) {
-        if (options_.timeout && steady_clock::now() >= deadline()) {
-            has_timed_out_ = true;
-            operation_.cancel();
-            runtime_.run();
-            return false;
+        if (!awaited_.empty() && steady_clock::now() >= next_progress_) {
+            next_progress_ = steady_clock::now() + k_progress_interval;
+            report_state("waiting for " + awaited_);
         }
-        runtime_.run_for(options_.timeout ? std::min(time_left(), k_progress_interval)
-                                          : k_progress_interval);
-        if (!is_done() && !awaited.empty()) {
-            report_state("waiting for " + awaited);
-        }
+        runtime_.run_for(time_until_next_check());
     }
-    return true;
 }
 
-void StepLoop::explain_timeout(Error& error, const std::string& awaited) const {
-    if (error.kind == ErrorKind::cancelled) {
+/// The time limit and the next progress are no events of the loop.
+milliseconds StepLoop::time_until_next_check() const {
+    const Time now = steady_clock::now();
+    Time next = awaited_.empty() ? now + k_progress_interval : next_progress_;
+    if (options_.timeout) {
+        next = std::min(next, deadline());
+    }
+    return std::max(milliseconds(1), std::chrono::ceil<milliseconds>(next - now));
+}
+
+bool StepLoop::has_timed_out() const {
+    return options_.timeout && steady_clock::now() >= deadline();
+}
+
+Error StepLoop::interruption() const {
+    if (is_stopped()) {
+        return cancelled_early();
+    }
+    return {.kind = ErrorKind::timeout,
+            .message = "the time limit passed before anything was sent"};
+}
+
+void StepLoop::explain_timeout(Error& error) const {
+    if (error.kind == ErrorKind::cancelled && !is_stopped() && has_timed_out()) {
         error.kind = ErrorKind::timeout;
-        error.message =
-            "the " + timeout_name_ + " of " + std::to_string(options_.timeout->count()) +
-            " ms passed before " +
-            (awaited.empty() ? "the state of the cluster was known" : "anything was sent");
+        error.message = "the time limit passed before the response arrived";
     }
 }
 

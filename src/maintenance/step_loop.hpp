@@ -15,7 +15,8 @@
 
 namespace patroni::maintenance {
 
-/// Runs the asynchronous operations of a task one at a time, within its time limit.
+/// Turns asynchronous requests into blocking calls, so that a task is sequential code. It has the
+/// only way to cancel a task: a stop and the time limit end each request and each sleep.
 class StepLoop {
 public:
     using Time = std::chrono::steady_clock::time_point;
@@ -23,31 +24,44 @@ public:
     /// The longest time without progress.
     static constexpr std::chrono::milliseconds k_progress_interval{10'000};
 
-    /// `timeout_name` is what the user calls the time limit.
-    explicit StepLoop(RunOptions options, std::string timeout_name = "timeout");
+    /// Reports "waiting for WHAT" from time to time, as long as it exists.
+    class Waiting {
+    public:
+        Waiting(StepLoop& loop, std::string what);
+        ~Waiting() { loop_.awaited_.clear(); }
+        Waiting(const Waiting&) = delete;
+        Waiting& operator=(const Waiting&) = delete;
+
+    private:
+        StepLoop& loop_;
+    };
+
+    explicit StepLoop(RunOptions options);
 
     Runtime& runtime() { return runtime_; }
     const RunOptions& options() const { return options_; }
 
-    /// Starts an operation and returns its result. At the time limit or a stop, the operation is
-    /// cancelled, and returns what is known. `awaited` is reported from time to time; empty:
-    /// nothing is.
+    /// Calls `start(done)`, which returns an Operation, and returns its result. If the task is
+    /// cancelled, so is the operation, which then returns what is known. Nothing is started for a
+    /// task that was cancelled before.
     template <class T, class Start>
-    Result<T> run(Start start, const std::string& awaited = "") {
-        return run<T>(std::move(start), awaited, OnStop::cancel);
+    Result<T> run(Start start) {
+        return run<T>(std::move(start), [this] { return is_cancelled(); });
     }
-    /// The same for a short operation that finds out what has happened. A stop does not cancel it.
+    /// The same for a short request that finds out what has happened. A stop does not cancel it.
     template <class T, class Start>
     Result<T> run_despite_stop(Start start) {
-        return run<T>(std::move(start), "", OnStop::finish);
+        return run<T>(std::move(start), [this] { return has_timed_out(); });
     }
-    /// Runs the loop for this time, or until the task is stopped.
+    /// Runs the loop for this time, or until the task is cancelled.
     void sleep(std::chrono::milliseconds time);
+    /// The same until `is_over` returns true. Call `wake` when that may have changed.
+    void sleep_until(const std::function<bool()>& is_over, std::chrono::milliseconds limit);
+    /// Thread-safe.
+    void wake() { runtime_.stop(); }
 
     /// Starts the time limit again, for example after a question to the user.
     void restart_limit();
-    /// Excludes a time that has passed, for example in an editor.
-    void extend_limit(std::chrono::steady_clock::duration time) { begun_ += time; }
     /// The end of the task's timeout, or else of the limit for one change.
     Time deadline() const;
     /// At least 1 ms.
@@ -58,48 +72,51 @@ public:
     void set_notice(std::chrono::seconds notice) { notice_ = notice; }
     std::chrono::milliseconds change_duration() const;
 
-    /// True after a stop, and after the time limit.
-    bool is_cancelled() const { return has_timed_out_ || is_stopped(); }
+    bool is_cancelled() const { return is_stopped() || has_timed_out(); }
     bool is_stopped() const { return options_.stop.stop_requested(); }
+    /// The Error of a task that was cancelled before its change was sent.
+    Error interruption() const;
 
     void report(const Progress& progress) const;
     /// Reports the time since `begun`; nullopt: since the beginning of the change.
     void report_state(std::string message, std::optional<Time> begun = std::nullopt) const;
 
 private:
-    enum class OnStop { cancel, finish };
-
     template <class T, class Start>
-    Result<T> run(Start start, const std::string& awaited, OnStop on_stop) {
-        // Shared, because an exception of a callback leaves the operation pending.
-        const auto shared = std::make_shared<std::optional<Result<T>>>();
-        std::optional<Result<T>>& result = *shared;
-        set_operation(start([this, shared](Result<T> value) {
-                          *shared = std::move(value);
-                          runtime_.stop();
-                      }),
-                      on_stop);
-        const bool is_in_time = run_until([&] { return result.has_value(); }, awaited);
-        if (!is_in_time && result && !*result) {
-            explain_timeout(result->error(), awaited);
+    Result<T> run(Start start, const std::function<bool()>& must_end) {
+        if (must_end()) {
+            return interruption();
         }
-        return result ? *std::move(result) : Result<T>();
+        // Shared, because an exception of a callback leaves the operation pending.
+        const auto result = std::make_shared<std::optional<Result<T>>>();
+        Operation operation = start([this, result](Result<T> value) {
+            *result = std::move(value);
+            wake();
+        });
+        const auto has_result = [&] { return result->has_value(); };
+        run_until([&] { return has_result() || must_end(); });
+        if (!has_result()) {
+            operation.cancel();
+            run_until(has_result);
+        }
+        if (!**result) {
+            explain_timeout((*result)->error());
+        }
+        return std::move(**result);
     }
-    void set_operation(Operation operation, OnStop on_stop);
-    void post_stop();
-    bool run_until(const std::function<bool()>& is_done, const std::string& awaited);
-    void explain_timeout(Error& error, const std::string& awaited) const;
+    void run_until(const std::function<bool()>& is_done);
+    std::chrono::milliseconds time_until_next_check() const;
+    bool has_timed_out() const;
+    void explain_timeout(Error& error) const;
 
     RunOptions options_;
-    std::string timeout_name_;
     Runtime runtime_;
-    Operation operation_;
-    OnStop on_stop_ = OnStop::cancel;
     Time begun_ = std::chrono::steady_clock::now();
     Time change_begun_ = begun_;
     std::chrono::seconds notice_{};
-    bool has_timed_out_ = false;
-    std::stop_callback<std::function<void()>> stop_callback_;
+    std::string awaited_;  ///< Empty without a Waiting.
+    Time next_progress_{};
+    std::stop_callback<std::function<void()>> on_stop_{options_.stop, [this] { wake(); }};
 };
 
 }  // namespace patroni::maintenance

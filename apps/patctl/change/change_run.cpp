@@ -80,12 +80,11 @@ private:
         auto planned = changer().plan(cluster_, std::move(action));
         if (planned && make_action &&
             (planned->seen.config.if_object() != nullptr || options_.replace_file)) {
-            const auto begun = std::chrono::steady_clock::now();
             auto made = make_action(planned->seen);
             if (!made) {
                 return std::move(made).error();
             }
-            access_.session().loop().extend_limit(std::chrono::steady_clock::now() - begun);
+            access_.session().loop().restart_limit();
             planned = changer().plan(cluster_, *std::move(made));
         }
         if (planned && options_.any && planned->requests.size() > 1) {

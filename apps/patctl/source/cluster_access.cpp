@@ -23,22 +23,21 @@ ClusterAccess::ClusterAccess(const Options& options, Terminal& terminal,
     : options_(options),
       terminal_(terminal),
       reporter_(options, terminal),
-      loop_({.timeout = options.has_timeout ? std::optional(options.timeout) : std::nullopt,
-             .dry_run = options.dry_run,
-             .waits = !options.no_wait,
-             .announce = options.announced,
-             .anyway = options.anyway,
-             .approved_plans = options.approved_plans,
-             .stop = stop_.get_token(),
-             .on_progress =
-                 [this, on_step = std::move(on_step)](const patroni::Progress& progress) {
-                     if (progress.kind == patroni::Progress::Kind::state) {
-                         reporter_.progress(progress.elapsed, progress.message);
-                     } else if (on_step) {
-                         on_step(progress);
-                     }
-                 }},
-            "--timeout") {}
+      loop_(
+          {.timeout = options.has_timeout ? std::optional(options.timeout) : std::nullopt,
+           .dry_run = options.dry_run,
+           .waits = !options.no_wait,
+           .announce = options.announced,
+           .anyway = options.anyway,
+           .approved_plans = options.approved_plans,
+           .stop = stop_.get_token(),
+           .on_progress = [this, on_step = std::move(on_step)](const patroni::Progress& progress) {
+               if (progress.kind == patroni::Progress::Kind::state) {
+                   reporter_.progress(progress.elapsed, progress.message);
+               } else if (on_step) {
+                   on_step(progress);
+               }
+           }}) {}
 
 Result<void> ClusterAccess::open() {
     auto source = resolve_source(options_, terminal_);
