@@ -1,6 +1,4 @@
-#include "base/deadline_after.hpp"
 #include "base/logging.hpp"
-#include "base/start_thread.hpp"
 #include "change/fingerprint.hpp"
 #include "client/inherited.hpp"
 #include "client/runtime_impl.hpp"
@@ -8,15 +6,13 @@
 #include "maintenance/announced_change.hpp"
 #include "maintenance/drain.hpp"
 #include "maintenance/rolling_restart.hpp"
+#include "maintenance/task_threads.hpp"
 #include "maintenance/wait.hpp"
-#include "transport/loop_timer.hpp"
 
 #include <patroni/maintenance.hpp>
 
 #include <array>
-#include <exception>
 #include <set>
-#include <thread>
 #include <utility>
 
 namespace patroni {
@@ -120,33 +116,6 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
 
 }  // namespace
 
-/// The thread of a task of `Maintenance::start`. Only the Runtime's thread uses this object.
-class TaskThread {
-public:
-    TaskThread(Runtime& runtime, const std::stop_token& stop)
-        : pending_(runtime.impl().context), on_stop_(stop, [this] { cancel(); }) {
-        pending_.start(k_longest_timeout, [] {});  // So that Runtime::run does not return.
-    }
-    ~TaskThread() {
-        cancel();
-        if (thread_.joinable()) {
-            thread_.join();
-        }
-    }
-    TaskThread(const TaskThread&) = delete;
-    TaskThread& operator=(const TaskThread&) = delete;
-
-    void start(Callback<void()> work) { thread_ = start_thread(std::move(work)); }
-    void cancel() { stop_.request_stop(); }
-    std::stop_token stop_token() const { return stop_.get_token(); }
-
-private:
-    transport::LoopTimer pending_;
-    std::stop_source stop_;
-    std::stop_callback<std::function<void()>> on_stop_;
-    std::thread thread_;
-};
-
 }  // namespace maintenance
 
 std::string_view to_string(Progress::Kind kind) noexcept {
@@ -195,78 +164,27 @@ public:
         if (runtime_ == nullptr) {
             maintenance::refuse_task("start needs an object that was created on a Runtime");
         }
-        struct State : maintenance::TaskThread {
-            using TaskThread::TaskThread;
-            Callback<void(Result<Report>)> done;
-        };
-        const auto state = std::make_shared<State>(*runtime_, options.stop);
-        const std::weak_ptr<State> weak = state;
-        state->done = user_callback(*runtime_, std::move(done));
-        options.stop = state->stop_token();
-        options.on_progress = on_runtime<Progress>(weak, std::move(options.on_progress));
+        const auto thread = std::make_shared<maintenance::TaskThread>(*runtime_, options.stop);
+        options.stop = thread->stop_token();
+        options.on_progress = thread->on_runtime<Progress>(std::move(options.on_progress));
         MaintenanceOptions connection = options_;
-        connection.member.trace = on_runtime<std::string>(weak, options_.member.trace);
-        connection.member.log.write = on_runtime<LogEvent>(weak, options_.member.log.write);
-        state->start([this, weak, connection = std::move(connection), task = std::move(task),
-                      options = std::move(options)]() mutable {
-            Result<Report> result = result_of<Report>([&] {
-                return maintenance::run_task(seeds_, connection, std::move(task),
-                                             std::move(options));
-            });
-            runtime_->post([this, weak, result = std::move(result)]() mutable {
-                if (const auto ended = weak.lock()) {
-                    tasks_.erase(ended);
-                    ended->done(std::move(result));
-                }
-            });
-        });
-        tasks_.insert(state);
-        return only_for(owner_, Operation([weak] {
-                            if (const auto running = weak.lock()) {
-                                running->cancel();
-                            }
-                        }));
+        connection.member = thread->on_runtime(options_.member);
+        return threads_.start<Report>(
+            thread,
+            [this, connection = std::move(connection), task = std::move(task),
+             options = std::move(options)] {
+                return maintenance::run_task(seeds_, connection, task, options);
+            },
+            user_callback(*runtime_, std::move(done)));
     }
 
 private:
-    /// Returns a function for the thread of a task. It posts a call with a copy of its argument.
-    template <class Copy, class Argument>
-    std::function<void(Argument)> on_runtime(std::weak_ptr<void> task,
-                                             std::function<void(Argument)> function) const {
-        if (!function) {
-            return nullptr;
-        }
-        const auto shared = std::make_shared<std::function<void(Argument)>>(
-            user_callback(*runtime_, std::move(function)));
-        return [runtime = runtime_, task = std::move(task), shared](Argument argument) {
-            runtime->post([task, shared, copy = Copy(argument)] {
-                if (!task.expired()) {
-                    (*shared)(copy);
-                }
-            });
-        };
-    }
-
-    /// No exception may leave the thread of a task.
-    template <class Report, class Run>
-    static Result<Report> result_of(Run run) {
-        try {
-            return run();
-        } catch (const Failure& failure) {
-            return failure.error();
-        } catch (...) {
-            return Error{.kind = ErrorKind::internal,
-                         .message = "the task has ended with an exception. Check the cluster",
-                         .delivery = Delivery::may_have_been_sent};
-        }
-    }
-
     OwningProcess owner_;
     Runtime* runtime_;
     Seeds seeds_;
     MaintenanceOptions options_;
     /// The last member, so that the threads end before what they use.
-    std::set<std::shared_ptr<void>> tasks_;
+    maintenance::TaskThreads threads_;
 };
 
 Maintenance::Maintenance(Seeds seeds, MaintenanceOptions options)
