@@ -34,6 +34,11 @@ struct MaintenanceOptions {
     /// The login for those checks. An empty user: that of libpq's variables, such as PGUSER.
     std::string postgres_user = {};
     Secret postgres_password = {};  ///< Only with `postgres_user`. Empty: libpq looks for one.
+    /// For a program that stores the members between its runs. It returns those of one cluster; if
+    /// there are none, `known` applies. It is called on the thread of the task.
+    std::function<Discovery(const Seeds&)> load_known = {};
+    /// Called on the thread of the task with each status that it has read.
+    std::function<void(const Seeds&, const StatusReport&)> on_status = {};
 };
 
 /// Something that has happened during a task.
@@ -87,6 +92,9 @@ struct RunOptions {
 ///     patroni::Maintenance maintenance{patroni::Seeds::etcd3("10.0.0.1", "demo").value()};
 ///     const auto report = maintenance.run(patroni::RollingRestart{});
 ///     if (const auto* refusal = find_refusal(report.findings)) { log(refusal->message); }
+///
+/// Each change has the same steps: read the cluster, plan, check, confirm, wait for the candidate,
+/// send, verify and report.
 ///
 /// A refused or failed change is a report, not an error. Errors mean that the source could not be
 /// read, or that the task is invalid.

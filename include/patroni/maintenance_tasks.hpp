@@ -17,6 +17,18 @@
 
 namespace [[gnu::visibility("default")]] patroni {
 
+/// Lets a user see and confirm the plan of a task. Both functions are optional, and are called on
+/// the thread of the task. They get the report as far as it is known.
+template <class Report>
+struct Dialog {
+    /// Called once after the checks, even for a refusal and in a dry run.
+    std::function<void(const Report&)> on_plan = {};
+    /// Called after that, only if a change would follow. If it returns false, the task ends with an
+    /// Error of kind `cancelled`. Otherwise the time limit starts again, and so does the check that
+    /// a candidate has all WAL.
+    std::function<bool(const Report&)> confirm = {};
+};
+
 /// The result of one change.
 struct ChangeReport {
     OperationPlan plan;  ///< What was planned, with the findings of the checks.
@@ -38,6 +50,9 @@ struct ChangeReport {
     std::string fingerprint;
     /// Whether a leader change has lost WAL. nullopt if that is unknown, or was not checked.
     std::optional<bool> has_lost_data = {};
+    /// The cluster after a verified ChangeConfig, with its pending restarts. nullopt for other
+    /// changes, and if it could not be read.
+    std::optional<ClusterStatus> status_after = {};
 
     /// True if the change was made or scheduled as requested, or if a dry run was not refused.
     bool succeeded() const noexcept {
@@ -61,6 +76,10 @@ struct Change {
     /// "demo", or "demo/0" for a group of a Citus cluster. Empty: `Seeds::scope`, or the cluster of
     /// the members. The same applies to the other tasks.
     std::string cluster = {};
+    /// For RestartMembers: restarts only one of the selected members. It is chosen at random, or by
+    /// `RunOptions::approved_plans`.
+    bool restarts_any = false;
+    Dialog<Report> dialog = {};  ///< Shows and confirms the plan.
 };
 
 /// The result of a task with several changes.
@@ -109,6 +128,7 @@ struct RollingRestart {
     /// Skips members that were started within the last hour and need no restart.
     bool skips_recent = false;
     std::string cluster = {};
+    Dialog<Report> dialog = {};  ///< Shows and confirms the plan.
 };
 
 /// A member on a drained host.
@@ -122,7 +142,8 @@ struct DrainedMember {
     std::vector<Finding> findings = {};
     /// Why its cluster could not be checked.
     std::optional<Error> error = {};
-    bool was_replaced = false;  ///< It is no longer the leader.
+    bool was_replaced = false;     ///< It is no longer the leader.
+    bool can_be_replaced = false;  ///< It is a leader, and its cluster has passed the checks.
 };
 
 /// The result of a Drain.
@@ -143,6 +164,7 @@ struct Drain {
     /// Limits the task to one cluster. Empty: all clusters of the DCS, even with `Seeds::scope`.
     std::string cluster = {};
     std::optional<int> group = std::nullopt;  ///< Limits it to one group of Citus clusters.
+    Dialog<Report> dialog = {};               ///< Shows and confirms the plan.
 };
 
 /// Waits for a state of the cluster, and returns its status. If the time limit passes first, there
@@ -161,6 +183,7 @@ struct WaitFor {
     /// The state of its PostgreSQL or of its replication: "running", "streaming".
     std::string member_state = {};
     std::string cluster = {};
+    bool accepts_published = false;  ///< See `ClientOptions::accepts_published`.
 };
 
 std::string_view to_string(WaitFor::State state) noexcept;

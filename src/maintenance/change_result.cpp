@@ -111,11 +111,15 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
 }
 
 void Changer::check_new_files(const std::string& cluster, ChangeReport& report) {
+    const auto now = session_.status(cluster);
     const ServerLogin& login = session_.options().login;
+    if (now) {
+        report.status_after = *now;
+    }
     if (!login.is_possible()) {
         return;
     }
-    if (const auto now = session_.status(cluster)) {
+    if (now) {
         check_files_after(*now, login, report);
     } else {
         report.warnings.push_back(

@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <random>
 #include <utility>
 
 namespace patroni::maintenance {
@@ -67,6 +68,23 @@ Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
         return std::move(trusted).error();
     }
     return planned;
+}
+
+Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, OperationPlan all) {
+    if (!std::holds_alternative<RestartMembers>(all.action) || all.requests.size() <= 1) {
+        return all;
+    }
+    std::ranges::shuffle(all.requests, std::random_device());
+    auto restart = std::get<RestartMembers>(all.action);
+    Result<OperationPlan> one;
+    for (const PlannedRequest& request : all.requests) {
+        restart.which.names = {request.member};
+        one = plan(cluster, restart);
+        if (!one || is_approved(*one, change::action_facts(*one))) {
+            break;
+        }
+    }
+    return one;
 }
 
 Result<void> Changer::check(ChangeReport& report) {

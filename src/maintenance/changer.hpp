@@ -33,6 +33,9 @@ public:
 
     /// Returns the plan without its checks.
     Result<OperationPlan> plan(const std::string& cluster, Action action);
+    /// Returns the plan for one of the members that `all` restarts: a random one, or the one that
+    /// was approved.
+    Result<OperationPlan> plan_any_restart(const std::string& cluster, OperationPlan all);
     /// Runs all checks of `report.plan`, and sets the fingerprint.
     Result<void> check(ChangeReport& report);
     /// Call it if the user has taken time to confirm the plan.

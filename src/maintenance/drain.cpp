@@ -17,12 +17,19 @@ bool has_failed(const MemberHealth& member) {
 
 }  // namespace
 
+bool Drainer::has_work() const {
+    return std::ranges::any_of(report_.members, &DrainedMember::can_be_replaced);
+}
+
 void Drainer::execute() {
-    for (const std::size_t index : ready_) {
+    for (DrainedMember& member : report_.members) {
+        if (!member.can_be_replaced) {
+            continue;
+        }
         if (session_.loop().is_cancelled()) {
             return set_failed();
         }
-        replace(report_.members[index]);
+        replace(member);
     }
 }
 

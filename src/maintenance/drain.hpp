@@ -5,11 +5,9 @@
 
 #include <patroni/maintenance_tasks.hpp>
 
-#include <cstddef>
 #include <optional>
 #include <string>
 #include <utility>
-#include <vector>
 
 namespace patroni::maintenance {
 
@@ -27,7 +25,7 @@ public:
     /// Sets the members and the findings of the report. A refusal is one of them.
     Result<void> plan();
     /// True if at least one leader has passed the checks.
-    bool has_work() const { return !ready_.empty(); }
+    bool has_work() const;
     /// Replaces those leaders. In a dry run, each switchover is only planned.
     void execute();
 
@@ -59,7 +57,6 @@ private:
     std::string named_;
     std::optional<DrainedHost> host_;  ///< Set by `plan`.
     DrainReport report_;
-    std::vector<std::size_t> ready_;  ///< Indices into `report_.members`.
 };
 
 }  // namespace patroni::maintenance

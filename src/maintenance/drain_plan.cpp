@@ -122,8 +122,7 @@ void Drainer::check_quorum() {
 
 void Drainer::check_clusters() {
     std::set<std::string> refused;
-    for (std::size_t index = 0; index < report_.members.size(); ++index) {
-        DrainedMember& member = report_.members[index];
+    for (DrainedMember& member : report_.members) {
         if (refused.contains(member.cluster)) {
             continue;
         }
@@ -135,8 +134,8 @@ void Drainer::check_clusters() {
         if (member.error || find_refusal(member.findings) != nullptr) {
             refused.insert(member.cluster);
             set_failed();
-        } else if (member.is_leader) {
-            ready_.push_back(index);
+        } else {
+            member.can_be_replaced = member.is_leader;
         }
     }
 }

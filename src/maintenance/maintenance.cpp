@@ -23,6 +23,22 @@ namespace {
     throw Failure(Error{.kind = ErrorKind::config, .message = std::move(message)});
 }
 
+/// Shows the plan. If it `has_work`, also asks for the confirmation, unless this is a dry run.
+/// Throws Failure (cancelled).
+template <class Report>
+void confirm(Changer& changer, const Dialog<Report>& dialog, const Report& report, bool has_work) {
+    if (dialog.on_plan) {
+        dialog.on_plan(report);
+    }
+    if (!dialog.confirm || !has_work || changer.session().loop().options().dry_run) {
+        return;
+    }
+    if (!dialog.confirm(report)) {
+        throw Failure(Error{.kind = ErrorKind::cancelled, .message = "nothing was changed"});
+    }
+    changer.on_confirmed();
+}
+
 ChangeReport carry_out(Changer& changer, const Change& task, const Seeds& /*seeds*/) {
     const RunOptions& options = changer.session().loop().options();
     if (options.announce && !can_be_announced(task.action)) {
@@ -30,7 +46,11 @@ ChangeReport carry_out(Changer& changer, const Change& task, const Seeds& /*seed
     }
     ChangeReport report;
     report.plan = changer.plan(task.cluster, task.action).value();
+    if (task.restarts_any) {
+        report.plan = changer.plan_any_restart(task.cluster, std::move(report.plan)).value();
+    }
     changer.check(report).value();
+    confirm(changer, task.dialog, report, !report.plan.refusal);
     if (!report.plan.refusal && !options.dry_run) {
         changer.execute(report).value();
     }
@@ -42,6 +62,7 @@ RollingRestartReport carry_out(Changer& changer, const RollingRestart& task,
                                const Seeds& /*seeds*/) {
     RollingRestarter restarter(changer, task);
     restarter.plan().value();
+    confirm(changer, task.dialog, restarter.report(), restarter.has_work());
     restarter.execute();
     return restarter.report();
 }
@@ -49,6 +70,7 @@ RollingRestartReport carry_out(Changer& changer, const RollingRestart& task,
 DrainReport carry_out(Changer& changer, const Drain& task, const Seeds& seeds) {
     Drainer drainer(changer, task, task.cluster.empty() ? seeds.scope : task.cluster);
     drainer.plan().value();
+    confirm(changer, task.dialog, drainer.report(), drainer.has_work());
     drainer.execute();
     return drainer.report();
 }
@@ -79,6 +101,16 @@ Seeds choose_scope(Seeds seeds, Drain& /*task*/) {
     return seeds;
 }
 
+/// A change needs the members' own reports.
+template <class Task>
+bool accepts_published(const Task& /*task*/) {
+    return false;
+}
+
+bool accepts_published(const WaitFor& task) {
+    return task.accepts_published;
+}
+
 ServerLogin login_of(const MaintenanceOptions& options) {
     if (!options.checks_server_files) {
         return {.is_enabled = false};
@@ -107,7 +139,10 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
     Session session(loop, read_seeds,
                     {.reading = {.client = {.member_tls = options.member.tls,
                                             .known = options.known,
-                                            .log = log_of(options.member)}},
+                                            .log = log_of(options.member),
+                                            .accepts_published = accepts_published(task)},
+                                 .load_known = options.load_known,
+                                 .on_report = options.on_status},
                      .member = options.member,
                      .login = login_of(options)});
     Changer changer(session, {.reports_cluster = reports_cluster});

@@ -21,7 +21,7 @@ std::string undo_command(const MemberHealth& before) {
 }  // namespace
 
 void RollingRestarter::execute() {
-    if (!report_.succeeded() || report_.members.empty()) {
+    if (!has_work()) {
         return;
     }
     if (session_.loop().options().dry_run) {

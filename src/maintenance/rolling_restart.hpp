@@ -20,6 +20,7 @@ public:
 
     /// Sets the members and the findings of the report. A refusal is one of them.
     Result<void> plan();
+    bool has_work() const { return report_.succeeded() && !report_.members.empty(); }
     /// Does nothing after a refusal. In a dry run, each step is only planned.
     void execute();
 
