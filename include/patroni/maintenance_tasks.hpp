@@ -54,6 +54,8 @@ struct ChangeReport {
     /// changes, and if it could not be read.
     std::optional<ClusterStatus> status_after = {};
 
+    /// True if the change was sent, and may or may not happen.
+    bool is_unknown() const noexcept { return outcome && outcome->kind == OutcomeKind::unknown; }
     /// True if the change was made or scheduled as requested, or if a dry run was not refused.
     bool succeeded() const noexcept {
         return !error && !problem && (!outcome || outcome->as_asked());

@@ -6,9 +6,7 @@
 #include <utility>
 
 namespace patroni {
-namespace {
 
-/// Returns the cluster of that name. If two have it, it is the one whose leader has the lock.
 Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const std::string& name) {
     std::erase_if(clusters, [&](const ClusterStatus& one) {
         return !name.empty() && one.scope != name && !one.scope.starts_with(name + "/");
@@ -32,8 +30,6 @@ Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const 
     }
     return std::move(clusters.front());
 }
-
-}  // namespace
 
 Operation ClusterReader::status(const std::string& cluster, std::chrono::milliseconds limit,
                                 const Cluster* published,

@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <vector>
 
 namespace patroni {
 
@@ -13,6 +14,10 @@ namespace patroni {
 constexpr std::chrono::milliseconds k_status_timeout{2500};
 /// How long replicas may take to stream from a new leader.
 constexpr std::chrono::milliseconds k_reconnect_time{15'000};
+
+/// Returns the cluster of that name. If two have it, it is the one whose leader has the lock. The
+/// Error is `not_found` without such a cluster, and `config` with several.
+Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const std::string& name);
 
 /// Reads the status of single clusters by name: "demo", or "demo/0" for a group of Citus.
 class ClusterReader {
@@ -27,7 +32,7 @@ public:
     ClusterReader(Runtime& runtime, Seeds seeds, Options options)
         : runtime_(runtime), seeds_(std::move(seeds)), options_(std::move(options)) {}
 
-    /// The Error is `not_found` without a cluster of that name, and `config` with several.
+    /// See `select_cluster`.
     /// `published` is the cluster if it was just read from the source, which saves a read of a DCS.
     Operation status(const std::string& cluster, std::chrono::milliseconds limit,
                      const Cluster* published, Callback<void(Result<ClusterStatus>)> done);

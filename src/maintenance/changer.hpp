@@ -93,9 +93,4 @@ private:
     std::shared_ptr<change::LossCheck> loss_check_;    ///< During a leader change.
 };
 
-/// True if the change was sent, and may or may not happen.
-inline bool is_unknown(const ChangeReport& report) {
-    return report.outcome && report.outcome->kind == OutcomeKind::unknown;
-}
-
 }  // namespace patroni::maintenance

@@ -79,7 +79,7 @@ void Drainer::replace(DrainedMember& old) {
         old.cluster, old.member, SwitchLeader{.leader = old.member, .candidate = candidate->name}));
     if (!step.succeeded()) {
         old.was_replaced = step.outcome && step.outcome->reason == Reason::data_lost;
-        return set_failed(is_unknown(step) ? OutcomeKind::unknown : OutcomeKind::rejected);
+        return set_failed(step.is_unknown() ? OutcomeKind::unknown : OutcomeKind::rejected);
     }
     const RunOptions& options = session_.loop().options();
     old.was_replaced = !options.dry_run;

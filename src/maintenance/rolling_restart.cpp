@@ -155,7 +155,7 @@ bool RollingRestarter::check_restarted(const std::string& name) {
 
 void RollingRestarter::describe_stop() {
     report_.has_stopped = true;
-    const bool may_still_restart = is_unknown(report_.steps.back());
+    const bool may_still_restart = report_.steps.back().is_unknown();
     report_.outcome = may_still_restart ? OutcomeKind::unknown : OutcomeKind::rejected;
     const auto now = session_.status(report_.cluster);
     const MemberHealth* member = now ? now->find(restarting_) : nullptr;

@@ -2,7 +2,6 @@
 
 #include "base/proxy.hpp"
 #include "base/text.hpp"
-#include "change/fingerprint.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/change.hpp"
@@ -18,39 +17,20 @@ using patroni::ErrorKind;
 using patroni::Finding;
 using patroni::Outcome;
 using patroni::Reason;
-using patroni::Result;
 
-patroni::maintenance::Changer& ChangeDialog::changer() {
-    if (!changer_) {
-        changer_.emplace(access_.session(),
-                         patroni::maintenance::Changer::Options{
-                             .reports_cluster = access_.reporter().shows_progress()});
-    }
-    return *changer_;
-}
-
-void ChangeDialog::begin_checks() {
-    if (options_.yes) {
-        access_.catch_signals();
-    }
-}
-
-Result<void> ChangeDialog::confirm(const std::string& name, bool is_destructive) {
-    if (options_.yes) {
-        return {};
-    }
+bool ChangeDialog::confirm(const std::string& name, bool is_destructive) {
     const auto answer = terminal_.ask(is_destructive ? "Type the cluster name (" +
                                                            render::safe(name) + ") to continue: "
                                                      : "Continue? [y/N] ");
     if (!answer) {
-        return misuse("cannot ask for confirmation without a terminal: use --yes");
+        throw patroni::Failure(misuse("cannot ask for confirmation without a terminal: use --yes"));
     }
-    if (is_destructive ? *answer != name : *answer != "y" && *answer != "yes" && *answer != "Y") {
-        return Error{.kind = ErrorKind::cancelled, .message = "nothing was changed"};
+    const bool is_yes = *answer == "y" || *answer == "yes" || *answer == "Y";
+    const bool is_confirmed = is_destructive ? *answer == name : is_yes;
+    if (is_confirmed) {
+        access_.catch_signals();
     }
-    changer().on_confirmed();
-    access_.catch_signals();
-    return {};
+    return is_confirmed;
 }
 
 std::string ChangeDialog::announce_option() const {
@@ -82,11 +62,11 @@ std::string ChangeDialog::text_of(const Finding& finding, const std::string& clu
     return finding.message;
 }
 
-Result<void> ChangeDialog::print_findings(const std::vector<Finding>& findings,
-                                          const std::string& cluster) {
+void ChangeDialog::print_findings(const std::vector<Finding>& findings,
+                                  const std::string& cluster) {
     for (const Finding& finding : findings) {
         if (finding.severity == Finding::Severity::refusal) {
-            return refused(text_of(finding, cluster));
+            return;
         }
         if (finding.severity == Finding::Severity::note) {
             access_.reporter().say("  " + finding.message + "\n");
@@ -94,7 +74,6 @@ Result<void> ChangeDialog::print_findings(const std::vector<Finding>& findings,
             access_.reporter().warn(cluster, text_of(finding, cluster));
         }
     }
-    return {};
 }
 
 patroni::codec::OperationReport ChangeDialog::conclude(std::string_view command,
@@ -109,7 +88,7 @@ patroni::codec::OperationReport ChangeDialog::conclude(std::string_view command,
     }
     patroni::codec::OperationReport report{change, std::string(command),
                                            std::exchange(terminal_.warnings, {}), ""};
-    if (change.problem && patroni::maintenance::is_unknown(change)) {
+    if (change.problem && change.is_unknown()) {
         report.outcome->message = text_of(*change.problem, cluster);
     } else if (change.problem) {
         report.advice = text_of(*change.problem, cluster);
@@ -142,7 +121,7 @@ void ChangeDialog::print_empty_plan(std::string_view command, const std::string&
     nothing.outcome.emplace().kind = patroni::OutcomeKind::done;
     nothing.outcome->reason = Reason::nothing_to_do;
     nothing.outcome->message = message;
-    nothing.fingerprint = patroni::change::k_approves_nothing;
+    nothing.fingerprint = patroni::StepsReport().fingerprints().front();
     terminal_.out(render::step_line("", conclude(command, cluster, nothing), format));
 }
 
@@ -186,7 +165,7 @@ int exit_code(const patroni::ChangeReport& report) {
     if (report.error) {
         return exit_code(*report.error);
     }
-    if (patroni::maintenance::is_unknown(report)) {
+    if (report.is_unknown()) {
         return exit_unknown;
     }
     return report.succeeded() ? exit_done : exit_failed;

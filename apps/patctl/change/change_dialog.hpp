@@ -1,13 +1,13 @@
 #pragma once
 
 #include "codec/documents.hpp"
-#include "maintenance/changer.hpp"
 #include "patctl/source/cluster_access.hpp"
 
-#include <functional>
-#include <optional>
+#include <patroni/maintenance.hpp>
+
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace patctl {
@@ -15,29 +15,30 @@ namespace patctl {
 /// What the commands that change a cluster ask and print.
 class ChangeDialog {
 public:
-    /// `on_step` prints the steps of a command with several changes.
-    ChangeDialog(const Options& options, Terminal& terminal,
-                 std::function<void(const patroni::Progress&)> on_step = {})
-        : options_(options), terminal_(terminal), access_(options, terminal, std::move(on_step)) {}
+    ChangeDialog(const Options& options, Terminal& terminal)
+        : options_(options), terminal_(terminal), access_(options, terminal) {}
 
     ClusterAccess& access() { return access_; }
-    /// Only after the source was opened.
-    patroni::maintenance::Changer& changer();
 
-    /// Call it before the checks. Without a question, a signal is caught from now on, so that the
-    /// result says that nothing was sent.
-    void begin_checks();
-    /// Asks the user. If data can be lost, the user must type the name of the cluster. Error
-    /// `cancelled` after a "no".
-    patroni::Result<void> confirm(const std::string& name, bool is_destructive);
+    /// Runs a task that changes clusters. With --yes, the user is not asked.
+    template <class Task>
+    patroni::Result<typename Task::Report> run(Task task, ClusterAccess::OnStep on_step = {}) {
+        if (options_.yes) {
+            task.dialog.confirm = nullptr;
+            access_.catch_signals();  // So that the result says that nothing was sent.
+        }
+        return access_.run(std::move(task), std::move(on_step));
+    }
+    /// Asks the user. If data can be lost, the user must type the name of the cluster. Throws
+    /// Failure (config) without a terminal.
+    bool confirm(const std::string& name, bool is_destructive);
 
     /// Repeats --announce for a further command, after a blank. Empty without that option.
     std::string announce_option() const;
     /// The message, with its command or with the option that applies.
     std::string text_of(const patroni::Finding& finding, const std::string& cluster) const;
-    /// Prints the notes and warnings. Returns the refusal, if there is one.
-    patroni::Result<void> print_findings(const std::vector<patroni::Finding>& findings,
-                                         const std::string& cluster);
+    /// Prints the notes and warnings up to the first refusal.
+    void print_findings(const std::vector<patroni::Finding>& findings, const std::string& cluster);
     /// Prints one of several changes: a line that begins with `about`, or a document.
     void print_step(const std::string& about, std::string_view command,
                     const patroni::Progress& progress);
@@ -56,7 +57,6 @@ private:
     const Options& options_;
     Terminal& terminal_;
     ClusterAccess access_;
-    std::optional<patroni::maintenance::Changer> changer_;
 };
 
 int exit_code(const patroni::ChangeReport& report);

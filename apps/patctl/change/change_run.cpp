@@ -2,7 +2,6 @@
 
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
-#include "change/fingerprint.hpp"
 #include "patctl/change/change_dialog.hpp"
 #include "patctl/change/config_edit.hpp"
 #include "patctl/exit_code.hpp"
@@ -12,8 +11,6 @@
 #include "postgres/server_settings.hpp"
 
 #include <algorithm>
-#include <chrono>
-#include <random>
 #include <utility>
 
 namespace patctl {
@@ -30,10 +27,12 @@ public:
         : command_(command), options_(options), terminal_(terminal), dialog_(options, terminal) {}
 
     int run(patroni::Action action, const ActionMaker& make_action) {
-        if (auto done = plan_and_execute(std::move(action), make_action); !done) {
+        if (auto done = run_task(std::move(action), make_action); !done) {
             return fail(std::move(done).error());
         }
-        changer().conclude(cluster_, report_);
+        if (is_refused_by_check()) {
+            return fail(refused(dialog_.text_of(*find_refusal(report_.plan.findings), cluster_)));
+        }
         print_result();
         if (report_.outcome && !report_.plan.refusal && format_ == Format::pretty) {
             print_next_steps();
@@ -45,70 +44,62 @@ public:
     }
 
 private:
-    patroni::maintenance::Changer& changer() { return dialog_.changer(); }
-
-    Result<void> plan_and_execute(patroni::Action action, const ActionMaker& make_action) {
+    Result<void> run_task(patroni::Action action, const ActionMaker& make_action) {
         auto cluster = access_.open_cluster(std::holds_alternative<patroni::RemoveCluster>(action));
         if (!cluster) {
             return std::move(cluster).error();
         }
         cluster_ = *std::move(cluster);
-        if (!make_action) {  // That can run an editor, which has its own use for Ctrl-C.
-            dialog_.begin_checks();
+        if (make_action) {
+            if (auto made = replace_action(action, make_action); !made) {
+                return made;
+            }
         }
-        auto planned = plan(std::move(action), make_action);
-        if (!planned) {
-            return std::move(planned).error();
+        const auto on_plan = [this](const patroni::ChangeReport& planned) {
+            report_ = planned;
+            print_plan();
+        };
+        const auto confirm = [this](const patroni::ChangeReport& planned) {
+            return dialog_.confirm(planned.plan.scope, is_destructive());
+        };
+        auto report = dialog_.run(patroni::Change{.action = std::move(action),
+                                                  .cluster = cluster_,
+                                                  .restarts_any = options_.any,
+                                                  .dialog = {on_plan, confirm}});
+        if (!report) {
+            return std::move(report).error();
         }
-        report_.plan = *std::move(planned);
-        dialog_.begin_checks();
-        if (auto checked = changer().check(report_); !checked) {
-            return checked;
+        report_ = *std::move(report);
+        return {};
+    }
+
+    /// Without a configuration, the action stays, and its plan has the reason.
+    Result<void> replace_action(patroni::Action& action, const ActionMaker& make_action) {
+        const auto read = access_.read_config(cluster_);
+        if (!read) {
+            return read.error();
         }
-        if (report_.plan.refusal && report_.plan.refusal->reason == patroni::Reason::check_failed) {
-            return refused(dialog_.text_of(*find_refusal(report_.plan.findings), cluster_));
-        }
-        print_plan();
-        if (report_.plan.refusal || options_.dry_run) {
+        if (read->seen.config.if_object() == nullptr && !options_.replace_file) {
             return {};
         }
-        const auto confirmed = dialog_.confirm(report_.plan.scope, is_destructive());
-        return confirmed ? changer().execute(report_) : confirmed;
+        auto made = make_action(read->seen);
+        if (!made) {
+            return std::move(made).error();
+        }
+        action = *std::move(made);
+        access_.restart_limit();
+        return {};
     }
 
-    Result<patroni::OperationPlan> plan(patroni::Action action, const ActionMaker& make_action) {
-        auto planned = changer().plan(cluster_, std::move(action));
-        if (planned && make_action &&
-            (planned->seen.config.if_object() != nullptr || options_.replace_file)) {
-            auto made = make_action(planned->seen);
-            if (!made) {
-                return std::move(made).error();
-            }
-            access_.session().loop().restart_limit();
-            planned = changer().plan(cluster_, *std::move(made));
-        }
-        if (planned && options_.any && planned->requests.size() > 1) {
-            return plan_any_restart(*std::move(planned));
-        }
-        return planned;
-    }
-
-    /// Chooses a random member, or with --if-plan the one that was chosen for that plan.
-    Result<patroni::OperationPlan> plan_any_restart(patroni::OperationPlan all) {
-        std::ranges::shuffle(all.requests, std::random_device());
-        auto restart = std::get<patroni::RestartMembers>(all.action);
-        for (const auto& request : all.requests) {
-            restart.which.names = {request.member};
-            auto one = changer().plan(cluster_, restart);
-            if (!one || &request == &all.requests.back() ||
-                changer().is_approved(*one, patroni::change::action_facts(*one))) {
-                return one;
-            }
-        }
-        return all;
+    bool is_refused_by_check() const {
+        return report_.plan.refusal &&
+               report_.plan.refusal->reason == patroni::Reason::check_failed;
     }
 
     void print_plan() {
+        if (is_refused_by_check()) {
+            return;
+        }
         if (format_ == Format::pretty && !options_.quiet) {
             terminal_.out(render::plan_text(report_.plan, is_store(access_.source().seeds.kind)));
         } else if (!is_document(format_)) {
@@ -159,7 +150,7 @@ private:
     }
 
     void print_config_state(const patroni::ChangeConfig& config) {
-        const auto now = access_.session().status(cluster_);
+        const auto& now = report_.status_after;
         if (!now) {
             return;
         }
@@ -217,6 +208,7 @@ private:
     int fail(const Error& error) {
         if (is_document(format_) && error.kind != patroni::ErrorKind::config) {
             report_.error = error;
+            report_.outcome.reset();
             print_result();
         }
         return report_failure(error, terminal_, access_.source().tls_advice());

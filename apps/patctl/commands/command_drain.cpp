@@ -1,7 +1,6 @@
 // `drain`: moves the leaders away from a host before its maintenance, and prints which members
 // remain while the host is down.
 #include "base/text.hpp"
-#include "maintenance/drain.hpp"
 #include "patctl/change/change_dialog.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
@@ -10,6 +9,7 @@
 #include "patctl/source/console_client.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <span>
 
@@ -27,69 +27,81 @@ std::ptrdiff_t count_of(const DrainReport& report, bool DrainedMember::* flag) {
     return std::ranges::count(report.members, true, flag);
 }
 
+bool has_work(const DrainReport& report) {
+    return count_of(report, &DrainedMember::can_be_replaced) > 0;
+}
+
 class DrainCommand {
 public:
     DrainCommand(const Options& options, Terminal& terminal)
         : options_(options),
           terminal_(terminal),
-          dialog_(options, terminal,
-                  [this](const patroni::Progress& progress) {
-                      dialog_.print_step(progress.cluster, "drain", progress);
-                  }),
+          dialog_(options, terminal),
           host_(options.words.at(0)) {}
 
     int run() {
-        const auto named = access_.open_all();
-        if (!named) {
-            return dialog_.fail(host_, "drain", named.error());
+        if (const auto opened = access_.open_all(); !opened) {
+            return dialog_.fail(host_, "drain", opened.error());
         }
-        patroni::maintenance::Drainer drainer(
-            dialog_.changer(), {host_, options_.scope.value_or(""), options_.group}, *named);
-        dialog_.begin_checks();
-        if (const auto planned = drainer.plan(); !planned) {
-            return dialog_.fail(host_, "drain", planned.error());
+        const patroni::Drain task{.host = host_,
+                                  .cluster = options_.scope.value_or(""),
+                                  .group = options_.group,
+                                  .dialog = {std::bind_front(&DrainCommand::on_plan, this),
+                                             std::bind_front(&DrainCommand::confirm, this)}};
+        const auto report = dialog_.run(task, [this](const patroni::Progress& progress) {
+            dialog_.print_step(progress.cluster, "drain", progress);
+        });
+        if (!report) {
+            return dialog_.fail(host_, "drain", report.error());
         }
-        const DrainReport& report = drainer.report();
-        const int code = print_plan(report);
-        if (!drainer.has_work()) {
-            if (code == exit_done && !options_.dry_run) {
-                suppress_alerts(report);
-            }
-            if (code == exit_done) {
-                dialog_.print_empty_plan("drain", "", render::safe(host_) + " has no leader");
-            }
-            return code;
+        if (has_work(*report)) {
+            print_result(*report);
+            return std::max(refusal_code_, patctl::exit_code(*report));
         }
-        if (!options_.dry_run) {
-            if (const auto confirmed = dialog_.confirm("", false); !confirmed) {
-                return report_failure(confirmed.error(), terminal_);
-            }
-            suppress_alerts(report);
+        if (refusal_code_ == exit_done) {
+            dialog_.print_empty_plan("drain", "", render::safe(host_) + " has no leader");
         }
-        drainer.execute();
-        print_result(report);
-        return std::max(code, patctl::exit_code(report));
+        return refusal_code_;
     }
 
 private:
-    /// Returns the highest exit code of the refusals.
-    int print_plan(const DrainReport& report) {
+    void on_plan(const DrainReport& report) {
+        print_plan(report);
+        const bool proceeds = has_work(report) ? options_.yes : refusal_code_ == exit_done;
+        if (proceeds && !options_.dry_run) {
+            suppress_alerts(report);
+        }
+    }
+
+    bool confirm(const DrainReport& report) {
+        const bool is_confirmed = dialog_.confirm("", false);
+        if (is_confirmed) {
+            suppress_alerts(report);
+        }
+        return is_confirmed;
+    }
+
+    void print_plan(const DrainReport& report) {
         if (!is_store(access_.source().seeds.kind)) {
             reporter_.warn("", report.findings.front().message);  // The list is incomplete.
         }
         print_members(report);
-        if (const auto checked = dialog_.print_findings(report.findings, ""); !checked) {
-            return dialog_.fail(host_, "drain", checked.error());
+        dialog_.print_findings(report.findings, "");
+        if (const patroni::Finding* refusal = find_refusal(report.findings)) {
+            return print_refusal(host_, refused(dialog_.text_of(*refusal, "")));
         }
-        int code = exit_done;
         for (const DrainedMember& member : report.members) {
-            const auto checked = dialog_.print_findings(member.findings, member.cluster);
-            if (!checked || member.error) {
-                const auto& error = checked ? *member.error : checked.error();
-                code = std::max(code, dialog_.fail(member.cluster, "drain", error));
+            dialog_.print_findings(member.findings, member.cluster);
+            if (const patroni::Finding* refusal = find_refusal(member.findings)) {
+                print_refusal(member.cluster, refused(dialog_.text_of(*refusal, member.cluster)));
+            } else if (member.error) {
+                print_refusal(member.cluster, *member.error);
             }
         }
-        return code;
+    }
+
+    void print_refusal(const std::string& about, const patroni::Error& error) {
+        refusal_code_ = std::max(refusal_code_, dialog_.fail(about, "drain", error));
     }
 
     void print_members(const DrainReport& report) const {
@@ -176,7 +188,8 @@ private:
     ChangeDialog dialog_;
     ClusterAccess& access_ = dialog_.access();
     Reporter& reporter_ = access_.reporter();
-    std::string host_;  ///< A host, a member or a Kubernetes node.
+    std::string host_;              ///< A host, a member or a Kubernetes node.
+    int refusal_code_ = exit_done;  ///< The highest exit code of the refusals in the plan.
 };
 
 }  // namespace

@@ -12,7 +12,7 @@ int run_explain(const Options& options, Terminal& terminal) {
     if (!name) {
         return report_failure(name.error(), terminal);
     }
-    const auto cluster = access.session().status(*name, options.timeout);
+    const auto cluster = access.status(*name, options.timeout);
     if (!cluster) {
         return report_failure(cluster.error(), terminal, access.source().tls_advice());
     }

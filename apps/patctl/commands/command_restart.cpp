@@ -1,12 +1,13 @@
 // `restart`: all members at once, or one after the other with --rolling.
 #include "base/text.hpp"
-#include "maintenance/rolling_restart.hpp"
 #include "patctl/change/change_dialog.hpp"
 #include "patctl/change/change_run.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
+
+#include <functional>
 
 namespace patctl {
 namespace {
@@ -25,9 +26,7 @@ patroni::RestartMembers restart_action(const Options& options) {
 class RollingCommand {
 public:
     RollingCommand(const Options& options, Terminal& terminal)
-        : options_(options),
-          terminal_(terminal),
-          dialog_(options, terminal, std::bind_front(&RollingCommand::print_step, this)) {}
+        : options_(options), terminal_(terminal), dialog_(options, terminal) {}
 
     int run() {
         if (options_.scheduled) {
@@ -39,36 +38,41 @@ public:
             return fail(cluster.error());
         }
         const auto action = restart_action(options_);
-        patroni::maintenance::RollingRestarter restarter(
-            dialog_.changer(), {action.which, action.how, options_.resume, *cluster});
-        const RollingRestartReport& report = restarter.report();
-        dialog_.begin_checks();
-        const auto planned = restarter.plan();
-        if (!report.summary.empty()) {
-            access_.reporter().say(
-                (report.members.empty() ? "" : render::safe(report.cluster) + ": ") +
-                report.summary + "\n");
+        const auto confirm = [this](const RollingRestartReport& planned) {
+            return dialog_.confirm(planned.cluster, false);
+        };
+        const patroni::RollingRestart task{
+            .which = action.which,
+            .how = action.how,
+            .skips_recent = options_.resume,
+            .cluster = *cluster,
+            .dialog = {std::bind_front(&RollingCommand::print_plan, this), confirm}};
+        const auto report = dialog_.run(task, std::bind_front(&RollingCommand::print_step, this));
+        if (!report) {
+            return fail(report.error());
         }
-        const auto checked = dialog_.print_findings(report.findings, report.cluster);
-        if (!planned || !checked) {
-            return fail(planned ? checked.error() : planned.error());
+        if (const patroni::Finding* refusal = find_refusal(report->findings)) {
+            return fail(refused(dialog_.text_of(*refusal, report->cluster)));
         }
-        if (report.members.empty()) {
-            dialog_.print_empty_plan("restart", report.cluster, report.summary);
+        if (report->members.empty()) {
+            dialog_.print_empty_plan("restart", report->cluster, report->summary);
             return exit_done;
         }
-        if (!options_.dry_run) {
-            if (const auto confirmed = dialog_.confirm(report.cluster, false); !confirmed) {
-                return report_failure(confirmed.error(), terminal_);
-            }
-        }
-        restarter.execute();
-        print_result(report);
-        return patctl::exit_code(report);
+        print_result(*report);
+        return patctl::exit_code(*report);
     }
 
 private:
     int fail(const patroni::Error& error) { return dialog_.fail("", "restart", error); }
+
+    void print_plan(const RollingRestartReport& report) {
+        if (!report.summary.empty()) {
+            const std::string about =
+                report.members.empty() ? "" : render::safe(report.cluster) + ": ";
+            access_.reporter().say(about + report.summary + "\n");
+        }
+        dialog_.print_findings(report.findings, report.cluster);
+    }
 
     void print_step(const patroni::Progress& progress) {
         const auto* switchover = std::get_if<patroni::SwitchLeader>(&progress.step->plan.action);

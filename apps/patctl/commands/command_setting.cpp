@@ -62,8 +62,7 @@ private:
         if (!name) {
             return name.error();
         }
-        auto planned =
-            dialog_.changer().plan(*name, patroni::ChangeConfig{.patch = patroni::Value::object()});
+        auto planned = access_.read_config(*name);
         if (!planned) {
             return std::move(planned).error();
         }
@@ -71,7 +70,8 @@ private:
         if (plan_.refusal && plan_.refusal->reason != patroni::Reason::nothing_to_do) {
             return refused(plan_.refusal->message);
         }
-        auto seen = access_.session().status(*name);
+        access_.use_member_names();
+        auto seen = access_.status(*name, patroni::Client::default_timeout);
         if (!seen) {
             return std::move(seen).error();
         }

@@ -1,4 +1,3 @@
-#include "maintenance/wait.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
@@ -9,10 +8,10 @@ namespace {
 
 using patroni::WaitFor;
 
-/// `awaited` is the value of --for, which is valid.
-WaitFor wait_task(const std::string& awaited, const std::string& cluster) {
+WaitFor wait_task(const Options& options, const std::string& cluster) {
     constexpr std::string_view k_member = "member=";
-    WaitFor task{.cluster = cluster};
+    const std::string& awaited = options.awaited;  // The parser has checked it.
+    WaitFor task{.cluster = cluster, .accepts_published = options.accepts_published};
     if (awaited == "ok") {
         task.state = WaitFor::State::healthy;
     } else if (awaited == "config-applied") {
@@ -38,8 +37,7 @@ int run_wait(const Options& options, Terminal& terminal) {
     if (!name) {
         return report_failure(name.error(), terminal);
     }
-    patroni::maintenance::Changer changer(access.session(), {});
-    const auto cluster = wait_for(changer, wait_task(options.awaited, *name));
+    const auto cluster = access.run(wait_task(options, *name));
     if (!cluster) {
         return report_failure(cluster.error(), terminal, access.source().tls_advice());
     }

@@ -2,6 +2,7 @@
 
 #include "advice/words.hpp"
 #include "base/text.hpp"
+#include "client/cluster_reader.hpp"
 #include "config/known_members.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
@@ -15,29 +16,12 @@ namespace {
 
 using patroni::k_status_timeout;
 using patroni::Result;
+using std::chrono::milliseconds;
 
 }  // namespace
 
-ClusterAccess::ClusterAccess(const Options& options, Terminal& terminal,
-                             std::function<void(const patroni::Progress&)> on_step)
-    : options_(options),
-      terminal_(terminal),
-      reporter_(options, terminal),
-      loop_(
-          {.timeout = options.has_timeout ? std::optional(options.timeout) : std::nullopt,
-           .dry_run = options.dry_run,
-           .waits = !options.no_wait,
-           .announce = options.announced,
-           .anyway = options.anyway,
-           .approved_plans = options.approved_plans,
-           .stop = stop_.get_token(),
-           .on_progress = [this, on_step = std::move(on_step)](const patroni::Progress& progress) {
-               if (progress.kind == patroni::Progress::Kind::state) {
-                   reporter_.progress(progress.elapsed, progress.message);
-               } else if (on_step) {
-                   on_step(progress);
-               }
-           }}) {}
+ClusterAccess::ClusterAccess(const Options& options, Terminal& terminal)
+    : options_(options), terminal_(terminal), reporter_(options, terminal) {}
 
 Result<void> ClusterAccess::open() {
     auto source = resolve_source(options_, terminal_);
@@ -52,26 +36,26 @@ Result<void> ClusterAccess::open() {
     // The user may have to log in, which is not part of the time limit.
     if (!source_.seeds.kubernetes.token_command.empty()) {
         try {
-            login_.emplace(loop_.runtime(), source_.seeds);
+            login_.emplace(source_.seeds);
         } catch (const patroni::Failure& failure) {
             return failure.error();
         }
     }
     member_options_ = *std::move(member_options);
-    loop_.restart_limit();
+    restart_limit();
     return {};
 }
 
-Result<std::string> ClusterAccess::open_all() {
+Result<void> ClusterAccess::open_all() {
     if (auto opened = open(); !opened) {
-        return std::move(opened).error();
+        return opened;
     }
-    if (!is_store(source_.seeds.kind) || source_.seeds.scope.empty()) {
-        return std::string();
+    if (is_store(source_.seeds.kind) && !source_.seeds.scope.empty()) {
+        patroni::Seeds all = source_.seeds;
+        all.scope.clear();
+        source_.client.known = load_known_members(all, terminal_.environment);
     }
-    std::string named = std::exchange(source_.seeds.scope, "");
-    source_.client.known = load_known_members(source_.seeds, terminal_.environment);
-    return named;
+    return {};
 }
 
 Result<std::string> ClusterAccess::only_cluster() {
@@ -112,39 +96,91 @@ Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
     return options_.group ? scope + "/" + std::to_string(*options_.group) : scope;
 }
 
-Result<patroni::Discovery> ClusterAccess::discover(const std::string& scope) {
-    patroni::Seeds seeds = source_.seeds;
-    seeds.scope = scope;
+patroni::Client ClusterAccess::client_of(const patroni::Seeds& seeds) const {
     auto options = source_.client;
     if (auto known = load_known_members(seeds, terminal_.environment); !known.members.empty()) {
         options.known = std::move(known);
     }
-    patroni::Client client(loop_.runtime(), std::move(seeds), std::move(options));
-    return loop_.run<patroni::Discovery>(
-        [&](auto done) { return client.start_discover(k_status_timeout, std::move(done)); });
+    return patroni::Client(seeds, std::move(options));
 }
 
-patroni::maintenance::Session& ClusterAccess::session() {
-    if (!session_) {
-        patroni::ClusterReader::Options reading{
-            .client = source_.client,
-            .load_known =
-                [this](const patroni::Seeds& seeds) {
-                    return load_known_members(seeds, terminal_.environment);
-                },
-            .on_report = std::bind_front(&ClusterAccess::on_report, this)};
-        session_.emplace(
-            loop_, source_.seeds,
-            patroni::maintenance::Session::Options{
-                std::move(reading), member_options_, {.environment = terminal_.environment}});
+Result<patroni::Discovery> ClusterAccess::discover(const std::string& scope) {
+    patroni::Seeds seeds = source_.seeds;
+    seeds.scope = scope;
+    try {
+        return client_of(seeds).discover(
+            std::min(k_status_timeout, time_left().value_or(k_status_timeout)));
+    } catch (const patroni::Failure& failure) {
+        return failure.error();
     }
-    return *session_;
 }
 
-void ClusterAccess::on_report(const patroni::Seeds& seeds, const patroni::StatusReport& report) {
-    // The cache of a registrator has the names of containers.
-    if (!session_->options().reading.client.uses_member_names ||
-        seeds.kind != patroni::Seeds::Kind::registrator) {
+Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
+                                                     milliseconds limit) {
+    patroni::Seeds seeds = source_.seeds;
+    seeds.scope = cluster.substr(0, cluster.find('/'));
+    try {
+        auto report = client_of(seeds).status(std::min(limit, time_left().value_or(limit)));
+        on_status(seeds, report);
+        return patroni::select_cluster(std::move(report.clusters), cluster);
+    } catch (const patroni::Failure& failure) {
+        return failure.error();
+    }
+}
+
+Result<patroni::OperationPlan> ClusterAccess::read_config(const std::string& cluster) {
+    const patroni::Change nothing{
+        .action = patroni::ChangeConfig{.patch = patroni::Value::object()}, .cluster = cluster};
+    auto report = run_with(nothing, {.timeout = time_left(), .dry_run = true});
+    if (!report) {
+        return std::move(report).error();
+    }
+    return std::move(report->plan);
+}
+
+patroni::Maintenance ClusterAccess::maintenance() {
+    const auto load_known = [this](const patroni::Seeds& seeds) {
+        return load_known_members(seeds, terminal_.environment);
+    };
+    return patroni::Maintenance(source_.seeds,
+                                {.member = member_options_,
+                                 .known = source_.client.known,
+                                 .load_known = load_known,
+                                 .on_status = std::bind_front(&ClusterAccess::on_status, this)});
+}
+
+patroni::RunOptions ClusterAccess::run_options(OnStep on_step) {
+    patroni::RunOptions options{.timeout = time_left(),
+                                .dry_run = options_.dry_run,
+                                .waits = !options_.no_wait,
+                                .announce = options_.announced,
+                                .anyway = options_.anyway,
+                                .approved_plans = options_.approved_plans,
+                                .stop = stop_.get_token()};
+    if (!on_step && !reporter_.shows_progress()) {
+        return options;  // That saves a watch of the DCS.
+    }
+    options.on_progress = [this, on_step = std::move(on_step)](const patroni::Progress& progress) {
+        if (progress.kind == patroni::Progress::Kind::state) {
+            reporter_.progress(progress.elapsed, progress.message);
+        } else if (on_step) {
+            on_step(progress);
+        }
+    };
+    return options;
+}
+
+std::optional<milliseconds> ClusterAccess::time_left() const {
+    if (!options_.has_timeout) {
+        return std::nullopt;
+    }
+    const auto used = std::chrono::floor<milliseconds>(std::chrono::steady_clock::now() - begun_);
+    return std::max(milliseconds(1), options_.timeout - used);
+}
+
+void ClusterAccess::on_status(const patroni::Seeds& seeds, const patroni::StatusReport& report) {
+    // The cache of a registrator has the names of containers, but a change uses those of members.
+    if (seeds.kind != patroni::Seeds::Kind::registrator) {
         save_known_members(seeds, report, terminal_.environment);
     }
     if (report.is_remembered) {

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "maintenance/session.hpp"
 #include "patctl/options/options.hpp"
 #include "patctl/reporter.hpp"
 #include "patctl/source/source.hpp"
@@ -8,6 +7,7 @@
 #include "patctl/terminal.hpp"
 
 #include <patroni/client.hpp>
+#include <patroni/maintenance.hpp>
 #include <patroni/member.hpp>
 #include <patroni/result.hpp>
 #include <patroni/store.hpp>
@@ -15,8 +15,10 @@
 #include <chrono>
 #include <functional>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace patctl {
 
@@ -24,30 +26,42 @@ namespace patctl {
 ///
 ///     ClusterAccess access(options, terminal);
 ///     auto cluster = access.open_cluster();
-///     auto now = access.session().status(*cluster);
+///     auto now = access.run(patroni::WaitFor{.cluster = *cluster});
 class ClusterAccess {
 public:
-    /// `on_step` gets the progress that is about the steps of a task.
-    ClusterAccess(const Options& options, Terminal& terminal,
-                  std::function<void(const patroni::Progress&)> on_step = {});
+    using OnStep = std::function<void(const patroni::Progress&)>;
+
+    ClusterAccess(const Options& options, Terminal& terminal);
 
     /// Finds the source. Returns the name of the cluster from the command line or the
     /// configuration, with the group of a Citus cluster: "demo/0". Without a name, it is the only
     /// cluster of a DCS. Error `config` if there are several, or with `must_be_named`.
     patroni::Result<std::string> open_cluster(bool must_be_named = false);
-    /// Finds the source for a command about all clusters of a DCS. Returns the cluster that the
-    /// configuration names; empty: none.
-    patroni::Result<std::string> open_all();
+    /// Finds the source for a command about all clusters of a DCS.
+    patroni::Result<void> open_all();
 
     /// Reads the source, but queries no member. An empty `scope` is all clusters.
     patroni::Result<patroni::Discovery> discover(const std::string& scope);
+    patroni::Result<patroni::ClusterStatus> status(const std::string& cluster,
+                                                   std::chrono::milliseconds limit);
+    /// After this call, `status` names members from registrator as a change does.
+    void use_member_names() { source_.client.uses_member_names = true; }
+    /// Returns the plan of an empty change, which has the dynamic configuration from any source.
+    patroni::Result<patroni::OperationPlan> read_config(const std::string& cluster);
+
+    /// Runs a task with the options of the command line. `on_step` gets the progress that is about
+    /// its steps.
+    template <class Task>
+    patroni::Result<typename Task::Report> run(Task task, OnStep on_step = {}) {
+        return run_with(std::move(task), run_options(std::move(on_step)));
+    }
+    /// Starts the time of --timeout again, for example after an editor.
+    void restart_limit() { begun_ = std::chrono::steady_clock::now(); }
 
     const ResolvedSource& source() const { return source_; }
     Reporter& reporter() { return reporter_; }
-    /// Only after the source was opened.
-    patroni::maintenance::Session& session();
-    /// From now on, a signal cancels the present operation instead of ending the program, because a
-    /// change may still be carried out.
+    /// From now on, a signal stops the task instead of ending the program, because a change may
+    /// still be carried out.
     void catch_signals();
 
     /// Completes a command of the library's advice for this cluster, with the options for the
@@ -58,20 +72,32 @@ public:
     void warn_of_unresponsive_source(const std::string& reason);
 
 private:
+    template <class Task>
+    patroni::Result<typename Task::Report> run_with(Task task, patroni::RunOptions options) {
+        try {
+            return maintenance().run(std::move(task), std::move(options));
+        } catch (const patroni::Failure& failure) {
+            return failure.error();
+        }
+    }
     patroni::Result<void> open();
     patroni::Result<std::string> only_cluster();
-    void on_report(const patroni::Seeds& seeds, const patroni::StatusReport& report);
+    patroni::Client client_of(const patroni::Seeds& seeds) const;
+    patroni::Maintenance maintenance();
+    patroni::RunOptions run_options(OnStep on_step);
+    /// nullopt without --timeout.
+    std::optional<std::chrono::milliseconds> time_left() const;
+    void on_status(const patroni::Seeds& seeds, const patroni::StatusReport& report);
 
     const Options& options_;
     Terminal& terminal_;
     Reporter reporter_;
+    std::chrono::steady_clock::time_point begun_;
     std::stop_source stop_;
-    patroni::maintenance::StepLoop loop_;
     ResolvedSource source_;
     patroni::MemberOptions member_options_;
-    /// Keeps the login to Kubernetes, which everything in the runtime shares.
+    /// Keeps the login to Kubernetes, which the whole process shares.
     std::optional<patroni::Store> login_;
-    std::optional<patroni::maintenance::Session> session_;
     std::optional<StopSignals> signals_;
     bool has_warned_of_source_ = false;
 };
