@@ -18,7 +18,7 @@
 namespace [[gnu::visibility("default")]] patroni {
 
 /// @file
-/// Actions for `Operations::prepare`.
+/// The actions of a Change, and their plans.
 
 /// Switches over to another member while the leader is running. No committed transaction is lost if
 /// the candidate receives WAL until the leader has shut down.
@@ -125,7 +125,7 @@ using Action = std::variant<SwitchLeader, FailOver, CancelScheduledSwitchover, R
                             CancelRestarts, ReinitializeMembers, ReloadMembers, SetPause,
                             ChangeConfig, DemoteCluster, PromoteCluster, RemoveCluster>;
 
-/// One request that `Operations::execute` would send.
+/// One request that a change would send.
 struct PlannedRequest {
     std::string member;
     Origin api;
@@ -133,8 +133,8 @@ struct PlannedRequest {
 };
 
 /// What an action would do to the cluster. Nothing has been changed yet. Show `summary` and
-/// `warnings` to the user, check `refusal`, and pass the plan to `Operations::execute`. That
-/// refuses a plan if the cluster no longer matches it.
+/// `warnings` to the user, and check `refusal`. A plan is carried out only while the cluster
+/// matches it.
 struct OperationPlan {
     Action action = SwitchLeader{};
     std::string scope;

@@ -35,27 +35,20 @@ struct OperationsOptions {
     std::string user_agent = {};  ///< Empty: "libpatroni/VERSION".
 };
 
-/// Changes to a cluster, like those of `patronictl`: switchover, restart, pause and others. There
-/// are three steps, and a program may stop after each of them:
+/// The steps of a change, one by one. New programs use Maintenance, which runs the same steps in
+/// one call, reports lost WAL afterwards, and has changes with several steps. Only `plan` is not
+/// deprecated.
 ///
 /// - `prepare` reads the cluster, plans the action, and checks it against the members' reports;
 /// - `execute` sends the requests to the members, or writes to the DCS if no member responds;
 /// - `verify` waits until the cluster has the expected state.
 ///
-///     patroni::Operations operations{patroni::Seeds::etcd3("10.0.0.1").value()};
-///     const auto plan = operations.prepare("demo", patroni::SwitchLeader{.candidate = "pg2"});
-///     auto result = operations.execute(plan);
-///     if (result.outcome.kind != patroni::OutcomeKind::rejected)
-///         result.outcome = operations.verify(plan, result, std::chrono::seconds(30));
-///
-/// Maintenance runs all three steps in one call, reports lost WAL afterwards, and has changes with
-/// several steps.
-///
 /// A request that may have been carried out is never repeated. A switchover or failover without a
 /// response is written to the DCS only if nothing has changed since, with compare-and-set.
 ///
 /// Blocking functions run their own event loop on the calling thread. The `start_` functions need
-/// an object on a Runtime, and must be called on its thread. Not thread-safe.
+/// an object on a Runtime, and must be called on its thread. Their steps run on
+/// a thread of their own, for which the destructor waits. Not thread-safe.
 ///
 /// Runtime describes exceptions from callbacks, and `fork`: a child process needs its own object.
 class Operations {
@@ -75,9 +68,10 @@ public:
     /// it means the only cluster of the members, and throws Failure (config) if the source is a
     /// DCS. Throws Failure like `Store::clusters` if the DCS cannot be read.
     ///
-    /// The checks are those of `patctl`, and their results are in `OperationPlan::findings`. For a
-    /// leader change they wait up to 15 s for a streaming candidate, and 10 s until it has caught
+    /// The checks are those of Maintenance, and their results are in `OperationPlan::findings`. For
+    /// a leader change they wait up to 15 s for a streaming candidate, and 10 s until it has caught
     /// up.
+    [[deprecated("use Maintenance::run")]]
     OperationPlan prepare(std::string_view scope, Action action,
                           std::optional<int> group = std::nullopt);
 
@@ -90,19 +84,21 @@ public:
     /// would affect other members or settings. Throws Failure only if nothing was sent, for example
     /// if the cluster cannot be read. A leader change first waits again until the candidate has
     /// caught up.
+    [[deprecated("use Maintenance::run")]]
     OperationResult execute(const OperationPlan& plan);
 
     /// Reads the cluster, at most once per second, until the plan has succeeded or become
     /// impossible, or the timeout has passed. `unknown` becomes `done` if the effect is visible.
     /// `done` becomes `unknown` (Reason::no_answer) if it is not visible in time, or if the cluster
     /// cannot be read.
+    [[deprecated("use Maintenance::run")]]
     Outcome verify(const OperationPlan& plan, const OperationResult& result,
                    std::chrono::milliseconds timeout);
 
     /// Sends one switchover or failover without a plan. `timeout` is the limit for the whole call:
     /// three quarters for the member, the rest for the DCS. 0: the limits in the options apply to
     /// each part.
-    [[deprecated("prepare and execute check a leader change first")]]
+    [[deprecated("Maintenance::run checks a leader change first")]]
     LeaderResult change_leader(LeaderRequest request,
                                std::chrono::milliseconds timeout = std::chrono::milliseconds(0));
 
@@ -116,21 +112,24 @@ public:
     /// within these functions. It is dropped if the object is destroyed first. Cancelling an
     /// operation after something was sent gives an `unknown` outcome. They throw Failure (config)
     /// without a Runtime.
+    [[deprecated("use Maintenance::start")]]
     Operation start_prepare(std::string_view scope, Action action, std::optional<int> group,
                             Callback<void(Result<OperationPlan>)> done);
     /// Asynchronous version of `execute`; see `start_prepare`.
+    [[deprecated("use Maintenance::start")]]
     Operation start_execute(const OperationPlan& plan,
                             Callback<void(Result<OperationResult>)> done);
     /// Asynchronous version of `verify`; see `start_prepare`.
+    [[deprecated("use Maintenance::start")]]
     Operation start_verify(const OperationPlan& plan, const OperationResult& result,
                            std::chrono::milliseconds timeout, Callback<void(Result<Outcome>)> done);
     /// Calls `on_change` with the plan's cluster in the DCS, and with each later state, until the
-    /// watch is cancelled. `start_verify` uses the same watch. No effect if the source is not a
-    /// DCS.
+    /// watch is cancelled. No effect if the source is not a DCS.
+    [[deprecated("use Maintenance::start")]]
     Operation start_watch(const OperationPlan& plan,
                           Callback<void(std::shared_ptr<const Cluster>)> on_change);
     /// Asynchronous version of `change_leader`.
-    [[deprecated("start_prepare and start_execute check a leader change first")]]
+    [[deprecated("Maintenance::start checks a leader change first")]]
     Operation start_change_leader(LeaderRequest request, Callback<void(Result<LeaderResult>)> done);
     /// Asynchronous version of `ask`.
     [[deprecated("use Member::start")]]

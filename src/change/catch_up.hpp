@@ -1,26 +1,19 @@
 #pragma once
 
-#include <patroni/callback.hpp>
-#include <patroni/lsn.hpp>
-#include <patroni/operation.hpp>
+#include "topology/wal_position.hpp"
+
 #include <patroni/operation_plan.hpp>
 
 #include <chrono>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace patroni::change {
 
-struct ClusterIo;
+using topology::WalPosition;
 
-struct WalPosition {
-    Lsn lsn;
-    std::optional<std::int64_t> timeline;  ///< Patroni >= 1.4.
-};
-
-/// The result of await_catch_up.
+/// The result of `maintenance::await_catch_up`.
 struct CatchUp {
     /// The position that the primary reported at the beginning; nullopt if it reported none.
     std::optional<WalPosition> primary;
@@ -32,20 +25,10 @@ struct CatchUp {
 /// nullptr if there is none.
 const PublishedMember* replaced_primary(const Cluster& seen);
 
-/// Waits until the candidate of a switchover or failover has received the WAL that the primary has
-/// now. Its state proves nothing: both ends of a dead connection report `streaming` until their
-/// timeouts have passed.
-///
-/// - Without a named candidate, one eligible member is enough. Patroni prefers the most WAL.
-/// - A failover does not wait unless the primary reports a position.
-/// - If no member responds, the positions in the DCS are compared.
-///
-/// It waits 10 s, or one HA loop for the DCS, but never longer than `timeout`. Members get only
-/// `GET /patroni`. The only Error is `cancelled`. `io` must outlive the operation.
-Operation await_catch_up(const ClusterIo& io, const OperationPlan& plan,
-                         std::chrono::milliseconds timeout, Callback<void(Result<CatchUp>)> done);
+/// The members that Patroni may promote for the leader change of this plan.
+std::vector<const PublishedMember*> possible_leaders(const OperationPlan& plan);
 
-/// Returns how long `await_catch_up` may take for this plan, if `timeout` is available.
+/// Returns how long the wait may take for this plan, if `timeout` is available.
 std::chrono::milliseconds catch_up_timeout(const OperationPlan& plan,
                                            std::chrono::milliseconds timeout);
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "change/member_polls.hpp"
+#include "change/member_statuses.hpp"
 
 #include <chrono>
 #include <map>

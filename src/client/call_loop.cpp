@@ -43,6 +43,13 @@ void CallLoop::require_runtime() const {
     }
 }
 
+void CallLoop::check_blocking() const {
+    refuse_if_inherited(owner_);
+    if (!is_own()) {
+        refuse("this object was created on a Runtime: use the functions with a callback");
+    }
+}
+
 void CallLoop::refuse(const char* message) {
     throw Failure(Error{.kind = ErrorKind::config, .message = message});
 }

@@ -50,6 +50,10 @@ public:
         refuse_if_empty(callback);
     }
 
+    /// For blocking functions. Throws Failure (config) in a child process, or on a Runtime of the
+    /// user.
+    void check_blocking() const;
+
     /// Expires when the pending operations are dropped.
     std::weak_ptr<const void> alive() const { return alive_; }
 
@@ -84,10 +88,7 @@ private:
 
 template <class T, class Start>
 T CallLoop::block(Start start, const std::function<void()>& reset) {
-    refuse_if_inherited(owner_);
-    if (!is_own()) {
-        refuse("this object was created on a Runtime: use the functions with a callback");
-    }
+    check_blocking();
     const std::lock_guard lock(mutex_);
     if (interrupted_) {
         alive_ = std::make_shared<char>();

@@ -2,7 +2,6 @@
 
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "change/member_trust.hpp"
 #include "change/plan.hpp"
 #include "codec/fields.hpp"
 #include "maintenance/changer.hpp"
@@ -151,14 +150,16 @@ std::vector<std::string> pending_members(const ChangeReport& report) {
 }
 
 /// Removes an announcement with a loop of its own, because that of the task was stopped. Each
-/// function returns true if nothing of the announcement is left.
+/// function returns true if nothing of the announcement is left. It needs no known members: a dead
+/// seed has been replaced, and a second search would use up its time.
 class Withdrawal {
 public:
     Withdrawal(const AnnouncedChange& change, std::string cluster, const Session& stopped)
         : change_(change),
           cluster_(std::move(cluster)),
           stopped_(stopped),
-          session_(loop_, stopped.seeds(), stopped.options()) {}
+          session_(stopped.seeds(), {.maintenance = {.member = stopped.options().member},
+                                     .run = {.timeout = k_withdrawal_limit, .waits = false}}) {}
 
     bool of_switchover() {
         const auto plan = changer_.plan(cluster_, CancelScheduledSwitchover{});
@@ -181,8 +182,7 @@ public:
 
 private:
     bool send(const OperationPlan& plan) {
-        const std::string& user = stopped_.options().member.user;
-        if (plan.refusal || !change::check_trust(stopped_.given_seeds(), user, plan) ||
+        if (plan.refusal || !stopped_.check_trust(plan) ||
             change_.at() - wall_now() < k_last_withdrawal) {
             return false;
         }
@@ -194,9 +194,8 @@ private:
     const AnnouncedChange& change_;
     std::string cluster_;
     const Session& stopped_;
-    StepLoop loop_{{.timeout = k_withdrawal_limit, .waits = false}};
     Session session_;
-    Changer changer_{session_, {}};
+    Changer changer_{session_};
 };
 
 }  // namespace

@@ -12,34 +12,28 @@
 namespace patroni::maintenance {
 
 /// A loss makes a switchover fail. The user of a failover has accepted it.
-void Changer::report_loss(ChangeReport& report) {
+void Changer::report_loss(ChangeReport& report, LossCheck& check) {
     using change::DataLoss;
     if (!report.outcome || !report.outcome->new_leader ||
         report.outcome->kind != OutcomeKind::done) {
         return;
     }
     Outcome& outcome = *report.outcome;
-    const auto finish = [&](auto done) {
-        const auto timeout =
-            loop().is_cancelled() ? std::chrono::milliseconds(0) : loop().time_left() / 2;
-        return loss_check_->finish(*outcome.new_leader, timeout, std::move(done));
-    };
-    const auto loss = loop().is_stopped() ? loop().run_despite_stop<DataLoss>(finish)
-                                          : loop().run<DataLoss>(finish);
-    if (loss && loss->kind != DataLoss::Kind::unknown) {
-        report.has_lost_data = loss->kind == DataLoss::Kind::lost;
+    const DataLoss loss = check.finish(*outcome.new_leader, loop().time_left() / 2);
+    if (loss.kind != DataLoss::Kind::unknown) {
+        report.has_lost_data = loss.kind == DataLoss::Kind::lost;
     }
-    if (!loss || loss->kind == DataLoss::Kind::none) {
+    if (loss.kind == DataLoss::Kind::none) {
         return;
     }
-    outcome.message += (outcome.message.empty() ? "" : "; ") + loss->message;
-    if (loss->kind != DataLoss::Kind::lost) {
+    outcome.message += (outcome.message.empty() ? "" : "; ") + loss.message;
+    if (loss.kind != DataLoss::Kind::lost) {
         return;
     }
     if (std::holds_alternative<FailOver>(report.plan.action)) {
         report.warnings.push_back({.kind = Finding::Kind::candidate_behind,
                                    .member = *outcome.new_leader,
-                                   .message = loss->message,
+                                   .message = loss.message,
                                    .loses_data = true});
     } else if (outcome.reason == Reason::none) {
         outcome.reason = Reason::data_lost;
@@ -112,7 +106,7 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
 
 void Changer::check_new_files(const std::string& cluster, ChangeReport& report) {
     const auto now = session_.status(cluster);
-    const ServerLogin& login = session_.options().login;
+    const ServerLogin& login = session_.login();
     if (now) {
         report.status_after = *now;
     }

@@ -5,12 +5,15 @@
 #include "base/text.hpp"
 #include "change/checks.hpp"
 #include "change/fingerprint.hpp"
-#include "change/member_trust.hpp"
 #include "change/plan_match.hpp"
 #include "maintenance/announced_change.hpp"
-#include "maintenance/plan_check.hpp"
+#include "maintenance/catch_up_wait.hpp"
+#include "maintenance/findings.hpp"
 #include "maintenance/pod_change.hpp"
+#include "maintenance/read_plan.hpp"
+#include "maintenance/send_plan.hpp"
 #include "maintenance/server_files.hpp"
+#include "maintenance/verification.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -21,36 +24,47 @@ namespace patroni::maintenance {
 namespace {
 
 using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+/// Most of a task's time is for the members that carry out the change.
+milliseconds status_timeout(const OperationPlan& plan, const RunOptions& options) {
+    const bool has_slow_requests =
+        plan.leader_request || (!plan.one_is_enough && !plan.requests.empty());
+    if (!options.timeout || !has_slow_requests) {
+        return k_status_timeout;
+    }
+    return std::clamp(*options.timeout / 4, milliseconds(1), k_status_timeout);
+}
+
+bool may_have_begun(const Outcome& outcome) {
+    return outcome.kind != OutcomeKind::rejected && outcome.kind != OutcomeKind::unsupported;
+}
+
+/// The source of a standby cluster keeps all commits.
+bool can_lose_commits_now(const OperationPlan& plan) {
+    return plan.leader_request && !plan.leader_request->scheduled_at && !plan.seen.standby_cluster;
+}
 
 }  // namespace
 
-ChangeClient& Changer::client() {
-    if (!client_) {
-        session_.use_member_names();
-        OperationsOptions options{.member = session_.options().member};
-        if (const auto timeout = run_options().timeout) {
-            options.store_timeout = std::clamp(*timeout, milliseconds(1), options.store_timeout);
-            options.member_timeout = *timeout;
+Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
+    const std::size_t slash = cluster.find('/');
+    if (slash != std::string::npos) {
+        if (const auto group = parse_integer<int>(std::string_view(cluster).substr(slash + 1))) {
+            return plan(cluster.substr(0, slash), group, std::move(action));
         }
-        client_.emplace(&loop().runtime(), session_.seeds(), std::move(options));
     }
-    return *client_;
+    return plan(cluster, std::nullopt, std::move(action));
 }
 
-Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
+Result<OperationPlan> Changer::plan(const std::string& scope, std::optional<int> group,
+                                    Action action) {
     if (loop().is_stopped()) {
         return cancelled_early();
     }
     catch_up_.reset();
-    const std::size_t slash = cluster.find('/');
-    const auto group = slash == std::string::npos
-                           ? std::nullopt
-                           : parse_integer<int>(std::string_view(cluster).substr(slash + 1));
-    ChangeClient& requests = client();
-    auto planned = loop().run<OperationPlan>([&](auto done) {
-        return requests.read_plan(group ? cluster.substr(0, slash) : cluster, std::move(action),
-                                  group, std::move(done));
-    });
+    auto planned = read_plan(session_.requests(), scope.empty() ? session_.seeds().scope : scope,
+                             group, std::move(action));
     if (!planned) {
         planned.error().message += "; nothing was changed";
         planned.error().delivery = Delivery::not_sent;
@@ -62,9 +76,7 @@ Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
     if (run_options().announce) {
         plan_announcement(*planned, *run_options().announce);
     }
-    if (auto trusted =
-            change::check_trust(session_.given_seeds(), session_.options().member.user, *planned);
-        !trusted) {
+    if (auto trusted = session_.check_trust(*planned); !trusted) {
         return std::move(trusted).error();
     }
     return planned;
@@ -94,8 +106,8 @@ Result<void> Changer::check(ChangeReport& report) {
         return checked;
     }
     if (plan.status && !plan.refusal) {
-        change::add_findings(plan, check_files_before(plan, *plan.status, session_.options().login,
-                                                      run_options().anyway));
+        change::add_findings(
+            plan, check_files_before(plan, *plan.status, session_.login(), run_options().anyway));
     }
     auto checked = check_replication(plan);
     report.fingerprint = fingerprint_for(plan);
@@ -103,27 +115,38 @@ Result<void> Changer::check(ChangeReport& report) {
 }
 
 Result<void> Changer::check_members(OperationPlan& plan) {
-    PlanCheckOptions options{.is_announced = run_options().announce.has_value()};
-    if (const auto timeout = run_options().timeout) {
-        // Most of the time is for the members that carry out the change.
-        const bool has_slow_requests =
-            plan.leader_request || (!plan.one_is_enough && !plan.requests.empty());
-        if (has_slow_requests) {
-            options.status_timeout =
-                std::clamp(*timeout / 4, milliseconds(1), options.status_timeout);
+    if (!change::needs_checks(plan)) {
+        return {};
+    }
+    const std::string cluster =
+        plan.group ? plan.scope + "/" + std::to_string(*plan.group) : plan.scope;
+    const milliseconds limit = status_timeout(plan, run_options());
+    const auto end = steady_clock::now() + std::min(k_reconnect_time, loop().time_left() - limit);
+    const Cluster* published = &plan.seen;
+    while (!loop().is_cancelled()) {
+        auto now = session_.status(cluster, limit, std::exchange(published, nullptr));
+        if (loop().is_cancelled()) {
+            break;
         }
-        options.reconnect_time =
-            std::min(options.reconnect_time, loop().time_left() - options.status_timeout);
+        if (now) {
+            plan.status = *std::move(now);
+        } else if (!plan.status) {
+            plan.findings.push_back(
+                make_note(Finding::Kind::not_checked, "",
+                          "the members were not checked: " + to_line(now.error())));
+            return {};
+        }
+        auto findings =
+            change::check_change(plan, *plan.status, run_options().announce.has_value());
+        const milliseconds delay = session_.reader().delay(cluster);
+        if (!change::waits_for_stream(findings, *plan.status) ||
+            steady_clock::now() + delay >= end) {
+            change::add_findings(plan, std::move(findings));
+            return {};
+        }
+        loop().sleep(delay);
     }
-    options.status_timeout = session_.status_limit(options.status_timeout);
-    auto checked = loop().run<OperationPlan>([&](auto done) {
-        return check_plan(client(), session_.reader(), plan, options, std::move(done));
-    });
-    if (!checked) {
-        return std::move(checked).error();
-    }
-    plan = *std::move(checked);
-    return {};
+    return loop().interruption();
 }
 
 Result<void> Changer::check_replication(OperationPlan& plan) {
@@ -133,10 +156,8 @@ Result<void> Changer::check_replication(OperationPlan& plan) {
     // With a timeout, the change itself needs the other half.
     const milliseconds available =
         run_options().timeout ? loop().time_left() / 2 : k_longest_timeout;
-    auto result = loop().run<change::CatchUp>([&](auto done) {
-        return change::await_catch_up(client().io(), plan,
-                                      change::catch_up_timeout(plan, available), std::move(done));
-    });
+    auto result =
+        await_catch_up(session_.requests(), plan, change::catch_up_timeout(plan, available));
     if (!result) {
         return std::move(result).error();
     }
@@ -189,8 +210,7 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
         refusal.message = escape_untrusted(cluster) + ": " + plan.refusal->message;
         return std::vector{std::move(refusal)};
     }
-    const auto files =
-        check_files_before(plan, now, session_.options().login, run_options().anyway);
+    const auto files = check_files_before(plan, now, session_.login(), run_options().anyway);
     if (find_refusal(files) != nullptr) {
         return files;
     }
@@ -206,114 +226,122 @@ void Changer::on_confirmed() {
     catch_up_.reset();
 }
 
-Result<void> Changer::execute(ChangeReport& report) {
+Result<OperationResult> Changer::execute(ChangeReport& report) {
     OperationPlan& plan = report.plan;
+    const RunOptions& options = run_options();
     loop().begin_change();
-    if (auto checked = catch_up_ ? Result<void>() : check_replication(plan); !checked) {
-        return checked;
+    if (auto checked = await_candidate(plan); !checked) {
+        return std::move(checked).error();
     }
     if (plan.refusal) {
         report.outcome = plan.refusal;
-        return {};
+        return OperationResult{*plan.refusal, {}, {}};
     }
-    if (loop().is_stopped()) {
-        return cancelled_early();
+    if (loop().is_cancelled()) {
+        return loop().interruption();
     }
-    // The source of a standby cluster keeps all commits.
-    if (catch_up_ && !plan.leader_request->scheduled_at && run_options().waits &&
-        !plan.seen.standby_cluster) {
-        loss_check_ = std::make_shared<change::LossCheck>(client().io(), plan, catch_up_->primary);
-        loss_check_->start();
+
+    Requests& requests = session_.requests();
+    std::optional<LossCheck> loss;
+    if (options.waits && can_lose_commits_now(plan)) {
+        loss.emplace(requests, plan, catch_up_->primary);
     }
     catch_up_.reset();
-    if (run_options().announce) {
+    last_seen_ = nullptr;
+    std::optional<PlanWatch> watch;
+    if (options.waits && requests.has_dcs() && (plan.leader_request || options.on_progress)) {
+        watch.emplace(requests, plan, [&](const Cluster* before, const Cluster& now) {
+            on_cluster(before, now, loss);
+        });
+    }
+    if (options.announce) {
         announce(plan, loop());
     }
-    Operation watch = start_watch(plan);
-    auto done = send(report);
-    if (loss_check_) {
-        report_loss(report);
-        std::exchange(loss_check_, nullptr)->cancel();
-    }
-    watch.cancel();
-    return done;
-}
 
-Result<void> Changer::send(ChangeReport& report) {
-    const auto& requests = report.plan.requests;
-    const StepLoop::Waiting waiting(
-        loop(), requests.size() == 1
-                    ? "the response of " + escape_untrusted(requests.front().member)
-                    : "responses");
-    auto result = loop().run<OperationResult>(
-        [&](auto done) { return client().send(report.plan, std::move(done)); });
-    if (needs_pod(report.plan, result, session_.seeds()) && !loop().is_cancelled()) {
-        try_in_pod(report.plan, result);
-    }
+    auto result = send(plan);
     if (!result) {
-        return std::move(result).error();
+        return result;
     }
     report.steps = result->steps;
     report.outcome = result->outcome;
     session_.reader().forget_overview();
-    const bool may_have_begun = result->outcome.kind != OutcomeKind::rejected &&
-                                result->outcome.kind != OutcomeKind::unsupported;
-    if (run_options().waits && !loop().is_cancelled() && may_have_begun) {
-        verify(report, *result);
+    if (options.waits && !loop().is_cancelled() && may_have_begun(result->outcome)) {
+        verify(report, *result, watch ? &*watch : nullptr);
     }
-    if (run_options().announce && loop().is_stopped()) {
+    if (options.announce && loop().is_stopped()) {
         withdraw_announced(report, session_);
     }
     report.elapsed = loop().change_duration();
+    if (loss) {
+        report_loss(report, *loss);
+    }
+    if (watch) {
+        last_seen_ = watch->now();
+    }
+    return result;
+}
+
+/// Repeats the check of the replication, unless it has just passed.
+Result<void> Changer::await_candidate(OperationPlan& plan) {
+    if (catch_up_ || plan.refusal) {
+        return {};
+    }
+    if (auto checked = check_replication(plan); !checked || !plan.refusal) {
+        return checked;
+    }
+    // A candidate cannot catch up if the leader has changed, which is then the better reason.
+    if (auto now = session_.requests().read(plan.scope, plan.group)) {
+        const Outcome behind = *std::exchange(plan.refusal, std::nullopt);
+        plan.refusal = change::find_mismatch(plan, *std::move(now)).value_or(behind);
+    }
     return {};
 }
 
-void Changer::try_in_pod(const OperationPlan& plan, Result<OperationResult>& result) {
+Result<OperationResult> Changer::send(const OperationPlan& plan) {
+    const StepLoop::Waiting waiting(
+        loop(), plan.requests.size() == 1
+                    ? "the response of " + escape_untrusted(plan.requests.front().member)
+                    : "responses");
+    auto result = send_plan(session_.requests(), plan);
+    if (!needs_pod(plan, result, session_.seeds()) || loop().is_cancelled()) {
+        return result;
+    }
     loop().report_state("running patronictl in a pod with kubectl exec");
     auto changed = change_in_pod(plan, result ? *result : OperationResult(), session_.seeds(),
-                                 std::chrono::steady_clock::now() + loop().time_left(),
+                                 steady_clock::now() + loop().time_left(),
                                  [this] { return loop().is_cancelled(); });
     if (changed) {
-        result = std::move(changed);
-    } else {
-        (result ? result->outcome.message : result.error().message) +=
-            ". " + changed.error().message;
+        return changed;
     }
+    std::string& message = result ? result->outcome.message : result.error().message;
+    message += ". " + changed.error().message;
+    return result;
 }
 
-void Changer::verify(ChangeReport& report, const OperationResult& result) {
-    auto verified = loop().run<Outcome>([&](auto done) {
-        return client().verify(report.plan, result, loop().time_left(), std::move(done));
-    });
-    if (verified) {
-        // The cluster does not show a reload or a restart; its member reports it.
-        const auto& action = report.plan.action;
-        const bool is_visible = !std::holds_alternative<ReloadMembers>(action) &&
-                                !std::holds_alternative<RestartMembers>(action);
-        report.is_verified = is_visible && verified->kind != OutcomeKind::unknown;
-        report.outcome = *std::move(verified);
-    }
+void Changer::verify(ChangeReport& report, const OperationResult& result, const PlanWatch* watch) {
+    report.outcome =
+        verify_plan(session_.requests(), report.plan, result, loop().time_left(), watch);
+    // The cluster does not show a reload or a restart; its member reports it.
+    const Action& action = report.plan.action;
+    const bool is_visible = !std::holds_alternative<ReloadMembers>(action) &&
+                            !std::holds_alternative<RestartMembers>(action);
+    report.is_verified = is_visible && !report.is_unknown();
     if (run_options().announce) {
         await_announced(report, session_);
     }
 }
 
-/// Reports what happens in the cluster. After a leader change, the last state is needed too.
-Operation Changer::start_watch(const OperationPlan& plan) {
-    last_seen_ = nullptr;
-    if (!run_options().waits || (!plan.leader_request && !options_.reports_cluster)) {
-        return {};
+void Changer::on_cluster(const Cluster* before, const Cluster& now,
+                         std::optional<LossCheck>& loss) {
+    if (loss) {
+        loss->on_cluster(now);
     }
-    return client().watch(plan, [this](std::shared_ptr<const Cluster> now) {
-        std::string changes = last_seen_ ? advice::state_changes(*last_seen_, *now) : "";
-        last_seen_ = std::move(now);
-        if (loss_check_) {
-            loss_check_->on_cluster(*last_seen_);
-        }
-        if (!changes.empty()) {
-            loop().report_state(std::move(changes));
-        }
-    });
+    if (before == nullptr) {
+        return;
+    }
+    if (std::string changes = advice::state_changes(*before, now); !changes.empty()) {
+        loop().report_state(std::move(changes));
+    }
 }
 
 ChangeReport Changer::run_step(const std::string& cluster, const std::string& member,
@@ -323,8 +351,6 @@ ChangeReport Changer::run_step(const std::string& cluster, const std::string& me
     auto planned = plan(cluster, std::move(action));
     if (!planned) {
         report.error = std::move(planned).error();
-    } else if (loop().is_cancelled()) {
-        report.error = cancelled_early();
     } else {
         report.plan = *std::move(planned);
         report.outcome = report.plan.refusal;

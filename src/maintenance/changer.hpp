@@ -1,7 +1,8 @@
 #pragma once
 
-#include "change/loss_check.hpp"
-#include "maintenance/change_client.hpp"
+#include "change/catch_up.hpp"
+#include "maintenance/loss_check.hpp"
+#include "maintenance/plan_watch.hpp"
 #include "maintenance/session.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
@@ -22,17 +23,13 @@ namespace patroni::maintenance {
 ///     changer.conclude(cluster, report);
 class Changer {
 public:
-    struct Options {
-        /// If true, changes in the DCS are reported as progress.
-        bool reports_cluster = false;
-    };
-
-    Changer(Session& session, Options options) : session_(session), options_(options) {}
+    explicit Changer(Session& session) : session_(session) {}
 
     Session& session() { return session_; }
 
     /// Returns the plan without its checks.
     Result<OperationPlan> plan(const std::string& cluster, Action action);
+    Result<OperationPlan> plan(const std::string& scope, std::optional<int> group, Action action);
     /// Returns the plan for one of the members that `all` restarts: a random one, or the one that
     /// was approved.
     Result<OperationPlan> plan_any_restart(const std::string& cluster, OperationPlan all);
@@ -40,8 +37,9 @@ public:
     Result<void> check(ChangeReport& report);
     /// Call it if the user has taken time to confirm the plan.
     void on_confirmed();
-    /// Carries out `report.plan` and waits for the result. An Error means that nothing was sent.
-    Result<void> execute(ChangeReport& report);
+    /// Carries out `report.plan` and waits for the result, which is in `report`. Returns the
+    /// responses. An Error means that nothing was sent.
+    Result<OperationResult> execute(ChangeReport& report);
     /// Completes the report of a single change: its refusal, or what is still wrong after it.
     void conclude(const std::string& cluster, ChangeReport& report);
 
@@ -67,30 +65,26 @@ public:
 private:
     StepLoop& loop() { return session_.loop(); }
     const RunOptions& run_options() { return session_.loop().options(); }
-    ChangeClient& client();
     std::string make_fingerprint(const OperationPlan& plan, const Value& task);
     std::string fingerprint_for(const OperationPlan& plan) const;
     Result<void> check_members(OperationPlan& plan);
     Result<void> check_replication(OperationPlan& plan);
-    Result<void> send(ChangeReport& report);
-    void try_in_pod(const OperationPlan& plan, Result<OperationResult>& result);
-    void verify(ChangeReport& report, const OperationResult& result);
-    Operation start_watch(const OperationPlan& plan);
+    Result<void> await_candidate(OperationPlan& plan);
+    Result<OperationResult> send(const OperationPlan& plan);
+    void verify(ChangeReport& report, const OperationResult& result, const PlanWatch* watch);
+    void on_cluster(const Cluster* before, const Cluster& now, std::optional<LossCheck>& loss);
 
     // change_result.cpp
-    void report_loss(ChangeReport& report);
+    void report_loss(ChangeReport& report, LossCheck& check);
     bool is_already_done(const std::string& cluster, const OperationPlan& plan);
     void check_former_leader(const std::string& cluster, ChangeReport& report);
     void check_new_files(const std::string& cluster, ChangeReport& report);
 
     Session& session_;
-    Options options_;
-    std::optional<ChangeClient> client_;
     /// The cluster in the DCS at the end of a leader change. nullptr if it was not watched.
     std::shared_ptr<const Cluster> last_seen_;
     std::map<std::string, std::string> fingerprints_;  ///< By cluster.
     std::optional<change::CatchUp> catch_up_;          ///< nullopt if there is no recent one.
-    std::shared_ptr<change::LossCheck> loss_check_;    ///< During a leader change.
 };
 
 }  // namespace patroni::maintenance

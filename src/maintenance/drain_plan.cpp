@@ -102,7 +102,7 @@ void Drainer::check_quorum() {
     const auto forecast =
         forecast_quorum(session_.seeds(), {addresses.begin(), addresses.end()},
                         {.timeout = std::min(session_.request_timeout(), k_quorum_timeout),
-                         .log = log_of(session_.options().reading.client)});
+                         .log = log_of(session_.client_options())});
     if (forecast.state == State::unaffected) {
         return;
     }
@@ -176,7 +176,7 @@ void Drainer::check_cluster(DrainedMember& local) {
         check_switchover(local, now);
     } else {
         append(local.findings,
-               check_files_of({local.member}, now, session_.options().login, options.anyway));
+               check_files_of({local.member}, now, session_.login(), options.anyway));
     }
 }
 

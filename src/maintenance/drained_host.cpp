@@ -24,7 +24,7 @@ DrainedHost::DrainedHost(Session& session, Drain task, std::string named)
         node_error = find_pods(session);
         exists_ = node_error.empty();
     }
-    Client client(session.seeds(), session.options().reading.client);
+    Client client(session.seeds(), session.client_options());
     if (session.has_dcs()) {
         add_published_members(client.discover(session.request_timeout()));
     } else {
@@ -61,7 +61,7 @@ bool DrainedHost::is_selected(const std::string& cluster) const {
 std::string DrainedHost::find_pods(Session& session) {
     Seeds seeds = session.seeds();
     seeds.kubernetes.node = task_.host;
-    ClientOptions options = session.options().reading.client;
+    ClientOptions options = session.client_options();
     options.known = {};  // They can be on other nodes.
     try {
         const Discovery found = Client(seeds, options).discover(session.request_timeout());

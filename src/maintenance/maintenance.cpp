@@ -1,4 +1,3 @@
-#include "base/logging.hpp"
 #include "change/fingerprint.hpp"
 #include "client/inherited.hpp"
 #include "client/runtime_impl.hpp"
@@ -111,18 +110,6 @@ bool accepts_published(const WaitFor& task) {
     return task.accepts_published;
 }
 
-ServerLogin login_of(const MaintenanceOptions& options) {
-    if (!options.checks_server_files) {
-        return {.is_enabled = false};
-    }
-    ServerLogin login{.environment = config::Environment::of_process()};
-    if (!options.postgres_user.empty()) {
-        login.parameters.emplace_back("user", options.postgres_user);
-        login.parameters.emplace_back("password", options.postgres_password.reveal());
-    }
-    return login;
-}
-
 /// Throws Failure.
 template <class Task>
 typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& options, Task task,
@@ -134,18 +121,10 @@ typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& opt
         throw Failure(cancelled_early());
     }
     const Seeds read_seeds = choose_scope(seeds, task);
-    const bool reports_cluster = run_options.on_progress != nullptr;
-    StepLoop loop(std::move(run_options));
-    Session session(loop, read_seeds,
-                    {.reading = {.client = {.member_tls = options.member.tls,
-                                            .known = options.known,
-                                            .log = log_of(options.member),
-                                            .accepts_published = accepts_published(task)},
-                                 .load_known = options.load_known,
-                                 .on_report = options.on_status},
-                     .member = options.member,
-                     .login = login_of(options)});
-    Changer changer(session, {.reports_cluster = reports_cluster});
+    Session session(read_seeds, {.maintenance = options,
+                                 .run = std::move(run_options),
+                                 .accepts_published = accepts_published(task)});
+    Changer changer(session);
     return carry_out(changer, task, seeds);
 }
 

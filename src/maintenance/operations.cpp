@@ -1,47 +1,104 @@
+// Operations offers the steps of Maintenance one by one.
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
-#include "change/catch_up.hpp"
-#include "change/member_trust.hpp"
 #include "change/plan.hpp"
-#include "change/plan_match.hpp"
-#include "maintenance/change_client.hpp"
-#include "maintenance/plan_check.hpp"
+#include "maintenance/change_leader.hpp"
+#include "maintenance/changer.hpp"
+#include "maintenance/task_threads.hpp"
+#include "maintenance/verification.hpp"
+#include "rest/send.hpp"
 
+#include <patroni/capability.hpp>
 #include <patroni/operations.hpp>
 
+#include <algorithm>
+#include <functional>
 #include <optional>
 #include <utility>
 
 namespace patroni {
 namespace {
 
+using maintenance::Changer;
+using maintenance::Session;
 using std::chrono::milliseconds;
+using RawReply = Reply<RawRequest::Data>;
 
+/// A step throws Failure.
 template <class T>
-using OnResult = Callback<void(Result<T>)>;
+struct Step {
+    std::function<T(Session&)> run;
+    milliseconds timeout{0};  ///< 0: only its requests have limits.
+};
 
-/// Calls `second(plan, done)` with the result of `first(on_plan)`. Both return an Operation.
-template <class T, class First, class Second>
-Operation with_plan(First first, Second second, OnResult<T> done) {
-    struct Steps {
-        Operation present;
-        bool is_cancelled = false;
+Step<OperationPlan> prepare_step(std::string_view scope, Action action, std::optional<int> group) {
+    return {[scope = std::string(scope), action = std::move(action), group](Session& session) {
+        Changer changer(session);
+        ChangeReport report;
+        report.plan = changer.plan(scope, group, action).value();
+        changer.check(report).value();
+        return std::move(report.plan);
+    }};
+}
+
+Step<OperationResult> execute_step(const OperationPlan& plan) {
+    return {[plan](Session& session) {
+        session.check_trust(plan).value();
+        ChangeReport report;
+        report.plan = plan;
+        return Changer(session).execute(report).value();
+    }};
+}
+
+Step<Outcome> verify_step(const OperationPlan& plan, const OperationResult& result,
+                          milliseconds timeout) {
+    return {[plan, result, timeout](Session& session) {
+        return maintenance::verify_plan(session.requests(), plan, result, timeout);
+    }};
+}
+
+/// The member gets three quarters of `timeout`. The rest is for the DCS, which is needed if the
+/// member does not respond.
+Step<LeaderResult> change_leader_step(LeaderRequest request, milliseconds timeout) {
+    timeout = std::clamp(timeout, milliseconds(0), k_longest_timeout);
+    const auto run = [request = std::move(request), timeout](Session& session) mutable {
+        if (request.scope.empty()) {
+            request.scope = session.seeds().scope;
+        }
+        maintenance::Requests& requests = session.requests();
+        const milliseconds usual = requests.member_timeout(maintenance::call_of(request).timeout);
+        return maintenance::change_leader(requests, request, positive_or(timeout * 3 / 4, usual))
+            .value();
     };
-    const auto steps = std::make_shared<Steps>();
-    steps->present = first([steps, second = std::move(second),
-                            done = std::move(done)](Result<OperationPlan> plan) mutable {
-        if (!plan) {
-            return done(std::move(plan).error());
-        }
-        if (steps->is_cancelled) {
-            return done(cancelled_early());
-        }
-        steps->present = second(*std::move(plan), std::move(done));
-    });
-    return Operation([steps] {
-        steps->is_cancelled = true;
-        steps->present.cancel();
-    });
+    return {run, timeout};
+}
+
+maintenance::RequestLimits limits_of(const OperationsOptions& options) {
+    const maintenance::RequestLimits defaults;
+    return {.store_timeout = or_default(options.store_timeout, defaults.store_timeout),
+            .member_timeout = options.member_timeout,
+            .connect_timeout = or_default(options.connect_timeout, defaults.connect_timeout),
+            .retry = {.more_attempts = options.more_attempts,
+                      .follow_redirects = options.follow_redirects,
+                      .user_agent = options.user_agent}};
+}
+
+milliseconds usual_timeout(const RawRequest& request) {
+    constexpr milliseconds k_of_unknown_request{30'000};
+    const std::string_view target = request.target;
+    const Capability* row = find_capability(request.method, target.substr(0, target.find('?')));
+    return row != nullptr ? row->timeout : k_of_unknown_request;
+}
+
+RawReply reply_of(protocol::Response response, transport::SteadyTime begun) {
+    auto clean = protocol::without_secrets(std::move(response));
+    RawReply reply;
+    reply.status = clean.status;
+    reply.headers = std::move(clean.headers);
+    reply.body = std::move(clean.body);
+    reply.elapsed = std::chrono::duration_cast<std::chrono::microseconds>(
+        std::chrono::steady_clock::now() - begun);
+    return reply;
 }
 
 }  // namespace
@@ -49,107 +106,112 @@ Operation with_plan(First first, Second second, OnResult<T> done) {
 class [[gnu::visibility("hidden")]] Operations::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, OperationsOptions options)
-        : client(runtime, seeds, options),
+        : loop(runtime, {.log = log_of(options.member)}),
           seeds_(std::move(seeds)),
-          user_(options.member.user),
-          reading_{.client = {.member_tls = std::move(options.member.tls),
-                              .uses_member_names = true,
-                              .log = log_of(options.member)}} {
-        make_reader();
+          limits_(limits_of(options)),
+          member_(std::move(options.member)),
+          access_(maintenance::member_access(member_, limits_)) {
+        if (is_store(seeds_.kind)) {
+            store_.emplace(loop.runtime(), seeds_, StoreOptions{.log = log_of(member_)});
+        }
     }
 
-    const OwningProcess& owner() const noexcept { return client.owner(); }
+    const OwningProcess& owner() const noexcept { return loop.owner(); }
 
-    Operation prepare(std::string scope, Action action, std::optional<int> group,
-                      OnResult<OperationPlan> done) {
-        const auto read = [&](OnResult<OperationPlan> next) {
-            return client.read_plan(std::move(scope), std::move(action), group, std::move(next));
-        };
-        const auto check = [this](OperationPlan plan, OnResult<OperationPlan> next) {
-            return check_plan(client, *reader_, std::move(plan), {}, std::move(next));
-        };
-        return only_for(owner(), with_plan<OperationPlan>(
-                                     [&](OnResult<OperationPlan> next) {
-                                         return with_plan<OperationPlan>(read, check,
-                                                                         std::move(next));
-                                     },
-                                     [this](OperationPlan plan, OnResult<OperationPlan> next) {
-                                         return check_receivers(std::move(plan), std::move(next));
-                                     },
-                                     std::move(done)));
+    /// Throws Failure (config) if the DCS can have no such cluster.
+    void check_name(std::string_view scope, std::optional<int> group) const {
+        if (store_) {
+            store_->path(scope.empty() ? seeds_.scope : scope, group);
+        }
     }
 
-    Operation execute(OperationPlan plan, OnResult<OperationResult> done) {
-        const auto wait = [&](OnResult<OperationPlan> next) {
-            return check_receivers(std::move(plan), std::move(next));
-        };
-        auto send = [this, was_refused = plan.refusal.has_value()](OperationPlan checked,
-                                                                   OnResult<OperationResult> next) {
-            if (checked.refusal && !was_refused) {
-                return explain_refusal(std::move(checked), std::move(next));
-            }
-            return client.send(std::move(checked), std::move(next));
-        };
-        return only_for(owner(), with_plan<OperationResult>(wait, send, std::move(done)));
+    template <class T>
+    T run(const Step<T>& step) const {
+        loop.check_blocking();
+        return run(step, member_, {});
     }
 
-    template <class T, class Start>
-    T block(Start start) {
-        return client.block<T>(std::move(start), [this] { make_reader(); });
+    template <class T>
+    Operation start(Step<T> step, Callback<void(Result<T>)> done) {
+        loop.check_start(done);
+        return loop.begin<T>(std::move(done),
+                             [this, step = std::move(step)](Callback<void(Result<T>)> next) {
+                                 return start_now(step, std::move(next));
+                             });
     }
 
-    ChangeClient client;
-
-private:
-    void make_reader() { reader_.emplace(client.loop().runtime(), seeds_, reading_); }
-
-    /// The last check of `prepare`, and the first one of `execute`.
-    Operation check_receivers(OperationPlan plan, OnResult<OperationPlan> done) {
-        return client.loop().begin<OperationPlan>(
-            std::move(done), [this, plan = std::move(plan)](OnResult<OperationPlan> next) mutable {
-                if (auto trusted = change::check_trust(seeds_, user_, plan); !trusted) {
-                    next(std::move(trusted).error());
-                    return Operation();
+    Operation watch(const OperationPlan& plan,
+                    Callback<void(std::shared_ptr<const Cluster>)> on_change) {
+        if (!store_) {
+            return {};
+        }
+        return maintenance::watch_cluster(
+            *store_, plan,
+            [on_change = std::move(on_change)](std::shared_ptr<const Cluster> now) mutable {
+                if (now) {
+                    on_change(std::move(now));
                 }
-                if (plan.refusal || !plan.leader_request) {
-                    next(std::move(plan));
-                    return Operation();
-                }
-                return change::await_catch_up(
-                    client.io(), plan, change::catch_up_timeout(plan, k_longest_timeout),
-                    [checked = plan,
-                     next = std::move(next)](Result<change::CatchUp> result) mutable {
-                        if (!result) {
-                            return next(std::move(result).error());
-                        }
-                        change::apply_catch_up(*result, checked);
-                        next(std::move(checked));
-                    });
             });
     }
 
-    /// A candidate cannot catch up if the leader has changed, which is then the better reason.
-    Operation explain_refusal(OperationPlan plan, OnResult<OperationResult> done) {
-        const std::string scope = plan.scope;
-        done = user_callback(client.loop().runtime(), std::move(done));
-        return client.io().read(scope, [plan = std::move(plan), done = std::move(done)](
-                                           Result<std::vector<Cluster>> clusters) mutable {
-            OperationResult result;
-            result.outcome = *plan.refusal;
-            if (clusters) {
-                plan.refusal.reset();
-                Cluster now = change::pick_cluster(*std::move(clusters), plan.scope, plan.group);
-                result.outcome =
-                    change::find_mismatch(plan, std::move(now)).value_or(result.outcome);
-            }
-            done(std::move(result));
-        });
+    Operation ask(const Origin& member, const RawRequest& request, milliseconds timeout,
+                  Callback<void(Result<RawReply>)> done) {
+        protocol::Request http;
+        http.method = request.method;
+        http.target = request.target;
+        http.body = request.body;
+        timeout = positive_or(timeout, positive_or(limits_.member_timeout, usual_timeout(request)));
+        const auto send = [this, access = access_.to(member, deadline_after(timeout)),
+                           http = std::move(http)](Callback<void(Result<RawReply>)> next) {
+            return rest::send(loop.http(), access, http,
+                              [begun = std::chrono::steady_clock::now(), next = std::move(next)](
+                                  Result<protocol::Response> response) mutable {
+                                  if (!response) {
+                                      return next(std::move(response).error());
+                                  }
+                                  next(reply_of(*std::move(response), begun));
+                              });
+        };
+        return loop.begin<RawReply>(std::move(done), send);
+    }
+
+    CallLoop loop;
+
+private:
+    template <class T>
+    Operation start_now(const Step<T>& step, Callback<void(Result<T>)> done) {
+        // Shared, because it is also needed if no thread can be started.
+        const auto shared = std::make_shared<Callback<void(Result<T>)>>(std::move(done));
+        const auto thread =
+            std::make_shared<maintenance::TaskThread>(loop.runtime(), std::stop_token());
+        try {
+            return threads_.start<T>(
+                thread,
+                [this, step, member = thread->on_runtime(member_), stop = thread->stop_token()] {
+                    return run(step, member, stop);
+                },
+                [shared](Result<T> result) { (*shared)(std::move(result)); });
+        } catch (const Failure& failure) {
+            (*shared)(failure.error());
+            return {};
+        }
+    }
+
+    template <class T>
+    T run(const Step<T>& step, const MemberOptions& member, const std::stop_token& stop) const {
+        Session session(seeds_, {.maintenance = {.member = member},
+                                 .run = {.timeout = step.timeout, .waits = false, .stop = stop},
+                                 .limits = limits_});
+        return step.run(session);
     }
 
     Seeds seeds_;
-    std::string user_;
-    ClusterReader::Options reading_;
-    std::optional<ClusterReader> reader_;  ///< Always set.
+    maintenance::RequestLimits limits_;
+    MemberOptions member_;
+    rest::MemberAccess access_;
+    std::optional<Store> store_;  ///< For watches. It also keeps a login to Kubernetes.
+    /// The last member, so that the threads end before what they use.
+    maintenance::TaskThreads threads_;
 };
 
 Operations::Operations(Seeds seeds, OperationsOptions options)
@@ -173,72 +235,60 @@ OperationPlan Operations::plan(const Cluster& seen, Action action) {
 }
 
 OperationPlan Operations::prepare(std::string_view scope, Action action, std::optional<int> group) {
-    return impl_->block<OperationPlan>([&](Callback<void(Result<OperationPlan>)> done) {
-        impl_->prepare(std::string(scope), std::move(action), group, std::move(done));
-    });
+    impl_->check_name(scope, group);
+    return impl_->run(prepare_step(scope, std::move(action), group));
 }
 
 OperationResult Operations::execute(const OperationPlan& plan) {
-    return impl_->block<OperationResult>([&](Callback<void(Result<OperationResult>)> done) {
-        impl_->execute(plan, std::move(done));
-    });
+    return impl_->run(execute_step(plan));
 }
 
 Outcome Operations::verify(const OperationPlan& plan, const OperationResult& result,
                            milliseconds timeout) {
-    return impl_->block<Outcome>([&](Callback<void(Result<Outcome>)> done) {
-        impl_->client.verify(plan, result, timeout, std::move(done));
-    });
+    return impl_->run(verify_step(plan, result, timeout));
 }
 
 LeaderResult Operations::change_leader(LeaderRequest request, milliseconds timeout) {
-    return impl_->block<LeaderResult>([&](Callback<void(Result<LeaderResult>)> done) {
-        impl_->client.change_leader(std::move(request), timeout, std::move(done));
-    });
+    return impl_->run(change_leader_step(std::move(request), timeout));
 }
 
-Reply<RawRequest::Data> Operations::ask(const Origin& member, const RawRequest& request,
-                                        milliseconds timeout) {
-    using Data = Reply<RawRequest::Data>;
-    return impl_->block<Data>([&](Callback<void(Result<Data>)> done) {
-        impl_->client.ask(member, request, timeout, std::move(done));
+RawReply Operations::ask(const Origin& member, const RawRequest& request, milliseconds timeout) {
+    return impl_->loop.block<RawReply>([&](Callback<void(Result<RawReply>)> done) {
+        impl_->ask(member, request, timeout, std::move(done));
     });
 }
 
 Operation Operations::start_prepare(std::string_view scope, Action action, std::optional<int> group,
                                     Callback<void(Result<OperationPlan>)> done) {
-    impl_->client.loop().check_start(done);
-    return impl_->prepare(std::string(scope), std::move(action), group, std::move(done));
+    impl_->check_name(scope, group);
+    return impl_->start(prepare_step(scope, std::move(action), group), std::move(done));
 }
 
 Operation Operations::start_execute(const OperationPlan& plan,
                                     Callback<void(Result<OperationResult>)> done) {
-    impl_->client.loop().check_start(done);
-    return impl_->execute(plan, std::move(done));
+    return impl_->start(execute_step(plan), std::move(done));
 }
 
 Operation Operations::start_verify(const OperationPlan& plan, const OperationResult& result,
                                    milliseconds timeout, Callback<void(Result<Outcome>)> done) {
-    impl_->client.loop().check_start(done);
-    return impl_->client.verify(plan, result, timeout, std::move(done));
+    return impl_->start(verify_step(plan, result, timeout), std::move(done));
 }
 
 Operation Operations::start_watch(const OperationPlan& plan,
                                   Callback<void(std::shared_ptr<const Cluster>)> on_change) {
-    impl_->client.loop().check_start(on_change);
-    return impl_->client.watch(plan, std::move(on_change));
+    impl_->loop.check_start(on_change);
+    return impl_->watch(plan, std::move(on_change));
 }
 
 Operation Operations::start_change_leader(LeaderRequest request,
                                           Callback<void(Result<LeaderResult>)> done) {
-    impl_->client.loop().check_start(done);
-    return impl_->client.change_leader(std::move(request), milliseconds(0), std::move(done));
+    return impl_->start(change_leader_step(std::move(request), milliseconds(0)), std::move(done));
 }
 
 Operation Operations::start_ask(const Origin& member, const RawRequest& request,
-                                Callback<void(Result<Reply<RawRequest::Data>>)> done) {
-    impl_->client.loop().check_start(done);
-    return impl_->client.ask(member, request, milliseconds(0), std::move(done));
+                                Callback<void(Result<RawReply>)> done) {
+    impl_->loop.check_start(done);
+    return impl_->ask(member, request, milliseconds(0), std::move(done));
 }
 
 }  // namespace patroni

@@ -3,7 +3,7 @@
 #include "base/proxy.hpp"
 #include "base/run_program.hpp"
 #include "base/text.hpp"
-#include "change/execution.hpp"
+#include "change/step_rules.hpp"
 #include "codec/json.hpp"
 #include "codec/kubectl.hpp"
 #include "codec/pod_text.hpp"

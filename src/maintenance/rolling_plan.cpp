@@ -226,7 +226,7 @@ void RollingRestarter::choose_candidate() {
 }
 
 void RollingRestarter::check_files() {
-    append(report_.findings, check_files_before(restart_, before_, session_.options().login,
+    append(report_.findings, check_files_before(restart_, before_, session_.login(),
                                                 session_.loop().options().anyway));
 }
 

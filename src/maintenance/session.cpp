@@ -1,7 +1,9 @@
 #include "maintenance/session.hpp"
 
+#include "base/logging.hpp"
 #include "base/refused.hpp"
 #include "discovery/missing_cluster.hpp"
+#include "rest/member_trust.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -35,11 +37,50 @@ Error interrupted(const std::string& last) {
                  .message = last.empty() ? "interrupted" : "interrupted; now: " + last};
 }
 
+ServerLogin login_of(const MaintenanceOptions& options) {
+    if (!options.checks_server_files) {
+        return {.is_enabled = false};
+    }
+    ServerLogin login{.environment = config::Environment::of_process()};
+    if (!options.postgres_user.empty()) {
+        login.parameters.emplace_back("user", options.postgres_user);
+        login.parameters.emplace_back("password", options.postgres_password.reveal());
+    }
+    return login;
+}
+
+ClusterReader::Options reading_of(const MaintenanceOptions& options, bool accepts_published) {
+    return {.client = {.member_tls = options.member.tls,
+                       .known = options.known,
+                       .log = log_of(options.member),
+                       .accepts_published = accepts_published},
+            .load_known = options.load_known,
+            .on_report = options.on_status};
+}
+
 }  // namespace
 
-Session::Session(StepLoop& loop, const Seeds& seeds, Options options)
-    : loop_(loop), given_seeds_(seeds), seeds_(seeds), options_(std::move(options)) {
-    reader_.emplace(loop_.runtime(), seeds_, options_.reading);
+Session::Session(const Seeds& seeds, Options options)
+    : loop_(std::move(options.run)),
+      given_seeds_(seeds),
+      seeds_(seeds),
+      options_(std::move(options.maintenance)),
+      limits_(std::move(options.limits)),
+      reading_(reading_of(options_, options.accepts_published)),
+      login_(login_of(options_)) {
+    if (const auto timeout = loop_.options().timeout) {
+        limits_.store_timeout = std::min(*timeout, limits_.store_timeout);
+        limits_.member_timeout = *timeout;
+    }
+    reader_.emplace(loop_.runtime(), seeds_, reading_);
+}
+
+Requests& Session::requests() {
+    if (!requests_) {
+        use_member_names();
+        requests_.emplace(loop_, seeds_, options_.member, limits_);
+    }
+    return *requests_;
 }
 
 milliseconds Session::request_timeout() const {
@@ -47,13 +88,23 @@ milliseconds Session::request_timeout() const {
 }
 
 void Session::use_member_names() {
-    if (std::exchange(options_.reading.client.uses_member_names, true) || has_dcs()) {
+    if (std::exchange(reading_.client.uses_member_names, true) || has_dcs()) {
         return;
     }
-    if (seeds_.kind == Seeds::Kind::api) {
+    if (seeds_.kind == Seeds::Kind::api && !options_.known.members.empty()) {
         replace_dead_seed();
     }
-    reader_.emplace(loop_.runtime(), seeds_, options_.reading);
+    reader_.emplace(loop_.runtime(), seeds_, reading_);
+}
+
+Result<void> Session::check_trust(const OperationPlan& plan) const {
+    for (const PlannedRequest& request : plan.requests) {
+        if (auto trusted = rest::check_trust(given_seeds_, options_.member.user, request.api);
+            !trusted) {
+            return trusted;
+        }
+    }
+    return {};
 }
 
 std::string Session::missing_cluster_hint(const std::string& scope) const {
@@ -64,7 +115,7 @@ std::string Session::missing_cluster_hint(const std::string& scope) const {
     all.scope.clear();
     try {
         return discovery::missing_cluster_hint(
-            scope, Client(std::move(all), options_.reading.client).discover(k_status_timeout));
+            scope, Client(std::move(all), reading_.client).discover(k_status_timeout));
     } catch (const Failure& failure) {
         const bool is_empty = failure.error().kind == ErrorKind::not_found;
         return is_empty ? discovery::missing_cluster_hint(scope, {}) : std::string();
@@ -73,7 +124,7 @@ std::string Session::missing_cluster_hint(const std::string& scope) const {
 
 void Session::replace_dead_seed() {
     try {
-        const auto report = Client(seeds_, options_.reading.client).status(request_timeout());
+        const auto report = Client(seeds_, reading_.client).status(request_timeout());
         Seeds members;
         members.kind = Seeds::Kind::members;
         for (const auto& cluster : report.clusters) {
@@ -102,6 +153,10 @@ milliseconds Session::status_limit(milliseconds limit) const {
 
 Result<ClusterStatus> Session::status(const std::string& cluster, milliseconds limit,
                                       const Cluster* published) {
+    if (loop_.has_timed_out()) {
+        return Error{.kind = ErrorKind::timeout,
+                     .message = "the time limit passed before the state of the cluster was known"};
+    }
     const auto read = [&](auto done) {
         return reader_->status(cluster, status_limit(limit), published, std::move(done));
     };
@@ -116,13 +171,18 @@ Result<ClusterStatus> Session::status(const std::string& cluster, milliseconds l
 }
 
 Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& missing) {
+    return await(cluster, missing, status(cluster));
+}
+
+/// `now` is the first status.
+Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& missing,
+                                     Result<ClusterStatus> now) {
     const auto begun = steady_clock::now();
     auto next_progress = begun + StepLoop::k_progress_interval;
     std::string last;  // The last status that was read.
     std::optional<Error> read_error;
     milliseconds limit = k_status_timeout;
     while (true) {
-        auto now = status(cluster, limit);
         const auto what = now ? missing(*now) : std::string();
         if (!what || (!now && is_permanent(now.error()))) {
             return now;
@@ -150,6 +210,7 @@ Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& 
             loop_.report_state("waiting: " + (now ? state : to_line(now.error())), begun);
         }
         loop_.sleep(std::min(left, reader_->delay(cluster)));
+        now = status(cluster, limit);
     }
 }
 
@@ -160,12 +221,10 @@ Result<ClusterStatus> Session::settle(const std::string& cluster, const Missing&
     if (!first && (first.error().kind == ErrorKind::not_found || loop_.is_stopped())) {
         return first;
     }
-    if (first && !missing(*first)) {
-        return first;
-    }
-    return await(cluster, [&](const ClusterStatus& seen) {
+    const auto missing_for_now = [&](const ClusterStatus& seen) {
         return steady_clock::now() < end ? missing(seen) : std::nullopt;
-    });
+    };
+    return await(cluster, missing_for_now, std::move(first));
 }
 
 Result<MemberHealth> Session::await_candidate(const std::string& cluster,

@@ -2,10 +2,12 @@
 
 #include "advice/candidate_choice.hpp"
 #include "client/cluster_reader.hpp"
+#include "maintenance/requests.hpp"
 #include "maintenance/server_files.hpp"
 #include "maintenance/step_loop.hpp"
 
-#include <patroni/member.hpp>
+#include <patroni/maintenance.hpp>
+#include <patroni/operation_plan.hpp>
 #include <patroni/result.hpp>
 
 #include <chrono>
@@ -19,23 +21,26 @@ namespace patroni::maintenance {
 /// headline of the cluster says it. nullopt: nothing.
 using Missing = std::function<std::optional<std::string>(const ClusterStatus&)>;
 
-/// Reads the clusters of one source for a task. All functions block.
+/// One task's access to the clusters of a source. All functions block.
 class Session {
 public:
     struct Options {
-        ClusterReader::Options reading = {};
-        MemberOptions member = {};
-        ServerLogin login = {};
+        MaintenanceOptions maintenance = {};
+        RunOptions run = {};
+        RequestLimits limits = {};
+        bool accepts_published = false;  ///< See `ClientOptions::accepts_published`.
     };
 
-    Session(StepLoop& loop, const Seeds& seeds, Options options);
+    Session(const Seeds& seeds, Options options);
 
     StepLoop& loop() { return loop_; }
     ClusterReader& reader() { return *reader_; }
-    const Options& options() const { return options_; }
+    /// Calls `use_member_names`. Throws Failure (config) if the DCS cannot be opened.
+    Requests& requests();
+    const MaintenanceOptions& options() const { return options_; }
+    const ClientOptions& client_options() const { return reading_.client; }
+    const ServerLogin& login() const { return login_; }
     const Seeds& seeds() const { return seeds_; }
-    /// Before `use_member_names` has replaced a member that is down.
-    const Seeds& given_seeds() const { return given_seeds_; }
     bool has_dcs() const { return is_store(seeds_.kind); }
     /// The limit for a request outside the loop.
     std::chrono::milliseconds request_timeout() const;
@@ -43,6 +48,8 @@ public:
     /// Must be called before a change. Members then have the same names as in a plan. If the source
     /// is a member that is down, the REST APIs of the other members replace it.
     void use_member_names();
+    /// Error `config` if a request of the plan would send the password to an untrusted member.
+    Result<void> check_trust(const OperationPlan& plan) const;
     /// Names the clusters that may have been meant. Empty if they cannot be listed.
     std::string missing_cluster_hint(const std::string& scope) const;
 
@@ -51,8 +58,6 @@ public:
     Result<ClusterStatus> status(const std::string& cluster,
                                  std::chrono::milliseconds limit = k_status_timeout,
                                  const Cluster* published = nullptr);
-    /// Shortens the limit of a status to what the task has left.
-    std::chrono::milliseconds status_limit(std::chrono::milliseconds limit) const;
     /// Reads the status repeatedly until nothing is missing. Error `conflict` at the time limit,
     /// and `cancelled` after a stop.
     Result<ClusterStatus> await(const std::string& cluster, const Missing& missing);
@@ -65,12 +70,20 @@ public:
 
 private:
     void replace_dead_seed();
+    /// Shortens the limit of a status to what the task has left.
+    std::chrono::milliseconds status_limit(std::chrono::milliseconds limit) const;
+    Result<ClusterStatus> await(const std::string& cluster, const Missing& missing,
+                                Result<ClusterStatus> now);
 
-    StepLoop& loop_;
-    const Seeds given_seeds_;
+    StepLoop loop_;
+    const Seeds given_seeds_;  ///< Before `use_member_names` has replaced a member that is down.
     Seeds seeds_;
-    Options options_;
+    MaintenanceOptions options_;
+    RequestLimits limits_;
+    ClusterReader::Options reading_;
+    ServerLogin login_;
     std::optional<ClusterReader> reader_;  ///< Always set.
+    std::optional<Requests> requests_;
 };
 
 }  // namespace patroni::maintenance

@@ -74,6 +74,7 @@ public:
 
     bool is_cancelled() const { return is_stopped() || has_timed_out(); }
     bool is_stopped() const { return options_.stop.stop_requested(); }
+    bool has_timed_out() const;
     /// The Error of a task that was cancelled before its change was sent.
     Error interruption() const;
 
@@ -106,7 +107,6 @@ private:
     }
     void run_until(const std::function<bool()>& is_done);
     std::chrono::milliseconds time_until_next_check() const;
-    bool has_timed_out() const;
     void explain_timeout(Error& error) const;
 
     RunOptions options_;

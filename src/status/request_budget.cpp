@@ -4,6 +4,11 @@
 
 namespace patroni {
 
+std::chrono::milliseconds poll_interval(std::size_t requests) {
+    constexpr std::chrono::milliseconds k_per_request{500};
+    return k_per_request * static_cast<int>(std::max<std::size_t>(1, requests));
+}
+
 void RequestBudget::set(bool is_urgent, std::size_t members, Time now) {
     add_tokens(now);
     is_urgent_ = is_urgent;

@@ -5,6 +5,10 @@
 
 namespace patroni {
 
+/// The delay between two polls during a change. Each sends this many `requests`, so there are at
+/// most two in a second.
+std::chrono::milliseconds poll_interval(std::size_t requests);
+
 /// Limits the requests of one client to the members of one cluster, as a token bucket. The rates
 /// are below the documented 0.5 and 2 requests a second, which leaves room for the burst.
 class RequestBudget {

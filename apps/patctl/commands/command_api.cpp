@@ -1,6 +1,5 @@
 #include "base/named_file.hpp"
 #include "base/text.hpp"
-#include "change/member_trust.hpp"
 #include "codec/member_decoder.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
@@ -10,6 +9,7 @@
 #include "patctl/source/member_choice.hpp"
 #include "patctl/source/source.hpp"
 #include "patctl/stop_signals.hpp"
+#include "rest/member_trust.hpp"
 
 #include <patroni/capability.hpp>
 #include <patroni/member.hpp>
@@ -121,7 +121,7 @@ public:
         }
         // Any of these members may be chosen later.
         for (const auto& member : members_) {
-            if (auto trusted = patroni::change::check_trust(source_.seeds, how_.user, member.api);
+            if (auto trusted = patroni::rest::check_trust(source_.seeds, how_.user, member.api);
                 !trusted && !call_.request.is_read()) {
                 return trusted;
             }

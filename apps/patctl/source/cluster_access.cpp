@@ -129,8 +129,7 @@ Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
 }
 
 Result<patroni::OperationPlan> ClusterAccess::read_config(const std::string& cluster) {
-    const patroni::Change nothing{
-        .action = patroni::ChangeConfig{.patch = patroni::Value::object()}, .cluster = cluster};
+    const patroni::Change nothing{.action = patroni::ChangeConfig{}, .cluster = cluster};
     auto report = run_with(nothing, {.timeout = time_left(), .dry_run = true});
     if (!report) {
         return std::move(report).error();

@@ -1,6 +1,6 @@
 #include "change/effect.hpp"
-#include "change/execution.hpp"
 #include "change/plan.hpp"
+#include "change/step_rules.hpp"
 #include "unit/change/clusters.hpp"
 
 #include <gtest/gtest.h>

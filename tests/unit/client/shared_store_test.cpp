@@ -2,7 +2,6 @@
 #include "support/scripted_server.hpp"
 
 #include <patroni/client.hpp>
-#include <patroni/operations.hpp>
 #include <patroni/store.hpp>
 
 #include <gmock/gmock.h>
@@ -68,12 +67,12 @@ protected:
 TEST_F(SharedStores, ShareOneLogin) {
     Store store(runtime_, seeds());
     Client client(runtime_, seeds());
-    Operations operations(runtime_, seeds());
+    Store second(runtime_, seeds());
     store.start_clusters("demo", 5s, count<std::vector<Cluster>>());
     run(1);
     client.start_discover(5s, count<Discovery>());
     run(2);
-    operations.start_prepare("demo", SetPause{}, std::nullopt, count<OperationPlan>());
+    second.start_clusters("demo", 5s, count<std::vector<Cluster>>());
     run(3);
     EXPECT_EQ(logins(), 1);
     Store other(runtime_, seeds("another"));

@@ -1,19 +1,16 @@
 // Which members may get the password of the REST API.
 #pragma once
 
-#include <patroni/operation_plan.hpp>
 #include <patroni/result.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/url.hpp>
 
 #include <string>
 
-namespace patroni::change {
+namespace patroni::rest {
 
 /// Error `config` if a password would go to a member with http that a host with https has listed.
 /// Without a `user`, no password is sent.
 Result<void> check_trust(const Seeds& seeds, const std::string& user, const Origin& api);
 
-/// The same for each request of a plan.
-Result<void> check_trust(const Seeds& seeds, const std::string& user, const OperationPlan& plan);
-
-}  // namespace patroni::change
+}  // namespace patroni::rest

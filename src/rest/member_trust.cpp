@@ -1,8 +1,8 @@
-#include "change/member_trust.hpp"
+#include "rest/member_trust.hpp"
 
 #include <algorithm>
 
-namespace patroni::change {
+namespace patroni::rest {
 
 Result<void> check_trust(const Seeds& seeds, const std::string& user, const Origin& api) {
     if (user.empty() || api.tls || seeds.kind != Seeds::Kind::api ||
@@ -15,13 +15,4 @@ Result<void> check_trust(const Seeds& seeds, const std::string& user, const Orig
                             "not sent there. To send it, name that address as the source"};
 }
 
-Result<void> check_trust(const Seeds& seeds, const std::string& user, const OperationPlan& plan) {
-    for (const PlannedRequest& request : plan.requests) {
-        if (auto trusted = check_trust(seeds, user, request.api); !trusted) {
-            return trusted;
-        }
-    }
-    return {};
-}
-
-}  // namespace patroni::change
+}  // namespace patroni::rest

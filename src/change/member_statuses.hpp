@@ -1,0 +1,13 @@
+#pragma once
+
+#include <patroni/member_status.hpp>
+
+#include <map>
+#include <string>
+
+namespace patroni::change {
+
+/// The responses to `GET /patroni`, by member name.
+using Statuses = std::map<std::string, MemberStatus>;
+
+}  // namespace patroni::change

@@ -1,0 +1,34 @@
+// Whether a standby has caught up. Its state proves nothing: both ends of a dead connection report
+// `streaming` until their timeouts have passed.
+#pragma once
+
+#include <patroni/lsn.hpp>
+
+#include <cstdint>
+#include <optional>
+
+namespace patroni::topology {
+
+struct WalPosition {
+    Lsn lsn;
+    std::optional<std::int64_t> timeline = std::nullopt;  ///< nullopt: it is not compared.
+};
+
+inline std::optional<WalPosition> position_of(std::optional<Lsn> lsn,
+                                              std::optional<std::int64_t> timeline = std::nullopt) {
+    if (!lsn) {
+        return std::nullopt;
+    }
+    return WalPosition{*lsn, timeline};
+}
+
+inline bool are_comparable(const WalPosition& one, const WalPosition& other) {
+    return !one.timeline || !other.timeline || one.timeline == other.timeline;
+}
+
+/// True if a standby is known to have the WAL that its primary had at `target`.
+inline bool has_caught_up(const std::optional<WalPosition>& standby, const WalPosition& target) {
+    return standby && are_comparable(*standby, target) && standby->lsn >= target.lsn;
+}
+
+}  // namespace patroni::topology
