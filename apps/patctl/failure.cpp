@@ -2,6 +2,7 @@
 
 #include "patctl/exit_code.hpp"
 #include "patctl/options/options.hpp"
+#include "patctl/reporter.hpp"
 
 #include <utility>
 
@@ -15,9 +16,10 @@ int report_failure(const patroni::Error& error, Terminal& terminal, const std::s
     const std::string kind = error.kind == patroni::ErrorKind::conflict
                                  ? std::string()
                                  : std::string(to_string(error.kind)) + ": ";
-    terminal.err("patctl: " + kind + to_line(error) + "\n");
+    print_advice(terminal, kind + to_line(error));
     if (error.tls_cause == patroni::TlsCause::untrusted && !tls_advice.empty()) {
         terminal.err("patctl: " + tls_advice + "\n");
+        terminal.last_message += ". " + tls_advice;
     }
     if (error.kind == patroni::ErrorKind::timeout && !error.endpoint.empty() &&
         error.delivery == patroni::Delivery::may_have_been_sent) {

@@ -10,9 +10,10 @@ void print_warning(Terminal& terminal, const std::string& text) {
     terminal.warnings.push_back(text);
 }
 
-void print_advice(const Terminal& terminal, const std::string& text) {
+void print_advice(Terminal& terminal, const std::string& text) {
     if (!text.empty()) {
         terminal.err("patctl: " + text + "\n");
+        terminal.last_message = text;
     }
 }
 

@@ -13,7 +13,7 @@ namespace patctl {
 /// Prints "patctl: warning: TEXT" on standard error.
 void print_warning(Terminal& terminal, const std::string& text);
 /// Prints "patctl: TEXT" on standard error. Empty: nothing.
-void print_advice(const Terminal& terminal, const std::string& text);
+void print_advice(Terminal& terminal, const std::string& text);
 
 /// Prints the messages of a command, beside its result.
 class Reporter {

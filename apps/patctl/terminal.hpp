@@ -1,11 +1,13 @@
 #pragma once
 
+#include "codec/documents.hpp"
 #include "config/environment.hpp"
 
 #include <patroni/result.hpp>
 
 #include <functional>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +33,11 @@ struct Terminal {
     std::function<int(const struct Options& options, Terminal& terminal)> show_fleet = {};
     /// Printed by `print_warning`, for the next OperationReport.
     std::vector<std::string> warnings = {};
+    /// Set if the command runs within another one. It then handles no signals, and ends on this.
+    std::optional<std::stop_token> stop = std::nullopt;
+    /// For that other command: the result of each change, and the last error or advice.
+    std::vector<patroni::codec::OperationReport> reports = {};
+    std::string last_message = {};
     bool out_is_terminal = false;
     bool err_is_terminal = false;
     patroni::config::Environment environment = patroni::config::Environment::of_process();

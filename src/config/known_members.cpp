@@ -9,6 +9,7 @@
 #include "codec/json.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
@@ -97,10 +98,12 @@ std::optional<std::filesystem::path> cache_directory(const Environment& environm
     return home ? std::optional(std::filesystem::path(*home) / ".cache" / "patctl") : std::nullopt;
 }
 
-/// Replaces the file atomically, because another process may be reading it.
+/// Replaces the file atomically, because another process may be reading it, or another thread
+/// writing it.
 void write_file(const std::filesystem::path& file, const std::string& text) {
+    static std::atomic<unsigned> writes = 0;
     std::filesystem::path fresh = file;
-    fresh.replace_extension(std::to_string(getpid()));
+    fresh.replace_extension(std::to_string(getpid()) + "-" + std::to_string(++writes));
     std::ofstream stream(fresh, std::ios::binary);
     stream << text;
     stream.close();

@@ -78,7 +78,8 @@ void ChangeDialog::print_findings(const std::vector<Finding>& findings,
 
 patroni::codec::OperationReport ChangeDialog::conclude(std::string_view command,
                                                        const std::string& cluster,
-                                                       const patroni::ChangeReport& change) {
+                                                       const patroni::ChangeReport& change,
+                                                       const std::string& advice) {
     for (const Finding& warning : change.warnings) {
         if (warning.kind == Finding::Kind::server_files) {
             access_.reporter().warn("", warning.message);
@@ -95,6 +96,8 @@ patroni::codec::OperationReport ChangeDialog::conclude(std::string_view command,
     } else if (change.outcome) {
         report.advice = advice_for(change);
     }
+    report.advice += advice;
+    terminal_.reports.push_back(report);
     return report;
 }
 

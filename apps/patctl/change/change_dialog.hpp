@@ -47,9 +47,11 @@ public:
                           const std::string& message);
     /// Prints an error like a step, and returns its exit code.
     int fail(const std::string& about, std::string_view command, const patroni::Error& error);
-    /// Prints the warnings of a finished change, and returns its document.
+    /// Prints the warnings of a finished change, and returns its document. `advice` is added to
+    /// its own.
     patroni::codec::OperationReport conclude(std::string_view command, const std::string& cluster,
-                                             const patroni::ChangeReport& change);
+                                             const patroni::ChangeReport& change,
+                                             const std::string& advice = "");
 
 private:
     std::string advice_for(const patroni::ChangeReport& change) const;

@@ -110,8 +110,7 @@ private:
     }
 
     void print_result() {
-        auto document = dialog_.conclude(command_, cluster_, report_);
-        document.advice += override_advice();
+        const auto document = dialog_.conclude(command_, cluster_, report_, override_advice());
         terminal_.out(render::change_result(document, format_));
         print_advice(terminal_, document.advice);
     }

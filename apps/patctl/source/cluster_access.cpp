@@ -130,7 +130,8 @@ Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
 
 Result<patroni::OperationPlan> ClusterAccess::read_config(const std::string& cluster) {
     const patroni::Change nothing{.action = patroni::ChangeConfig{}, .cluster = cluster};
-    auto report = run_with(nothing, {.timeout = time_left(), .dry_run = true});
+    auto report =
+        run_with(nothing, {.timeout = time_left(), .dry_run = true, .stop = stop_token()});
     if (!report) {
         return std::move(report).error();
     }
@@ -155,7 +156,7 @@ patroni::RunOptions ClusterAccess::run_options(OnStep on_step) {
                                 .announce = options_.announced,
                                 .anyway = options_.anyway,
                                 .approved_plans = options_.approved_plans,
-                                .stop = stop_.get_token()};
+                                .stop = stop_token()};
     if (!on_step && !reporter_.shows_progress()) {
         return options;  // That saves a watch of the DCS.
     }
@@ -189,7 +190,7 @@ void ClusterAccess::on_status(const patroni::Seeds& seeds, const patroni::Status
 }
 
 void ClusterAccess::catch_signals() {
-    if (!signals_) {
+    if (!signals_ && !terminal_.stop) {
         signals_.emplace([this] { stop_.request_stop(); }, k_grace_of_change);
     }
 }

@@ -85,6 +85,7 @@ private:
     patroni::Client client_of(const patroni::Seeds& seeds) const;
     patroni::Maintenance maintenance();
     patroni::RunOptions run_options(OnStep on_step);
+    std::stop_token stop_token() const { return terminal_.stop.value_or(stop_.get_token()); }
     /// nullopt without --timeout.
     std::optional<std::chrono::milliseconds> time_left() const;
     void on_status(const patroni::Seeds& seeds, const patroni::StatusReport& report);
