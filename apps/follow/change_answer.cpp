@@ -1,90 +1,91 @@
 #include "follow/change_answer.hpp"
 
+#include "base/text.hpp"
 #include "codec/document_values.hpp"
-#include "codec/fields.hpp"
-#include "codec/json.hpp"
-#include "patctl/exit_code.hpp"
 
 #include <algorithm>
-#include <sstream>
 #include <string>
 #include <vector>
 
 namespace follow {
 namespace {
 
+using patctl::CommandResult;
+using patroni::Outcome;
+using patroni::OutcomeKind;
 using patroni::Value;
-using patroni::codec::list_field;
-using patroni::codec::object_field;
 using patroni::codec::or_null;
-using patroni::codec::text_field;
-using patroni::serve::PatctlResult;
-using Steps = std::vector<Value>;
+using Step = patroni::codec::OperationReport;
 
-std::string outcome_field(const Value& step, std::string_view name) {
-    return text_field(object_field(step, "outcome"), name);
+bool is_success(const Outcome& outcome) {
+    return outcome.kind == OutcomeKind::done || outcome.kind == OutcomeKind::scheduled;
 }
 
-bool has_succeeded(const Value& step) {
-    const std::string kind = outcome_field(step, "kind");
-    return kind == "done" || kind == "scheduled";
+bool is_change(const Outcome& outcome) {
+    return is_success(outcome) && outcome.reason != patroni::Reason::nothing_to_do;
 }
 
-bool is_change_done(const Value& step) {
-    return has_succeeded(step) && outcome_field(step, "reason") != "nothing_to_do";
+bool has_succeeded(const Step& step) {
+    return step.outcome && is_success(*step.outcome);
+}
+
+bool is_change_done(const Step& step) {
+    return step.outcome && is_change(*step.outcome);
+}
+
+bool is_request_done(const patroni::OperationResult::Step& request) {
+    return request.outcome && is_change(*request.outcome);
 }
 
 /// A step for several members has the worst of their outcomes.
-bool has_changed(const Value& step) {
-    return is_change_done(step) || std::ranges::any_of(list_field(step, "steps"), is_change_done);
+bool has_changed(const Step& step) {
+    return is_change_done(step) || std::ranges::any_of(step.steps, is_request_done);
 }
 
-/// A command without steps, such as the drain of a replica, has warnings only on standard error.
-Value warnings_of(const PatctlResult& run, const Steps& steps) {
-    constexpr std::string_view k_prefix = "patctl: warning: ";
+std::vector<std::string> warnings_of(const CommandResult& command) {
     std::vector<std::string> warnings;
-    const auto add = [&](const Value& warning) {
-        const std::string text = patroni::codec::plain_text(warning);
+    const auto add = [&](const std::string& text) {
         // A notice can repeat a warning after the name of its cluster.
         if (std::ranges::none_of(warnings, [&](const auto& one) { return one.ends_with(text); })) {
             warnings.push_back(text);
         }
     };
-    std::istringstream lines(run.messages);
-    for (std::string line; std::getline(lines, line);) {
-        if (line.starts_with(k_prefix)) {
-            add(line.substr(k_prefix.size()));
-        }
+    for (const Step& step : command.steps) {
+        std::ranges::for_each(step.notices, add);
+        std::ranges::for_each(step.plan.warnings, add);
     }
-    for (const Value& step : steps) {
-        std::ranges::for_each(list_field(step, "notices"), add);
-        std::ranges::for_each(list_field(step, "warnings"), add);
-    }
-    return patroni::codec::array_of(warnings);
+    std::ranges::for_each(command.notices, add);
+    return warnings;
 }
 
-Value result_of(const PatctlResult& run, const Steps& steps) {
-    const Value none = Value::object({{"kind", "done"},
-                                      {"reason", "nothing_to_do"},
-                                      {"message", "there was nothing to change"}});
-    const Value last = steps.empty() ? none : object_field(steps.back(), "outcome");
-    const std::string message = text_field(last, "message");
+Outcome last_outcome(const CommandResult& command) {
+    if (!command.steps.empty() && command.steps.back().outcome) {
+        return *command.steps.back().outcome;
+    }
+    Outcome none;
+    none.kind = OutcomeKind::done;
+    none.reason = patroni::Reason::nothing_to_do;
+    none.message = "there was nothing to change";
+    return none;
+}
+
+Value result_of(const CommandResult& command) {
+    const std::vector<Step>& steps = command.steps;
+    const Outcome last = last_outcome(command);
     std::string new_leader;
-    for (const Value& step : steps) {
-        if (std::string name = outcome_field(step, "new_leader"); !name.empty()) {
-            new_leader = std::move(name);
+    for (const Step& step : steps) {
+        if (step.outcome && step.outcome->new_leader) {
+            new_leader = *step.outcome->new_leader;
         }
     }
-    const auto is_verified = [](const Value& step) {
-        return patroni::codec::flag_field(step, "verified");
-    };
-    return Value::object({{"kind", text_field(last, "kind")},
-                          {"reason", text_field(last, "reason")},
-                          {"message", message.empty() ? "carried out" : message},
-                          {"server_text", or_null(text_field(last, "server_text"))},
-                          {"new_leader", or_null(new_leader)},
-                          {"verified", !steps.empty() && std::ranges::all_of(steps, is_verified)},
-                          {"warnings", warnings_of(run, steps)}});
+    return Value::object(
+        {{"kind", to_string(last.kind)},
+         {"reason", to_string(last.reason)},
+         {"message", last.message.empty() ? "carried out" : last.message},
+         {"server_text", or_null(last.server_text.raw())},
+         {"new_leader", or_null(new_leader)},
+         {"verified", !steps.empty() && std::ranges::all_of(steps, &Step::is_verified)},
+         {"warnings", patroni::codec::array_of(warnings_of(command))}});
 }
 
 Value failure(std::string_view kind, std::string_view delivery, const std::string& message,
@@ -96,89 +97,100 @@ Value failure(std::string_view kind, std::string_view delivery, const std::strin
                           {"reason", or_null(reason)}});
 }
 
-Value failure_without_steps(int exit_code, std::string message) {
-    if (exit_code == patctl::exit_usage) {
-        constexpr std::string_view k_kind = "config: ";
-        message.erase(0, message.starts_with(k_kind) ? k_kind.size() : 0);
-        return failure("config", "not_sent", message);
+Value failure_without_steps(const CommandResult& command) {
+    if (command.exit_code == patctl::exit_usage && command.error) {
+        return failure("config", "not_sent", patroni::without_userinfo(to_line(*command.error)));
     }
-    if (exit_code == patctl::exit_nothing) {
-        return failure("unreachable", "not_sent", message);
+    switch (command.exit_code) {
+        case patctl::exit_nothing:
+            return failure("unreachable", "not_sent", command.message);
+        case patctl::exit_failed:
+            return failure("rejected", "answered", command.message);
+        default:
+            return failure("unknown", "may_have_been_sent", command.message);
     }
-    return exit_code == patctl::exit_failed ? failure("rejected", "answered", message)
-                                            : failure("unknown", "may_have_been_sent", message);
 }
 
 /// Says what has failed and why, and what is complete.
-std::string failure_message(const PatctlResult& run, const Steps& steps, const Value& failed) {
-    std::string text = text_field(failed, "summary");
+std::string failure_message(const CommandResult& command, const Step& failed) {
+    std::string text = failed.plan.summary;
     const auto add = [&](std::string_view label, const std::string& part) {
         if (!part.empty()) {
             text.append(text.empty() ? "" : label).append(part);
         }
     };
-    if (failed.find("error") != nullptr && !failed.find("error")->is_null()) {
-        // Only the line on standard error has the address.
-        add(": ", run.messages.empty() ? text_field(*failed.find("error"), "message")
-                                       : run.last_message());
+    if (failed.error) {
+        add(": ", to_line(*failed.error));
     }
-    add(": ", outcome_field(failed, "message"));
-    add(". ", outcome_field(failed, "error"));
-    add(". ", has_succeeded(failed) ? run.last_message() : "");
-    for (const Value& step : steps) {
-        add(". Done: ",
-            &step != &failed && is_change_done(step) ? text_field(step, "summary") : "");
+    if (failed.outcome) {
+        add(": ", failed.outcome->message);
     }
-    for (const Value& request : list_field(failed, "steps")) {
-        add(". Done on ",
-            !has_succeeded(failed) && is_change_done(request) ? text_field(request, "member") : "");
+    if (failed.outcome && failed.outcome->error) {
+        add(". ", to_line(*failed.outcome->error));
     }
-    add(". ", text_field(failed, "advice"));
+    if (has_succeeded(failed) && command.message != failed.advice) {
+        add(". ", command.message);  // What has stopped the command after its last step.
+    }
+    for (const Step& step : command.steps) {
+        if (&step != &failed && is_change_done(step)) {
+            add(". Done: ", step.plan.summary);
+        }
+    }
+    for (const auto& request : failed.steps) {
+        if (!has_succeeded(failed) && is_request_done(request)) {
+            add(". Done on ", request.member);
+        }
+    }
+    add(". ", failed.advice);
     return text;
 }
 
-Value failure_of(const PatctlResult& run, const Steps& steps) {
-    if (!run.exit_code) {
-        return failure(
-            "unknown", "may_have_been_sent",
-            "patctl was killed during the change. Check the cluster before you repeat it");
-    }
+Value failure_of(const CommandResult& command) {
+    const std::vector<Step>& steps = command.steps;
     if (steps.empty()) {
-        return failure_without_steps(*run.exit_code, run.last_message());
+        return failure_without_steps(command);
     }
     const auto failed = std::ranges::find_if_not(steps, has_succeeded);
-    const Value& step = failed != steps.end() ? *failed : steps.back();
-    Value error = object_field(step, "error");
-    const std::string message = failure_message(run, steps, step);
-    const std::string reason = outcome_field(step, "reason");
-    if (run.exit_code == patctl::exit_unknown || outcome_field(step, "kind") == "unknown") {
+    const Step& step = failed != steps.end() ? *failed : steps.back();
+    const std::string message = failure_message(command, step);
+    const std::string reason(step.outcome ? to_string(step.outcome->reason) : "");
+    if (command.exit_code == patctl::exit_unknown || step.is_unknown()) {
         return failure("unknown", "may_have_been_sent", message, reason);
     }
-    if (failed == steps.end() || run.exit_code == patctl::exit_partly ||
-        std::ranges::any_of(steps, has_changed)) {
+    if (failed == steps.end() || std::ranges::any_of(steps, has_changed)) {
         return failure("incomplete", "answered", message, reason);
     }
-    if (text_field(error, "kind") == "conflict") {  // The state of the cluster forbids the change.
+    if (!step.error) {
+        const OutcomeKind kind = step.outcome ? step.outcome->kind : OutcomeKind::rejected;
+        return failure(to_string(kind), "answered", message, reason);
+    }
+    if (step.error->kind == patroni::ErrorKind::conflict) {  // The cluster forbids the change.
         return failure("rejected", "answered", message, "conflict");
     }
-    if (error.find("kind") != nullptr) {
-        error.set("message", message);
-        error.set("reason", {});
-        return error;
-    }
-    return failure(outcome_field(step, "kind"), "answered", message, reason);
+    Value error = or_null(step.error);
+    error.set("message", message);
+    error.set("reason", {});
+    return error;
 }
 
 }  // namespace
 
-Value change_answer(const PatctlResult& run, bool is_plan) {
-    const Steps steps = run.documents();
-    const bool is_success = run.exit_code == patctl::exit_done;
-    return Value::object({{"exit_code", or_null(run.exit_code)},
-                          {"steps", patroni::codec::array_of(steps)},
-                          {"message", or_null(run.last_message())},
-                          {"result", !is_plan && is_success ? result_of(run, steps) : Value()},
-                          {"failure", !is_plan && !is_success ? failure_of(run, steps) : Value()}});
+Value change_answer(const CommandResult& command, bool is_plan) {
+    Value answer = Value::object(
+        {{"exit_code", command.exit_code},
+         {"steps", patroni::codec::array_of(command.steps, patroni::codec::operation_document)},
+         {"message", or_null(command.message)},
+         {"result", {}},
+         {"failure", {}}});
+    if (is_plan) {
+        return answer;
+    }
+    if (command.exit_code == patctl::exit_done) {
+        answer.set("result", result_of(command));
+    } else {
+        answer.set("failure", failure_of(command));
+    }
+    return answer;
 }
 
 }  // namespace follow

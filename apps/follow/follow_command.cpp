@@ -56,14 +56,16 @@ patroni::Result<void> check_options(const Options& options) {
     return {};
 }
 
-void serve_standard_input(Followed& followed, const Options& options, Terminal& terminal) {
+void serve_standard_input(Followed& followed, const patroni::Descriptor& input,
+                          const Options& options, Terminal& terminal) {
+    followed.environment = terminal.environment;
     followed.change_arguments = options.source_words;
     if (options.url) {
         followed.change_arguments->push_back(*options.url);
     }
     const auto stop = [&] { followed.runtime.stop(); };
     Follower follower(followed, [&](const std::string& line) { terminal.out(line); });
-    const InputReader reader(followed.runtime, STDIN_FILENO, STDOUT_FILENO,
+    const InputReader reader(followed.runtime, input.number(), STDOUT_FILENO,
                              {.on_line = [&](const std::string& line) { follower.on_line(line); },
                               .on_end = [&] { follower.on_input_end(stop); },
                               .on_output_closed = stop});
@@ -86,8 +88,9 @@ void serve_socket(Followed& followed, const std::string& address, Terminal& term
 
 /// Runs until the client has finished, or the Monitor ends. Returns the exit code.
 int follow(const Options& options, const patctl::ResolvedSource& source, Terminal& terminal) {
+    const patroni::Descriptor input = patroni::serve::take_standard_input();
     patroni::Runtime runtime;
-    const patctl::StopSignals signals(runtime, [&] { runtime.stop(); });
+    const patctl::StopSignals signals(runtime, [&] { runtime.stop(); }, patctl::k_grace_of_change);
     patroni::MonitorOptions how{
         .known = patroni::config::load_known_members(source.seeds, terminal.environment)};
     how.lock_grace = options.lock_grace.value_or(how.lock_grace);
@@ -100,8 +103,11 @@ int follow(const Options& options, const patctl::ResolvedSource& source, Termina
             runtime.post([&] { runtime.stop(); });  // After the clients have got this event.
         }
     });
-    options.listen ? serve_socket(followed, *options.listen, terminal)
-                   : serve_standard_input(followed, options, terminal);
+    if (options.listen) {
+        serve_socket(followed, *options.listen, terminal);
+    } else {
+        serve_standard_input(followed, input, options, terminal);
+    }
     if (end) {
         terminal.err("patctl: follow has stopped: " + *end + "\n");
         return patctl::exit_nothing;

@@ -10,10 +10,8 @@
 #include "follow/output_lines.hpp"
 #include "patctl/failure.hpp"
 #include "pool/pool_guard_access.hpp"
-#include "serve/patctl_process.hpp"
 
 #include <algorithm>
-#include <csignal>
 #include <utility>
 
 namespace follow {
@@ -29,13 +27,6 @@ constexpr std::chrono::milliseconds k_status_timeout{2500};
 constexpr std::size_t k_max_changes = 32;
 constexpr std::size_t k_max_queries = 100;
 constexpr std::size_t k_max_selects = 10'000;
-constexpr std::chrono::hours k_change_timeout{24};
-
-bool is_change(const std::string& command) {
-    const auto rows = patctl::option_rows();
-    const auto dry_run = std::ranges::find(rows, "dry-run", &patctl::OptionSpec::key);
-    return dry_run != rows.end() && patctl::has_option(command, *dry_run);
-}
 
 patroni::MonitorOptions with_access(patroni::MonitorOptions options,
                                     const patroni::ClientOptions& access) {
@@ -68,8 +59,8 @@ Follower::~Follower() {
     for (auto& [id, select] : selects_) {
         select.cancel();
     }
-    for (const auto& [group, id] : changes_) {
-        ::kill(-group, SIGTERM);
+    for (RunningChange& change : changes_) {
+        change.thread->stop();  // All of them, before the first one is awaited.
     }
 }
 
@@ -154,9 +145,9 @@ void Follower::handle(const Value& id, const Cancel&) {
     if (const auto select = selects_.find(patroni::codec::to_json(id)); select != selects_.end()) {
         select->second.cancel();
     }
-    for (const auto& [group, change_id] : changes_) {
-        if (change_id == id) {
-            ::kill(-group, SIGTERM);
+    for (RunningChange& change : changes_) {
+        if (change.id == id) {
+            change.thread->stop();
         }
     }
     finish_request();  // The select or the change sends the answer.
@@ -203,7 +194,7 @@ void Follower::handle(const Value& id, const Change& change) {
                                          .message = "changes are not supported on a shared socket. "
                                                     "Use the DCS as the source, or run patctl"});
     }
-    if (!is_change(command)) {
+    if (!patctl::is_change(command)) {
         return answer(id, patctl::misuse(patroni::in_quotes(command) +
                                          " is not a command that changes a cluster"));
     }
@@ -211,19 +202,19 @@ void Follower::handle(const Value& id, const Change& change) {
         return answer(id, patroni::Error{.kind = patroni::ErrorKind::limit,
                                          .message = "too many changes are running"});
     }
-    const auto process = std::make_shared<pid_t>(0);
-    const auto run = patroni::serve::run_patctl(
-        followed_.runtime.impl().context, arguments_for(change), nullptr,
-        [this, id, process, is_plan = !change.execute](const patroni::serve::PatctlResult& end) {
-            changes_.erase(*process);
-            answer(id, change_answer(end, is_plan));
-        },
-        k_change_timeout);
-    if (!run) {
-        return answer(id, run.error());
+    const auto running = changes_.emplace(changes_.end(), id);
+    const auto on_end = [this, id, running,
+                         is_plan = !change.execute](const patctl::CommandResult& result) {
+        changes_.erase(running);
+        answer(id, change_answer(result, is_plan));
+    };
+    try {
+        running->thread.emplace(followed_.runtime, arguments_for(change), followed_.environment,
+                                patctl::BackgroundChange::Callbacks{nullptr, on_end});
+    } catch (const patroni::Failure& failure) {
+        changes_.erase(running);
+        answer(id, failure.error());
     }
-    *process = *run;
-    changes_.emplace(*run, id);
 }
 
 Follower::Name Follower::name_of(const std::string& scope, std::optional<int> group) const {
@@ -241,11 +232,11 @@ std::vector<std::string> Follower::arguments_for(const Change& change) const {
         command == "drain"
             ? Name(change.scope.empty() ? followed_.scope : change.scope, change.group)
             : name_of(change.scope, change.group);
-    std::vector<std::string> arguments{"/proc/self/exe", command};
+    std::vector<std::string> arguments{command};
     arguments.insert(arguments.end(), followed_.change_arguments->begin(),
                      followed_.change_arguments->end());
-    // Before the client's options, whose last one could take them as its value.
-    arguments.insert(arguments.end(), {"--format=json", change.execute ? "--yes" : "--dry-run"});
+    // Before the client's options, whose last one could take it as its value.
+    arguments.emplace_back(change.execute ? "--yes" : "--dry-run");
     if (group) {
         arguments.push_back("--group=" + std::to_string(*group));
     }

@@ -2,6 +2,7 @@
 
 #include "follow/client_request.hpp"
 #include "follow/record_queue.hpp"
+#include "patctl/change/background_change.hpp"
 #include "patctl/source/source.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -12,12 +13,12 @@
 #include <patroni/runtime.hpp>
 
 #include <functional>
+#include <list>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <sys/types.h>
 #include <tuple>
 #include <vector>
 
@@ -36,6 +37,7 @@ struct Followed {
     RecordQueue records;
     /// The options of patctl for the same source; nullopt: changes are refused.
     std::optional<std::vector<std::string>> change_arguments;
+    patroni::config::Environment environment;  ///< For changes.
 };
 
 /// Prints the events for one client and answers its requests, on the thread of the runtime.
@@ -43,6 +45,7 @@ class Follower {
 public:
     /// `followed` must outlive this object. `print` must not destroy it.
     Follower(Followed& followed, std::function<void(const std::string&)> print);
+    /// Stops the changes, and waits for their ends.
     ~Follower();
     Follower(const Follower&) = delete;
     Follower& operator=(const Follower&) = delete;
@@ -55,6 +58,10 @@ public:
 private:
     using Pool = std::tuple<std::string, std::optional<int>, bool>;
     using Name = std::pair<std::string, std::optional<int>>;  ///< Scope and group.
+    struct RunningChange {
+        patroni::Value id;
+        std::optional<patctl::BackgroundChange> thread = std::nullopt;
+    };
 
     void print(const patroni::Value& line) const;
     void send_heartbeat();
@@ -93,7 +100,7 @@ private:
     std::map<Pool, std::unique_ptr<patroni::PoolGuard>> guards_;
     std::shared_ptr<const patroni::Topology> printed_;
     std::map<std::string, patroni::Operation> selects_;
-    std::map<pid_t, patroni::Value> changes_;  ///< The id of each, by its process group.
+    std::list<RunningChange> changes_;
     std::size_t open_queries_ = 0;
     std::size_t open_requests_ = 0;
     bool has_requests_ = false;

@@ -17,6 +17,7 @@ int report_failure(const patroni::Error& error, Terminal& terminal, const std::s
                                  ? std::string()
                                  : std::string(to_string(error.kind)) + ": ";
     print_advice(terminal, kind + to_line(error));
+    terminal.last_error = error;
     if (error.tls_cause == patroni::TlsCause::untrusted && !tls_advice.empty()) {
         terminal.err("patctl: " + tls_advice + "\n");
         terminal.last_message += ". " + tls_advice;

@@ -38,6 +38,7 @@ struct Terminal {
     /// For that other command: the result of each change, and the last error or advice.
     std::vector<patroni::codec::OperationReport> reports = {};
     std::string last_message = {};
+    std::optional<patroni::Error> last_error = std::nullopt;
     bool out_is_terminal = false;
     bool err_is_terminal = false;
     patroni::config::Environment environment = patroni::config::Environment::of_process();

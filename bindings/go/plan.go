@@ -122,7 +122,7 @@ func (w *Watcher) change(ctx context.Context, change request) (*Outcome, error) 
 	switch {
 	case err != nil:
 		return nil, err
-	case answer.ExitCode == 0 && answer.Failure != nil: // patctl was killed, and has no exit code.
+	case answer.ExitCode == 0 && answer.Failure != nil: // An older patctl has lost the process of the change.
 		return nil, answer.Failure
 	case answer.ExitCode != 0 && len(answer.Steps) == 0:
 		return nil, errorOf(answer.Message)

@@ -35,12 +35,13 @@ type process struct {
 
 	mu      sync.Mutex
 	waiting map[uint64]chan line
+	changes map[uint64]bool // The changes without an answer, even if their callers have left.
 }
 
 func newProcess(number uint64, maxSilence time.Duration) *process {
 	return &process{
 		number: number, maxSilence: maxSilence,
-		requests: make(chan request, maxUnwritten), ended: make(chan struct{}), waiting: map[uint64]chan line{},
+		requests: make(chan request, maxUnwritten), ended: make(chan struct{}), waiting: map[uint64]chan line{}, changes: map[uint64]bool{},
 	}
 }
 
@@ -67,7 +68,7 @@ func (p *process) run(ctx context.Context, command, variables []string, log func
 	cmd := exec.CommandContext(ctx, command[0], command[1:]...)
 	cmd.Stdout, cmd.Stderr = writer, &errorText
 	cmd.Env = append(os.Environ(), variables...)
-	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
+	cmd.Cancel = func() error { return p.terminate(cmd.Process) }
 	cmd.WaitDelay = killDelay
 	setOwnGroup(cmd)
 	input, err := cmd.StdinPipe()
@@ -91,6 +92,21 @@ func (p *process) run(ctx context.Context, command, variables []string, log func
 		err = errorText.explain(command[0], waited)
 	}
 	return err
+}
+
+// terminate sends SIGTERM. The program then stops its changes and withdraws their announcements, so it must not be killed too early.
+func (p *process) terminate(program *os.Process) error {
+	err := program.Signal(syscall.SIGTERM)
+	p.mu.Lock()
+	hasChanges := len(p.changes) > 0
+	p.mu.Unlock()
+	if err != nil || !hasChanges {
+		return err
+	}
+	for end := time.Now().Add(stopLimit); time.Now().Before(end) && program.Signal(syscall.Signal(0)) == nil; {
+		time.Sleep(20 * time.Millisecond)
+	}
+	return nil
 }
 
 // exchange writes requests and reads lines until the output or the context ends, and closes the output. The error is nil if patctl has closed it.
@@ -191,6 +207,7 @@ func (p *process) answer(received line) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	delete(p.changes, *received.ID)
 	if caller := p.waiting[*received.ID]; caller != nil {
 		caller <- received
 		delete(p.waiting, *received.ID)
@@ -205,6 +222,9 @@ func (p *process) send(ctx context.Context, r request) (line, bool, error) {
 	answer := make(chan line, 1)
 	p.mu.Lock()
 	p.waiting[r.ID] = answer
+	if r.Ask == "execute" {
+		p.changes[r.ID] = true
+	}
 	p.mu.Unlock()
 	defer func() {
 		p.mu.Lock()
@@ -242,7 +262,7 @@ func (p *process) send(ctx context.Context, r request) (line, bool, error) {
 	return line{}, true, contextError(ctx, MayHaveBeenSent, "patctl follow has not responded to "+r.Ask+" yet")
 }
 
-// stopLimit is the wait for the result of a stopped change. patctl ends within 8 s.
+// stopLimit is the wait for the result of a stopped change. A withdrawal takes up to 5 s.
 const stopLimit = 10 * time.Second
 
 // stopChange returns the answer that says what a change has done until it was stopped, or false without one.

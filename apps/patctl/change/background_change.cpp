@@ -50,6 +50,7 @@ CommandResult run_without_user(const std::vector<std::string>& arguments,
         terminal.last_message = std::string("internal: ") + failure.what() + ". Check the cluster";
     }
     result.steps = std::move(terminal.reports);
+    result.error = std::move(terminal.last_error);
     for (const std::string& warning : terminal.warnings) {
         result.notices.push_back(patroni::without_userinfo(warning));
     }

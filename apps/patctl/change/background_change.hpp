@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <stop_token>
 #include <string>
 #include <string_view>
@@ -25,6 +26,7 @@ struct CommandResult {
     std::vector<std::string> notices = {};
     /// Its last error or advice; empty: none. An error begins with its kind: "config: ...".
     std::string message = {};
+    std::optional<patroni::Error> error = {};  ///< The last one.
 };
 
 /// True for "switchover" and the other commands that have --dry-run.

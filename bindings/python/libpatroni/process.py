@@ -14,8 +14,8 @@ from .errors import EXIT_USAGE, ConfigurationError, PatroniError
 from .log import log
 from .program import loader_error, start_error
 
-#: Seconds to wait for the end of the process after a signal.
-STOP_LIMIT = 3.0
+#: Seconds to wait for the end of the process after a signal. It first stops its changes, and withdraws their announcements.
+STOP_LIMIT = 9.0
 WARNING = b"patctl: warning: "
 
 
