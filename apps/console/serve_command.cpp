@@ -272,10 +272,12 @@ void serve(const Options& options, Terminal& terminal) {
     auto [address, access] = listen_settings(options).value();
     auto sources = named_sources(options, terminal).value();
     auto changes = change_settings(options, sources).value();
+    changes.environment = terminal.environment;
     auto peers = peer_settings(options, terminal).value();
     const std::string url = public_url(options, address).value();
 
     patroni::serve::prepare_process();
+    patroni::serve::take_standard_input();
     patroni::Runtime runtime;
     const patctl::StopSignals signals(runtime, [&] { runtime.stop(); }, k_grace);
     Site* pages = nullptr;

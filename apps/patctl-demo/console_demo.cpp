@@ -79,7 +79,7 @@ void troubles(Simulator& sim) {
 }  // namespace
 
 int main(int argc, char** argv) {
-    // The console runs this program as patctl to change clusters.
+    // The console runs this program as patctl for doctor and postmortem.
     const std::vector<std::string> given(argv + (argc > 0 ? 1 : 0), argv + argc);
     if (!given.empty() && !given.front().starts_with('-')) {
         auto terminal = patctl::Terminal::of_process();

@@ -38,15 +38,13 @@ std::optional<Pipe> open_pipe() {
 /// Reads the output of one run until its end. Its pending operations keep it alive.
 class Run : public std::enable_shared_from_this<Run> {
 public:
-    using OnMessages = std::function<void(const std::string&)>;
     using OnEnd = std::function<void(const PatctlResult&)>;
 
-    Run(boost::asio::io_context& context, pid_t process, OnMessages on_messages, OnEnd on_end)
+    Run(boost::asio::io_context& context, pid_t process, OnEnd on_end)
         : process_(process),
           output_{Stream(context), {}, result_.output},
           errors_{Stream(context), {}, result_.messages},
           limit_(context),
-          on_messages_(std::move(on_messages)),
           on_end_(std::move(on_end)) {}
 
     void begin(Descriptor output, Descriptor errors, std::chrono::seconds limit) {
@@ -75,9 +73,6 @@ private:
                 if (source.text.size() < k_max_text_bytes) {
                     source.text.append(source.buffer.data(), size);
                 }
-                if (&source == &self->errors_ && self->on_messages_) {
-                    self->on_messages_(source.text);
-                }
                 self->read(source);
             });
     }
@@ -97,7 +92,6 @@ private:
     Source output_;
     Source errors_;
     transport::LoopTimer limit_;
-    OnMessages on_messages_;
     OnEnd on_end_;
     int open_streams_ = 2;
 };
@@ -129,7 +123,6 @@ std::string PatctlResult::last_message() const {
 }
 
 Result<pid_t> run_patctl(boost::asio::io_context& context, std::vector<std::string> arguments,
-                         std::function<void(const std::string&)> on_messages,
                          std::function<void(const PatctlResult&)> on_end,
                          std::chrono::seconds limit) {
     auto output = open_pipe();
@@ -141,7 +134,7 @@ Result<pid_t> run_patctl(boost::asio::io_context& context, std::vector<std::stri
     const auto process = start_program(std::move(arguments), own_environment(),
                                        output->writer.number(), errors->writer.number());
     if (process) {
-        std::make_shared<Run>(context, *process, std::move(on_messages), std::move(on_end))
+        std::make_shared<Run>(context, *process, std::move(on_end))
             ->begin(std::move(output->reader), std::move(errors->reader), limit);
     }
     return process;

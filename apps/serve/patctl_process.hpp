@@ -24,13 +24,11 @@ struct PatctlResult {
     std::string last_message() const;
 };
 
-/// Runs patctl in a child process. `arguments` begin with the program. `on_messages` gets all of
-/// its messages so far whenever there are more. `on_end` is called once on the thread of `context`,
-/// unless this returns an Error. After `limit` the process is killed. Returns its process group,
-/// which is valid until `on_end`: after SIGTERM patctl prints the result so far and exits within
-/// eight seconds.
+/// Runs `patctl doctor` or `postmortem` in a child process, which can be killed. `arguments` begin
+/// with the program. `on_end` is called once on the thread of `context`, unless this returns an
+/// Error. After `limit` the process is killed. Returns its process group, which is valid until
+/// `on_end`.
 Result<pid_t> run_patctl(boost::asio::io_context& context, std::vector<std::string> arguments,
-                         std::function<void(const std::string&)> on_messages,
                          std::function<void(const PatctlResult&)> on_end,
                          std::chrono::seconds limit);
 

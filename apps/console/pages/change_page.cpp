@@ -112,8 +112,10 @@ Html plan_details(const EventLog& events, const Change& change) {
         if (const std::string summary = text_field(step, "summary"); !summary.empty()) {
             html << "<li><b>"_html << summary << "</b>"_html;
         }
-        for (const Value& warning : list_field(step, "warnings")) {
-            html << "<li class=warn>"_html << *warning.if_string();
+        for (const char* field : {"notices", "warnings"}) {
+            for (const Value& warning : list_field(step, field)) {
+                html << "<li class=warn>"_html << *warning.if_string();
+            }
         }
     }
     std::vector<std::string> requests;

@@ -3,7 +3,6 @@
 #include "advice/words.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "client/runtime_impl.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "console/site/hidden_paths.hpp"
@@ -14,17 +13,18 @@
 
 #include <algorithm>
 #include <array>
-#include <csignal>
+#include <set>
 
 namespace console {
 namespace {
 
+using patctl::CommandResult;
 using patroni::Error;
 using patroni::ErrorKind;
 using patroni::Result;
 using patroni::Value;
+using patroni::codec::OperationReport;
 using patroni::codec::text_field;
-using patroni::serve::PatctlResult;
 using Target = ChangeKind::Target;
 
 constexpr std::array k_kinds{
@@ -42,41 +42,53 @@ constexpr std::size_t k_max_changes = 1000;
 constexpr int k_max_plans_per_user = 4;
 constexpr std::size_t k_max_planning_users = 10;
 /// Unresponsive members delay a plan, and so does a candidate that must catch up.
-constexpr std::chrono::seconds k_plan_timeout{40};
-constexpr std::chrono::hours k_change_timeout{24};
+constexpr const char* k_plan_timeout = "--timeout=40";
+constexpr std::size_t k_max_messages_bytes = std::size_t{1024} * 1024;
 
-std::string result_text(const std::vector<Value>& documents) {
-    for (auto document = documents.rbegin(); document != documents.rend(); ++document) {
-        for (const char* field : {"error", "outcome"}) {
-            const Value result = patroni::codec::object_field(*document, field);
-            const std::string message = text_field(result, "message");
-            const std::string server_text = text_field(result, "server_text");
-            if (!message.empty() || !server_text.empty()) {
-                const std::string step =
-                    documents.size() > 1 ? text_field(*document, "summary") : std::string();
-                return step + (step.empty() ? "" : ": ") + message +
-                       (server_text.empty() ? "" : " (" + server_text + ")");
-            }
+/// Empty for a step of a dry run that is possible.
+std::string result_text(const OperationReport& step) {
+    if (step.error) {
+        return step.error->message;
+    }
+    if (!step.outcome) {
+        return "";
+    }
+    const std::string& server_text = step.outcome->server_text.raw();
+    return step.outcome->message + (server_text.empty() ? "" : " (" + server_text + ")");
+}
+
+/// That of the last step which has one.
+std::string result_text(const CommandResult& result) {
+    for (auto step = result.steps.rbegin(); step != result.steps.rend(); ++step) {
+        const std::string text = result_text(*step);
+        if (text.empty()) {
+            continue;
         }
+        const bool needs_name = result.steps.size() > 1 && !step->plan.summary.empty();
+        return needs_name ? step->plan.summary + ": " + text : text;
     }
     return "";
 }
 
-std::vector<std::string> notices_of(const std::vector<Value>& documents) {
+std::vector<std::string> notices_of(const CommandResult& result) {
     std::vector<std::string> notices;
-    for (const Value& document : documents) {
-        for (const Value& notice : patroni::codec::list_field(document, "notices")) {
-            notices.push_back(*notice.if_string());
-        }
+    for (const OperationReport& step : result.steps) {
+        notices.insert(notices.end(), step.notices.begin(), step.notices.end());
         // The message of a leader change says whether commits may be missing.
-        const Value outcome = patroni::codec::object_field(document, "outcome");
-        const std::string message = text_field(outcome, "message");
-        if (!text_field(outcome, "new_leader").empty() && !message.empty() &&
-            std::ranges::count(notices, message) == 0) {
-            notices.push_back(message);
+        if (step.outcome && step.outcome->new_leader && !step.outcome->message.empty() &&
+            std::ranges::count(notices, step.outcome->message) == 0) {
+            notices.push_back(step.outcome->message);
         }
     }
     return notices;
+}
+
+std::vector<Value> documents_of(const CommandResult& result) {
+    std::vector<Value> documents;
+    for (const OperationReport& step : result.steps) {
+        documents.push_back(patroni::codec::operation_document(step));
+    }
+    return documents;
 }
 
 std::string summary_of(const Change& change) {
@@ -85,11 +97,24 @@ std::string summary_of(const Change& change) {
     return text.empty() ? std::string(change.kind->command) + " " + change.member : text;
 }
 
-/// A killed patctl may have sent its request.
-std::string outcome_word(const std::optional<int>& exit_code) {
-    return exit_code == patctl::exit_done                     ? "done"
-           : !exit_code || *exit_code == patctl::exit_unknown ? "unknown"
-                                                              : "failed";
+std::string outcome_word(int exit_code) {
+    switch (exit_code) {
+        case patctl::exit_done:
+            return "done";
+        case patctl::exit_unknown:
+            return "unknown";
+        default:
+            return "failed";
+    }
+}
+
+/// The options that name the member, as a user would type them.
+std::string member_words(const Change& change) {
+    if (change.member.empty()) {
+        return change.kind->target == Target::any_member ? " --rolling" : "";
+    }
+    const std::string option = change.kind->target == Target::candidate ? " --candidate " : " ";
+    return option + patroni::shell_word(change.member);
 }
 
 std::shared_ptr<Change> new_change(const Row& row, const ChangeKind& kind, std::string member,
@@ -105,15 +130,10 @@ std::shared_ptr<Change> new_change(const Row& row, const ChangeKind& kind, std::
         announced && kind.can_be_announced && row.cluster->status().paused != true;
     change->leader = row.cluster->published().leader;
     change->planned_at = patroni::wall_now();
-    using patroni::shell_word;
     change->command =
         patroni::advice::command_text(kind.command, row.store->options + row.store->login_options,
                                       change->cluster) +
-        (kind.target == Target::any_member && change->member.empty() ? " --rolling"
-         : change->member.empty()                                    ? ""
-         : kind.target == Target::candidate ? " --candidate " + shell_word(change->member)
-                                            : " " + shell_word(change->member)) +
-        (change->is_announced ? " --announce" : "");
+        member_words(*change) + (change->is_announced ? " --announce" : "");
     return change;
 }
 
@@ -135,24 +155,38 @@ Changes::Changes(patroni::Runtime& runtime, FleetMonitor& fleet, Settings settin
       settings_(std::move(settings)),
       on_progress_(std::move(on_progress)) {}
 
-void Changes::stop_all() {
-    is_ending_ = true;
-    for (const auto& [id, group] : runs_) {
+/// Their destructors wait for one after the other.
+Changes::~Changes() {
+    for (OpenPlan& plan : open_plans_) {
+        plan.thread->stop();
+    }
+    for (const auto& [id, run] : runs_) {
         stop(id);
-    }
-    const auto end = std::chrono::steady_clock::now() + k_stop_timeout;
-    while (!runs_.empty() && std::chrono::steady_clock::now() < end) {
-        runtime_.run_for(std::chrono::milliseconds(20));
-    }
-    while (!runs_.empty()) {
-        this->end(*changes_.at(runs_.begin()->first),
-                  {.exit_code = {}, .output = {}, .messages = "patctl serve was stopped"});
     }
 }
 
-void Changes::stop(const std::string& id) const {
-    if (const auto run = runs_.find(id); run != runs_.end() && run->second != 0) {
-        ::kill(-run->second, SIGTERM);
+void Changes::stop_all() {
+    const auto end = std::chrono::steady_clock::now() + k_stop_timeout;
+    while (!runs_.empty() && std::chrono::steady_clock::now() < end) {
+        for (const auto& [id, run] : runs_) {
+            stop(id);
+        }
+        runtime_.run_for(std::chrono::milliseconds(20));
+    }
+    for (const auto& [id, run] : runs_) {
+        this->end(*changes_.at(id),
+                  {.exit_code = patctl::exit_unknown, .message = "patctl serve was stopped"});
+    }
+}
+
+void Changes::stop(const std::string& id) {
+    const auto run = runs_.find(id);
+    if (run == runs_.end()) {
+        return;
+    }
+    run->second.is_stopped = true;
+    if (run->second.thread) {
+        run->second.thread->stop();
     }
 }
 
@@ -172,8 +206,10 @@ std::vector<std::string> Changes::Settings::command(std::string_view name,
 }
 
 /// With --leader and --if-plan, patctl refuses a change if the cluster no longer matches its plan.
-std::vector<std::string> Changes::arguments_for(const Change& change, const char* mode) const {
+std::vector<std::string> Changes::arguments_for(const Change& change,
+                                                const std::vector<std::string>& mode) const {
     std::vector<std::string> arguments = settings_.command(change.kind->command, change.store);
+    arguments.erase(arguments.begin());  // The program.
     const auto slash = change.cluster.find('/');
     if (slash != std::string::npos) {
         arguments.push_back("--group=" + change.cluster.substr(slash + 1));
@@ -199,8 +235,8 @@ std::vector<std::string> Changes::arguments_for(const Change& change, const char
             arguments.push_back("--if-plan=" + fingerprint);
         }
     }
-    arguments.insert(arguments.end(),
-                     {"-v", "--format=json", mode, "--", change.cluster.substr(0, slash)});
+    arguments.insert(arguments.end(), mode.begin(), mode.end());
+    arguments.insert(arguments.end(), {"--", change.cluster.substr(0, slash)});
     return arguments;
 }
 
@@ -210,9 +246,13 @@ std::string Changes::plan_refusal(const Row& row, const Change& change,
     if (!change.member.empty() && row.cluster->published().find(change.member) == nullptr) {
         return "there is no member " + patroni::in_quotes(change.member);
     }
-    const auto open = open_plans_.find(user);
-    const bool is_limited = open != open_plans_.end() ? open->second >= k_max_plans_per_user
-                                                      : open_plans_.size() >= k_max_planning_users;
+    std::set<std::string> users{user};
+    for (const OpenPlan& plan : open_plans_) {
+        users.insert(plan.user);
+    }
+    const bool is_limited =
+        users.size() > k_max_planning_users ||
+        std::ranges::count(open_plans_, user, &OpenPlan::user) >= k_max_plans_per_user;
     return change.id.empty() || is_limited
                ? "too many plans are being created; try again in a moment"
                : "";
@@ -225,35 +265,22 @@ void Changes::plan(const Row& row, const ChangeKind& kind, std::string member, b
     if (!change->refusal.empty()) {
         return on_planned(change);
     }
-    ++open_plans_[user];
-    const auto run = patroni::serve::run_patctl(
-        runtime_.impl().context, arguments_for(*change, "--dry-run"), nullptr,
-        [this, alive = std::weak_ptr(alive_), change, on_planned, user](const PatctlResult& ended) {
-            if (alive.expired()) {
-                return;
-            }
-            finish_plan(user);
-            change->plan = ended.documents();
-            change->refusal = result_text(change->plan);
-            if (change->plan.empty() || !ended.exit_code) {
-                change->refusal = ended.exit_code && !ended.messages.empty()
-                                      ? ended.last_message()
-                                      : "patctl could not create the plan; try again";
-            }
-            store(change);
-            on_planned(change);
-        },
-        k_plan_timeout);
-    if (!run) {
-        finish_plan(user);
-        change->refusal = run.error().message;
+    const auto open = open_plans_.emplace(open_plans_.end(), user);
+    const auto on_end = [this, open, change, on_planned](const CommandResult& result) {
+        open_plans_.erase(open);
+        change->plan = documents_of(result);
+        change->refusal = result.steps.empty() ? result.message : result_text(result);
+        store(change);
         on_planned(change);
-    }
-}
-
-void Changes::finish_plan(const std::string& user) {
-    if (--open_plans_[user] == 0) {
-        open_plans_.erase(user);
+    };
+    try {
+        open->thread.emplace(runtime_, arguments_for(*change, {"--dry-run", k_plan_timeout}),
+                             settings_.environment,
+                             patctl::BackgroundChange::Callbacks{nullptr, on_end});
+    } catch (const patroni::Failure& failure) {
+        open_plans_.erase(open);
+        change->refusal = failure.error().message;
+        on_planned(change);
     }
 }
 
@@ -269,7 +296,7 @@ void Changes::store(const std::shared_ptr<Change>& change) {
 }
 
 std::shared_ptr<const Change> Changes::active_change(const Row& row) const {
-    for (const auto& [id, group] : runs_) {
+    for (const auto& [id, run] : runs_) {
         if (const auto change = find(id); change && change->path == row.path()) {
             return change;
         }
@@ -308,7 +335,7 @@ Result<std::shared_ptr<const Change>> Changes::execute(const std::string& id,
     }
     change->user = user;
     change->began = patroni::wall_now();
-    runs_[id] = 0;
+    runs_.try_emplace(id);
     write_audit(*change, "begin", user);
     Event event{.at = *change->began,
                 .store = change->store,
@@ -334,51 +361,47 @@ bool Changes::is_outdated(const Change& change) const {
 }
 
 void Changes::run(const std::shared_ptr<Change>& change) {
-    if (is_ending_) {
-        return end(*change, {.exit_code = patctl::exit_failed,
-                             .output = {},
-                             .messages = "nothing was changed: patctl serve was stopped"});
+    const auto on_text = [this, change](const std::string& text) {
+        if (change->messages.size() < k_max_messages_bytes) {
+            change->messages += text;
+            on_progress_(*change);
+        }
+    };
+    const auto on_end = [this, change](const CommandResult& result) {
+        runs_.erase(change->id);
+        if (!change->ended) {  // `stop_all` may have given up on it.
+            end(*change, result);
+        }
+    };
+    Run& run = runs_.at(change->id);
+    if (run.is_stopped) {
+        return on_end({.exit_code = patctl::exit_failed,
+                       .message = "nothing was changed: it was stopped before its begin"});
     }
-    const auto run = patroni::serve::run_patctl(
-        runtime_.impl().context, arguments_for(*change, "--yes"),
-        [this, alive = std::weak_ptr(alive_), change](const std::string& messages) {
-            if (!alive.expired()) {
-                change->messages = messages;
-                on_progress_(*change);
-            }
-        },
-        [this, alive = std::weak_ptr(alive_), change](const PatctlResult& ended) {
-            if (!alive.expired()) {
-                end(*change, ended);
-            }
-        },
-        k_change_timeout);
-    if (!run) {
-        return end(
-            *change,
-            {.exit_code = patctl::exit_failed, .output = {}, .messages = run.error().message});
+    try {
+        run.thread.emplace(runtime_, arguments_for(*change, {"--yes", "-v"}), settings_.environment,
+                           patctl::BackgroundChange::Callbacks{on_text, on_end});
+    } catch (const patroni::Failure& failure) {
+        return on_end({.exit_code = patctl::exit_failed, .message = failure.error().message});
     }
-    runs_[change->id] = *run;
     on_progress_(*change);
 }
 
-void Changes::end(Change& change, const PatctlResult& run) {
+void Changes::end(Change& change, const CommandResult& result) {
     change.ended = patroni::wall_now();
-    change.steps = run.documents();
-    change.messages = run.messages;
-    change.outcome = outcome_word(run.exit_code);
-    change.result = result_text(change.steps);
-    if (run.exit_code == patctl::exit_done) {
-        const auto notices = notices_of(change.steps);
+    change.steps = documents_of(result);
+    change.outcome = outcome_word(result.exit_code);
+    change.result = result_text(result);
+    if (result.exit_code == patctl::exit_done) {
+        const auto notices = notices_of(result);
         change.result = "after " + patroni::duration_text(*change.ended - *change.began) +
                         (notices.empty() ? "" : ". " + patroni::joined(notices, ". "));
-    } else if (change.result.empty()) {
-        change.result = run.last_message();
+    } else if (change.result.empty() || result.steps.back().succeeded()) {
+        change.result = result.message;  // Something else than a step has ended the command.
     }
-    runs_.erase(change.id);
     ++counts_[{std::string(change.kind->command), change.outcome}];
     // Viewers read the events. An error in the configuration names a file.
-    const bool may_name_file = run.exit_code == patctl::exit_usage;
+    const bool may_name_file = result.exit_code == patctl::exit_usage;
     fleet_.events().end_change(
         change.event, *change.ended,
         change.outcome + " " + (may_name_file ? without_paths(change.result) : change.result));

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "console/watch/fleet_monitor.hpp"
-#include "serve/patctl_process.hpp"
+#include "patctl/change/background_change.hpp"
 
 #include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
@@ -11,6 +11,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -65,15 +66,17 @@ struct Change {
     std::string result = {};
 };
 
-/// Plans and executes changes as runs of patctl. The user is logged before the first request.
+/// Plans and executes changes with the commands of patctl, each on a thread. The user is logged
+/// before the first request.
 class Changes {
 public:
     struct Settings {
-        std::string program = "/proc/self/exe";
+        std::string program = "/proc/self/exe";  ///< For doctor and postmortem.
         std::map<std::string, std::vector<std::string>> sources = {};
         std::set<std::string, std::less<>> allowed = {};
         /// Gets a line of JSON at the begin and the end of a change.
         std::function<void(const std::string&)> audit = {};
+        patroni::config::Environment environment = {};
 
         /// The program, the command, and the options that select a DCS.
         std::vector<std::string> command(std::string_view name, const std::string& store) const;
@@ -82,7 +85,7 @@ public:
 
     Changes(patroni::Runtime& runtime, FleetMonitor& fleet, Settings settings,
             std::function<void(const Change&)> on_progress);
-    ~Changes() = default;
+    ~Changes();
     Changes(const Changes&) = delete;
     Changes& operator=(const Changes&) = delete;
 
@@ -90,14 +93,14 @@ public:
         return settings_.allowed.contains(kind.command);
     }
 
-    /// Runs patctl with `--dry-run`. `announced` is ignored where it is impossible.
+    /// Makes a dry run. `announced` is ignored where it is impossible.
     void plan(const Row& row, const ChangeKind& kind, std::string member, bool announced,
               const std::string& user, const OnPlanned& on_planned);
     /// For an id that `find` knows. A second call changes nothing. Error conflict: the cluster has
     /// changed since the plan, or another change is running.
     patroni::Result<std::shared_ptr<const Change>> execute(const std::string& id,
                                                            const std::string& user);
-    void stop(const std::string& id) const;
+    void stop(const std::string& id);
     /// Stops all changes, and waits some seconds for their results.
     void stop_all();
     void audit_refusal(const Change& change, const std::string& user,
@@ -110,14 +113,23 @@ public:
     }
 
 private:
+    struct OpenPlan {
+        std::string user;
+        std::optional<patctl::BackgroundChange> thread = std::nullopt;
+    };
+    struct Run {
+        bool is_stopped = false;
+        std::optional<patctl::BackgroundChange> thread = std::nullopt;  ///< Once it is logged.
+    };
+
     std::string plan_refusal(const Row& row, const Change& change, const std::string& user) const;
-    std::vector<std::string> arguments_for(const Change& change, const char* mode) const;
+    std::vector<std::string> arguments_for(const Change& change,
+                                           const std::vector<std::string>& mode) const;
     std::string execution_refusal(const Change& change) const;
     void store(const std::shared_ptr<Change>& change);
-    void finish_plan(const std::string& user);
     bool is_outdated(const Change& change) const;
     void run(const std::shared_ptr<Change>& change);
-    void end(Change& change, const patroni::serve::PatctlResult& run);
+    void end(Change& change, const patctl::CommandResult& result);
     void write_audit(const Change& change, std::string_view what, const std::string& user,
                      const std::string& message = "") const;
 
@@ -126,9 +138,8 @@ private:
     Settings settings_;
     std::function<void(const Change&)> on_progress_;
     std::map<std::string, std::shared_ptr<Change>, std::less<>> changes_;
-    bool is_ending_ = false;
-    std::map<std::string, int> open_plans_;
-    std::map<std::string, pid_t> runs_;  ///< Process groups of patctl by change; 0: none yet.
+    std::list<OpenPlan> open_plans_;
+    std::map<std::string, Run> runs_;  ///< By the id of the change.
     std::map<std::pair<std::string, std::string>, std::uint64_t> counts_;
     std::shared_ptr<const bool> alive_ = std::make_shared<bool>(true);
 };

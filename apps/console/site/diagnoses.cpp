@@ -107,7 +107,7 @@ void Diagnoses::start(const Row& row) {
         return drop_oldest();
     }
     const auto run = patroni::serve::run_patctl(
-        runtime_.impl().context, arguments_for(row), nullptr,
+        runtime_.impl().context, arguments_for(row),
         [this, alive = std::weak_ptr(alive_), path](const PatctlResult& ended) {
             if (!alive.expired()) {
                 end(path, ended);

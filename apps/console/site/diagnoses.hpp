@@ -2,6 +2,7 @@
 
 #include "console/site/changes.hpp"
 #include "console/watch/fleet_monitor.hpp"
+#include "serve/patctl_process.hpp"
 
 #include <patroni/runtime.hpp>
 #include <patroni/timestamp.hpp>

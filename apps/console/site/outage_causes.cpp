@@ -5,6 +5,7 @@
 #include "codec/fields.hpp"
 #include "console/api/api_documents.hpp"
 #include "console/site/hidden_paths.hpp"
+#include "serve/patctl_process.hpp"
 #include "settings/setting_value.hpp"
 
 #include <utility>
@@ -71,7 +72,7 @@ void OutageCauses::start_next() {
         {"--since=" + patroni::to_iso(outage->facts.outage->began - k_limit), "--timeout=30",
          "--format=json", "--", outage->cluster.substr(0, outage->cluster.find('/'))});
     const auto run = patroni::serve::run_patctl(
-        runtime_.impl().context, std::move(arguments), nullptr,
+        runtime_.impl().context, std::move(arguments),
         [this, alive = std::weak_ptr(alive_), outage = *std::move(outage)](const auto& ended) {
             if (alive.expired()) {
                 return;

@@ -1,24 +1,19 @@
 #include "console/site/changes.hpp"
 
 #include "support/event_loop.hpp"
-#include "support/own_file.hpp"
 
 #include <patroni/simulator.hpp>
 
 #include <gmock/gmock.h>
 
-#include <filesystem>
-#include <fstream>
-
 namespace console {
 namespace {
 
 using testing::AllOf;
-using testing::EndsWith;
 using testing::HasSubstr;
 using testing::StartsWith;
 
-/// Simulated clusters, with a script instead of patctl.
+/// Simulated clusters.
 class ChangesOfAFleet : public patroni::testing::TestWithRuntime {
 protected:
     ChangesOfAFleet() {
@@ -26,37 +21,29 @@ protected:
         fleet_.add("eu1", patroni::Seeds::etcd3(sim_.etcd().text()).value(), {}, "");
         fleet_.start();
         run_until([&] { return fleet_.stores().front()->is_complete(); });
-        write_program("echo '{\"outcome\":{\"message\":\"carried out\"}}'");
     }
 
-    /// `work` runs without --dry-run.
-    void write_program(const std::string& work) const {
-        std::ofstream(program_) << "#!/bin/sh\ncase \"$*\" in *--dry-run*) echo "
-                                   "'{\"summary\":\"pause it\"}'; exit;; esac\n"
-                                << work << "\n";
-        std::filesystem::permissions(program_, std::filesystem::perms::owner_all);
-    }
-    std::shared_ptr<const Change> planned(const std::string& member = "") {
+    std::shared_ptr<const Change> planned(const std::string& member = "",
+                                          const char* command = "pause") {
         std::shared_ptr<const Change> found;
-        changes_.plan(*fleet_.find("eu1", "one"), *find_change_kind("pause"), member, false, "anna",
+        changes_.plan(*fleet_.find("eu1", "one"), *find_change_kind(command), member, false, "anna",
                       [&](const std::shared_ptr<const Change>& change) { found = change; });
         EXPECT_TRUE(run_until([&] { return found != nullptr; }));
         return found;
     }
-    std::shared_ptr<const Change> executed() {
-        const auto change = planned();
+    std::shared_ptr<const Change> executed(const std::shared_ptr<const Change>& change) {
         EXPECT_TRUE(changes_.execute(change->id, "anna"));
         EXPECT_TRUE(run_until([&] { return change->ended.has_value(); }));
         return change;
     }
 
-    std::string program_ = patroni::testing::own_file("program");
-    patroni::Simulator sim_;
+    patroni::Simulator sim_{{.time = patroni::SimulatedTime::real, .time_scale = 20}};
     FleetMonitor fleet_{runtime_, [](const WatchedStore&, const WatchedCluster*) {}};
     std::string audit_;
     Changes changes_{runtime_,
                      fleet_,
-                     {.program = program_, .audit = [this](const auto& line) { audit_ += line; }},
+                     {.sources = {{"eu1", {"etcd3://" + sim_.etcd().text()}}},
+                      .audit = [this](const auto& line) { audit_ += line; }},
                      [](const Change&) {}};
 };
 
@@ -70,24 +57,32 @@ TEST_F(ChangesOfAFleet, ArePlannedThenExecutedOnce) {
     EXPECT_EQ(change->outcome, "done");
     ASSERT_TRUE(changes_.execute(change->id, "ben"));
     ASSERT_EQ(fleet_.events().all().size(), 1U);
-    EXPECT_THAT(fleet_.events().all().front().text, StartsWith("anna: pause it; done after"));
+    EXPECT_THAT(fleet_.events().all().front().text,
+                AllOf(StartsWith("anna: pause "), HasSubstr("; done after")));
     EXPECT_THAT(audit_, HasSubstr("\"audit\":\"begin\""));
     EXPECT_THAT(audit_, HasSubstr("\"audit\":\"end\""));
 }
 
 TEST_F(ChangesOfAFleet, ReportTheWarningsOfTheResult) {
-    write_program(
-        "echo '{\"warnings\":[\"sessions are closed\"],\"notices\":[\"a1 is silent\",\"check "
-        "it\"]}'");
-    EXPECT_THAT(executed()->result,
-                AllOf(StartsWith("after "), EndsWith(" s. a1 is silent. check it")));
+    sim_.maintenance();  // Otherwise Patroni would promote a2.
+    sim_.kill("a1");
+    sim_.expire();
+    ASSERT_TRUE(run_until([&] { return !fleet_.find("eu1", "one")->cluster->published().leader; }));
+    const auto change = executed(planned("a2", "failover"));
+    EXPECT_EQ(change->outcome, "done") << change->result;
+    EXPECT_THAT(change->result,
+                AllOf(StartsWith("after "), HasSubstr("the last commits of the old primary")));
 }
 
-TEST_F(ChangesOfAFleet, ReportAnUnknownOutcome) {
-    write_program("echo 'patctl: the connection broke' >&2; exit 4");
-    const auto change = executed();
-    EXPECT_EQ(change->outcome, "unknown");
-    EXPECT_EQ(change->result, "the connection broke");
+TEST_F(ChangesOfAFleet, HaveAnUnknownOutcomeAfterAStop) {
+    const auto change = planned("a2", "restart");
+    sim_.fault("a2", patroni::Fault::silent().on("POST /restart"));
+    ASSERT_TRUE(changes_.execute(change->id, "anna"));
+    ASSERT_TRUE(
+        run_until([&] { return change->messages.find("waiting for") != std::string::npos; }));
+    changes_.stop(change->id);
+    ASSERT_TRUE(run_until([&] { return change->ended.has_value(); }));
+    EXPECT_EQ(change->outcome, "unknown") << change->result;
 }
 
 TEST_F(ChangesOfAFleet, AreRefusedForAClusterThatHasChanged) {
@@ -101,21 +96,14 @@ TEST_F(ChangesOfAFleet, AreRefusedForAClusterThatHasChanged) {
 }
 
 TEST_F(ChangesOfAFleet, OnlyAcceptMembersOfTheStore) {
-    EXPECT_EQ(planned("a2")->refusal, "");
+    EXPECT_EQ(planned("a2", "restart")->refusal, "");
     EXPECT_THAT(planned("http://10.0.0.1/")->refusal, HasSubstr("there is no member"));
     EXPECT_THAT(planned(std::string("a2\0x", 4))->refusal, HasSubstr("there is no member"));
 }
 
 TEST_F(ChangesOfAFleet, AreRefusedWithoutAPlan) {
-    std::ofstream(program_) << "#!/bin/sh\nkill -9 $$\n";
-    EXPECT_THAT(planned()->refusal, HasSubstr("try again"));
-    std::ofstream(program_) << "#!/bin/sh\nexit 0\n";
-    EXPECT_THAT(planned()->refusal, HasSubstr("try again"));
-}
-
-TEST_F(ChangesOfAFleet, HaveAnUnknownOutcomeWhenKilled) {
-    write_program("kill -9 $$");
-    EXPECT_EQ(executed()->outcome, "unknown");
+    sim_.fault_etcd(patroni::Fault::refuse());
+    EXPECT_THAT(planned()->refusal, HasSubstr("nothing was changed"));
 }
 
 TEST_F(ChangesOfAFleet, AreRefusedAfterAnotherChange) {
@@ -127,7 +115,6 @@ TEST_F(ChangesOfAFleet, AreRefusedAfterAnotherChange) {
 }
 
 TEST_F(ChangesOfAFleet, RunOneAtATime) {
-    write_program("sleep 2");
     const auto first = planned();
     const auto second = planned();
     ASSERT_TRUE(changes_.execute(first->id, "anna"));
@@ -137,6 +124,7 @@ TEST_F(ChangesOfAFleet, RunOneAtATime) {
     changes_.stop_all();
     EXPECT_TRUE(first->ended) << "the result is known";
     EXPECT_EQ(first->outcome, "failed");
+    EXPECT_THAT(first->result, HasSubstr("nothing was changed"));
 }
 
 }  // namespace

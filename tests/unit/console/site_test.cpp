@@ -337,7 +337,8 @@ TEST_F(ConsoleFleet, ShowsWhichPrimaryToStop) {
 TEST_F(ConsoleFleet, ShowsNoButtonsAndNoFilesToAViewer) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
     watch("eu1", " -c /etc/secret.yml");
-    Site site(runtime_, fleet_, with_operator_anna(), {.program = "/bin/false"});
+    Site site(runtime_, fleet_, with_operator_anna(),
+              {.sources = {{"eu1", {"etcd3://" + sim_.etcd().text()}}}});
     EXPECT_THAT(get(site, "/c/eu1/one", "User: anna\r\n"),
                 AllOf(HasSubstr("Switch over…"), HasSubstr("/etc/secret.yml")));
     EXPECT_THAT(get(site, "/c/eu1/one", "User: ben\r\n"),
