@@ -12,6 +12,8 @@ type Step struct {
 	Group    *int     `json:"group"`
 	Summary  string   `json:"summary"`  // `switch over from "pg1" to "pg2"`
 	Warnings []string `json:"warnings"` // Side effects.
+	Notices  []string `json:"notices"`  // Other warnings, such as those for a whole rolling restart or drain.
+	Notes    []string `json:"notes"`    // Facts that are no warning, such as a check that could not run.
 	Result   *Result  `json:"outcome"`  // In a plan, only for a refusal or if there is nothing to do.
 	Verified bool     `json:"verified"` // The cluster shows the result.
 	Error    *Error   `json:"error"`

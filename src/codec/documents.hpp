@@ -55,6 +55,8 @@ struct OperationReport : ChangeReport {
     /// Warnings that are not in the plan: about the source, or about the result.
     std::vector<std::string> notices;
     std::string advice;  ///< What to do next; empty: nothing.
+    /// Facts that are no warning, such as a check that could not run.
+    std::vector<std::string> notes = {};
 };
 
 /// A source of a setting's value: `patctl edit-config --explain`.

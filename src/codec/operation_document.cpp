@@ -59,6 +59,7 @@ Value operation_document(const OperationReport& report) {
          {"error", or_null(report.error)},
          {"elapsed_ms", std::int64_t{report.elapsed.count()}},
          {"notices", array_of(report.notices)},
+         {"notes", array_of(report.notes)},
          {"advice", or_null(report.advice)},
          {"fingerprint", or_null(report.fingerprint)}});
 }

@@ -117,6 +117,9 @@ Html plan_details(const EventLog& events, const Change& change) {
                 html << "<li class=warn>"_html << *warning.if_string();
             }
         }
+        for (const Value& note : list_field(step, "notes")) {
+            html << "<li class=dim>"_html << *note.if_string();
+        }
     }
     std::vector<std::string> requests;
     for (const Value& step : change.plan) {

@@ -70,6 +70,7 @@ void ChangeDialog::print_findings(const std::vector<Finding>& findings,
         }
         if (finding.severity == Finding::Severity::note) {
             access_.reporter().say("  " + finding.message + "\n");
+            notes_.push_back(finding.message);
         } else {
             access_.reporter().warn(cluster, text_of(finding, cluster));
         }
@@ -89,6 +90,12 @@ patroni::codec::OperationReport ChangeDialog::conclude(std::string_view command,
     }
     patroni::codec::OperationReport report{change, std::string(command),
                                            std::exchange(terminal_.warnings, {}), ""};
+    report.notes = std::exchange(notes_, {});
+    for (const Finding& finding : change.plan.findings) {
+        if (finding.severity == Finding::Severity::note) {
+            report.notes.push_back(finding.message);
+        }
+    }
     if (change.problem && change.is_unknown()) {
         report.outcome->message = text_of(*change.problem, cluster);
     } else if (change.problem) {

@@ -59,6 +59,7 @@ private:
     const Options& options_;
     Terminal& terminal_;
     ClusterAccess access_;
+    std::vector<std::string> notes_;  ///< Printed by `print_findings`, for the next document.
 };
 
 int exit_code(const patroni::ChangeReport& report);

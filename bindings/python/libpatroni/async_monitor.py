@@ -118,6 +118,8 @@ class AsyncPlan(BasePlan):
     """Like `Plan`."""
 
     monitor: AsyncMonitor = field(repr=False)
+    #: Facts that are no warning, such as a check that could not run.
+    notes: tuple[str, ...] = ()
 
     async def execute(self) -> Outcome:
         """Like `Plan.execute`."""

@@ -117,6 +117,8 @@ class Plan(BasePlan):
     """A change that has not been carried out, from `Monitor.prepare`."""
 
     monitor: Monitor = field(repr=False)
+    #: Facts that are no warning, such as a check that could not run.
+    notes: tuple[str, ...] = ()
 
     def execute(self) -> Outcome:
         """Carries out the change once, and waits until the cluster shows it. The `delivery` of a PatroniError says whether it was sent."""

@@ -20,7 +20,7 @@ from .request import Request
 
 P = TypeVar("P")
 
-#: Seconds to wait for the result of a stopped change. patctl ends within 8 s.
+#: Seconds to wait for the result of a stopped change. A withdrawal takes up to 5 s.
 STOP_LIMIT = 10.0
 
 
@@ -47,8 +47,8 @@ class Change:
                     arguments.append(f"{option}={one}")
         return cls((*arguments, *(() if host is None else ("--", host))), scope)
 
-    def prepare(self, make_plan: Callable[[Change, str, tuple[str, ...], str | None], P]) -> Request[P]:
-        """Requests a plan. `make_plan` gets the fields of BasePlan."""
+    def prepare(self, make_plan: Callable[..., P]) -> Request[P]:
+        """Requests a plan. `make_plan` gets the fields of BasePlan, and `notes`."""
 
         def read(response: Mapping[str, Any]) -> P:
             steps = _steps(response)
@@ -59,7 +59,8 @@ class Change:
             planned = replace(self, fingerprints=fingerprints if steps else ("none",))
             # A change without an effect has no summary, but a message.
             return make_plan(planned, "; ".join([step["summary"] for step in steps if step["summary"]] or [message for is_done, message in results if is_done]),
-                        tuple(warning for step in steps for warning in step["warnings"]), "; ".join(refusals) or None)
+                        tuple(warning for step in steps for warning in (*step.get("notices", ()), *step["warnings"])), "; ".join(refusals) or None,
+                        notes=tuple(note for step in steps for note in step.get("notes", ())))
 
         return Request("prepare", read, scope=self.scope, command=self.arguments)
 
