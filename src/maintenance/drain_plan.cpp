@@ -7,43 +7,21 @@
 #include "maintenance/drain.hpp"
 #include "maintenance/findings.hpp"
 #include "maintenance/server_files.hpp"
+#include "maintenance/stalled_replicas.hpp"
 
 #include <patroni/diagnosis.hpp>
 
 #include <algorithm>
-#include <functional>
 #include <set>
 
 namespace patroni::maintenance {
 namespace {
 
 constexpr std::chrono::milliseconds k_quorum_timeout{6000};
-constexpr std::chrono::seconds k_catch_up_timeout{10};
 
 /// The messages of several clusters appear together.
 std::string about(const DrainedMember& local, const std::string& text) {
     return escape_untrusted(local.cluster) + ": " + text;
-}
-
-/// Waits until one of these replicas has the WAL that the primary had in `before`. The state
-/// `streaming` proves nothing, because it outlasts a dead connection. Throws Failure.
-bool one_catches_up(Session& session, const std::string& cluster, const ClusterStatus& before,
-                    const std::function<bool(const MemberHealth&)>& is_wanted) {
-    const std::optional<Lsn> target = before.leader()->lsn;  // nullopt in a standby cluster.
-    const auto has_caught_up = [&](const ClusterStatus& now) {
-        return std::ranges::any_of(now.members, [&](const MemberHealth& member) {
-            return is_wanted(member) &&
-                   std::max(member.received_lsn, member.replayed_lsn) >= target;
-        });
-    };
-    const auto deadline = std::chrono::steady_clock::now() + k_catch_up_timeout;
-    const auto missing = [&](const ClusterStatus& now) -> std::optional<std::string> {
-        if (has_caught_up(now) || std::chrono::steady_clock::now() >= deadline) {
-            return std::nullopt;
-        }
-        return "no other replica has caught up yet";
-    };
-    return has_caught_up(before) || has_caught_up(session.await(cluster, missing).value());
 }
 
 }  // namespace
@@ -215,9 +193,12 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
     const auto is_copy = [&](const MemberHealth& member) {
         return member.healthy && !is_local(member) && member.name != leader;
     };
-    const auto copies = std::ranges::count_if(now.members, is_copy);
-    if (now.sync && now.sync->strict &&
-        (copies == 0 || !one_catches_up(session_, local.cluster, now, is_copy))) {
+    const auto stalled = find_stalled(session_.requests(), now, is_copy).value();
+    for (const auto& [name, problem] : stalled) {
+        findings.push_back(make_warning(Finding::Kind::not_streaming, name, problem));
+    }
+    const auto copies = std::ranges::count_if(now.members, is_copy) - std::ssize(stalled);
+    if (now.sync && now.sync->strict && copies == 0) {
         findings.push_back(make_refusal(
             Finding::Kind::no_standby, "",
             about(local, while_down + " there is no standby that receives WAL, and "

@@ -64,8 +64,9 @@ Result<void> RollingRestarter::plan() {
         run({&Self::read_cluster, &Self::check_responses, &Self::check_running, &Self::check_leader,
              &Self::select_members});
         if (!report_.members.empty()) {
-            run({&Self::check_approval, &Self::check_other_replicas, &Self::order_members,
-                 &Self::choose_candidate, &Self::check_files, &Self::find_risks});
+            run({&Self::check_approval, &Self::check_other_replicas, &Self::check_progress,
+                 &Self::order_members, &Self::choose_candidate, &Self::check_files,
+                 &Self::find_risks});
         }
     } catch (const Failure& failure) {
         return failure.error();
@@ -202,6 +203,20 @@ std::optional<Finding> RollingRestarter::find_lost_replica(const ClusterStatus& 
     return std::nullopt;
 }
 
+/// A restart can repair a selected replica that receives nothing.
+void RollingRestarter::check_progress() {
+    const auto all = [](const MemberHealth&) { return true; };
+    stalled_ = find_stalled(session_.requests(), before_, all).value();
+    for (const auto& [name, problem] : stalled_) {
+        if (std::ranges::count(report_.members, name) == 0) {
+            report_.findings.push_back(
+                make_refusal(Finding::Kind::not_streaming, name,
+                             problem + k_stops_second_member + "Repair it first"));
+            return;
+        }
+    }
+}
+
 /// An unhealthy replica is first: if it does not start, the failover candidates are untouched.
 void RollingRestarter::order_members() {
     const std::string& leader = report_.old_leader;
@@ -209,7 +224,10 @@ void RollingRestarter::order_members() {
                        settings::lowers_limits(settings::pending_changes(
                            before_.find(leader)->pending_restart_reason, restart_.seen.config));
     std::ranges::stable_partition(report_.members, [&](const std::string& name) {
-        return name == leader ? is_leader_first_ : !is_healthy(before_, name);
+        if (name == leader) {
+            return is_leader_first_;
+        }
+        return !is_healthy(before_, name) || stalled_.contains(name);
     });
 }
 
@@ -247,7 +265,8 @@ void RollingRestarter::find_risks() {
            change::timing_risks(restart_, before_, session_.loop().options().announce.has_value()));
     for (const std::string& name : report_.members) {
         const MemberHealth* member = before_.find(name);
-        if (member != nullptr && member->has_reason(problem_kind::not_streaming)) {
+        if (stalled_.contains(name) ||
+            (member != nullptr && member->has_reason(problem_kind::not_streaming))) {
             findings.push_back(make_warning(Finding::Kind::not_streaming, name,
                                             escape_untrusted(name) +
                                                 " is not streaming. If its restart does not repair "

@@ -126,7 +126,21 @@ bool RollingRestarter::await_healthy(const std::string& name) {
             Finding::Kind::unhealthy, name,
             escape_untrusted(name) + " is running, but not healthy yet: " + to_line(now.error())));
     }
-    return now.has_value();
+    return now && (report_.remaining.empty() || check_receiving(name, *now));
+}
+
+bool RollingRestarter::check_receiving(const std::string& name, const ClusterStatus& now) {
+    const auto stalled = find_stalled(
+        session_.requests(), now, [&](const MemberHealth& member) { return member.name == name; });
+    if (!stalled) {
+        report_.problems.push_back(make_warning(
+            Finding::Kind::not_checked, name,
+            "interrupted before " + escape_untrusted(name) + " was seen to receive WAL. Check it"));
+    } else if (!stalled->empty()) {
+        report_.problems.push_back(
+            make_warning(Finding::Kind::not_streaming, name, stalled->at(name)));
+    }
+    return stalled && stalled->empty();
 }
 
 /// nullopt: the start of PostgreSQL is unknown.

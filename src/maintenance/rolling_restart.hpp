@@ -1,6 +1,7 @@
 #pragma once
 
 #include "maintenance/changer.hpp"
+#include "maintenance/stalled_replicas.hpp"
 
 #include <patroni/maintenance_tasks.hpp>
 
@@ -35,6 +36,7 @@ private:
     void select_members();
     void check_approval();
     void check_other_replicas();
+    void check_progress();
     void order_members();
     void choose_candidate();
     void check_files();
@@ -48,6 +50,7 @@ private:
     bool replace_leader();
     bool run_step(const std::string& member, Action action);
     bool await_healthy(const std::string& name);
+    bool check_receiving(const std::string& name, const ClusterStatus& now);
     bool check_restarted(const std::string& name);
     std::optional<bool> was_restarted(const std::string& name);
     void describe_stop();
@@ -67,7 +70,8 @@ private:
     RollingRestart task_;
     RollingRestartReport report_;
     ClusterStatus before_;
-    OperationPlan restart_;  ///< Of all selected members.
+    OperationPlan restart_;    ///< Of all selected members.
+    StalledReplicas stalled_;  ///< They seem healthy in `before_`, but receive no WAL.
     bool is_leader_first_ = false;
     std::string restarting_;  ///< Empty: none.
 };

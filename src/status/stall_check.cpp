@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "base/wal_page.hpp"
 #include "rest/member_api.hpp"
+#include "topology/wal_position.hpp"
 #include "transport/connect_limit.hpp"
 
 #include <algorithm>
@@ -182,7 +183,8 @@ std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& 
         }
         const StandbyBehind found{
             .index = index,
-            .lacks_wal = *standby->received_location < *primary->second->location,
+            .lacks_wal = !has_caught_up(topology::position_of(standby->received_location),
+                                        {*primary->second->location}),
             .lacks_replay = lacks_replay(observations[index], *primary->second)};
         if (found.lacks_wal || found.lacks_replay) {
             behind.push_back(found);

@@ -1,4 +1,7 @@
 // The tasks of Maintenance and the checks of Operations, on a simulated cluster.
+#include "support/failure_of.hpp"
+#include "support/idle_clock.hpp"
+
 #include <patroni/asio.hpp>
 #include <patroni/maintenance.hpp>
 #include <patroni/operations.hpp>
@@ -56,6 +59,85 @@ TEST_F(MaintainedCluster, IsNotRestartedWhileAMemberIsDown) {
     EXPECT_EQ(report.outcome, OutcomeKind::rejected);
     EXPECT_EQ(refusal_in(report.findings), Finding::Kind::not_responding);
     EXPECT_EQ(report.findings.back().member, "pg3");
+    EXPECT_THAT(report.steps, IsEmpty());
+}
+
+/// Its simulated time is stopped, so a replica reports `streaming` however long a test takes.
+class StalledReplica : public ::testing::Test {
+protected:
+    StalledReplica() {
+        sim_.add_cluster({.scope = "demo"});
+        sim_.stall_replication("pg3");
+        sim_.write(160U << 10U);
+    }
+
+    template <class Task>
+    typename Task::Report plan(Task task) {
+        Maintenance maintenance{Seeds::etcd3(sim_.etcd().text(), "demo").value()};
+        return maintenance.run(std::move(task), {.timeout = 8s, .dry_run = true});
+    }
+
+    const IdleClock idle_clock_;
+    Simulator sim_;
+};
+
+TEST_F(StalledReplica, StopsTheRestartOfAnotherOne) {
+    const auto report = plan(RollingRestart{.which = {.names = {"pg2"}}});
+    const Finding* refusal = find_refusal(report.findings);
+    ASSERT_NE(refusal, nullptr);
+    EXPECT_EQ(refusal->kind, Finding::Kind::not_streaming);
+    EXPECT_EQ(refusal->member, "pg3");
+}
+
+TEST_F(StalledReplica, MayWaitForItsArchive) {
+    sim_.tags("pg3", Value::object({{"nostream", true}}));
+    EXPECT_TRUE(plan(RollingRestart{.which = {.names = {"pg2"}}}).succeeded());
+}
+
+TEST_F(StalledReplica, IsRestartedFirst) {
+    const auto report = plan(RollingRestart{.which = {.role = Role::replica}});
+    EXPECT_TRUE(report.succeeded());
+    EXPECT_THAT(report.members, ElementsAre("pg3", "pg2"));
+    EXPECT_THAT(report.findings, Contains(Field(&Finding::kind, Finding::Kind::not_streaming)));
+}
+
+TEST_F(StalledReplica, IsNoCopyDuringADrain) {
+    const auto findings = plan(Drain{.host = "pg2"}).members.at(0).findings;
+    EXPECT_THAT(findings, Contains(Field(&Finding::kind, Finding::Kind::not_streaming)));
+    EXPECT_THAT(findings, Contains(Field(&Finding::kind, Finding::Kind::no_standby)));
+}
+
+TEST_F(MaintainedCluster, ShowsEachPlanAndChangesNothingWithoutAConfirmation) {
+    std::vector<std::string> calls;
+    const auto expect_cancelled = [&](auto task) {
+        calls.clear();
+        task.dialog.on_plan = [&](const auto&) { calls.emplace_back("plan"); };
+        task.dialog.confirm = [&](const auto&) {
+            calls.emplace_back("confirm");
+            return false;
+        };
+        EXPECT_TRUE(maintenance_.run(task, {.dry_run = true}).succeeded());
+        EXPECT_EQ(failure_of([&] { maintenance_.run(task); }).kind, ErrorKind::cancelled);
+        EXPECT_THAT(calls, ElementsAre("plan", "plan", "confirm"));
+    };
+    expect_cancelled(Change{SwitchLeader{}});
+    expect_cancelled(RollingRestart{});
+    expect_cancelled(Drain{.host = "pg1"});
+    EXPECT_EQ(sim_.leader(), "pg1");
+}
+
+TEST_F(MaintainedCluster, ChecksTheCandidateAgainAfterTheConfirmation) {
+    sim_.stop_time();
+    const IdleClock idle_clock;
+    const auto cut_replication = [&](const ChangeReport&) {
+        sim_.stall_replication("pg2");
+        sim_.write(160U << 10U);
+        return true;
+    };
+    const auto report = maintenance_.run(
+        Change{.action = SwitchLeader{.candidate = "pg2"}, .dialog = {.confirm = cut_replication}},
+        {.timeout = 8s});
+    EXPECT_EQ(report.outcome.value().reason, Reason::candidate_behind);
     EXPECT_THAT(report.steps, IsEmpty());
 }
 

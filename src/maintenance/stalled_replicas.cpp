@@ -1,0 +1,76 @@
+#include "maintenance/stalled_replicas.hpp"
+
+#include "base/text.hpp"
+#include "maintenance/catch_up_wait.hpp"
+#include "settings/setting_value.hpp"
+#include "status/request_budget.hpp"
+#include "topology/wal_position.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace patroni::maintenance {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+using topology::position_of;
+
+/// The leader of a standby cluster is a standby itself.
+std::optional<Lsn> last_position(const MemberHealth& member) {
+    return std::max({member.lsn, member.received_lsn, member.replayed_lsn});
+}
+
+/// With the nostream tag, a replica gets only whole segments from the archive.
+bool should_receive_wal(const MemberHealth& member) {
+    return member.healthy && member.discovered.api &&
+           !settings::is_truthy(member.tags.find("nostream"));
+}
+
+}  // namespace
+
+Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& now,
+                                     const advice::MemberFilter& filter) {
+    const MemberHealth* leader = now.leader();
+    const auto target = leader != nullptr ? position_of(last_position(*leader)) : std::nullopt;
+    if (!target) {
+        return StalledReplicas();
+    }
+    PolledMembers behind{.system_identifier = now.system_identifier.value_or("")};
+    for (const MemberHealth& member : now.members) {
+        if (should_receive_wal(member) && filter(member) &&
+            !has_caught_up(position_of(last_position(member)), *target)) {
+            behind.apis.emplace(member.name, *member.discovered.api);
+        }
+    }
+    std::set<std::string> responsive;
+    StepLoop& loop = requests.loop();
+    // With a timeout, the changes need the other half.
+    const auto deadline = steady_clock::now() + std::min(k_catch_up_time, loop.time_left() / 2);
+    while (!behind.apis.empty() && !loop.is_cancelled()) {
+        for (const auto& [name, status] : requests.poll(behind, k_member_poll_timeout)) {
+            responsive.insert(name);
+            if (status.standby_position() > last_position(*now.find(name))) {
+                behind.apis.erase(name);
+            }
+        }
+        const auto left = std::chrono::ceil<milliseconds>(deadline - steady_clock::now());
+        if (behind.apis.empty() || left.count() <= 0) {
+            break;
+        }
+        loop.sleep(std::min(left, poll_interval(behind.apis.size())));
+    }
+    if (loop.is_cancelled()) {
+        return loop.interruption();
+    }
+    StalledReplicas stalled;
+    for (const auto& [name, api] : behind.apis) {
+        const char* finding = responsive.contains(name)
+                                  ? " seems to be streaming, but receives no WAL"
+                                  : " lacks WAL, and no longer responds";
+        stalled[name] = escape_untrusted(name) + finding;
+    }
+    return stalled;
+}
+
+}  // namespace patroni::maintenance
