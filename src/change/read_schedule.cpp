@@ -1,5 +1,7 @@
 #include "change/read_schedule.hpp"
 
+#include "topology/dcs_contact.hpp"
+
 #include <tuple>
 
 namespace patroni::change {
@@ -7,11 +9,6 @@ namespace {
 
 /// Between two reads without a change.
 constexpr std::chrono::seconds k_idle_interval{30};
-
-/// Patroni reports `cluster_unlocked` also after it has failed to read the DCS.
-bool sees_no_lock(const MemberStatus& status) {
-    return status.cluster_unlocked || status.failsafe_mode_is_active;
-}
 
 auto state_of(const MemberStatus& status) {
     return std::tie(status.state, status.role, status.timeline, status.paused,
@@ -23,12 +20,11 @@ auto state_of(const MemberStatus& status) {
 void ReadSchedule::on_statuses(const Statuses& statuses) {
     for (const auto& [member, status] : statuses) {
         const auto [last, is_new] = last_.try_emplace(member, status);
-        if (!sees_no_lock(status) && (is_new || state_of(last->second) != state_of(status))) {
+        if (!topology::sees_no_lock(status) &&
+            (is_new || state_of(last->second) != state_of(status))) {
             has_changed_ = true;
         }
-        // Patroni before 2.1.2 does not report when it has reached the DCS.
-        if (status.dcs_last_seen ? status.dcs_last_seen != last->second.dcs_last_seen
-                                 : !sees_no_lock(status)) {
+        if (topology::has_new_dcs_contact(status, last->second.dcs_last_seen)) {
             has_reached_dcs_ = true;
         }
         last->second = status;

@@ -11,6 +11,7 @@
 #include "rest/member_api.hpp"
 #include "rest/send.hpp"
 #include "status/status_round.hpp"
+#include "topology/dcs_contact.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -67,9 +68,7 @@ private:
             return done_(std::move(clusters_));
         }
         const bool is_dcs_lost = std::ranges::any_of(report->clusters, [&](const auto& status) {
-            return status.scope == clusters_.front().scope &&
-                   std::ranges::count(status.problems, problem_kind::cluster_unread,
-                                      &ClusterProblem::kind) > 0;
+            return status.scope == clusters_.front().scope && topology::may_lack_dcs(status);
         });
         if (is_dcs_lost) {  // `GET /config` would block a thread.
             return end_without_config();

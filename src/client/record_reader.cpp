@@ -3,21 +3,15 @@
 #include "base/text.hpp"
 #include "change/plan.hpp"
 #include "codec/dcs_values.hpp"
+#include "topology/dcs_contact.hpp"
 
 #include <patroni/member_queries.hpp>
-#include <patroni/problem_kind.hpp>
 
-#include <algorithm>
-#include <array>
 #include <utility>
 
 namespace patroni {
 
 Result<Origin> member_with_dcs(const ClusterStatus& cluster) {
-    const bool lacks_dcs =
-        std::ranges::any_of(std::array{problem_kind::store_silent, problem_kind::store_unseen,
-                                       problem_kind::cluster_unread, problem_kind::failsafe},
-                            [&](const char* kind) { return cluster.has_problem(kind); });
     const MemberHealth* chosen = nullptr;
     for (const MemberHealth& member : cluster.members) {
         if (member.observed_at && member.discovered.api &&
@@ -25,7 +19,7 @@ Result<Origin> member_with_dcs(const ClusterStatus& cluster) {
             chosen = &member;
         }
     }
-    if (lacks_dcs || chosen == nullptr) {
+    if (topology::may_lack_dcs(cluster) || chosen == nullptr) {
         return Error{.kind = ErrorKind::unreachable,
                      .message = "no member is known to reach the DCS. Run patctl status"};
     }

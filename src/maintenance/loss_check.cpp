@@ -4,6 +4,7 @@
 #include "codec/member_decoder.hpp"
 #include "settings/dynamic_config.hpp"
 #include "status/request_budget.hpp"
+#include "topology/dcs_contact.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -81,10 +82,10 @@ void LossCheck::read_switch_point(const std::string& new_leader, milliseconds ti
     while (evidence_.awaits_switch_point() && reads < k_max_history_reads &&
            steady_clock::now() < deadline) {
         const auto status = requests_.get_status(*leader->api);
-        if (!status || status->cluster_unlocked || status->failsafe_mode_is_active) {
+        if (!status || topology::sees_no_lock(*status)) {
             return;
         }
-        if (status->dcs_last_seen && status->dcs_last_seen == contact_at_last_read) {
+        if (!topology::has_new_dcs_contact(*status, contact_at_last_read)) {
             requests_.loop().sleep(poll_interval(1));
             continue;
         }

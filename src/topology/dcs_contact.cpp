@@ -3,6 +3,7 @@
 #include "settings/dynamic_config.hpp"
 
 #include <patroni/capability.hpp>
+#include <patroni/problem_kind.hpp>
 
 #include <algorithm>
 #include <string>
@@ -27,10 +28,25 @@ std::optional<std::chrono::seconds> dcs_silence(const MemberStatus& status, Wall
     return time - std::clamp(std::chrono::seconds(*status.dcs_last_seen), {}, time);
 }
 
+bool sees_no_lock(const MemberStatus& status) {
+    return status.cluster_unlocked || status.failsafe_mode_is_active;
+}
+
+bool has_new_dcs_contact(const MemberStatus& status, std::optional<std::int64_t> before) {
+    return status.dcs_last_seen ? status.dcs_last_seen != before : !sees_no_lock(status);
+}
+
+bool may_lack_dcs(const ClusterStatus& cluster) {
+    return cluster.has_problem(problem_kind::store_silent) ||
+           cluster.has_problem(problem_kind::store_unseen) ||
+           cluster.has_problem(problem_kind::cluster_unread) ||
+           cluster.has_problem(problem_kind::failsafe);
+}
+
 bool has_lost_dcs(const MemberStatus& status, const Value& config, WallTime now, bool can_retry) {
     const auto silence = dcs_silence(status, now);
     return silence && *silence - k_clock_margin > settings::loop_wait(config) &&
-           (can_retry || status.cluster_unlocked || status.failsafe_mode_is_active);
+           (can_retry || sees_no_lock(status));
 }
 
 Error cluster_not_requested(const Origin& member, const MemberStatus& status, WallTime now) {

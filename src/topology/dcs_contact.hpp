@@ -2,11 +2,13 @@
 
 #include <patroni/error.hpp>
 #include <patroni/member_status.hpp>
+#include <patroni/status.hpp>
 #include <patroni/timestamp.hpp>
 #include <patroni/url.hpp>
 #include <patroni/value.hpp>
 
 #include <chrono>
+#include <cstdint>
 #include <optional>
 
 namespace patroni::topology {
@@ -21,6 +23,17 @@ bool has_cluster_route(const MemberStatus& status);
 /// The time since the member last reached the DCS. nullopt before Patroni 2.1.2, which has no limit
 /// on its threads.
 std::optional<std::chrono::seconds> dcs_silence(const MemberStatus& status, WallTime now);
+
+/// True if the member may have noticed the loss of its DCS. Patroni reports `cluster_unlocked` also
+/// after it has failed to read it.
+bool sees_no_lock(const MemberStatus& status);
+
+/// True if the member has reached its DCS since it reported `before` as `dcs_last_seen`. Patroni
+/// before 2.1.2 does not report that, so the leader lock must suffice.
+bool has_new_dcs_contact(const MemberStatus& status, std::optional<std::int64_t> before);
+
+/// True if a status gives any reason to send none of these requests to the members.
+bool may_lack_dcs(const ClusterStatus& cluster);
 
 /// True if the member has missed an HA loop. `config` is the dynamic configuration, or null.
 ///
