@@ -106,6 +106,7 @@ void HangRules::on_response(PortResponse response, KeyState key, Time now) {
             request_ = PortRequest::tls;
             [[fallthrough]];
         case PortResponse::responded:
+        case PortResponse::closed:
             has_responded_ = true;
             state_ = State::running;
             return;

@@ -1,7 +1,7 @@
 #include "monitor/hang_watch.hpp"
 
 #include "base/random_engine.hpp"
-#include "status/hang_check.hpp"
+#include "status/port_probe.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -4,7 +4,7 @@
 #include "base/start_thread.hpp"
 #include "client/call_loop.hpp"
 #include "pool/pool_sqlstate.hpp"
-#include "status/hang_check.hpp"
+#include "status/port_probe.hpp"
 
 #include <utility>
 

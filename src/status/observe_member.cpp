@@ -5,7 +5,7 @@
 #include "base/wall_now.hpp"
 #include "rest/member_api.hpp"
 #include "status/hang_check.hpp"
-#include "status/postgres_port.hpp"
+#include "status/port_probe.hpp"
 #include "topology/member_health.hpp"
 #include "transport/connect_limit.hpp"
 

@@ -12,7 +12,8 @@ enum class PortRequest : std::uint8_t {
 
 /// The result of a probe of PostgreSQL's port.
 enum class PortResponse : std::uint8_t {
-    responded,    ///< The server has responded, or has closed the connection.
+    responded,    ///< The server has responded.
+    closed,       ///< The connection was accepted, and then closed. A proxy does that too.
     logged,       ///< The server has responded, and has written the probe to its log.
     refused,      ///< No server listens.
     unanswered,   ///< The kernel has accepted the connection, but the server has not responded.

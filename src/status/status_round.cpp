@@ -3,7 +3,7 @@
 #include "base/wall_now.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
-#include "status/postgres_port.hpp"
+#include "status/port_probe.hpp"
 #include "topology/dcs_contact.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/published_status.hpp"

@@ -1,9 +1,11 @@
 #pragma once
 
+#include "status/port_response.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
 #include <patroni/operation.hpp>
+#include <patroni/result.hpp>
 #include <patroni/url.hpp>
 
 #include <chrono>
@@ -12,6 +14,15 @@
 #include <vector>
 
 namespace patroni {
+
+/// Sends the request to PostgreSQL's port, without a login. The only error is `cancelled`.
+///
+/// An unanswered connection stays open, and later probes are `unanswered` immediately until it gets
+/// a response, or for two minutes. New connections would fill the queue of the server, which then
+/// looks unreachable.
+Operation probe_port(transport::HttpClient& http, const HostPort& postgres, PortRequest request,
+                     std::chrono::milliseconds connect_timeout, transport::SteadyTime deadline,
+                     Callback<void(Result<PortResponse>)> done);
 
 /// Usually enough for the response of a PostgreSQL server.
 constexpr std::chrono::milliseconds k_port_timeout{300};
@@ -24,7 +35,7 @@ struct PostgresPort {
 };
 
 /// Checks whether a PostgreSQL server listens at the address: it responds to a TLS request before
-/// the client logs in.
+/// the client logs in. No connection stays open, because its timeout is too short for a hang.
 Operation check_postgres_port(transport::HttpClient& http, const HostPort& address,
                               std::chrono::milliseconds timeout, Callback<void(PostgresPort)> done);
 
