@@ -7,8 +7,6 @@
 #include "topology/problem_kinds.hpp"
 
 #include <algorithm>
-#include <array>
-#include <string_view>
 #include <utility>
 
 namespace patroni::advice {
@@ -16,13 +14,16 @@ namespace {
 
 using topology::Remedy;
 
-/// Several commands are suggested in this order.
-constexpr std::array k_commands = {
-    std::pair{Remedy::doctor, "doctor"},
-    std::pair{Remedy::explain, "explain"},
-    std::pair{Remedy::end_strict_mode, "edit-config synchronous_mode_strict=false --dry-run"},
-    std::pair{Remedy::flush_switchover, "flush switchover --dry-run"},
-};
+/// Several remedies are suggested in this order.
+std::vector<std::pair<Remedy, NextCommand>> remedy_commands() {
+    return {{Remedy::doctor, find_cause()},
+            {Remedy::explain, {"See why each member cannot take over", "explain"}},
+            {Remedy::end_strict_mode,
+             {"Check the change that unblocks commits", "edit-config synchronous_mode_strict=false",
+              true}},
+            {Remedy::flush_switchover,
+             {"Check how to cancel the switchover", "flush switchover", true}}};
+}
 
 Remedy remedy_of(const ClusterProblem& problem) {
     const topology::ProblemKind* row = topology::find_problem_kind(problem.kind);
@@ -43,7 +44,7 @@ class CommandList {
 public:
     explicit CommandList(const ClusterStatus& cluster) : cluster_(cluster) {}
 
-    std::vector<std::string> commands() {
+    std::vector<NextCommand> commands() {
         add_leader_commands();
         add_remedies();
         add_member_commands();
@@ -51,37 +52,36 @@ public:
     }
 
 private:
-    void add(std::string_view command, const std::string& arguments) {
-        std::string line = std::string(command) + arguments;
-        if (std::ranges::count(commands_, line) == 0) {
-            commands_.push_back(std::move(line));
+    void add(NextCommand command) {
+        if (std::ranges::count(commands_, command.words, &NextCommand::words) == 0) {
+            commands_.push_back(std::move(command));
         }
     }
-    void add_for(std::string_view command, const MemberHealth& member) {
-        const std::string option = command == "failover" ? " --candidate " : " ";
-        add(command, option + shell_word(member.name) + " --dry-run");
+    void add_restart(const std::string& arguments) {
+        add({"Check the restart", "restart " + arguments, true});
     }
 
     void add_leader_commands() {
         const bool has_no_leader = cluster_.verdict == Verdict::no_leader;
         if (const auto* stopped = stopped_leader(cluster_)) {
-            add_for("restart", *stopped);
+            add_restart(shell_word(stopped->name));
         } else if (cluster_.leader() == nullptr && awaits_failover(cluster_)) {
-            add("wait", " --for primary");
+            add({"Wait for the next primary", "wait --for primary"});
         }
         if (is_paused() &&
             (has_no_leader || cluster_.verdict == Verdict::split || has_former_leader())) {
-            add("resume", " --dry-run");
+            add({"Check what Patroni does when the pause ends", "resume", true});
         }
         if (const auto* member = manual_successor(cluster_)) {
-            add_for("failover", *member);
+            add({"Check what a manual failover would lose",
+                 "failover --candidate " + shell_word(member->name), true});
         }
     }
 
     void add_remedies() {
-        for (const auto& [remedy, command] : k_commands) {
+        for (const auto& [remedy, command] : remedy_commands()) {
             if (std::ranges::count(cluster_.problems, remedy, remedy_of) > 0) {
-                add(command, "");
+                add(command);
             }
         }
     }
@@ -90,14 +90,14 @@ private:
         const auto stopped = std::ranges::find_if(
             cluster_.members, [&](const MemberHealth& member) { return needs_restart(member); });
         if (stopped != cluster_.members.end()) {
-            add_for("restart", *stopped);
+            add_restart(shell_word(stopped->name));
         }
         // A rolling restart needs a candidate for its switchover.
         const bool can_restart = cluster_.members.size() == 1 || cluster_.takes_switchover;
         if (can_restart && are_all_running(cluster_) && !may_block_commits(cluster_) &&
             std::ranges::count(cluster_.members, std::optional(true),
                                &MemberHealth::pending_restart) > 0) {
-            add("restart", " --pending --rolling --dry-run");
+            add_restart("--pending --rolling");
         }
     }
 
@@ -121,7 +121,7 @@ private:
     }
 
     const ClusterStatus& cluster_;
-    std::vector<std::string> commands_;
+    std::vector<NextCommand> commands_;
 };
 
 /// A switchover or failover to `next`, or why it would fail.
@@ -157,15 +157,19 @@ Advice change_to(const ClusterStatus& cluster, const MemberHealth& next) {
 
 }  // namespace
 
-std::vector<std::string> next_commands(const ClusterStatus& cluster) {
+NextCommand find_cause() {
+    return {"Find the cause", "doctor"};
+}
+
+std::vector<NextCommand> next_commands(const ClusterStatus& cluster) {
     // Without the DCS, no change is possible.
     if (has_dcs_problem(cluster)) {
-        return {"doctor"};
+        return {find_cause()};
     }
     auto commands = CommandList(cluster).commands();
     commands.resize(std::min(commands.size(), k_max_steps));
     if (commands.empty()) {
-        commands.emplace_back("doctor");
+        commands.push_back(find_cause());
     }
     return commands;
 }

@@ -15,8 +15,22 @@ struct Advice {
     std::string command = {};  ///< Empty if the text is only a warning.
 };
 
+struct NextCommand {
+    std::string purpose;     ///< "Find the cause".
+    std::string words;       ///< Without --dry-run.
+    bool is_change = false;  ///< It needs --dry-run, and the credentials of the REST API.
+
+    /// `options` are inserted before --dry-run, each after a blank.
+    std::string text(const std::string& options = "") const {
+        return is_change ? words + options + " --dry-run" : words;
+    }
+};
+
+/// `doctor`.
+NextCommand find_cause();
+
 /// Returns the commands for the problems of a cluster, the safest first.
-std::vector<std::string> next_commands(const ClusterStatus& cluster);
+std::vector<NextCommand> next_commands(const ClusterStatus& cluster);
 
 /// Returns how to get another leader, or a leader at all. nullopt if no way is safe.
 std::optional<Advice> leader_change_advice(const ClusterStatus& cluster);

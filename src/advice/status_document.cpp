@@ -12,7 +12,9 @@ void add_conclusions(Value& object, const ClusterStatus& cluster) {
     object.set("accepts_writes", accepts_writes(cluster));
     std::vector<std::string> commands;
     if (cluster.verdict != Verdict::ok) {
-        commands = next_commands(cluster);
+        for (const NextCommand& command : next_commands(cluster)) {
+            commands.push_back(command.text());
+        }
     }
     object.set("next_commands", codec::array_of(commands));
 }

@@ -13,7 +13,6 @@
 #include "topology/member_health.hpp"
 
 #include <algorithm>
-#include <array>
 
 namespace console {
 
@@ -94,28 +93,6 @@ void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member) {
         {"Copy its data directory if you need its last writes. Then start Patroni, which discards "
          "them",
          "sudo systemctl restart patroni"});
-}
-
-struct CommandPurpose {
-    std::string_view begin;
-    std::string_view text;
-};
-constexpr std::array k_purposes{
-    CommandPurpose{"patctl doctor ", "Find the cause"},
-    CommandPurpose{"patctl wait ", "Wait for the next primary"},
-    CommandPurpose{"patctl explain ", "See why each member cannot take over"},
-    CommandPurpose{"patctl failover ", "Check what a manual failover would lose"},
-    CommandPurpose{"patctl resume ", "Check what Patroni does when the pause ends"},
-    CommandPurpose{"patctl restart ", "Check the restart"},
-    CommandPurpose{"patctl edit-config ", "Check the change that unblocks commits"},
-    CommandPurpose{"patctl flush ", "Check how to cancel the switchover"},
-};
-
-Step step_of(std::string command) {
-    const auto* const purpose = std::ranges::find_if(
-        k_purposes, [&](const CommandPurpose& one) { return command.starts_with(one.begin); });
-    return {std::string(purpose == k_purposes.end() ? "Show the details" : purpose->text),
-            std::move(command)};
 }
 
 std::string leader_text(const WatchedCluster& cluster) {
@@ -264,13 +241,8 @@ std::vector<Step> next_steps(const Row& row) {
     }
     const StatusStyle style{
         .format = patctl::Format::pretty, .source = row.store->options, .scope = status.scope};
-    for (std::string& command : next_commands(status, true, style)) {
-        steps.push_back(step_of(std::move(command)));
-    }
-    for (Step& step : steps) {
-        if (const auto at = step.command.rfind(" --dry-run"); at != std::string::npos) {
-            step.command.insert(at, row.store->login_options);
-        }
+    for (const auto& command : next_commands(status, true, style)) {
+        steps.push_back({command.purpose, command.text(row.store->login_options)});
     }
     return steps;
 }

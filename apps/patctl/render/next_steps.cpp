@@ -1,7 +1,6 @@
 #include "patctl/render/next_steps.hpp"
 
 #include "advice/cluster_state.hpp"
-#include "advice/next_commands.hpp"
 #include "base/text.hpp"
 #include "patctl/render/words.hpp"
 
@@ -12,6 +11,16 @@ namespace {
 
 using patroni::ClusterStatus;
 using patroni::MemberHealth;
+using patroni::advice::NextCommand;
+
+/// The source, and the cluster if the user has named it.
+std::string named_source(const StatusStyle& style) {
+    return safe(style.source) + (style.scope ? " " + patroni::shell_word(*style.scope) : "");
+}
+
+bool has_own_commands(const ClusterStatus& worst, bool is_only) {
+    return is_only && !worst.scope.empty() && !worst.problems.empty();
+}
 
 /// For members that are listed only because this host has seen them before. It is no next step,
 /// because it would hide a member that has failed.
@@ -30,31 +39,34 @@ std::string removal_hints(const ClusterStatus& cluster, const StatusStyle& style
 
 }  // namespace
 
-std::vector<std::string> next_commands(const ClusterStatus& worst, bool is_only,
+std::vector<NextCommand> next_commands(const ClusterStatus& worst, bool is_only,
                                        const StatusStyle& style) {
-    const std::string source = safe(style.source);
-    const std::string named = style.scope ? " " + patroni::shell_word(*style.scope) : std::string();
     // Without the DCS, the name of the cluster can be unknown.
     if (patroni::advice::has_dcs_problem(worst)) {
-        return {"patctl doctor" + source + named};
+        NextCommand doctor = patroni::advice::find_cause();
+        doctor.words = complete_command(doctor.words, named_source(style));
+        return {doctor};
     }
-    if (is_only && !worst.scope.empty() && !worst.problems.empty()) {
-        auto commands = patroni::advice::next_commands(worst);
-        for (std::string& command : commands) {
-            command = complete_command(command, source + " " + patroni::shell_word(worst.scope));
-        }
-        return commands;
+    if (!has_own_commands(worst, is_only)) {
+        return {{"Show the details", "patctl status" + named_source(style) + " -v"}};
     }
-    return {"patctl status" + source + named + " -v"};
+    auto commands = patroni::advice::next_commands(worst);
+    for (NextCommand& command : commands) {
+        command.words = complete_command(
+            command.words, safe(style.source) + " " + patroni::shell_word(worst.scope));
+    }
+    return commands;
 }
 
 std::string next_steps(const ClusterStatus& worst, bool is_only, const StatusStyle& style) {
-    auto steps = next_commands(worst, is_only, style);
-    if (steps.size() == 1 && steps.front().starts_with("patctl status")) {
+    std::vector<std::string> steps;
+    for (const NextCommand& command : next_commands(worst, is_only, style)) {
+        steps.push_back(command.text());
+    }
+    if (!patroni::advice::has_dcs_problem(worst) && !has_own_commands(worst, is_only)) {
         // A list of members does not lead to other clusters.
         const bool is_list = style.source.starts_with(" --members ");
-        steps.push_back((is_list ? "patctl doctor" : "patctl discover") + safe(style.source) +
-                        (style.scope ? " " + patroni::shell_word(*style.scope) : ""));
+        steps.push_back((is_list ? "patctl doctor" : "patctl discover") + named_source(style));
     }
     constexpr std::size_t k_columns = 100;
     std::string one_line = "Next:";

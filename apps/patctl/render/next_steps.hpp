@@ -1,5 +1,6 @@
 #pragma once
 
+#include "advice/next_commands.hpp"
 #include "patctl/render/status_output.hpp"
 
 #include <patroni/status.hpp>
@@ -9,11 +10,11 @@
 
 namespace patctl::render {
 
-/// Commands for the problems of an unhealthy cluster, the safest first. None of them makes a change
-/// as printed. If the source has several clusters (not `is_only`), commands for a single one are
-/// left out.
-std::vector<std::string> next_commands(const patroni::ClusterStatus& worst, bool is_only,
-                                       const StatusStyle& style);
+/// Commands for the problems of an unhealthy cluster, the safest first, with the source and the
+/// cluster in their `words`. If the source has several clusters (not `is_only`), commands for a
+/// single one are left out.
+std::vector<patroni::advice::NextCommand> next_commands(const patroni::ClusterStatus& worst,
+                                                        bool is_only, const StatusStyle& style);
 
 /// The same as text: "Next:  patctl ...".
 std::string next_steps(const patroni::ClusterStatus& worst, bool is_only, const StatusStyle& style);
