@@ -12,6 +12,29 @@
 #include <utility>
 
 namespace patroni::advice {
+namespace {
+
+/// The candidate for a failover, or else the problem of the lock holder. It can be empty.
+std::string detail_without_leader(const ClusterStatus& cluster) {
+    const MemberHealth* candidate = cluster.heir();
+    if (!cluster.lock_holder && candidate != nullptr) {
+        return ". For a failover, " + escape_untrusted(candidate->name) + " " +
+               missing_wal_text(*candidate);
+    }
+    const std::string holder = cluster.lock_holder.value_or("");
+    const auto problem = std::ranges::find(cluster.problems, holder, &ClusterProblem::member);
+    if (problem == cluster.problems.end()) {
+        return "";
+    }
+    const std::string subject = holder.empty() ? "" : holder + " ";
+    return ": " + escape_untrusted(subject) + escape_untrusted(problem->message);
+}
+
+std::string obstacle_text(const MemberHealth* member) {
+    return escape_untrusted(member->name + " " + member->obstacle);
+}
+
+}  // namespace
 
 Result<void> check_leader(const ClusterStatus& cluster) {
     if (const std::string mismatch = lock_mismatch(cluster); !mismatch.empty()) {
@@ -31,22 +54,12 @@ Result<void> check_leader(const ClusterStatus& cluster) {
         return refused("the source does not list the leader " +
                        escape_untrusted(*cluster.lock_holder));
     }
+    const std::string no_leader = "no leader responds, and a switchover needs a running leader";
     // The old primary may still accept writes, which a failover would lose.
     if (const auto lines = fencing_lines(cluster); !lines.empty()) {
-        return refused("no leader responds, and a switchover needs a running leader: " +
-                       lines.front());
+        return refused(no_leader + ": " + lines.front());
     }
-    const auto* candidate = cluster.lock_holder ? nullptr : cluster.heir();
-    const auto reason = std::ranges::find(cluster.problems, cluster.lock_holder.value_or(""),
-                                          &ClusterProblem::member);
-    return refused(
-        "no leader responds, and a switchover needs a running leader" +
-        (candidate != nullptr ? ". For a failover, " + escape_untrusted(candidate->name) + " " +
-                                    missing_wal_text(*candidate)
-         : reason != cluster.problems.end()
-             ? ": " + escape_untrusted(reason->member.empty() ? "" : reason->member + " ") +
-                   escape_untrusted(reason->message)
-             : std::string()));
+    return refused(no_leader + detail_without_leader(cluster));
 }
 
 std::string standby_with_lower_limits(const ClusterStatus& cluster, const MemberHealth& leader) {
@@ -81,13 +94,11 @@ Result<MemberHealth> choose_candidate(const ClusterStatus& cluster, const Member
     const auto found = std::ranges::find_if(members, [&](const MemberHealth* member) {
         return *member->can_take_over && (!filter || filter(*member));
     });
+    if (found == members.end() && cluster.heir() != nullptr) {
+        return refused("all failover candidates are there, too");
+    }
     if (found == members.end()) {
-        return refused(cluster.heir() != nullptr
-                           ? "all failover candidates are there, too"
-                           : "no failover candidate: " +
-                                 joined(members, "; ", [](const MemberHealth* member) {
-                                     return escape_untrusted(member->name + " " + member->obstacle);
-                                 }));
+        return refused("no failover candidate: " + joined(members, "; ", obstacle_text));
     }
     if (codec::is_being_deleted((*found)->pod)) {
         return refused("the only failover candidate has a pod that is being deleted: " +

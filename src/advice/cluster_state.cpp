@@ -61,16 +61,15 @@ bool starts_as_second_primary(const ClusterStatus& cluster, const MemberHealth& 
 }
 
 const MemberHealth* stopped_leader(const ClusterStatus& cluster) {
-    if (cluster.has_problem(problem_kind::leader_unseen)) {
+    if (cluster.paused != true || cluster.leader() != nullptr ||
+        cluster.has_problem(problem_kind::leader_unseen)) {
         return nullptr;
     }
     const auto found = std::ranges::find_if(cluster.members, [](const MemberHealth& member) {
         return member.role == Role::primary && member.has_reason(problem_kind::not_running) &&
                !is_starting(member);
     });
-    return cluster.paused == true && cluster.leader() == nullptr && found != cluster.members.end()
-               ? &*found
-               : nullptr;
+    return found == cluster.members.end() ? nullptr : &*found;
 }
 
 bool is_dcs_loss(const ClusterProblem& problem) {

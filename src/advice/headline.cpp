@@ -24,16 +24,18 @@ std::string writes_part(const ClusterStatus& cluster) {
     return " holds its lock (not queried)";
 }
 
+std::string lock_part(const ClusterStatus& cluster) {
+    if (!cluster.lock_holder) {
+        return "";
+    }
+    return "; " + escape_untrusted(*cluster.lock_holder) + " has the leader lock";
+}
+
 /// A split brain comes first.
 std::string leader_part(const ClusterStatus& cluster) {
     if (cluster.primaries_seen.size() > 1) {
-        std::string text = "primaries";
-        for (std::size_t i = 0; i < cluster.primaries_seen.size(); ++i) {
-            text += (i == 0 ? " " : ", ") + escape_untrusted(cluster.primaries_seen[i]);
-        }
-        return text + (cluster.lock_holder
-                           ? "; " + escape_untrusted(*cluster.lock_holder) + " has the leader lock"
-                           : "");
+        const auto escaped = [](const std::string& name) { return escape_untrusted(name); };
+        return "primaries " + joined(cluster.primaries_seen, ", ", escaped) + lock_part(cluster);
     }
     if (advice::is_primary_misaddressed(cluster)) {
         return "primary " + escape_untrusted(*cluster.primary) +
@@ -47,16 +49,16 @@ std::string leader_part(const ClusterStatus& cluster) {
     }
     const MemberHealth* holder = cluster.lock_holder ? cluster.find(*cluster.lock_holder) : nullptr;
     if (holder != nullptr && holder->error && holder->postgres_listens == true) {
-        const bool is_standby_leader = holder->role == Role::standby_leader;
-        return (is_standby_leader ? "standby leader " : "primary ") +
-               escape_untrusted(holder->name) + " does not respond" +
-               (is_standby_leader ? "" : "; it may still accept writes");
+        const std::string name = escape_untrusted(holder->name);
+        if (holder->role == Role::standby_leader) {
+            return "standby leader " + name + " does not respond";
+        }
+        return "primary " + name + " does not respond; it may still accept writes";
     }
-    const std::string text =
-        cluster.verdict == Verdict::unknown ? "no primary has responded" : "no running primary";
-    return cluster.lock_holder
-               ? text + "; " + escape_untrusted(*cluster.lock_holder) + " has the leader lock"
-               : text;
+    if (cluster.verdict == Verdict::unknown) {
+        return "no primary has responded" + lock_part(cluster);
+    }
+    return "no running primary" + lock_part(cluster);
 }
 
 /// False for an address of `--api` that is down, and that the other members do not list.
@@ -90,9 +92,10 @@ std::string replicas_part(const ClusterStatus& cluster) {
 std::string second_primary_part(const ClusterStatus& cluster) {
     const auto found =
         std::ranges::find(cluster.problems, problem_kind::unfenced_leader, &ClusterProblem::kind);
-    return cluster.leader() == nullptr || found == cluster.problems.end()
-               ? std::string()
-               : escape_untrusted(found->member) + " may still accept writes; ";
+    if (cluster.leader() == nullptr || found == cluster.problems.end()) {
+        return "";
+    }
+    return escape_untrusted(found->member) + " may still accept writes; ";
 }
 
 std::string successor_part(const ClusterStatus& cluster) {
@@ -123,9 +126,11 @@ std::string to_line(const ClusterStatus& cluster) {
     }
     line += successor_part(cluster);
     if (const auto& planned = cluster.scheduled_switchover) {
-        line += "; switchover" +
-                (planned->to ? " to " + escape_untrusted(*planned->to) : std::string()) + " at " +
-                escape_untrusted(planned->at);
+        line += "; switchover";
+        if (planned->to) {
+            line += " to " + escape_untrusted(*planned->to);
+        }
+        line += " at " + escape_untrusted(planned->at);
     }
     return line;
 }

@@ -5,24 +5,60 @@
 #include "base/text.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace patroni::advice {
+namespace {
 
-std::string missing_wal_text(const MemberHealth& member) {
-    const std::string replay = member.replays_late()
-                                   ? ", and must replay " + byte_size_text(member.bytes_to_replay())
-                                   : "";
+std::string receive_lag_text(const MemberHealth& member) {
     if (!member.lag_bytes) {
-        return "has an unknown lag" + replay;
+        return "has an unknown lag";
     }
     const bool is_live = member.lag_source == FactSource::live;
-    const std::string size = byte_size_text(*member.lag_bytes);
-    return (*member.lag_bytes == 0
-                ? (is_live ? "has all WAL" : "may be missing writes after the leader's last report")
-                : "is " + size + " behind" +
-                      (is_live ? ""
-                               : " the leader's last report, and may be missing later writes")) +
-           replay;
+    if (*member.lag_bytes == 0) {
+        return is_live ? "has all WAL" : "may be missing writes after the leader's last report";
+    }
+    const std::string behind = "is " + byte_size_text(*member.lag_bytes) + " behind";
+    return is_live ? behind : behind + " the leader's last report, and may be missing later writes";
+}
+
+/// Empty if the problem is no reason to suspect a running primary.
+std::string fencing_line_of(const ClusterStatus& cluster, const ClusterProblem& problem) {
+    if (problem.kind == problem_kind::unfenced_leader) {
+        return escape_untrusted(problem.member) + " " + escape_untrusted(problem.message);
+    }
+    if (problem.kind == problem_kind::leader_unseen && problem.member.empty()) {
+        return escape_untrusted(problem.message);  // The paused cluster has no lock holder.
+    }
+    if (problem.kind != problem_kind::leader_unseen && problem.kind != problem_kind::tls_failed) {
+        return "";
+    }
+    const MemberHealth* member = cluster.find(problem.member);
+    if (member == nullptr || member->postgres_listens == false) {
+        return "";
+    }
+    return escape_untrusted(problem.member) +
+           " does not report its state, and its PostgreSQL may still accept writes. They are lost "
+           "when another member becomes leader";
+}
+
+/// `key` is "old_value" or "new_value".
+std::string pending_value(const Value& change, std::string_view key) {
+    const Value* value = change.find(key);
+    if (value == nullptr || value->if_string() == nullptr) {
+        return "?";
+    }
+    return value->if_string()->empty() ? "''" : escape_untrusted(*value->if_string());
+}
+
+}  // namespace
+
+std::string missing_wal_text(const MemberHealth& member) {
+    std::string text = receive_lag_text(member);
+    if (member.replays_late()) {
+        text += ", and must replay " + byte_size_text(member.bytes_to_replay());
+    }
+    return text;
 }
 
 std::string verdict_text(Verdict verdict) {
@@ -62,11 +98,14 @@ std::string starting_line(const ClusterStatus& cluster) {
         return is_starting(*leader) ? "Wait for " + escape_untrusted(leader->name) : "";
     }
     const auto timeout = cluster.primary_start_timeout.count();
-    return timeout == 0 && std::ranges::any_of(cluster.members, &MemberHealth::takes_over)
-               ? "Wait for the automatic failover"
-               : "Wait for " + escape_untrusted(leader->name) +
-                     (timeout > 0 ? ", up to " + std::to_string(timeout) + " s" : "") +
-                     ". A manual failover now would also wait for this start";
+    if (timeout == 0 && std::ranges::any_of(cluster.members, &MemberHealth::takes_over)) {
+        return "Wait for the automatic failover";
+    }
+    std::string line = "Wait for " + escape_untrusted(leader->name);
+    if (timeout > 0) {
+        line += ", up to " + std::to_string(timeout) + " s";
+    }
+    return line + ". A manual failover now would also wait for this start";
 }
 
 std::string fencing_line(const std::string& member) {
@@ -79,20 +118,8 @@ std::string fencing_line(const std::string& member) {
 std::vector<std::string> fencing_lines(const ClusterStatus& cluster) {
     std::vector<std::string> lines;
     for (const auto& problem : cluster.problems) {
-        if (problem.kind == problem_kind::unfenced_leader) {
-            lines.push_back(escape_untrusted(problem.member) + " " +
-                            escape_untrusted(problem.message));
-        } else if (problem.kind == problem_kind::leader_unseen && problem.member.empty()) {
-            lines.push_back(
-                escape_untrusted(problem.message));  // The paused cluster has no lock holder.
-        } else if (const auto* member = cluster.find(problem.member);
-                   (problem.kind == problem_kind::leader_unseen ||
-                    problem.kind == problem_kind::tls_failed) &&
-                   member != nullptr && member->postgres_listens != false) {
-            lines.push_back(
-                escape_untrusted(problem.member) +
-                " does not report its state, and its PostgreSQL may still accept writes. They "
-                "are lost when another member becomes leader");
+        if (std::string line = fencing_line_of(cluster, problem); !line.empty()) {
+            lines.push_back(std::move(line));
         }
     }
     return lines;
@@ -104,19 +131,20 @@ std::string lock_mismatch(const ClusterStatus& cluster) {
         cluster.lock_holder == leader->name) {
         return {};
     }
-    return escape_untrusted(leader->name) + " is running as " +
-           (cluster.standby_leader ? "standby leader" : "primary") +
-           (cluster.lock_holder
-                ? ", but " + escape_untrusted(*cluster.lock_holder) + " has the leader lock"
-                : " without the leader lock");
+    const std::string role = cluster.standby_leader ? "standby leader" : "primary";
+    const std::string running = escape_untrusted(leader->name) + " is running as " + role;
+    if (!cluster.lock_holder) {
+        return running + " without the leader lock";
+    }
+    return running + ", but " + escape_untrusted(*cluster.lock_holder) + " has the leader lock";
 }
 
 std::string state_changes(const Cluster& before, const Cluster& now) {
     std::vector<std::string> words;
-    if (before.leader != now.leader) {
-        words.push_back(now.leader ? escape_untrusted(*now.leader) + " holds the leader lock"
-                                   : escape_untrusted(*before.leader) +
-                                         " no longer holds the leader lock");
+    if (now.leader && now.leader != before.leader) {
+        words.push_back(escape_untrusted(*now.leader) + " holds the leader lock");
+    } else if (!now.leader && before.leader) {
+        words.push_back(escape_untrusted(*before.leader) + " no longer holds the leader lock");
     }
     for (const PublishedMember& member : now.members) {
         const PublishedMember* old = before.find(member.name);
@@ -131,19 +159,15 @@ std::string state_changes(const Cluster& before, const Cluster& now) {
 }
 
 std::string pending_restart_text(const MemberHealth& member) {
-    std::string text = "restart pending";
     const auto* settings = member.pending_restart_reason.if_object();
-    for (std::size_t i = 0; settings != nullptr && i < settings->size(); ++i) {
-        const auto& [name, change] = (*settings)[i];
-        const auto value = [&values = change](std::string_view key) {
-            const auto* found = values.find(key);
-            const auto* word = found != nullptr ? found->if_string() : nullptr;
-            return word == nullptr ? "?" : word->empty() ? "''" : escape_untrusted(*word);
-        };
-        text += (i == 0 ? ": " : ", ") + escape_untrusted(name) + " " + value("old_value") +
-                " -> " + value("new_value");
+    if (settings == nullptr || settings->empty()) {
+        return "restart pending";
     }
-    return text;
+    return "restart pending: " + joined(*settings, ", ", [](const Value::Field& setting) {
+               const auto& [name, change] = setting;
+               return escape_untrusted(name) + " " + pending_value(change, "old_value") + " -> " +
+                      pending_value(change, "new_value");
+           });
 }
 
 }  // namespace patroni::advice

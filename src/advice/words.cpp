@@ -17,18 +17,29 @@ std::string role_text(const MemberHealth& member) {
 }
 
 std::string store_name(std::string_view source) {
-    return source == "zookeeper"    ? "ZooKeeper"
-           : source == "consul"     ? "Consul"
-           : source == "kubernetes" ? "Kubernetes"
-                                    : "etcd";
+    if (source == "zookeeper") {
+        return "ZooKeeper";
+    }
+    if (source == "consul") {
+        return "Consul";
+    }
+    if (source == "kubernetes") {
+        return "Kubernetes";
+    }
+    return "etcd";
 }
 
 std::string command_text(std::string_view command, const std::string& options,
                          const std::string& cluster) {
     const std::size_t slash = cluster.find('/');
-    return "patctl " + std::string(command) + options +
-           (cluster.empty() ? "" : " " + shell_word(cluster.substr(0, slash))) +
-           (slash == std::string::npos ? "" : " --group " + shell_word(cluster.substr(slash + 1)));
+    std::string text = "patctl " + std::string(command) + options;
+    if (!cluster.empty()) {
+        text += " " + shell_word(cluster.substr(0, slash));
+    }
+    if (slash != std::string::npos) {
+        text += " --group " + shell_word(cluster.substr(slash + 1));
+    }
+    return text;
 }
 
 }  // namespace patroni::advice
