@@ -73,6 +73,45 @@ public:
                                     patroni::WallTime poll_end);
 
 private:
+    /// Whether commits wait for a standby that is not known to work.
+    enum class Doubt {
+        none,
+        open,
+        refuted,  ///< Commits have arrived late in the doubt, without a standby.
+    };
+
+    /// What the polls have shown since the last one that saw the primary accept writes.
+    struct Signs {
+        bool has_lost_lock = false;
+        bool has_stopped = false;
+        bool may_have_waited = false;        ///< Its commits, for a standby.
+        std::string blocked_successor = {};  ///< A new primary whose commits were seen to wait.
+        /// The last commit on any standby, when a synchronous one was first missing.
+        std::optional<patroni::WallTime> waiting_commit = {};
+        /// Since then, each poll has seen new commits, although the leader did not respond at
+        /// first.
+        std::optional<patroni::WallTime> resumed_at = {};
+    };
+
+    // The steps of `on_poll`.
+    bool commits_without_patroni(const patroni::ClusterStatus& status,
+                                 std::optional<patroni::WallTime> commit) const;
+    bool shows_outage(const patroni::ClusterStatus& status, bool have_commits_stopped) const;
+    void note_outage(const patroni::ClusterStatus& status, patroni::WallTime seen_until);
+
+    // The steps of `on_writer`.
+    bool was_down(const patroni::ClusterStatus& status, const patroni::MemberHealth& primary) const;
+    Outage ended_outage(const patroni::ClusterStatus& status, const patroni::MemberHealth& primary,
+                        patroni::WallTime poll_end) const;
+    patroni::WallTime end_of_wait(const patroni::ClusterStatus& status,
+                                  patroni::WallTime responded_at, patroni::WallTime poll_end) const;
+    void begin_writes(const patroni::ClusterStatus& status, const patroni::MemberHealth& primary,
+                      bool is_after_outage);
+
+    const patroni::MemberHealth* responding_primary(const patroni::ClusterStatus& status) const;
+    bool is_in_doubt(const patroni::ClusterStatus& status) const;
+    bool has_stopped(const patroni::MemberHealth& primary) const;
+    bool is_crash(const patroni::MemberHealth& primary) const;
     std::optional<patroni::WallTime> last_commit(const patroni::ClusterStatus& status) const;
     std::optional<patroni::WallTime> note_commit(const patroni::ClusterStatus& status,
                                                  patroni::WallTime until);
@@ -93,19 +132,12 @@ private:
 
     Memory state_;
     ProvenDowntime downtime_;
-    std::optional<patroni::WallTime> in_doubt_since_;
-    bool needs_no_standby_ = false;  ///< Commits have arrived late in that doubt, without one.
+    Signs signs_;
+    Doubt doubt_ = Doubt::none;
+    patroni::WallTime in_doubt_since_;
+    bool needed_restart_ = false;  ///< The primary had a pending restart when it accepted writes.
     std::optional<patroni::WallTime> sync_changed_at_;
-    /// The last commit on any standby, when a synchronous one was first missing.
-    std::optional<patroni::WallTime> waiting_commit_;
-    bool was_blocked_ = false;
-    std::string blocked_successor_;  ///< A new primary whose commits were seen to wait.
-    bool needed_restart_ = false;
-    bool has_lost_lock_ = false;
-    bool has_stopped_ = false;
     std::optional<patroni::WallTime> polled_at_;
-    /// Since then, each poll has seen new commits, although the leader did not respond at first.
-    std::optional<patroni::WallTime> resumed_at_;
 };
 
 }  // namespace console
