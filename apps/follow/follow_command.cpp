@@ -129,7 +129,7 @@ int run_follow(const Options& options, Terminal& terminal) {
     try {
         return follow(options, *source, terminal);
     } catch (const patroni::Failure& failure) {
-        return patctl::report_failure(failure.error(), terminal, source->tls_advice());
+        return patctl::report_failure(failure.error(), terminal, source->advice());
     }
 }
 

@@ -7,20 +7,30 @@
 #include <utility>
 
 namespace patctl {
+namespace {
+
+std::string advice_for(const patroni::Error& error, const SourceAdvice& advice) {
+    if (error.tls_cause == patroni::TlsCause::untrusted) {
+        return advice.unknown_ca;
+    }
+    return error.kind == patroni::ErrorKind::unauthorized ? advice.login : "";
+}
+
+}  // namespace
 
 patroni::Error misuse(std::string message) {
     return patroni::Error{.kind = patroni::ErrorKind::config, .message = std::move(message)};
 }
 
-int report_failure(const patroni::Error& error, Terminal& terminal, const std::string& tls_advice) {
+int report_failure(const patroni::Error& error, Terminal& terminal, const SourceAdvice& advice) {
     const std::string kind = error.kind == patroni::ErrorKind::conflict
                                  ? std::string()
                                  : std::string(to_string(error.kind)) + ": ";
     print_advice(terminal, kind + to_line(error));
     terminal.last_error = error;
-    if (error.tls_cause == patroni::TlsCause::untrusted && !tls_advice.empty()) {
-        terminal.err("patctl: " + tls_advice + "\n");
-        terminal.last_message += ". " + tls_advice;
+    if (const std::string text = advice_for(error, advice); !text.empty()) {
+        terminal.err("patctl: " + text + "\n");
+        terminal.last_message += ". " + text;
     }
     if (error.kind == patroni::ErrorKind::timeout && !error.endpoint.empty() &&
         error.delivery == patroni::Delivery::may_have_been_sent) {
@@ -30,8 +40,8 @@ int report_failure(const patroni::Error& error, Terminal& terminal, const std::s
 }
 
 int report_read_failure(const patroni::Error& error, const Options& options, Terminal& terminal,
-                        const std::string& tls_advice) {
-    const int code = report_failure(error, terminal, tls_advice);
+                        const SourceAdvice& advice) {
+    const int code = report_failure(error, terminal, advice);
     if (error.kind == patroni::ErrorKind::timeout && options.timeout < std::chrono::seconds(10)) {
         terminal.err("patctl: On a slow network: --timeout 10\n");
     }

@@ -19,14 +19,20 @@ patroni::Error misuse(std::string message);
 
 using patroni::refused;
 
-/// Prints an error and returns the exit code. `tls_advice` is printed if the CA is unknown.
+/// What to do about errors of one source, with the options of patctl. Empty: nothing.
+struct SourceAdvice {
+    std::string unknown_ca = {};
+    std::string login = {};
+};
+
+/// Prints an error, with the advice that applies, and returns the exit code.
 int report_failure(const patroni::Error& error, Terminal& terminal,
-                   const std::string& tls_advice = {});
+                   const SourceAdvice& advice = {});
 
 /// The same for `status` and `discover`. With `--check` it returns 3, because the usual codes would
 /// be a state of the cluster.
 int report_read_failure(const patroni::Error& error, const Options& options, Terminal& terminal,
-                        const std::string& tls_advice = {});
+                        const SourceAdvice& advice = {});
 
 /// Converts an error for the `problems` of a document.
 patroni::Problem problem_of(const patroni::Error& error);

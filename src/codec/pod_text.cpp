@@ -37,7 +37,7 @@ std::string pod_remedy(const Pod& pod) {
         return k_add_memory;
     }
     if (!pod.last_end.empty() && pod.fault != "NotReady") {
-        return "patctl logs --previous shows the output of that run";
+        return "kubectl logs --previous shows the output of that run";
     }
     if (contains(detail, "volume")) {
         return "kubectl describe pvc shows the state of its volume";

@@ -166,7 +166,7 @@ Error failed_request(std::string_view store, const protocol::Response& response,
                      std::string_view what);
 
 inline constexpr std::string_view k_login_advice =
-    "Set username and password in the DCS section, or use --user and --password-file";
+    "Set username and password, for example in the DCS section";
 
 /// True if a write may have been executed although the response is an error: only a status that
 /// blames the request proves that it was not.

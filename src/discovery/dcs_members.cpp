@@ -33,11 +33,11 @@ std::string not_found(const Seeds& seeds, const std::string& prefix) {
         return "no Patroni cluster has objects below " + prefix +
                (is_namespace_list(seeds.name_space)
                     ? " (with several namespaces, names are like demo@default"
-                    : " (for all namespaces, use \"*\" or patctl -A") +
+                    : " (for all namespaces, use \"*\"") +
                "; CloudNativePG does not use Patroni: kubectl cnpg status)";
     }
     return "no Patroni cluster has keys " + std::string(seeds.scope.empty() ? "below " : "at ") +
-           prefix + " (check --namespace" +
+           prefix + " (check the namespace" +
            (seeds.kind == Seeds::Kind::etcd2 ? "; if Patroni uses etcd3, use etcd3:// here)" : ")");
 }
 

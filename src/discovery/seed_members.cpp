@@ -22,7 +22,8 @@ Discovery from_status(const Origin& seed, const MemberStatus& status) {
     discovery.members.push_back(std::move(member));
     discovery.seed = seed;
     const std::string rest =
-        ", so only this member is known. For the others, use --members, --etcd or --registrator";
+        ", so only this member is known. For the others, list all members, or use the DCS or "
+        "registrator as the source";
     if (!topology::has_cluster_route(status)) {
         discovery.problems.push_back(
             {"seed_without_cluster", seed.text(),

@@ -188,7 +188,7 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
                         : !missing_reason_.empty() ? missing_reason_
                         : scope.empty()            ? "no cluster found"
                                                    : "no cluster " + in_quotes(scope) + " found" +
-                                              (store_ ? ". Check the namespace (--namespace)" : "");
+                                              (store_ ? ". Check the namespace" : "");
     }
     if (source_error_) {
         error.message += "\n  the source cannot be read: " + to_line(*source_error_);

@@ -159,7 +159,7 @@ Error MemberPoll::source_too_slow(steady_clock::duration elapsed) const {
     const auto time = std::chrono::duration_cast<std::chrono::milliseconds>(elapsed);
     return Error{.kind = ErrorKind::timeout,
                  .message = "no time was left to query the members: reading the source took " +
-                            std::to_string(time.count()) + " ms. Increase --timeout",
+                            std::to_string(time.count()) + " ms. Increase the timeout",
                  .endpoint = dcs::all_endpoints(request_.seeds),
                  .delivery = Delivery::answered};
 }

@@ -109,7 +109,7 @@ int show_fleet(const patctl::Options& options, patctl::Terminal& terminal) {
         fleet.stop();
         return patctl::exit_done;
     } catch (const patroni::Failure& failure) {
-        return patctl::report_failure(failure.error(), terminal, source->tls_advice());
+        return patctl::report_failure(failure.error(), terminal, source->advice());
     }
 }
 

@@ -142,7 +142,7 @@ int ChangeDialog::fail(const std::string& about, std::string_view command, const
         step.error = error;
         terminal_.out(render::step_line(about, conclude(command, "", step), format));
     }
-    return report_failure(error, terminal_, access_.source().tls_advice());
+    return report_failure(error, terminal_, access_.source().advice());
 }
 
 /// Returns which option can prevent this outcome; empty: none.

@@ -210,7 +210,7 @@ private:
             report_.outcome.reset();
             print_result();
         }
-        return report_failure(error, terminal_, access_.source().tls_advice());
+        return report_failure(error, terminal_, access_.source().advice());
     }
 
     std::string_view command_;

@@ -40,7 +40,7 @@ int run_dcs_dump(const Options& options, Terminal& terminal) {
         terminal.out(render::dump_text(prefix, kind, keys, format));
         return exit_done;
     } catch (const patroni::Failure& failure) {
-        return report_failure(failure.error(), terminal, source->tls_advice());
+        return report_failure(failure.error(), terminal, source->advice());
     }
 }
 

@@ -55,7 +55,7 @@ int run_discover(const Options& options, Terminal& terminal) {
             nothing.problems.push_back(problem_of(failure.error()));
             terminal.out(render::discovery_text(nothing, format));
         }
-        return report_read_failure(failure.error(), options, terminal, source->tls_advice());
+        return report_read_failure(failure.error(), options, terminal, source->advice());
     }
 }
 

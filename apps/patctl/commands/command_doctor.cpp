@@ -72,7 +72,7 @@ int run_doctor(const Options& options, Terminal& terminal) {
         terminal.out(render::doctor_text(report, format, options.verbosity > 0));
         return exit_code(report, options.strict);
     } catch (const patroni::Failure& failure) {
-        return report_failure(failure.error(), terminal, source->tls_advice());
+        return report_failure(failure.error(), terminal, source->advice());
     }
 }
 

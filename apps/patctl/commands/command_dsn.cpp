@@ -115,7 +115,7 @@ int report_no_member(patroni::Error error, ClusterAccess& access, Terminal& term
     if (is_timeout && error.delivery == patroni::Delivery::answered) {
         error.kind = patroni::ErrorKind::not_found;
     }
-    return report_failure(error, terminal, access.source().tls_advice());
+    return report_failure(error, terminal, access.source().advice());
 }
 
 /// A Monitor selects a member whose PostgreSQL accepts connections, even if its Patroni is hung.

@@ -14,7 +14,7 @@ int run_explain(const Options& options, Terminal& terminal) {
     }
     const auto cluster = access.status(*name, options.timeout);
     if (!cluster) {
-        return report_failure(cluster.error(), terminal, access.source().tls_advice());
+        return report_failure(cluster.error(), terminal, access.source().advice());
     }
     terminal.out(
         render::explanation(*cluster, access.source().described, access.reporter().format()));

@@ -31,7 +31,7 @@ int run_fleet(const Options& options, Terminal& terminal) {
         // The worst cluster is first.
         return options.check ? check_code(fleet.clusters.front().verdict) : int{exit_done};
     } catch (const patroni::Failure& failure) {
-        return report_read_failure(failure.error(), options, terminal, source->tls_advice());
+        return report_read_failure(failure.error(), options, terminal, source->advice());
     }
 }
 

@@ -269,7 +269,7 @@ private:
             report.problems.push_back(problem_of(error));
             terminal_.out(render::status_text(report, style_));
         }
-        return report_read_failure(error, options_, terminal_, source_.tls_advice());
+        return report_read_failure(error, options_, terminal_, source_.advice());
     }
 
     const Options& options_;

@@ -39,7 +39,7 @@ int run_wait(const Options& options, Terminal& terminal) {
     }
     const auto cluster = access.run(wait_task(options, *name));
     if (!cluster) {
-        return report_failure(cluster.error(), terminal, access.source().tls_advice());
+        return report_failure(cluster.error(), terminal, access.source().advice());
     }
     terminal.out(to_line(*cluster) + "\n");
     return exit_done;

@@ -93,9 +93,9 @@ int run_watch(const Options& options, Terminal& terminal) {
     }
     try {
         const auto end = watch(*source, *scope, options, terminal);
-        return end ? report_failure(*end, terminal, source->tls_advice()) : int{exit_done};
+        return end ? report_failure(*end, terminal, source->advice()) : int{exit_done};
     } catch (const patroni::Failure& failure) {
-        return report_failure(failure.error(), terminal, source->tls_advice());
+        return report_failure(failure.error(), terminal, source->advice());
     }
 }
 

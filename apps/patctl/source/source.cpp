@@ -397,6 +397,17 @@ void select_by_pod(ResolvedSource& source) {
 
 }  // namespace
 
+SourceAdvice ResolvedSource::advice() const {
+    SourceAdvice advice{.unknown_ca = configured ? configured->store->tls_advice : ""};
+    if (is_consul(seeds)) {
+        advice.login = "The option for the ACL token is --token-file FILE";
+    } else if (seeds.kind == Seeds::Kind::etcd2 || seeds.kind == Seeds::Kind::etcd3 ||
+               seeds.kind == Seeds::Kind::registrator) {
+        advice.login = "The options for a login to the DCS are --user NAME --password-file FILE";
+    }
+    return advice;
+}
+
 Result<Secret> read_password(const PasswordOption& option, Terminal& terminal) {
     if (!option.file) {
         auto typed = terminal.ask_secret("Password for user " + option.user + ": ");

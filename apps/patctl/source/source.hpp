@@ -1,6 +1,7 @@
 #pragma once
 
 #include "config/settings.hpp"
+#include "patctl/failure.hpp"
 #include "patctl/options/options.hpp"
 #include "patctl/terminal.hpp"
 
@@ -25,8 +26,7 @@ struct ResolvedSource {
     const patroni::config::MemberAuth* member_auth() const {
         return configured && configured->members->auth ? &*configured->members->auth : nullptr;
     }
-    /// Returns a sentence for errors about an unknown CA; may be empty.
-    std::string tls_advice() const { return configured ? configured->store->tls_advice : ""; }
+    SourceAdvice advice() const;
 };
 
 /// Sends no request, except to find the cluster of a pod. It may ask for a password on the

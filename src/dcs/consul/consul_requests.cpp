@@ -33,8 +33,8 @@ constexpr std::string_view k_many_connections = "too many concurrent connections
 Error denied(const protocol::Response& response, const std::string& what) {
     const bool unknown = response.body.starts_with("ACL not found");
     return answered_error(ErrorKind::unauthorized, response,
-                          unknown ? "Consul does not know this token. Check --token-file, or "
-                                    "'token' in the consul section"
+                          unknown ? "Consul does not know this token. Check the ACL token, such "
+                                    "as 'token' in the consul section"
                                   : "this token is not allowed to " + what +
                                         ". Its policy needs a key_prefix rule. Without a token, "
                                         "the anonymous token is used");

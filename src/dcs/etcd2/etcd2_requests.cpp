@@ -56,10 +56,11 @@ Refusal explain(const protocol::Response& response, const std::string& path) {
         // A missing key has an error document. A 404 without one comes from the web server of an
         // etcd without the v2 API, and must not look like a missing cluster.
         if (response.status == 404) {
-            return {answered_error(ErrorKind::unsupported, response,
-                                   "this etcd has no v2 API (off by default since 3.4, removed in "
-                                   "3.6). Use --etcd3, or start etcd with --enable-v2"),
-                    false, true};
+            return {
+                answered_error(ErrorKind::unsupported, response,
+                               "this etcd has no v2 API (off by default since 3.4, removed in "
+                               "3.6). Use etcd3:// as the source, or start etcd with --enable-v2"),
+                false, true};
         }
         const bool is_login = response.status == 401;
         return {

@@ -127,7 +127,7 @@ TEST(DcsMembers, AScopeWithoutKeysIsNotFound) {
     EXPECT_EQ(discovery.error().kind, ErrorKind::not_found);
     EXPECT_EQ(discovery.error().endpoint, "http://127.0.0.1:2379");
     EXPECT_THAT(discovery.error().message, HasSubstr("/service/nosuch/"));
-    EXPECT_THAT(discovery.error().message, HasSubstr("--namespace"));
+    EXPECT_THAT(discovery.error().message, HasSubstr("check the namespace"));
 }
 
 TEST(DcsMembers, ANamespaceWithoutClustersIsNotFound) {

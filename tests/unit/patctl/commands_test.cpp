@@ -273,11 +273,16 @@ TEST_F(Commands, ATerminalShowsUnresponsiveMembers) {
     EXPECT_THAT(patctl(words).err, IsEmpty());
 }
 
+TEST_F(Commands, NameTheOptionsForALogin) {
+    sim_.require_etcd_login("root", "secret");
+    EXPECT_THAT(patctl(etcd3("discover")).err, HasSubstr("--user NAME --password-file FILE"));
+}
+
 TEST_F(Commands, AMemberOf090ListsNoOthers) {
     const auto printed = patctl({"status", "--api", sim_.api("pg1").text(), "-fpretty"});
     EXPECT_EQ(printed.code, 0);
     EXPECT_THAT(printed.out, AllOf(StartsWith("OK  batman  primary"), HasSubstr("no replica"),
-                                   HasSubstr("0.90"), HasSubstr("--registrator")));
+                                   HasSubstr("0.90"), HasSubstr("or registrator as the source")));
 }
 
 TEST_F(Commands, TheHintSelectsTheSameSource) {

@@ -230,7 +230,9 @@ TEST(ReportedFailure, HasAdviceForAnUnknownCaOnly) {
         ::patctl::Terminal terminal;
         terminal.err = [&](std::string_view text) { told += text; };
         const Error error{.kind = row.kind, .message = "any words", .tls_cause = row.cause};
-        EXPECT_EQ(::patctl::report_failure(error, terminal, "p.yml:2: add 'verify: false'"), 5);
+        EXPECT_EQ(::patctl::report_failure(error, terminal,
+                                           {.unknown_ca = "p.yml:2: add 'verify: false'"}),
+                  5);
         EXPECT_EQ(told,
                   "patctl: " + std::string(to_string(row.kind)) + ": any words\n" + row.advice);
     }
