@@ -126,7 +126,10 @@ def bindings(options: Options) -> list[Step]:
     stories = Job("record the stories of follow", f"{OFFLINE} env {variables} {tree}/tests/test_unit --gtest_filter=Conformance.ThroughFollow",
                   Load.WAITS, (options.whole_build,))
     files = ("bindings/*", "tests/support/*", "tests/unit/*", *INTEGRATION_FILES)
-    return [Step("bindings/python", f"{OFFLINE} env {variables} build/python-tests/bin/pytest -q -rs bindings/python", Load.WAITS,
+    plans = f"env {variables} PLAN_PROGRAMS=$PWD/bindings/python/tests/print_plan:{tree}/bin/printplan {tree}/tests/test_unit '--gtest_filter=*SameDecision*'"
+    return [Step("bindings/decisions", f"go -C bindings/go build -o {tree}/bin/printplan ./internal/printplan && {OFFLINE} {plans}", Load.WAITS,
+                 (options.whole_build,), files),
+            Step("bindings/python", f"{OFFLINE} env {variables} build/python-tests/bin/pytest -q -rs bindings/python", Load.WAITS,
                  (stories, needs.SERVERS, needs.PYTEST), files),
             Step("bindings/go", f"env {variables} bindings/go/check --real", Load.WAITS, (stories, needs.SERVERS), files)]
 
