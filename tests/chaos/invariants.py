@@ -14,8 +14,6 @@ from hosts.observer import BLOCKED, WRITABLE, moments
 from limits import PRECISION, RECOVERY, SLOW_REQUEST, TTL
 from witnesses import NOBODY, LivenessObserver
 
-CONSOLE_ADVICE_FAILS = False  # The switch. False: the violations of "useful advice of the console" are only reported.
-
 CONSOLE_ADVICE = "useful advice of the console"
 DETECTION = limits.OUTDATED + PRECISION
 
@@ -40,10 +38,6 @@ def violations_of(check, record):
 def violations(record):
     """Returns each (time, invariant, text), in order."""
     return sorted((at, name, text) for name, checks in ALL.items() for check in checks for at, text in violations_of(check, record))
-
-
-def is_only_reported(name):
-    return name == CONSOLE_ADVICE and not CONSOLE_ADVICE_FAILS
 
 
 def whole_run(record):
