@@ -117,7 +117,7 @@ type Resume struct{}
 
 func (Resume) command() (arguments, error) { return arguments{"resume"}, nil }
 
-// EditConfig is the argument of Watcher.EditConfig. The value nil removes a setting. Other users of this host can see the values in the process list.
+// EditConfig is the argument of Watcher.EditConfig. The value nil removes a setting.
 type EditConfig struct {
 	Settings   map[string]any // Such as "ttl" or "postgresql.use_slots".
 	Parameters map[string]any // Of PostgreSQL, such as "work_mem".

@@ -70,8 +70,7 @@ class Changes(abc.ABC, Generic[R]):
     def edit_config(self, settings: Mapping[str, Any] | None = None, *, parameters: Mapping[str, str | float | bool | None] | None = None,
                     anyway: bool = False, **options: Unpack[CallOptions]) -> R:
         """Changes the dynamic configuration: `edit_config({"ttl": 40, "postgresql.use_slots": True}, parameters={"work_mem": "8MB"})`.
-        None removes a setting. The result is `verified` once the DCS has it; its `message` names members that have not confirmed it.
-        Other users of this host can see the values in the process list."""
+        None removes a setting. The result is `verified` once the DCS has it; its `message` names members that have not confirmed it."""
         if not settings and not parameters:
             raise ConfigurationError("edit_config has nothing to change. Pass settings or parameters", "config")
         return self._change("edit-config", options, set=_assignments(settings), pg=_assignments(parameters), anyway=anyway)
