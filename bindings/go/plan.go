@@ -33,6 +33,8 @@ type Result struct {
 type Plan struct {
 	Steps   []Step
 	Refusal string // Why the change is impossible, or empty.
+	// The change is possible, but may fail or do harm: read the warnings. patctl --dry-run fails then.
+	IsDoubtful bool
 
 	watcher *Watcher
 	change  request
@@ -79,7 +81,6 @@ func (w *Watcher) prepare(ctx context.Context, change request) (*Plan, error) {
 	change.Command = slices.Insert(slices.Clone(change.Command), 1, conditionsOf(outcome)...)
 	plan := &Plan{Steps: outcome.Steps, watcher: w, change: change}
 	if outcome.ExitCode != 0 {
-		plan.Refusal = "patctl: " + outcome.Message
 		for _, step := range outcome.Steps {
 			if step.Result != nil {
 				plan.Refusal = step.Result.Message
@@ -87,6 +88,7 @@ func (w *Watcher) prepare(ctx context.Context, change request) (*Plan, error) {
 				plan.Refusal = step.Error.Message
 			}
 		}
+		plan.IsDoubtful = plan.Refusal == ""
 	}
 	return plan, nil
 }
