@@ -308,8 +308,7 @@ Result<OperationResult> Changer::send(const OperationPlan& plan) {
     }
     loop().report_state("running patronictl in a pod with kubectl exec");
     auto changed = change_in_pod(plan, result ? *result : OperationResult(), session_.seeds(),
-                                 steady_clock::now() + loop().time_left(),
-                                 [this] { return loop().is_cancelled(); });
+                                 steady_clock::now() + loop().time_left(), run_options().stop);
     if (changed) {
         return changed;
     }

@@ -142,7 +142,7 @@ bool would_interrupt(const OperationPlan& plan, const std::string& name) {
 }
 
 Result<Outcome> run_in_pod(const OperationPlan& plan, const std::string& member, const Seeds& seeds,
-                           std::chrono::steady_clock::time_point end) {
+                           std::chrono::steady_clock::time_point end, const std::stop_token& stop) {
     const PublishedMember* host = running_pod(plan.seen);
     const auto command = patronictl_command(plan, member);
     if (host == nullptr || !command) {
@@ -162,7 +162,8 @@ Result<Outcome> run_in_pod(const OperationPlan& plan, const std::string& member,
                 "It is being created or restarted; only a forced reinitialization interrupts that"};
     }
     const codec::PodAccess pod(seeds, plan.scope, host->name, *host->pod);
-    const std::atomic<bool> is_cancelled = false;
+    std::atomic<bool> is_cancelled = false;
+    const std::stop_callback on_stop(stop, [&] { is_cancelled = true; });
     const auto result = run_program(
         pod.exec(*command), pod.variables(),
         std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now()),
@@ -171,8 +172,13 @@ Result<Outcome> run_in_pod(const OperationPlan& plan, const std::string& member,
         return result ? patronictl_outcome(plan, result->output) : result.error();
     }
     Outcome outcome;
-    outcome.reason = Reason::no_answer;
-    outcome.message = result.error().message;
+    if (stop.stop_requested()) {
+        outcome.reason = Reason::cancelled;
+        outcome.message = "kubectl was stopped, but patronictl in the pod can go on";
+    } else {
+        outcome.reason = Reason::no_answer;
+        outcome.message = result.error().message;
+    }
     return outcome;
 }
 
@@ -259,10 +265,10 @@ Result<Outcome> patronictl_outcome(const OperationPlan& plan, const std::string&
 
 Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult refused,
                                       const Seeds& seeds, std::chrono::steady_clock::time_point end,
-                                      const std::function<bool()>& is_cancelled) {
+                                      const std::stop_token& stop) {
     OperationResult result;
     if (plan.one_is_enough || plan.leader_request || plan.requests.empty()) {
-        auto outcome = run_in_pod(plan, "", seeds, end);
+        auto outcome = run_in_pod(plan, "", seeds, end, stop);
         if (!outcome) {
             return std::move(outcome).error();
         }
@@ -280,13 +286,13 @@ Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult
         if (step.outcome && step.outcome->as_asked()) {
             continue;
         }
-        if (has_failed || is_cancelled() || std::chrono::steady_clock::now() >= end) {
+        if (has_failed || stop.stop_requested() || std::chrono::steady_clock::now() >= end) {
             step.outcome = Error{.kind = ErrorKind::cancelled,
                                  .message = has_failed ? "it failed for another member"
                                                        : "it was cancelled, or the time was over"};
             continue;
         }
-        step.outcome = run_in_pod(plan, request.member, seeds, end);
+        step.outcome = run_in_pod(plan, request.member, seeds, end, stop);
         if (!step.outcome && !has_run && step.outcome.error().kind != ErrorKind::unreachable) {
             return step.outcome.error();
         }

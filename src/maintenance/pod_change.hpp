@@ -9,8 +9,8 @@
 #include <patroni/seeds.hpp>
 
 #include <chrono>
-#include <functional>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <vector>
 
@@ -29,10 +29,10 @@ std::optional<std::vector<std::string>> patronictl_command(const OperationPlan& 
 /// started.
 Result<Outcome> patronictl_outcome(const OperationPlan& plan, const std::string& output);
 
-/// Makes the part of the change that `refused` has not made. `is_cancelled` is called before each
-/// member. An Error means that patronictl was not started.
+/// Makes the part of the change that `refused` has not made. A stop ends kubectl, so the outcome
+/// for that member is `unknown`. An Error means that patronictl was not started.
 Result<OperationResult> change_in_pod(const OperationPlan& plan, OperationResult refused,
                                       const Seeds& seeds, std::chrono::steady_clock::time_point end,
-                                      const std::function<bool()>& is_cancelled);
+                                      const std::stop_token& stop);
 
 }  // namespace patroni::maintenance

@@ -2,9 +2,14 @@
 
 #include "base/text.hpp"
 #include "codec/kubectl.hpp"
+#include "support/own_file.hpp"
 #include "unit/change/clusters.hpp"
 
 #include <gmock/gmock.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
 
 namespace patroni::testing::pod_change {
 namespace {
@@ -27,9 +32,12 @@ protected:
         return maintenance::patronictl_outcome(plan, text).value().kind;
     }
     Result<OperationResult> change(const OperationResult& before, bool is_cancelled = false) const {
-        return maintenance::change_in_pod(plan, before, {},
-                                          std::chrono::steady_clock::time_point::max(),
-                                          [=] { return is_cancelled; });
+        std::stop_source stop;
+        if (is_cancelled) {
+            stop.request_stop();
+        }
+        return maintenance::change_in_pod(
+            plan, before, {}, std::chrono::steady_clock::time_point::max(), stop.get_token());
     }
 
     OperationPlan plan;
@@ -92,6 +100,24 @@ TEST_F(PodChange, MembersThatHaveMadeTheChangeAreLeftOut) {
     before.steps.pop_back();
     EXPECT_THAT(change(before).error().message, ::testing::HasSubstr("No pod is running"));
     EXPECT_EQ(change(before, true)->steps.back().outcome.error().kind, ErrorKind::cancelled);
+}
+
+TEST_F(PodChange, AStopEndsAHungKubectl) {
+    const std::string directory = own_file("bin");
+    std::filesystem::create_directories(directory);
+    std::ofstream(directory + "/kubectl") << "#!/bin/sh\nexec /bin/sleep 3600\n";
+    std::filesystem::permissions(directory + "/kubectl", std::filesystem::perms::owner_all);
+    const std::string path = std::getenv("PATH");
+    ::setenv("PATH", directory.c_str(), 1);
+    plan.action = SetPause{};
+    plan.seen.members.front().pod.emplace();
+    std::stop_source stop;
+    stop.request_stop();
+    const auto result = maintenance::change_in_pod(
+        plan, {}, {}, std::chrono::steady_clock::now() + std::chrono::minutes(1), stop.get_token());
+    ::setenv("PATH", path.c_str(), 1);
+    EXPECT_EQ(result.value().outcome.kind, OutcomeKind::unknown);
+    EXPECT_EQ(result.value().outcome.reason, Reason::cancelled);
 }
 
 TEST_F(PodChange, ARefusalForAnotherReasonIsNotForced) {
