@@ -26,6 +26,8 @@ public:
         if (options_.yes) {
             task.dialog.confirm = nullptr;
             access_.catch_signals();  // So that the result says that nothing was sent.
+        } else if (!options_.dry_run) {
+            access_.restart_limit();  // The task starts its whole limit again after the question.
         }
         return access_.run(std::move(task), std::move(on_step));
     }

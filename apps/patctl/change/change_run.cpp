@@ -50,6 +50,8 @@ private:
             return std::move(cluster).error();
         }
         cluster_ = *std::move(cluster);
+        report_.plan.scope = cluster_.substr(0, cluster_.find('/'));  // For an error in the checks.
+        report_.plan.group = options_.group;
         if (make_action) {
             if (auto made = replace_action(action, make_action); !made) {
                 return made;

@@ -121,7 +121,7 @@ Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
     seeds.scope = cluster.substr(0, cluster.find('/'));
     try {
         auto report = client_of(seeds).status(std::min(limit, time_left().value_or(limit)));
-        on_status(seeds, report);
+        on_status(seeds, report, source_.client.uses_member_names);
         return patroni::select_cluster(std::move(report.clusters), cluster);
     } catch (const patroni::Failure& failure) {
         return failure.error();
@@ -142,11 +142,13 @@ patroni::Maintenance ClusterAccess::maintenance() {
     const auto load_known = [this](const patroni::Seeds& seeds) {
         return load_known_members(seeds, terminal_.environment);
     };
-    return patroni::Maintenance(source_.seeds,
-                                {.member = member_options_,
-                                 .known = source_.client.known,
-                                 .load_known = load_known,
-                                 .on_status = std::bind_front(&ClusterAccess::on_status, this)});
+    const auto remember = [this](const patroni::Seeds& seeds, const patroni::StatusReport& report) {
+        on_status(seeds, report, true);
+    };
+    return patroni::Maintenance(source_.seeds, {.member = member_options_,
+                                                .known = source_.client.known,
+                                                .load_known = load_known,
+                                                .on_status = remember});
 }
 
 patroni::RunOptions ClusterAccess::run_options(OnStep on_step) {
@@ -178,9 +180,10 @@ std::optional<milliseconds> ClusterAccess::time_left() const {
     return std::max(milliseconds(1), options_.timeout - used);
 }
 
-void ClusterAccess::on_status(const patroni::Seeds& seeds, const patroni::StatusReport& report) {
-    // The cache of a registrator has the names of containers, but a change uses those of members.
-    if (seeds.kind != patroni::Seeds::Kind::registrator) {
+void ClusterAccess::on_status(const patroni::Seeds& seeds, const patroni::StatusReport& report,
+                              bool may_have_member_names) {
+    // The cache of a registrator has the names of containers.
+    if (!may_have_member_names || seeds.kind != patroni::Seeds::Kind::registrator) {
         save_known_members(seeds, report, terminal_.environment);
     }
     if (report.is_remembered) {
