@@ -15,6 +15,7 @@
 #include "serve/process.hpp"
 #include "serve/systemd.hpp"
 
+#include <csignal>
 #include <optional>
 #include <string>
 #include <unistd.h>
@@ -56,7 +57,9 @@ patroni::Result<void> check_options(const Options& options) {
     return {};
 }
 
-void serve_standard_input(Followed& followed, const patroni::Descriptor& input,
+/// Returns false if the output could not be written. That must not end the process, which first
+/// stops its changes and withdraws their announcements.
+bool serve_standard_input(Followed& followed, const patroni::Descriptor& input,
                           const Options& options, Terminal& terminal) {
     followed.environment = terminal.environment;
     followed.change_arguments = options.source_words;
@@ -64,12 +67,20 @@ void serve_standard_input(Followed& followed, const patroni::Descriptor& input,
         followed.change_arguments->push_back(*options.url);
     }
     const auto stop = [&] { followed.runtime.stop(); };
-    Follower follower(followed, [&](const std::string& line) { terminal.out(line); });
+    std::signal(SIGPIPE, SIG_IGN);
+    bool can_write = true;
+    Follower follower(followed, [&](const std::string& line) {
+        if (can_write && !patctl::try_write_all(STDOUT_FILENO, line)) {
+            can_write = false;
+            stop();
+        }
+    });
     const InputReader reader(followed.runtime, input.number(), STDOUT_FILENO,
                              {.on_line = [&](const std::string& line) { follower.on_line(line); },
                               .on_end = [&] { follower.on_input_end(stop); },
                               .on_output_closed = stop});
     followed.runtime.run_until_stopped();
+    return can_write;
 }
 
 /// Changes are refused, because they would use the credentials of this process. Throws Failure.
@@ -105,8 +116,8 @@ int follow(const Options& options, const patctl::ResolvedSource& source, Termina
     });
     if (options.listen) {
         serve_socket(followed, *options.listen, terminal);
-    } else {
-        serve_standard_input(followed, input, options, terminal);
+    } else if (!serve_standard_input(followed, input, options, terminal)) {
+        return patctl::exit_failed;
     }
     if (end) {
         terminal.err("patctl: follow has stopped: " + *end + "\n");

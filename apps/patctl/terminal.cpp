@@ -28,7 +28,7 @@ std::optional<std::string> ask_on_tty(std::string_view prompt,
 
 }  // namespace
 
-void write_all(int file, std::string_view text) {
+bool try_write_all(int file, std::string_view text) {
     while (!text.empty()) {
         const ssize_t count = write(file, text.data(), text.size());
         if (count > 0) {
@@ -40,8 +40,15 @@ void write_all(int file, std::string_view text) {
                     ": the output could not be written: " + std::strerror(errno) + "\n";
                 std::ignore = write(STDERR_FILENO, message.data(), message.size());
             }
-            _exit(1);
+            return false;
         }
+    }
+    return true;
+}
+
+void write_all(int file, std::string_view text) {
+    if (!try_write_all(file, text)) {
+        _exit(1);
     }
 }
 

@@ -55,6 +55,8 @@ struct Terminal {
     static Terminal of_process();
 };
 
+/// Writes everything, or prints the error and returns false.
+bool try_write_all(int file, std::string_view text);
 /// Writes everything, or prints the error and ends the process with exit code 1. In a pipe such as
 /// `patctl ... | head`, SIGPIPE ends it before that.
 void write_all(int file, std::string_view text);
