@@ -24,8 +24,8 @@ struct Dialog {
     /// Called once after the checks, even for a refusal and in a dry run.
     std::function<void(const Report&)> on_plan = {};
     /// Called after that, only if a change would follow. If it returns false, the task ends with an
-    /// Error of kind `cancelled`. Otherwise the time limit starts again, and so does the check that
-    /// a candidate has all WAL.
+    /// Error of kind `cancelled`. Otherwise the time limit starts again, and all checks are
+    /// repeated. The task is refused if they fail, or if its plan is no longer the confirmed one.
     std::function<bool(const Report&)> confirm = {};
 };
 

@@ -173,8 +173,7 @@ std::string Changer::make_fingerprint(const OperationPlan& plan, const Value& ta
 }
 
 bool Changer::is_approved(const OperationPlan& plan, const Value& task) {
-    const std::vector<std::string>& approved = run_options().approved_plans;
-    return approved.empty() || std::ranges::count(approved, make_fingerprint(plan, task)) > 0;
+    return approved_.empty() || std::ranges::count(approved_, make_fingerprint(plan, task)) > 0;
 }
 
 void Changer::check_approval(OperationPlan& plan, const Value& task) {
@@ -223,7 +222,11 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
 
 void Changer::on_confirmed() {
     loop().restart_limit();
-    catch_up_.reset();
+    session_.reader().forget_overview();
+    approved_ = {change::k_approves_nothing};
+    for (auto& [cluster, fingerprint] : std::exchange(fingerprints_, {})) {
+        approved_.push_back(std::move(fingerprint));
+    }
 }
 
 Result<OperationResult> Changer::execute(ChangeReport& report) {

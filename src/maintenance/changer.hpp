@@ -35,7 +35,8 @@ public:
     Result<OperationPlan> plan_any_restart(const std::string& cluster, OperationPlan all);
     /// Runs all checks of `report.plan`, and sets the fingerprint.
     Result<void> check(ChangeReport& report);
-    /// Call it if the user has taken time to confirm the plan.
+    /// Starts the time limit again. From now on, only the tasks that were checked so far are
+    /// approved.
     void on_confirmed();
     /// Carries out `report.plan` and waits for the result, which is in `report`. Returns the
     /// responses. An Error means that nothing was sent.
@@ -83,8 +84,9 @@ private:
     Session& session_;
     /// The cluster in the DCS at the end of a leader change. nullptr if it was not watched.
     std::shared_ptr<const Cluster> last_seen_;
-    std::map<std::string, std::string> fingerprints_;  ///< By cluster.
-    std::optional<change::CatchUp> catch_up_;          ///< nullopt if there is no recent one.
+    std::vector<std::string> approved_ = run_options().approved_plans;  ///< Empty: any task.
+    std::map<std::string, std::string> fingerprints_;                   ///< By cluster.
+    std::optional<change::CatchUp> catch_up_;  ///< nullopt if there is no recent one.
 };
 
 }  // namespace patroni::maintenance

@@ -11,6 +11,7 @@
 #include <patroni/maintenance.hpp>
 
 #include <array>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -23,19 +24,31 @@ namespace {
 }
 
 /// Shows the plan. If it `has_work`, also asks for the confirmation, unless this is a dry run.
+/// Returns true if the user was asked: that can take hours, so the task must be planned again.
 /// Throws Failure (cancelled).
 template <class Report>
-void confirm(Changer& changer, const Dialog<Report>& dialog, const Report& report, bool has_work) {
+bool ask_user(Changer& changer, const Dialog<Report>& dialog, const Report& report, bool has_work) {
     if (dialog.on_plan) {
         dialog.on_plan(report);
     }
     if (!dialog.confirm || !has_work || changer.session().loop().options().dry_run) {
-        return;
+        return false;
     }
     if (!dialog.confirm(report)) {
         throw Failure(Error{.kind = ErrorKind::cancelled, .message = "nothing was changed"});
     }
     changer.on_confirmed();
+    return true;
+}
+
+ChangeReport checked_plan(Changer& changer, const Change& task) {
+    ChangeReport report;
+    report.plan = changer.plan(task.cluster, task.action).value();
+    if (task.restarts_any) {
+        report.plan = changer.plan_any_restart(task.cluster, std::move(report.plan)).value();
+    }
+    changer.check(report).value();
+    return report;
 }
 
 ChangeReport carry_out(Changer& changer, const Change& task, const Seeds& /*seeds*/) {
@@ -43,13 +56,10 @@ ChangeReport carry_out(Changer& changer, const Change& task, const Seeds& /*seed
     if (options.announce && !can_be_announced(task.action)) {
         refuse_task("only a switchover or restart without a time of its own can be announced");
     }
-    ChangeReport report;
-    report.plan = changer.plan(task.cluster, task.action).value();
-    if (task.restarts_any) {
-        report.plan = changer.plan_any_restart(task.cluster, std::move(report.plan)).value();
+    ChangeReport report = checked_plan(changer, task);
+    if (ask_user(changer, task.dialog, report, !report.plan.refusal)) {
+        report = checked_plan(changer, task);
     }
-    changer.check(report).value();
-    confirm(changer, task.dialog, report, !report.plan.refusal);
     if (!report.plan.refusal && !options.dry_run) {
         changer.execute(report).value();
     }
@@ -57,21 +67,27 @@ ChangeReport carry_out(Changer& changer, const Change& task, const Seeds& /*seed
     return report;
 }
 
+/// For a RollingRestarter or a Drainer.
+template <class Steps, class Task, class... More>
+typename Task::Report carry_out_steps(Changer& changer, const Task& task, const More&... more) {
+    std::optional<Steps> steps(std::in_place, changer, task, more...);
+    steps->plan().value();
+    if (ask_user(changer, task.dialog, steps->report(), steps->has_work())) {
+        steps.emplace(changer, task, more...);
+        steps->plan().value();
+    }
+    steps->execute();
+    return steps->report();
+}
+
 RollingRestartReport carry_out(Changer& changer, const RollingRestart& task,
                                const Seeds& /*seeds*/) {
-    RollingRestarter restarter(changer, task);
-    restarter.plan().value();
-    confirm(changer, task.dialog, restarter.report(), restarter.has_work());
-    restarter.execute();
-    return restarter.report();
+    return carry_out_steps<RollingRestarter>(changer, task);
 }
 
 DrainReport carry_out(Changer& changer, const Drain& task, const Seeds& seeds) {
-    Drainer drainer(changer, task, task.cluster.empty() ? seeds.scope : task.cluster);
-    drainer.plan().value();
-    confirm(changer, task.dialog, drainer.report(), drainer.has_work());
-    drainer.execute();
-    return drainer.report();
+    const std::string& named = task.cluster.empty() ? seeds.scope : task.cluster;
+    return carry_out_steps<Drainer>(changer, task, named);
 }
 
 ClusterStatus carry_out(Changer& changer, const WaitFor& task, const Seeds& /*seeds*/) {

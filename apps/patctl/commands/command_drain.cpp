@@ -27,10 +27,6 @@ std::ptrdiff_t count_of(const DrainReport& report, bool DrainedMember::* flag) {
     return std::ranges::count(report.members, true, flag);
 }
 
-bool has_work(const DrainReport& report) {
-    return count_of(report, &DrainedMember::can_be_replaced) > 0;
-}
-
 class DrainCommand {
 public:
     DrainCommand(const Options& options, Terminal& terminal)
@@ -54,7 +50,10 @@ public:
         if (!report) {
             return dialog_.fail(host_, "drain", report.error());
         }
-        if (has_work(*report)) {
+        // The checks are repeated after the confirmation. Nothing is printed twice.
+        print_warnings(*report);
+        print_refusals(*report);
+        if (had_work_) {
             print_result(*report);
             return std::max(refusal_code_, patctl::exit_code(*report));
         }
@@ -67,7 +66,8 @@ public:
 private:
     void on_plan(const DrainReport& report) {
         print_plan(report);
-        const bool proceeds = has_work(report) ? options_.yes : refusal_code_ == exit_done;
+        had_work_ = count_of(report, &DrainedMember::can_be_replaced) > 0;
+        const bool proceeds = had_work_ ? options_.yes : refusal_code_ == exit_done;
         if (proceeds && !options_.dry_run) {
             suppress_alerts(report);
         }
@@ -87,11 +87,31 @@ private:
         }
         print_members(report);
         dialog_.print_findings(report.findings, "");
-        if (const patroni::Finding* refusal = find_refusal(report.findings)) {
-            return print_refusal(host_, refused(dialog_.text_of(*refusal, "")));
-        }
         for (const DrainedMember& member : report.members) {
             dialog_.print_findings(member.findings, member.cluster);
+        }
+        print_refusals(report);
+    }
+
+    void print_warnings(const DrainReport& report) {
+        const auto print = [this](const auto& findings, const std::string& cluster) {
+            for (const patroni::Finding& finding : findings) {
+                if (finding.severity == patroni::Finding::Severity::warning) {
+                    reporter_.warn(cluster, dialog_.text_of(finding, cluster));
+                }
+            }
+        };
+        print(report.findings, "");
+        for (const DrainedMember& member : report.members) {
+            print(member.findings, member.cluster);
+        }
+    }
+
+    void print_refusals(const DrainReport& report) {
+        if (const patroni::Finding* refusal = find_refusal(report.findings)) {
+            print_refusal(host_, refused(dialog_.text_of(*refusal, "")));
+        }
+        for (const DrainedMember& member : report.members) {
             if (const patroni::Finding* refusal = find_refusal(member.findings)) {
                 print_refusal(member.cluster, refused(dialog_.text_of(*refusal, member.cluster)));
             } else if (member.error) {
@@ -101,7 +121,9 @@ private:
     }
 
     void print_refusal(const std::string& about, const patroni::Error& error) {
-        refusal_code_ = std::max(refusal_code_, dialog_.fail(about, "drain", error));
+        if (refused_.insert(about).second) {
+            refusal_code_ = std::max(refusal_code_, dialog_.fail(about, "drain", error));
+        }
     }
 
     void print_members(const DrainReport& report) const {
@@ -188,8 +210,10 @@ private:
     ChangeDialog dialog_;
     ClusterAccess& access_ = dialog_.access();
     Reporter& reporter_ = access_.reporter();
-    std::string host_;              ///< A host, a member or a Kubernetes node.
-    int refusal_code_ = exit_done;  ///< The highest exit code of the refusals in the plan.
+    std::string host_;               ///< A host, a member or a Kubernetes node.
+    int refusal_code_ = exit_done;   ///< The highest exit code of the refusals.
+    std::set<std::string> refused_;  ///< Their clusters, or the host.
+    bool had_work_ = false;          ///< The plan had a leader to replace.
 };
 
 }  // namespace

@@ -141,6 +141,38 @@ TEST_F(MaintainedCluster, ChecksTheCandidateAgainAfterTheConfirmation) {
     EXPECT_THAT(report.steps, IsEmpty());
 }
 
+TEST_F(MaintainedCluster, RepeatsAllChecksAfterTheConfirmation) {
+    sim_.stop_time();
+    sim_.sync_mode(SimulatedSync::sync);
+    const auto lose_replicas = [&](const auto&) {
+        sim_.fault("pg2", Fault::refuse());
+        sim_.fault("pg3", Fault::refuse());
+        return true;
+    };
+    const auto refusal_after = [&](auto task) {
+        sim_.clear_fault("pg2");
+        sim_.clear_fault("pg3");
+        task.dialog.confirm = lose_replicas;
+        return maintenance_.run(std::move(task), {.timeout = 60s});
+    };
+    EXPECT_EQ(refusal_in(refusal_after(Change{ReinitializeMembers{{{"pg3"}}}}).plan.findings),
+              Finding::Kind::not_responding);
+    EXPECT_EQ(refusal_in(refusal_after(RollingRestart{}).findings), Finding::Kind::not_responding);
+    EXPECT_EQ(refusal_in(refusal_after(Drain{.host = "pg1"}).members.at(0).findings),
+              Finding::Kind::no_candidate);
+}
+
+TEST_F(MaintainedCluster, MakesOnlyTheConfirmedChange) {
+    const auto change_leader = [&](const ChangeReport&) {
+        sim_.promote("pg3");
+        return true;
+    };
+    const auto report = maintenance_.run(
+        Change{.action = SwitchLeader{.candidate = "pg2"}, .dialog = {.confirm = change_leader}});
+    EXPECT_EQ(report.outcome.value().kind, OutcomeKind::rejected);
+    EXPECT_EQ(sim_.leader(), "pg3");
+}
+
 TEST_F(MaintainedCluster, IsNotAwaitedUnderAWrongName) {
     const auto give_up = [](const Progress& progress) { throw std::logic_error(progress.message); };
     EXPECT_THROW(maintenance_.run(RollingRestart{.cluster = "dmeo"}, {.on_progress = give_up}),
