@@ -101,7 +101,9 @@ void serve_socket(Followed& followed, const std::string& address, Terminal& term
 int follow(const Options& options, const patctl::ResolvedSource& source, Terminal& terminal) {
     const patroni::Descriptor input = patroni::serve::take_standard_input();
     patroni::Runtime runtime;
-    const patctl::StopSignals signals(runtime, [&] { runtime.stop(); }, patctl::k_grace_of_change);
+    const patctl::StopSignals signals(
+        runtime, [&] { runtime.stop(); }, patctl::k_grace_of_change,
+        patctl::StopSignals::Hangup::stops);
     patroni::MonitorOptions how{
         .known = patroni::config::load_known_members(source.seeds, terminal.environment)};
     how.lock_grace = options.lock_grace.value_or(how.lock_grace);

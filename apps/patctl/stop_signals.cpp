@@ -20,17 +20,25 @@ namespace {
     std::abort();
 }
 
+bool is_ignored(int signal) {
+    struct sigaction present = {};
+    return ::sigaction(signal, nullptr, &present) == 0 && present.sa_handler == SIG_IGN;
+}
+
 }  // namespace
 
 StopSignals::StopSignals(patroni::Runtime& runtime, const std::function<void()>& stop,
-                         std::chrono::seconds grace)
-    : StopSignals([&runtime, stop] { runtime.post(stop); }, grace) {}
+                         std::chrono::seconds grace, Hangup hangup)
+    : StopSignals([&runtime, stop] { runtime.post(stop); }, grace, hangup) {}
 
-StopSignals::StopSignals(std::function<void()> stop, std::chrono::seconds grace)
+StopSignals::StopSignals(std::function<void()> stop, std::chrono::seconds grace, Hangup hangup)
     : stop_(std::move(stop)), grace_(grace) {
     sigemptyset(&signals_);
     sigaddset(&signals_, SIGINT);
     sigaddset(&signals_, SIGTERM);
+    if (hangup == Hangup::stops && !is_ignored(SIGHUP)) {
+        sigaddset(&signals_, SIGHUP);
+    }
     pthread_sigmask(SIG_BLOCK, &signals_, &old_);
     waiter_ = std::thread([this] { wait(); });
 }

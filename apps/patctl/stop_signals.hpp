@@ -18,11 +18,16 @@ inline constexpr std::chrono::seconds k_grace_of_change{8};
 /// after `grace`, for example because nothing reads standard output, the signal ends the process.
 class StopSignals {
 public:
+    /// What SIGHUP does. `stops` has no effect if the signal is ignored, as after `nohup`.
+    enum class Hangup { unchanged, stops };
+
     /// `stop` is called on another thread, even while this one is blocked.
-    StopSignals(std::function<void()> stop, std::chrono::seconds grace);
+    StopSignals(std::function<void()> stop, std::chrono::seconds grace,
+                Hangup hangup = Hangup::unchanged);
     /// `stop` is called on the thread of `runtime`, which must outlive this object.
     StopSignals(patroni::Runtime& runtime, const std::function<void()>& stop,
-                std::chrono::seconds grace = std::chrono::seconds(2));
+                std::chrono::seconds grace = std::chrono::seconds(2),
+                Hangup hangup = Hangup::unchanged);
     ~StopSignals();
     StopSignals(const StopSignals&) = delete;
     StopSignals& operator=(const StopSignals&) = delete;

@@ -194,7 +194,8 @@ void ClusterAccess::on_status(const patroni::Seeds& seeds, const patroni::Status
 
 void ClusterAccess::catch_signals() {
     if (!signals_ && !terminal_.stop) {
-        signals_.emplace([this] { stop_.request_stop(); }, k_grace_of_change);
+        signals_.emplace([this] { stop_.request_stop(); }, k_grace_of_change,
+                         StopSignals::Hangup::stops);
     }
 }
 

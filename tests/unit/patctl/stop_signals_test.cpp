@@ -50,5 +50,19 @@ TEST_P(StopSignalsDeathTest, EndABlockedProgram) {
 
 INSTANTIATE_TEST_SUITE_P(Signals, StopSignalsDeathTest, ::testing::Values(SIGINT, SIGTERM));
 
+[[noreturn]] void stop_by_hangup() {
+    std::signal(SIGHUP, SIG_DFL);
+    const ::patctl::StopSignals signals([] { std::_Exit(7); }, std::chrono::minutes(1),
+                                        ::patctl::StopSignals::Hangup::stops);
+    ::kill(::getpid(), SIGHUP);
+    std::this_thread::sleep_for(std::chrono::minutes(1));
+    std::_Exit(1);
+}
+
+TEST(HangupDeathTest, StopsAChange) {
+    GTEST_FLAG_SET(death_test_style, "threadsafe");
+    EXPECT_EXIT(stop_by_hangup(), ::testing::ExitedWithCode(7), "");
+}
+
 }  // namespace
 }  // namespace patroni::testing
