@@ -51,6 +51,10 @@ class Change:
         """Requests a plan. `make_plan` gets the fields of BasePlan, and `notes`."""
 
         def read(response: Mapping[str, Any]) -> P:
+            # A failed check is a refusal like any other.
+            conflicts = [step["error"]["message"] for step in response["steps"] if step["error"] and step["error"]["kind"] == "conflict"]
+            if conflicts:
+                return make_plan(replace(self, fingerprints=("none",)), "", (), "; ".join(conflicts))
             steps = _steps(response)
             results = [(step["outcome"]["kind"] == "done", step["outcome"]["message"]) for step in steps if step["outcome"]]
             refusals = [message for is_done, message in results if not is_done]
