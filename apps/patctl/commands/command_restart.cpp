@@ -103,7 +103,8 @@ private:
             text += "; " + dialog_.text_of(fact, report.cluster);
         }
         if (!report.remaining.empty()) {
-            text += "; the others were not restarted. To continue:  " + remaining_command(report);
+            text += "; the remaining members were not restarted. To continue:  " +
+                    remaining_command(report);
         }
         print_advice(terminal_, text);
     }
