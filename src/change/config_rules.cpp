@@ -152,9 +152,6 @@ std::string fault_of(const DynamicSetting& setting, const Value& value) {
                        ? std::string()
                        : expected("a list", value);
         case Reading::texts:
-            if (setting.name == "postgresql.pg_hba" && is_list_of_texts(value)) {
-                return settings::hba_fault(*value.if_array());
-            }
             return !settings::is_set(&value) || is_list_of_texts(value)
                        ? std::string()
                        : expected("a list of strings", value);
@@ -260,6 +257,28 @@ ConfigFault parameter_fault(std::string_view name, const Value& value,
     return {{}, joined(problems, "; "), !is_refused || (is_taken && !stops_server)};
 }
 
+/// Without known versions, lines are correct if any version accepts them.
+std::string hba_fault(const Value& value, const ServerVersions& versions) {
+    if (!is_list_of_texts(value)) {
+        return {};
+    }
+    const Value::Array& lines = *value.if_array();
+    for (const std::int64_t version : versions) {
+        if (auto fault = settings::hba_fault(lines, version); !fault.empty()) {
+            return fault;
+        }
+    }
+    // These versions have removed something.
+    constexpr std::array<std::int64_t, 2> k_older{90600, 130000};
+    const auto accepts = [&](std::int64_t version) {
+        return settings::hba_fault(lines, version).empty();
+    };
+    if (!versions.empty() || std::ranges::any_of(k_older, accepts)) {
+        return {};
+    }
+    return settings::hba_fault(lines, k_newest_postgres);
+}
+
 /// Patroni checks only a lower limit of the parameters that it passes on the command line.
 std::string upper_limit_fault(const DynamicSetting& setting, const Value& value,
                               const ServerVersions& versions) {
@@ -339,8 +358,13 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
         return {{}, "has no effect here: it is set by " + std::string(place), true};
     }
     if (const auto* known = settings::find_dynamic_setting(name); known != nullptr) {
-        std::string fault = fault_of(*known, setting.now);
-        return {{}, fault.empty() ? upper_limit_fault(*known, setting.now, versions) : fault};
+        if (std::string fault = fault_of(*known, setting.now); !fault.empty()) {
+            return {{}, std::move(fault)};
+        }
+        if (name == "postgresql.pg_hba") {
+            return {{}, hba_fault(setting.now, versions)};
+        }
+        return {{}, upper_limit_fault(*known, setting.now, versions)};
     }
     if (name.starts_with(k_parameters)) {
         return parameter_fault(name.substr(k_parameters.size()), setting.now, versions);

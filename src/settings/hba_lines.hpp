@@ -2,12 +2,15 @@
 
 #include <patroni/value.hpp>
 
+#include <cstdint>
 #include <string>
 
 namespace patroni::settings {
 
-/// Why PostgreSQL cannot load a pg_hba.conf with these lines, which keeps it from starting. Empty
-/// if no fault is certain. The result has no options of a line, because they can be secret.
-std::string hba_fault(const Value::Array& lines);
+/// Why this version of PostgreSQL cannot load a pg_hba.conf with these strings as lines, which
+/// keeps it from starting. Empty if no fault is certain: included files, regular expressions and
+/// the methods of a build are unknown here. The result has no options of a line, because they can
+/// be secret.
+std::string hba_fault(const Value::Array& lines, std::int64_t version);
 
 }  // namespace patroni::settings
