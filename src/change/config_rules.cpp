@@ -30,7 +30,12 @@ using settings::Reading;
 using settings::SettingRule;
 using settings::SettingType;
 
-constexpr std::int64_t k_newest_postgres = 180000;
+/// A Patroni after 4.1.5 has these sections also for one role, such as `parameters_replica`.
+constexpr std::array<std::string_view, 3> k_sections_with_roles{
+    "postgresql.parameters", "postgresql.pg_hba", "postgresql.pg_ident"};
+constexpr std::array<std::string_view, 3> k_role_suffixes{"_primary", "_replica",
+                                                          "_standby_leader"};
+constexpr Version k_last_without_roles{4, 1, 5};
 
 /// Settings that Patroni ignores in the dynamic configuration, with the place that it uses instead.
 /// They are common in working configurations, so they are not refused.
@@ -216,19 +221,20 @@ std::string fault_in_all_versions(std::string_view name, const std::vector<Setti
     return fault;
 }
 
+/// Why the parameter would be no valid line of postgresql.conf, in any version.
+std::string notation_fault(std::string_view name, const Value& value) {
+    if (value.is_container()) {
+        return expected("one value", value);
+    }
+    return settings::parameter_line_fault(name, settings::scalar_text(value));
+}
+
 /// Patroni omits a parameter that a server does not have, which is harmless. A wrong value is not:
 /// Patroni replaces it, or PostgreSQL does not start.
 ConfigFault parameter_fault(std::string_view name, const Value& value,
                             const ServerVersions& versions) {
     if (const auto similar = settings::similar_postgres_setting(name); !similar.empty()) {
         return {{}, "is not a PostgreSQL parameter; did you mean " + std::string(similar) + "?"};
-    }
-    if (value.is_container()) {
-        return {{}, expected("one value", value)};
-    }
-    if (auto fault = settings::parameter_line_fault(name, settings::scalar_text(value));
-        !fault.empty()) {
-        return {{}, std::move(fault)};
     }
     const auto rules = settings::postgres_setting_rules(name);
     if (rules.empty()) {
@@ -293,22 +299,6 @@ std::string upper_limit_fault(const DynamicSetting& setting, const Value& value,
     return fault.is_harmless ? std::string() : fault.problem;
 }
 
-/// What the parameters need from each other, and from the hosts.
-std::vector<ConfigFault> start_faults(const Value& config, const ServerVersions& versions) {
-    const settings::Parameters parameters = settings::parameters_of(config);
-    std::vector<ConfigFault> faults;
-    for (const std::int64_t version :
-         versions.empty() ? ServerVersions{k_newest_postgres} : versions) {
-        for (auto& [name, problem] : settings::parameter_conflicts(parameters, version)) {
-            faults.push_back({std::string(k_parameters) + name, std::move(problem)});
-        }
-    }
-    for (auto& [name, problem] : settings::host_requirements(parameters)) {
-        faults.push_back({std::string(k_parameters) + name, std::move(problem), true});
-    }
-    return faults;
-}
-
 /// Finds typing errors, and PostgreSQL parameters outside of their map.
 std::string name_fault(std::string_view name) {
     // The first part that Patroni does not know may be the mistake.
@@ -352,7 +342,37 @@ std::string_view other_place(std::string_view name) {
     return own == k_set_elsewhere.end() ? "" : own->second;
 }
 
+/// Our tables cannot know what a newer PostgreSQL accepts, so its faults are only warnings.
+ConfigFault with_doubt_if_newer(ConfigFault fault, const ServerVersions& versions) {
+    if (!fault.problem.empty() && !fault.is_harmless && is_newer_than_tables(versions)) {
+        fault.problem += ". That is the rule of PostgreSQL " + postgres_version(k_newest_postgres) +
+                         ", so check it for your version";
+        fault.is_harmless = true;
+    }
+    return fault;
+}
+
+/// For "postgresql.parameters_replica.work_mem", returns "postgresql.parameters.work_mem". nullopt
+/// if the setting is not for one role.
+std::optional<std::string> name_for_all_roles(std::string_view name) {
+    for (const std::string_view section : k_sections_with_roles) {
+        for (const std::string_view role : k_role_suffixes) {
+            const std::string own = std::string(section) + std::string(role);
+            if (name == own || name.starts_with(own + ".")) {
+                return std::string(section) + std::string(name.substr(own.size()));
+            }
+        }
+    }
+    return std::nullopt;
+}
+
 ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions) {
+    if (auto general = name_for_all_roles(setting.setting)) {
+        if (general->starts_with(k_parameters) && settings::find_dynamic_setting(*general)) {
+            return {{}, "has no effect, because all roles must have the same value", true};
+        }
+        return fault_of({*std::move(general), setting.before, setting.now}, versions);
+    }
     const std::string_view name = setting.setting;
     if (const auto place = other_place(name); !place.empty()) {
         return {{}, "has no effect here: it is set by " + std::string(place), true};
@@ -362,12 +382,17 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
             return {{}, std::move(fault)};
         }
         if (name == "postgresql.pg_hba") {
-            return {{}, hba_fault(setting.now, versions)};
+            return with_doubt_if_newer({{}, hba_fault(setting.now, versions)}, versions);
         }
-        return {{}, upper_limit_fault(*known, setting.now, versions)};
+        return with_doubt_if_newer({{}, upper_limit_fault(*known, setting.now, versions)},
+                                   versions);
     }
     if (name.starts_with(k_parameters)) {
-        return parameter_fault(name.substr(k_parameters.size()), setting.now, versions);
+        const std::string_view parameter = name.substr(k_parameters.size());
+        if (std::string fault = notation_fault(parameter, setting.now); !fault.empty()) {
+            return {{}, std::move(fault)};
+        }
+        return with_doubt_if_newer(parameter_fault(parameter, setting.now, versions), versions);
     }
     if (std::string problem = name_fault(name); !problem.empty()) {
         return {{}, std::move(problem)};
@@ -375,6 +400,42 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
     const bool is_in_closed_map =
         name.starts_with("standby_cluster.") || name.starts_with("postgresql.callbacks.");
     return {{}, is_in_closed_map ? "has no effect, because Patroni has no such setting" : "", true};
+}
+
+/// What the parameters need from each other, and from the hosts. `section` begins their names.
+std::vector<ConfigFault> start_faults(const settings::Parameters& parameters,
+                                      const std::string& section, const ServerVersions& versions) {
+    std::vector<ConfigFault> faults;
+    for (const std::int64_t version :
+         versions.empty() ? ServerVersions{k_newest_postgres} : versions) {
+        for (auto& [name, problem] : settings::parameter_conflicts(parameters, version)) {
+            faults.push_back(with_doubt_if_newer({section + name, std::move(problem)}, versions));
+        }
+    }
+    for (auto& [name, problem] : settings::host_requirements(parameters)) {
+        faults.push_back({section + name, std::move(problem), true});
+    }
+    return faults;
+}
+
+/// The same for the general parameters, and for what those of each role add to them.
+std::vector<ConfigFault> start_faults(const Value& config, const ServerVersions& versions) {
+    const settings::Parameters general = settings::parameters_of(config);
+    auto faults = start_faults(general, std::string(k_parameters), versions);
+    for (const std::string_view role : k_role_suffixes) {
+        const std::string section = "parameters" + std::string(role);
+        settings::Parameters merged = settings::parameters_of(config, section);
+        if (merged.empty()) {
+            continue;
+        }
+        merged.insert(general.begin(), general.end());
+        for (ConfigFault& fault : start_faults(merged, "postgresql." + section + ".", versions)) {
+            if (std::ranges::count(faults, fault.problem, &ConfigFault::problem) == 0) {
+                faults.push_back(std::move(fault));
+            }
+        }
+    }
+    return faults;
 }
 
 std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& versions) {
@@ -452,6 +513,13 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
             change.setting == "postgresql.parameters.wal_log_hints" &&
             settings::parse_bool(change.now) == false) {
             faults.push_back({change.setting, "Patroni before 4.0 always has it on"});
+        }
+        if (*versions.begin() <= k_last_without_roles && !change.now.is_null() &&
+            name_for_all_roles(change.setting)) {
+            faults.push_back({change.setting,
+                              "has no effect on Patroni " + to_string(*versions.begin()) +
+                                  ", which has no settings for one role",
+                              true});
         }
         const auto* known = std::ranges::find(k_since, change.setting, &SettingOfVersion::name);
         if (known != k_since.end() && !change.now.is_null() && *versions.begin() < known->since) {

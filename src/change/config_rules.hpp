@@ -30,6 +30,14 @@ struct ConfigFault {
 /// correct if any version accepts it.
 using ServerVersions = std::set<std::int64_t>;
 
+/// The last version in the tables of src/settings.
+constexpr std::int64_t k_newest_postgres = 180000;
+
+/// True if all members have a later major version.
+inline bool is_newer_than_tables(const ServerVersions& versions) {
+    return !versions.empty() && *versions.begin() / 10000 > k_newest_postgres / 10000;
+}
+
 /// Returns new faults only, not those that `before` has already.
 std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
                                        const ServerVersions& versions = {});

@@ -153,9 +153,9 @@ private:
 
 }  // namespace
 
-Parameters parameters_of(const Value& config) {
+Parameters parameters_of(const Value& config, std::string_view section_name) {
     const Value* postgres = config.find("postgresql");
-    const Value* section = postgres != nullptr ? postgres->find("parameters") : nullptr;
+    const Value* section = postgres != nullptr ? postgres->find(section_name) : nullptr;
     Parameters parameters;
     if (section == nullptr || section->if_object() == nullptr) {
         return parameters;

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace patroni::settings {
@@ -13,8 +14,8 @@ namespace patroni::settings {
 /// Values as in postgresql.conf, by name in lower case.
 using Parameters = std::map<std::string, std::string, std::less<>>;
 
-/// The scalars below `postgresql.parameters` of a dynamic configuration.
-Parameters parameters_of(const Value& config);
+/// The scalars below `postgresql.parameters`, or a similar section, of a dynamic configuration.
+Parameters parameters_of(const Value& config, std::string_view section_name = "parameters");
 
 struct ParameterFault {
     std::string name;

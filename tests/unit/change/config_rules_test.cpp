@@ -414,5 +414,41 @@ TEST(ConfigChanges, NeedNoRestartForUnknownParameters) {
                 ElementsAre("huge_page_size", "wal_buffers"));
 }
 
+std::vector<ConfigFault> faults_of_postgresql(const std::string& fields, std::int64_t version) {
+    const Value config = Value::parse(R"({"postgresql":{)" + fields + "}}").value();
+    return config_faults(config, Value::object(), {version});
+}
+
+auto one_fault(const std::string& setting, bool is_harmless) {
+    return ::testing::ElementsAre(
+        ::testing::AllOf(::testing::Field(&ConfigFault::setting, "postgresql." + setting),
+                         ::testing::Field(&ConfigFault::is_harmless, is_harmless)));
+}
+
+TEST(ConfigFaults, CoverTheSectionsOfOneRole) {
+    const auto faults = [](const char* fields) { return faults_of_postgresql(fields, 180001); };
+    EXPECT_THAT(faults(R"("parameters_replica":{"work_mem":"8MB"})"), ::testing::IsEmpty());
+    EXPECT_THAT(faults(R"("parameters_replica":{"work_mem":"8 bananas"})"),
+                one_fault("parameters_replica.work_mem", false));
+    EXPECT_THAT(faults(R"("pg_hba_primary":["host all all 10.0.0.5 md5"])"),
+                one_fault("pg_hba_primary", false));
+    EXPECT_THAT(faults(R"("parameters_primary":{"max_connections":200})"),
+                one_fault("parameters_primary.max_connections", true));
+    EXPECT_THAT(faults(R"("parameters":{"log_statement_stats":"on"},)"
+                       R"("parameters_primary":{"log_parser_stats":"on"})"),
+                one_fault("parameters_primary.log_parser_stats", false));
+}
+
+TEST(ConfigFaults, AreOnlyWarningsForANewerPostgres) {
+    for (const std::int64_t version : {180004, 190000}) {
+        EXPECT_THAT(faults_of_postgresql(R"("pg_hba":["host all all all novel"])", version),
+                    one_fault("pg_hba", version == 190000));
+        EXPECT_THAT(faults_of_postgresql(R"("parameters":{"wal_sync_method":"novel"})", version),
+                    one_fault("parameters.wal_sync_method", version == 190000));
+    }
+    EXPECT_THAT(faults_of_postgresql(R"("parameters":{"work_mem":[1]})", 190000),
+                one_fault("parameters.work_mem", false));
+}
+
 }  // namespace
 }  // namespace patroni::change
