@@ -140,6 +140,9 @@ ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, cons
     std::ranges::copy(version_faults(config_changes(before, config), patroni_versions_of(seen)),
                       std::back_inserter(found));
     std::ranges::copy(slot_conflicts(config, before, seen), std::back_inserter(found));
+    if (auto fault = wal_level_fault(config, before, versions_of(seen))) {
+        found.push_back(*std::move(fault));
+    }
     ConfigReview review;
     for (const ConfigFault& fault : found) {
         const auto place = action.places.find(fault.setting);

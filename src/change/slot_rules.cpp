@@ -3,6 +3,7 @@
 #include "base/closest.hpp"
 #include "base/text.hpp"
 #include "codec/dcs_values.hpp"
+#include "settings/parameter_conflicts.hpp"
 #include "settings/setting_value.hpp"
 
 #include <algorithm>
@@ -126,6 +127,21 @@ void add_logical_slot_faults(const std::string& setting, const Value& config,
     }
 }
 
+bool has_logical_wal(const Value& config) {
+    return equals_ignoring_case(settings::parameters_of(config)["wal_level"], "logical");
+}
+
+/// The first one; empty: there is none.
+std::string logical_slot_in(const Value& config) {
+    const Value* slots = config.find(section_in_effect(config));
+    if (slots == nullptr || slots->if_object() == nullptr) {
+        return {};
+    }
+    const auto& all = *slots->if_object();
+    const auto found = std::ranges::find_if(all, is_logical, &Value::Field::second);
+    return found == all.end() ? "" : found->first;
+}
+
 void add_matcher_faults(const Value* ignored, std::vector<ConfigFault>& faults) {
     if (ignored == nullptr || ignored->if_array() == nullptr) {
         return;
@@ -190,6 +206,25 @@ std::vector<ConfigFault> slot_conflicts(const Value& config, const Value& before
         }
     }
     return faults;
+}
+
+std::optional<ConfigFault> wal_level_fault(const Value& config, const Value& before,
+                                           const ServerVersions& versions) {
+    if (!has_logical_wal(before) || has_logical_wal(config)) {
+        return std::nullopt;
+    }
+    const std::string setting = std::string(k_parameters) + "wal_level";
+    const std::string slot = logical_slot_in(config);
+    if (slot.empty()) {
+        return ConfigFault{setting,
+                           "PostgreSQL does not start on a member that has a logical slot. Check "
+                           "pg_replication_slots on all members",
+                           true};
+    }
+    return ConfigFault{setting,
+                       "PostgreSQL does not start beside the logical slot " + in_quotes(slot) +
+                           ". Remove that slot first",
+                       is_newer_than_tables(versions)};
 }
 
 }  // namespace patroni::change

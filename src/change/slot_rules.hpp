@@ -5,6 +5,7 @@
 #include <patroni/cluster.hpp>
 #include <patroni/value.hpp>
 
+#include <optional>
 #include <vector>
 
 namespace patroni::change {
@@ -16,5 +17,10 @@ std::vector<ConfigFault> slot_faults(const Value& config, const ServerVersions& 
 /// New logical slots that have the name of a member's slot. Patroni does not create them.
 std::vector<ConfigFault> slot_conflicts(const Value& config, const Value& before,
                                         const Cluster& seen);
+
+/// For a change that lowers `wal_level` from logical. It is harmless if the configuration has no
+/// logical slot, because only the servers know the others.
+std::optional<ConfigFault> wal_level_fault(const Value& config, const Value& before,
+                                           const ServerVersions& versions);
 
 }  // namespace patroni::change

@@ -6,7 +6,9 @@
 #include "settings/setting_value.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <utility>
 
 namespace patroni::settings {
 namespace {
@@ -151,6 +153,12 @@ private:
     std::vector<ParameterFault> faults_;
 };
 
+/// Parameters whose value names something that PostgreSQL needs for its start.
+constexpr std::array<std::pair<const char*, const char*>, 3> k_named_on_host{
+    {{"hba_file", "the file "},
+     {"unix_socket_directories", "the writable directories "},
+     {"unix_socket_group", "the group "}}};
+
 }  // namespace
 
 Parameters parameters_of(const Value& config, std::string_view section_name) {
@@ -202,6 +210,28 @@ std::vector<ParameterFault> host_requirements(const Parameters& parameters) {
     }
     if (equals_ignoring_case(parameter_text(parameters, "io_method"), "io_uring")) {
         add("io_method", "io_uring in its kernel and its build");
+    }
+    for (const auto& [name, what] : k_named_on_host) {
+        if (const std::string value = parameter_text(parameters, name); !value.empty()) {
+            add(name, what + in_quotes(value));
+        }
+    }
+    for (const char* name : {"ssl_cert_file", "ssl_key_file", "ssl_ca_file", "ssl_crl_file"}) {
+        const std::string file = parameter_text(parameters, name);
+        if (!file.empty() && is_parameter_on(parameters, "ssl")) {
+            add(name, "the file " + in_quotes(file));
+        }
+    }
+    // PostgreSQL creates the last part of the path, if it may.
+    const std::string logs = parameter_text(parameters, "log_directory");
+    if (logs.starts_with('/') && is_parameter_on(parameters, "logging_collector")) {
+        add("log_directory", "the writable directory " + in_quotes(logs));
+    }
+    for (const char* name : {"session_preload_libraries", "local_preload_libraries"}) {
+        if (const std::string libraries = parameter_text(parameters, name); !libraries.empty()) {
+            found.push_back({name, "every new login fails on a host without " +
+                                       in_quotes(libraries) + ". Check all members"});
+        }
     }
     // PostgreSQL keeps 512 kB of the stack free.
     if (number_in(parameter_text(parameters, "max_stack_depth"), "kB") > 8192 - 512) {

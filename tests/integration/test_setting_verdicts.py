@@ -141,6 +141,25 @@ class Verdicts:
             found += self.disagreement(f"{name}={value}", {"parameters": {name: value}}, is_accepted)
         self.assertEqual(found, [])
 
+    def test_values_that_name_something_on_the_host(self):
+        """Another server is started with each of them."""
+        data = self.workspace.path / "other"
+        self.assertEqual(self.run_program("initdb", "-N", "-U", "postgres", "-A", "trust", "-D", data), 0)
+        processes.watch_postgres(data)
+        for parameters in ({"hba_file": "/missing"}, {"unix_socket_directories": "/missing"}, {"unix_socket_group": "missing"},
+                           {"logging_collector": "on", "log_directory": "/missing/logs"}, {"ssl": "on", "ssl_cert_file": "missing"},
+                           {"session_preload_libraries": "missing"}, {"local_preload_libraries": "missing"}):
+            with self.subTest(parameters):
+                port = ports.free_port()
+                options = [word for name, value in parameters.items() for word in ("-c", f"{name}={value}")]
+                server = processes.start([self.programs / "postgres", "-D", data, "-p", port, "-k", data, *options], self.workspace.path / "other.log")
+                try:
+                    wait_until("the server ends, or refuses a login for the library",
+                               lambda server=server, port=port: server.poll() not in (None, 0) or "missing" in psql.ask(port, "select 1").stderr)
+                finally:
+                    processes.stop(server)
+                self.assertIn("missing", " ".join(warning for warning in self.plan({"parameters": parameters}).json["warnings"]))
+
 
 class Postgres13(Verdicts, LabTestCase):
     major = 13

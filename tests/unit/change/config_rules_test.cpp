@@ -1,5 +1,6 @@
 #include "change/config_rules.hpp"
 
+#include "change/slot_rules.hpp"
 #include "codec/json.hpp"
 
 #include <gmock/gmock.h>
@@ -448,6 +449,19 @@ TEST(ConfigFaults, AreOnlyWarningsForANewerPostgres) {
     }
     EXPECT_THAT(faults_of_postgresql(R"("parameters":{"work_mem":[1]})", 190000),
                 one_fault("parameters.work_mem", false));
+}
+
+TEST(ConfigFaults, IncludeALowerWalLevelBesideALogicalSlot) {
+    const auto with = [](const std::string& level, const std::string& slots) {
+        return Value::parse(R"({"postgresql":{"parameters":{"wal_level":")" + level +
+                            R"("}},"slots":{)" + slots + "}}")
+            .value();
+    };
+    const std::string cdc = R"("cdc":{"type":"logical","database":"app","plugin":"pgoutput"})";
+    EXPECT_FALSE(
+        wal_level_fault(with("replica", cdc), with("logical", cdc), {}).value().is_harmless);
+    EXPECT_TRUE(wal_level_fault(with("replica", ""), with("logical", cdc), {}).value().is_harmless);
+    EXPECT_FALSE(wal_level_fault(with("logical", cdc), with("replica", cdc), {}));
 }
 
 }  // namespace
