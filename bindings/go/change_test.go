@@ -3,6 +3,7 @@ package patroni
 import (
 	"context"
 	"errors"
+	"slices"
 	"testing"
 	"time"
 )
@@ -123,4 +124,15 @@ func TestRejectedChangeIsAnError(t *testing.T) {
 		t.Fatal(err)
 	}
 	expect(ErrRejected, "conflict")(plan.Apply(ctx))
+}
+
+func TestDurationsKeepTheirUnit(t *testing.T) {
+	command, err := EditConfig{
+		Settings:   map[string]any{"ttl": 40 * time.Second, "postgresql": map[string]any{"parameters": map[string]time.Duration{"lock_timeout": time.Minute}}},
+		Parameters: map[string]any{"statement_timeout": 1500 * time.Millisecond},
+	}.command()
+	want := arguments{"edit-config", `--set=postgresql={"parameters":{"lock_timeout":"60s"}}`, "--set=ttl=40", `--pg=statement_timeout="1500ms"`}
+	if err != nil || !slices.Equal(command, want) {
+		t.Error(command, err)
+	}
 }

@@ -4,7 +4,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -117,7 +119,7 @@ type Resume struct{}
 
 func (Resume) command() (arguments, error) { return arguments{"resume"}, nil }
 
-// EditConfig is the argument of Watcher.EditConfig. The value nil removes a setting.
+// EditConfig is the argument of Watcher.EditConfig. The value nil removes a setting. A time.Duration keeps its unit.
 type EditConfig struct {
 	Settings   map[string]any // Such as "ttl" or "postgresql.use_slots".
 	Parameters map[string]any // Of PostgreSQL, such as "work_mem".
@@ -170,7 +172,7 @@ func (a arguments) members(names []string) (arguments, error) {
 func (a arguments) assignments(option string, values map[string]any) (arguments, error) {
 	begin := len(a)
 	for name, value := range values {
-		text, err := json.Marshal(value)
+		text, err := json.Marshal(withUnits(value, option == "pg" || takesUnit(name)))
 		if err != nil {
 			return nil, fmt.Errorf("the value of %s: %w", name, err)
 		}
@@ -178,4 +180,38 @@ func (a arguments) assignments(option string, values map[string]any) (arguments,
 	}
 	slices.Sort(a[begin:])
 	return a, nil
+}
+
+// takesUnit is true for the settings that PostgreSQL reads. Those of Patroni are plain seconds.
+func takesUnit(name string) bool {
+	return strings.Contains(name, "parameters") || strings.HasSuffix(name, "recovery_min_apply_delay")
+}
+
+// withUnits replaces each Duration, also in maps. JSON would have its nanoseconds.
+func withUnits(value any, needsUnit bool) any {
+	if duration, ok := value.(time.Duration); ok {
+		return durationValue(duration, needsUnit)
+	}
+	settings := reflect.ValueOf(value)
+	if settings.Kind() != reflect.Map || settings.Type().Key().Kind() != reflect.String || settings.IsNil() {
+		return value
+	}
+	converted := map[string]any{}
+	for _, name := range settings.MapKeys() {
+		converted[name.String()] = withUnits(settings.MapIndex(name).Interface(), needsUnit || takesUnit(name.String()))
+	}
+	return converted
+}
+
+func durationValue(duration time.Duration, needsUnit bool) any {
+	switch {
+	case !needsUnit:
+		return duration.Seconds()
+	case duration%time.Second == 0:
+		return fmt.Sprintf("%ds", duration/time.Second)
+	case duration%time.Millisecond == 0:
+		return fmt.Sprintf("%dms", duration.Milliseconds())
+	default:
+		return fmt.Sprintf("%dus", duration.Microseconds())
+	}
 }

@@ -130,6 +130,10 @@ std::string number_fault(const DynamicSetting& setting, const Value& value) {
                    : shown(value) + " is less than " + plain(setting, setting.min_value) +
                          ", the least that Patroni allows";
     }
+    if (setting.max_value > 0 && *wanted > setting.max_value) {
+        return shown(value) + " is more than " + plain(setting, setting.max_value) +
+               ". Check the unit: this setting is in seconds";
+    }
     return {};
 }
 

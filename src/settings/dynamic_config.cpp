@@ -11,17 +11,22 @@ namespace {
 
 constexpr std::string_view k_parameters = "postgresql.parameters.";
 
+/// Consul allows no longer session. A larger number usually has the wrong unit.
+constexpr double k_day = 24 * 3600;
+/// For timeouts that are meant never to pass.
+constexpr double k_ten_years = 3650 * k_day;
+
 constexpr std::array k_settings = {
-    DynamicSetting{"ttl", Reading::python_int, 30, 20, "s"},
-    DynamicSetting{"loop_wait", Reading::python_int, 10, 1, "s"},
-    DynamicSetting{"retry_timeout", Reading::python_int, 10, 3, "s"},
+    DynamicSetting{"ttl", Reading::python_int, 30, 20, "s", false, k_day},
+    DynamicSetting{"loop_wait", Reading::python_int, 10, 1, "s", false, k_day},
+    DynamicSetting{"retry_timeout", Reading::python_int, 10, 3, "s", false, k_day},
     DynamicSetting{"maximum_lag_on_failover", Reading::parse_int, 1048576, 0, "B"},
     DynamicSetting{"maximum_lag_on_syncnode", Reading::parse_int, -1, -1, "B"},
     DynamicSetting{"synchronous_node_count", Reading::parse_int, 1, 1},
-    DynamicSetting{"primary_start_timeout", Reading::parse_int, 300, 0, "s"},
-    DynamicSetting{"master_start_timeout", Reading::parse_int, 300, 0, "s"},
-    DynamicSetting{"primary_stop_timeout", Reading::parse_int, 0, 0, "s"},
-    DynamicSetting{"master_stop_timeout", Reading::parse_int, 0, 0, "s"},
+    DynamicSetting{"primary_start_timeout", Reading::parse_int, 300, 0, "s", false, k_ten_years},
+    DynamicSetting{"master_start_timeout", Reading::parse_int, 300, 0, "s", false, k_ten_years},
+    DynamicSetting{"primary_stop_timeout", Reading::parse_int, 0, 0, "s", false, k_ten_years},
+    DynamicSetting{"master_stop_timeout", Reading::parse_int, 0, 0, "s", false, k_ten_years},
     DynamicSetting{"max_timelines_history", Reading::parse_int},
     DynamicSetting{"member_slots_ttl", Reading::parse_int, 1800, 0, "s", true},
     DynamicSetting{"synchronous_mode", Reading::is_truthy},  // Or "quorum".

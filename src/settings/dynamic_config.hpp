@@ -37,6 +37,7 @@ struct DynamicSetting {
     /// The unit of a bare number: "B", "s", "MB", or none.
     std::string_view unit = {};
     bool takes_units = false;  ///< True if Patroni accepts values such as "2h".
+    double max_value = 0;      ///< Our own limit, because Patroni has none. 0: none.
 };
 
 std::span<const DynamicSetting> dynamic_settings();

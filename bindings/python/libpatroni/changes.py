@@ -5,7 +5,7 @@ from __future__ import annotations
 import abc
 import json
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any, Generic, Literal, TypeVar
 
 from .errors import ConfigurationError
@@ -67,13 +67,13 @@ class Changes(abc.ABC, Generic[R]):
         """Resumes automatic failover."""
         return self._change("resume", options)
 
-    def edit_config(self, settings: Mapping[str, Any] | None = None, *, parameters: Mapping[str, str | float | bool | None] | None = None,
+    def edit_config(self, settings: Mapping[str, Any] | None = None, *, parameters: Mapping[str, str | float | bool | timedelta | None] | None = None,
                     anyway: bool = False, **options: Unpack[CallOptions]) -> R:
         """Changes the dynamic configuration: `edit_config({"ttl": 40, "postgresql.use_slots": True}, parameters={"work_mem": "8MB"})`.
-        None removes a setting. The result is `verified` once the DCS has it; its `message` names members that have not confirmed it."""
+        None removes a setting, and a timedelta keeps its unit. The result is `verified` once the DCS has it; its `message` names members that have not confirmed it."""
         if not settings and not parameters:
             raise ConfigurationError("edit_config has nothing to change. Pass settings or parameters", "config")
-        return self._change("edit-config", options, set=_assignments(settings), pg=_assignments(parameters), anyway=anyway)
+        return self._change("edit-config", options, set=_assignments(settings, needs_unit=False), pg=_assignments(parameters, needs_unit=True), anyway=anyway)
 
     def _change(self, command: str, options: CallOptions, **own: Any) -> R:
         for name in options.keys() - CallOptions.__annotations__.keys():
@@ -99,6 +99,21 @@ def _names(members: Sequence[str] | None) -> list[str] | None:
     return names
 
 
-def _assignments(values: Mapping[str, Any] | None) -> list[str]:
+def _assignments(values: Mapping[str, Any] | None, *, needs_unit: bool) -> list[str]:
     """patctl reads each value as YAML, which includes JSON."""
-    return [f"{name}={json.dumps(value, ensure_ascii=False)}" for name, value in (values or {}).items()]
+    return [f"{name}={json.dumps(value, ensure_ascii=False)}" for name, value in _with_units(values or {}, needs_unit).items()]
+
+
+def _with_units(value: Any, needs_unit: bool) -> Any:
+    """Replaces each timedelta. PostgreSQL's settings get a unit; those of Patroni are plain seconds."""
+    if isinstance(value, Mapping):
+        return {name: _with_units(one, needs_unit or "parameters" in str(name) or str(name).endswith("recovery_min_apply_delay"))
+                for name, one in value.items()}
+    if not isinstance(value, timedelta):
+        return value
+    if not needs_unit:
+        return value.total_seconds() if value.microseconds else value // timedelta(seconds=1)
+    for unit, size in (("s", timedelta(seconds=1)), ("ms", timedelta(milliseconds=1))):
+        if not value % size:
+            return f"{value // size}{unit}"
+    return f"{value // timedelta(microseconds=1)}us"

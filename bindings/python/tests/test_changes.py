@@ -38,6 +38,8 @@ def test_each_change(monitor):
     monitor.edit_config({"ttl": 40}, parameters={"log_line_prefix": prefix, "wal_level": None}, no_wait=True)
     config = monitor.config()
     assert (config.ttl, config.parameters["log_line_prefix"], "wal_level" in config.parameters) == (40, prefix, False)
+    monitor.edit_config({"ttl": timedelta(minutes=1)}, parameters={"lock_timeout": timedelta(milliseconds=1500)}, no_wait=True)
+    assert (monitor.config().ttl, monitor.config().parameters["lock_timeout"]) == (60, "1500ms")
     monitor.pause()
     assert monitor.config().paused
     monitor.resume()

@@ -464,5 +464,11 @@ TEST(ConfigFaults, IncludeALowerWalLevelBesideALogicalSlot) {
     EXPECT_FALSE(wal_level_fault(with("logical", cdc), with("replica", cdc), {}));
 }
 
+TEST(ConfigFaults, IncludeTimingsInAnotherUnit) {
+    EXPECT_THAT(fault(R"({"ttl":40000000000})"), HasSubstr("is in seconds"));
+    EXPECT_THAT(fault(R"({"primary_start_timeout":1000000000})"), HasSubstr("is in seconds"));
+    EXPECT_EQ(fault(R"({"ttl":86400})"), "");
+}
+
 }  // namespace
 }  // namespace patroni::change
