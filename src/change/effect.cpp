@@ -172,7 +172,9 @@ std::optional<Outcome> observed_outcome(const OperationPlan& plan, const Outcome
         return outcome;
     }
     // Without members, conditions on all of them would be true.
-    if (now.members.empty() && !std::holds_alternative<RemoveCluster>(plan.action)) {
+    const bool needs_members = !std::holds_alternative<RemoveCluster>(plan.action) &&
+                               !std::holds_alternative<ChangeConfig>(plan.action);
+    if (now.members.empty() && needs_members) {
         return std::nullopt;
     }
     return Observation(plan, outcome, now, interrupted).outcome();

@@ -242,6 +242,9 @@ void plan_action(OperationPlan& plan, const ChangeConfig& action) {
     }
     request_any_member(plan, action.replaces ? "PUT /config" : "PATCH /config",
                        "change " + joined(changes, ", ", &ConfigChange::text));
+    if (plan.requests.empty() && !plan.seen.path.empty()) {
+        warn(plan, "the DCS has no member, so the configuration is written there directly");
+    }
     std::ranges::copy(review.faults, std::back_inserter(plan.warnings));
     std::ranges::copy(review.remarks, std::back_inserter(plan.warnings));
     warn_of_new_role(plan, config);

@@ -8,6 +8,7 @@
 #include "maintenance/change_leader.hpp"
 #include "rest/command_outcome.hpp"
 #include "settings/dynamic_config.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -48,6 +49,18 @@ struct RequestOf {
     }
 };
 
+/// A wrong setting can keep all members from writing their keys, so it must be possible to undo it
+/// without them. The condition protects a simultaneous change.
+StoreWrite config_write(const ChangeConfig& action, const Cluster& now) {
+    Value config = action.replaces ? Value::object() : now.config;
+    settings::patch_config(config, action.patch);
+    const auto key = now.keys.find("config");
+    if (key == now.keys.end()) {
+        return StoreWrite::create(now.path + "config", config.to_json());
+    }
+    return StoreWrite::put_if(now.path + "config", config.to_json(), key->second.revision);
+}
+
 bool has_response(const Step& step) {
     return step.outcome && step.outcome->http_status != 0;
 }
@@ -66,7 +79,7 @@ public:
             now.error().delivery = Delivery::not_sent;
             return std::move(now).error();
         }
-        if (auto refusal = change::find_mismatch(plan_, *std::move(now))) {
+        if (auto refusal = change::find_mismatch(plan_, *now)) {
             result_.outcome = *std::move(refusal);
             return std::move(result_);
         }
@@ -75,6 +88,10 @@ public:
         }
         if (std::holds_alternative<RemoveCluster>(plan_.action)) {
             return result_of_write(requests_.remove(plan_.scope, plan_.group));
+        }
+        const auto* config = std::get_if<ChangeConfig>(&plan_.action);
+        if (config != nullptr && plan_.requests.empty() && requests_.has_dcs()) {
+            return result_of_write(requests_.write(config_write(*config, *now)));
         }
         send_to_members();
         if (const auto write = cancellation_in_dcs()) {

@@ -13,7 +13,8 @@ namespace patroni::maintenance {
 /// was lost and the request may run twice.
 ///
 /// If no member responds, a switchover or a failover goes through the DCS (`change_leader`), and a
-/// scheduled switchover is cancelled there. An Error means that nothing was sent.
+/// scheduled switchover is cancelled there. A ChangeConfig is written there without members. An
+/// Error means that nothing was sent.
 Result<OperationResult> send_plan(Requests& requests, const OperationPlan& plan);
 
 }  // namespace patroni::maintenance

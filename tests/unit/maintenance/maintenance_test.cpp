@@ -173,6 +173,18 @@ TEST_F(MaintainedCluster, MakesOnlyTheConfirmedChange) {
     EXPECT_EQ(sim_.leader(), "pg3");
 }
 
+TEST_F(MaintainedCluster, IsConfiguredThroughTheDcsWithoutMembers) {
+    for (const char* member : {"pg1", "pg2", "pg3"}) {
+        sim_.kill(member);
+    }
+    sim_.expire();
+    sim_.put(SimulatedStore::etcd3, "/service/demo/config", R"({"ttl":40000000000,"loop_wait":5})");
+    const auto report = maintenance_.run(Change{ChangeConfig{Value::object({{"ttl", 30}})}});
+    EXPECT_TRUE(report.succeeded()) << to_line(report.outcome.value());
+    EXPECT_TRUE(report.is_verified);
+    EXPECT_EQ(Store(dcs()).clusters("demo").at(0).config.to_json(), R"({"ttl":30,"loop_wait":5})");
+}
+
 TEST_F(MaintainedCluster, IsNotAwaitedUnderAWrongName) {
     const auto give_up = [](const Progress& progress) { throw std::logic_error(progress.message); };
     EXPECT_THROW(maintenance_.run(RollingRestart{.cluster = "dmeo"}, {.on_progress = give_up}),
