@@ -1,7 +1,7 @@
 #include "advice/cluster_state.hpp"
 
 #include "base/text.hpp"
-#include "settings/setting_value.hpp"
+#include "settings/member_tags.hpp"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "change/plan_parts.hpp"
 #include "rest/command_outcome.hpp"
 #include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
+#include "settings/member_tags.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "doctor/findings.hpp"
-#include "settings/setting_value.hpp"
+#include "settings/member_tags.hpp"
 
 #include <algorithm>
 

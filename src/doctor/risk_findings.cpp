@@ -1,5 +1,6 @@
 #include "base/text.hpp"
 #include "doctor/findings.hpp"
+#include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 #include "base/text.hpp"
 #include "rest/command_outcome.hpp"
 #include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
+#include "settings/member_tags.hpp"
 #include "status/request_budget.hpp"
 
 #include <algorithm>

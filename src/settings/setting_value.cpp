@@ -143,21 +143,6 @@ std::vector<std::string_view> raised_limits(const Value& reason) {
     return limits_that_become(std::greater<>(), reason);
 }
 
-bool allows_promotion(const Value& tags) {
-    if (const Value* tag = tags.find("nofailover"); tag != nullptr && !tag->is_null()) {
-        return !is_set(tag);
-    }
-    const Value* priority = tags.find("failover_priority");
-    return priority == nullptr || parse_int(*priority).value_or(1) > 0;
-}
-
-std::int64_t failover_priority(const Value& tags) {
-    const Value* priority = tags.find("failover_priority");
-    return is_set(tags.find("nofailover")) ? 0
-           : priority == nullptr           ? 1
-                                           : parse_int(*priority).value_or(1);
-}
-
 bool is_standby_cluster(const Value& config) {
     const Value* standby = config.find("standby_cluster");
     return standby && (is_set(standby->find("host")) || is_set(standby->find("port")) ||

@@ -64,12 +64,6 @@ std::vector<std::string_view> raised_limits(const Value& reason);
 /// one.
 std::vector<std::string_view> lowered_limits(const Value& reason);
 
-/// True if the tags allow the member to become leader. `failover_priority` is ignored if
-/// `nofailover` is set.
-bool allows_promotion(const Value& tags);
-/// The default is 1. Of equally advanced members, the one with the highest priority is promoted.
-std::int64_t failover_priority(const Value& tags);
-
 /// True if `standby_cluster` has a `host`, a `port` or a `restore_command`.
 bool is_standby_cluster(const Value& config);
 /// True if `synchronous_mode` is on or `quorum`. Patroni ignores it in a standby cluster.

@@ -1,5 +1,6 @@
 #include "topology/possible_successor.hpp"
 
+#include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
 
 #include <patroni/problem_kind.hpp>

@@ -4,7 +4,7 @@
 #include "base/text.hpp"
 #include "codec/pod_text.hpp"
 #include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
+#include "settings/member_tags.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/analysis/severity.hpp"

@@ -5,6 +5,7 @@
 #include "codec/json.hpp"
 #include "patronictl/patronictl_failure.hpp"
 #include "patronictl/schedule.hpp"
+#include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
-#include "settings/setting_value.hpp"
+#include "settings/member_tags.hpp"
 
 #include <algorithm>
 

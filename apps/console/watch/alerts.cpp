@@ -2,6 +2,7 @@
 
 #include "console/history/events.hpp"
 #include "console/watch/write_outage.hpp"
+#include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
 #include "topology/member_health.hpp"
 

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "codec/pod_text.hpp"
 #include "settings/dynamic_config.hpp"
+#include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/promotion_rules.hpp"

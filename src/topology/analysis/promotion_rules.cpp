@@ -3,6 +3,7 @@
 #include "base/byte_size.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
 
 #include <algorithm>
