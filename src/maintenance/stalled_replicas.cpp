@@ -2,7 +2,7 @@
 
 #include "base/text.hpp"
 #include "maintenance/catch_up_wait.hpp"
-#include "settings/setting_value.hpp"
+#include "settings/member_tags.hpp"
 #include "status/request_budget.hpp"
 #include "topology/wal_position.hpp"
 
@@ -21,10 +21,8 @@ std::optional<Lsn> last_position(const MemberHealth& member) {
     return std::max({member.lsn, member.received_lsn, member.replayed_lsn});
 }
 
-/// With the nostream tag, a replica gets only whole segments from the archive.
 bool should_receive_wal(const MemberHealth& member) {
-    return member.healthy && member.discovered.api &&
-           !settings::is_truthy(member.tags.find("nostream"));
+    return member.healthy && member.discovered.api && !settings::is_archive_replica(member.tags);
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "codec/pod_text.hpp"
 #include "settings/dynamic_config.hpp"
+#include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
 #include "topology/lag.hpp"
 
@@ -22,7 +23,7 @@ bool reports_wal_source(const PublishedMember& member) {
 /// not published, so another member must report its source.
 bool lacks_stream(const PublishedMember& standby, bool is_leader, const Cluster& cluster) {
     return standby.state != "streaming" && !(is_leader && reports_wal_source(standby)) &&
-           !settings::is_truthy(standby.tags.find("nostream")) &&
+           !settings::is_archive_replica(standby.tags) &&
            knows_replication(standby.patroni_version) &&
            std::ranges::any_of(cluster.members, reports_wal_source);
 }
@@ -64,7 +65,9 @@ void check_published(const PublishedMember& member, const Cluster& cluster, std:
     if (is_leader || leader == nullptr) {
         return;
     }
-    if (member.lag && std::cmp_greater(*member.lag, max_lag)) {
+    const std::uint64_t tolerated = settings::tolerated_lag(
+        member.tags, static_cast<std::uint64_t>(std::max<std::int64_t>(max_lag, 0)));
+    if (member.lag && std::cmp_greater(*member.lag, tolerated)) {
         add(problem_kind::lagging,
             "is " + byte_size_text(*member.lag) + " of WAL behind the leader");
     }

@@ -3,7 +3,6 @@
 #include "console/history/events.hpp"
 #include "console/watch/write_outage.hpp"
 #include "settings/member_tags.hpp"
-#include "settings/setting_value.hpp"
 #include "topology/member_health.hpp"
 
 #include <algorithm>
@@ -71,7 +70,7 @@ bool follows_from_member(const WatchedCluster& cluster, const ClusterProblem& pr
     const auto could_help = [&](const MemberHealth& member) {
         return !member.healthy && (problem.kind == problem_kind::no_candidate
                                        ? patroni::settings::allows_promotion(member.tags)
-                                       : !patroni::settings::is_truthy(member.tags.find("nosync")));
+                                       : patroni::settings::allows_synchronous(member.tags));
     };
     return problem.kind == problem_kind::former_leader_unseen ||
            ((problem.kind == problem_kind::no_candidate ||

@@ -1,6 +1,6 @@
 #include "console/watch/commit_evidence.hpp"
 
-#include "settings/setting_value.hpp"
+#include "settings/member_tags.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -103,7 +103,7 @@ std::vector<std::string> needed_standbys(const ClusterStatus& status) {
     std::vector<std::string> names;
     for (const std::string& name : status.sync->standbys) {
         const MemberHealth* member = status.find(name);
-        if (receives_wal(member) && !patroni::settings::is_truthy(member->tags.find("nosync"))) {
+        if (receives_wal(member) && patroni::settings::allows_synchronous(member->tags)) {
             names.push_back(name);
         }
     }

@@ -4,7 +4,7 @@
 #include "base/proxy.hpp"
 #include "base/text.hpp"
 #include "codec/pod_text.hpp"
-#include "settings/setting_value.hpp"
+#include "settings/member_tags.hpp"
 #include "topology/lag.hpp"
 #include "topology/selection.hpp"
 
@@ -219,7 +219,7 @@ private:
                                 : ""));
         }
         if (tells_replication(member_) && member_.replication_state != "streaming" &&
-            !settings::is_truthy(member_.tags.find("nostream"))) {
+            !settings::is_archive_replica(member_.tags)) {
             add_reason(problem_kind::not_streaming, member_.replication_state
                                                         ? "is in archive recovery, not streaming"
                                                         : "is not streaming");
@@ -237,11 +237,12 @@ private:
     void check_lag() {
         const std::string age =
             member_.lag_source == FactSource::live ? "" : " (last published value)";
-        if (member_.lag_bytes && *member_.lag_bytes > max_lag_) {
+        if (member_.lag_bytes > settings::tolerated_lag(member_.tags, max_lag_)) {
             add_reason(problem_kind::lagging, "is " + byte_size_text(*member_.lag_bytes) +
                                                   " of WAL behind the " + leader_word() + age);
         }
-        if (member_.bytes_to_replay() > k_max_replay_lag) {
+        if (member_.bytes_to_replay() > k_max_replay_lag &&
+            !settings::may_be_delayed(member_.tags)) {
             add_reason(problem_kind::replay_lag,
                        "replay is " + byte_size_text(member_.bytes_to_replay()) + " behind" + age +
                            replay_age(member_) +
