@@ -1,6 +1,7 @@
 #include "change/member_evidence.hpp"
 
 #include "change/plan_parts.hpp"
+#include "settings/member_tags.hpp"
 
 #include <algorithm>
 
@@ -96,7 +97,10 @@ std::set<std::string> awaited_standbys(const OperationPlan& plan) {
     for (const PublishedMember& member : plan.seen.members) {
         const bool streams_from_leader =
             member.state == "streaming" && member.tags.find("replicatefrom") == nullptr;
-        const bool reconnects = has_request(plan, leader->name) || has_request(plan, member.name);
+        // A delayed replica connects again only after its delay.
+        const bool reconnects =
+            (has_request(plan, leader->name) || has_request(plan, member.name)) &&
+            !settings::may_be_delayed(member.tags);
         if (streams_from_leader && reconnects && is_valid_application_name(member.name)) {
             names.insert(member.name);
         }

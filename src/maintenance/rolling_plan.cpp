@@ -9,6 +9,7 @@
 #include "maintenance/rolling_restart.hpp"
 #include "maintenance/server_files.hpp"
 #include "settings/dynamic_config.hpp"
+#include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
 
 #include <algorithm>
@@ -179,28 +180,47 @@ void RollingRestarter::check_approval() {
 
 /// Replicas that are not restarted must be streaming. The others are checked after their restart.
 void RollingRestarter::check_other_replicas() {
-    if (!find_lost_replica(before_)) {
-        return;
+    const auto missing = [this](const ClusterStatus& seen) -> std::optional<std::string> {
+        for (const MemberHealth& member : seen.members) {
+            if (is_lost_replica(member) && is_needed(member)) {
+                return member_problem(seen, member.name);
+            }
+        }
+        return std::nullopt;
+    };
+    ClusterStatus now = before_;
+    if (missing(now)) {
+        now = session_.settle(report_.cluster, missing).value();
     }
-    const auto now = session_.settle(report_.cluster, [this](const ClusterStatus& seen) {
-        const auto lost = find_lost_replica(seen);
-        return lost ? std::optional(lost->message) : std::nullopt;
-    });
-    if (auto lost = find_lost_replica(now.value())) {
-        lost->message += std::string(k_stops_second_member) + "Repair it first";
-        report_.findings.push_back(*std::move(lost));
+    for (const MemberHealth& member : now.members) {
+        if (is_lost_replica(member)) {
+            add_lost_replica(member, member_problem(now, member.name));
+        }
     }
 }
 
-std::optional<Finding> RollingRestarter::find_lost_replica(const ClusterStatus& cluster) const {
-    for (const MemberHealth& member : cluster.members) {
-        if (member.has_reason(problem_kind::not_streaming) &&
-            std::ranges::count(report_.members, member.name) == 0) {
-            return make_refusal(Finding::Kind::not_streaming, member.name,
-                                member_problem(cluster, member.name));
-        }
+bool RollingRestarter::is_selected(const std::string& member) const {
+    return std::ranges::count(report_.members, member) > 0;
+}
+
+bool RollingRestarter::is_lost_replica(const MemberHealth& member) const {
+    return member.has_reason(problem_kind::not_streaming) && !is_selected(member.name);
+}
+
+/// A delayed replica does not stream after a restart or a switchover until its delay has passed.
+bool RollingRestarter::is_needed(const MemberHealth& member) const {
+    return !settings::may_be_delayed(member.tags) && !session_.loop().options().anyway;
+}
+
+void RollingRestarter::add_lost_replica(const MemberHealth& member, const std::string& problem) {
+    if (is_needed(member)) {
+        report_.findings.push_back(
+            make_refusal(Finding::Kind::not_streaming, member.name,
+                         problem + k_stops_second_member + "Repair it first"));
+    } else {
+        report_.findings.push_back(
+            make_warning(Finding::Kind::not_streaming, member.name, problem));
     }
-    return std::nullopt;
 }
 
 /// A restart can repair a selected replica that receives nothing.
@@ -208,11 +228,8 @@ void RollingRestarter::check_progress() {
     const auto all = [](const MemberHealth&) { return true; };
     stalled_ = find_stalled(session_.requests(), before_, all).value();
     for (const auto& [name, problem] : stalled_) {
-        if (std::ranges::count(report_.members, name) == 0) {
-            report_.findings.push_back(
-                make_refusal(Finding::Kind::not_streaming, name,
-                             problem + k_stops_second_member + "Repair it first"));
-            return;
+        if (!is_selected(name)) {
+            add_lost_replica(*before_.find(name), problem);
         }
     }
 }
@@ -220,7 +237,7 @@ void RollingRestarter::check_progress() {
 /// An unhealthy replica is first: if it does not start, the failover candidates are untouched.
 void RollingRestarter::order_members() {
     const std::string& leader = report_.old_leader;
-    is_leader_first_ = std::ranges::count(report_.members, leader) > 0 &&
+    is_leader_first_ = is_selected(leader) &&
                        settings::lowers_limits(settings::pending_changes(
                            before_.find(leader)->pending_restart_reason, restart_.seen.config));
     std::ranges::stable_partition(report_.members, [&](const std::string& name) {
@@ -265,8 +282,10 @@ void RollingRestarter::find_risks() {
            change::timing_risks(restart_, before_, session_.loop().options().announce.has_value()));
     for (const std::string& name : report_.members) {
         const MemberHealth* member = before_.find(name);
-        if (stalled_.contains(name) ||
-            (member != nullptr && member->has_reason(problem_kind::not_streaming))) {
+        if (member == nullptr || settings::may_be_delayed(member->tags)) {
+            continue;
+        }
+        if (stalled_.contains(name) || member->has_reason(problem_kind::not_streaming)) {
             findings.push_back(make_warning(Finding::Kind::not_streaming, name,
                                             escape_untrusted(name) +
                                                 " is not streaming. If its restart does not repair "

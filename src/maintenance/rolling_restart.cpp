@@ -1,8 +1,10 @@
 #include "maintenance/rolling_restart.hpp"
 
+#include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
 #include "maintenance/findings.hpp"
+#include "settings/member_tags.hpp"
 
 #include <algorithm>
 
@@ -16,6 +18,15 @@ std::string undo_command(const MemberHealth& before) {
         command += " -p " + shell_word(setting + "=null");
     }
     return command;
+}
+
+/// A delayed replica starts no WAL receiver until it has replayed the WAL that it has.
+bool has_recovered(const ClusterStatus& cluster, const std::string& name) {
+    const MemberHealth* member = cluster.find(name);
+    if (member != nullptr && settings::may_be_delayed(member->tags)) {
+        return advice::is_responding(*member) && member->state == "running";
+    }
+    return is_healthy(cluster, name);
 }
 
 }  // namespace
@@ -114,8 +125,8 @@ bool RollingRestarter::await_healthy(const std::string& name) {
         return true;
     }
     const auto now = session_.await(report_.cluster, [&](const ClusterStatus& cluster) {
-        return is_healthy(cluster, name) ? std::nullopt
-                                         : std::optional(member_problem(cluster, name));
+        return has_recovered(cluster, name) ? std::nullopt
+                                            : std::optional(member_problem(cluster, name));
     });
     if (!now && now.error().kind == ErrorKind::cancelled) {
         report_.problems.push_back(make_warning(
@@ -130,8 +141,9 @@ bool RollingRestarter::await_healthy(const std::string& name) {
 }
 
 bool RollingRestarter::check_receiving(const std::string& name, const ClusterStatus& now) {
-    const auto stalled = find_stalled(
-        session_.requests(), now, [&](const MemberHealth& member) { return member.name == name; });
+    const auto stalled = find_stalled(session_.requests(), now, [&](const MemberHealth& member) {
+        return member.name == name && !settings::may_be_delayed(member.tags);
+    });
     if (!stalled) {
         report_.problems.push_back(make_warning(
             Finding::Kind::not_checked, name,

@@ -41,7 +41,10 @@ private:
     void choose_candidate();
     void check_files();
     void find_risks();
-    std::optional<Finding> find_lost_replica(const ClusterStatus& cluster) const;
+    bool is_selected(const std::string& member) const;
+    bool is_lost_replica(const MemberHealth& member) const;
+    bool is_needed(const MemberHealth& member) const;
+    void add_lost_replica(const MemberHealth& member, const std::string& problem);
 
     // rolling_restart.cpp. Each step returns false if the task must stop.
     void plan_steps();

@@ -94,6 +94,13 @@ TEST_F(StalledReplica, MayWaitForItsArchive) {
     EXPECT_TRUE(plan(RollingRestart{.which = {.names = {"pg2"}}}).succeeded());
 }
 
+TEST_F(StalledReplica, IsOnlyAWarningIfItMayBeDelayed) {
+    sim_.tags("pg3", Value::object({{"nofailover", true}, {"noloadbalance", true}}));
+    const auto report = plan(RollingRestart{.which = {.names = {"pg2"}}});
+    EXPECT_TRUE(report.succeeded());
+    EXPECT_THAT(report.findings, Contains(Field(&Finding::kind, Finding::Kind::not_streaming)));
+}
+
 TEST_F(StalledReplica, IsRestartedFirst) {
     const auto report = plan(RollingRestart{.which = {.role = Role::replica}});
     EXPECT_TRUE(report.succeeded());
