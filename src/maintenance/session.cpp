@@ -4,6 +4,7 @@
 #include "base/refused.hpp"
 #include "discovery/missing_cluster.hpp"
 #include "rest/member_trust.hpp"
+#include "settings/member_tags.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -56,6 +57,28 @@ ClusterReader::Options reading_of(const MaintenanceOptions& options, bool accept
                        .accepts_published = accepts_published},
             .load_known = options.load_known,
             .on_report = options.on_status};
+}
+
+bool has_eligible(const ClusterStatus& cluster, const advice::MemberFilter& filter) {
+    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        return member.can_take_over == true && (!filter || filter(member));
+    });
+}
+
+/// True if there is no candidate only because Patroni has not chosen its synchronous standby yet,
+/// as after the restart of that standby.
+bool awaits_synchronous(const ClusterStatus& cluster, const advice::MemberFilter& filter) {
+    const bool is_synchronous = cluster.sync ||
+                                cluster.has_problem(problem_kind::not_synchronous) ||
+                                cluster.has_problem(problem_kind::writes_wait);
+    if (!is_synchronous || !cluster.primary || cluster.heir() != nullptr) {
+        return false;
+    }
+    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        return member.healthy && member.role == Role::replica &&
+               settings::allows_promotion(member.tags) &&
+               settings::allows_synchronous(member.tags) && (!filter || filter(member));
+    });
 }
 
 }  // namespace
@@ -214,8 +237,9 @@ Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& 
     }
 }
 
-Result<ClusterStatus> Session::settle(const std::string& cluster, const Missing& missing) {
-    const auto end = steady_clock::now() + k_reconnect_time;
+Result<ClusterStatus> Session::settle(const std::string& cluster, const Missing& missing,
+                                      milliseconds limit) {
+    const auto end = steady_clock::now() + limit;
     // Unlike `await`, it does not wait for a cluster to appear: its name is probably wrong.
     auto first = status(cluster);
     if (!first && (first.error().kind == ErrorKind::not_found || loop_.is_stopped())) {
@@ -229,13 +253,17 @@ Result<ClusterStatus> Session::settle(const std::string& cluster, const Missing&
 
 Result<MemberHealth> Session::await_candidate(const std::string& cluster,
                                               const advice::MemberFilter& filter) {
-    const auto now = settle(cluster, [&](const ClusterStatus& seen) {
+    const auto missing = [&](const ClusterStatus& seen) -> std::optional<std::string> {
         const auto candidate = advice::choose_candidate(seen, filter);
-        const bool is_expected = std::ranges::any_of(seen.members, [&](const auto& member) {
-            return member.can_take_over.value_or(false) && (!filter || filter(member));
-        });
-        return !candidate && is_expected ? std::optional(candidate.error().message) : std::nullopt;
-    });
+        if (candidate || !(has_eligible(seen, filter) || awaits_synchronous(seen, filter))) {
+            return std::nullopt;
+        }
+        return candidate.error().message;
+    };
+    auto now = settle(cluster, missing);
+    if (now && awaits_synchronous(*now, filter)) {
+        now = settle(cluster, missing, now->ttl);  // It takes up to two HA loops.
+    }
     return now ? advice::choose_candidate(*now, filter) : Result<MemberHealth>(now.error());
 }
 

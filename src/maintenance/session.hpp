@@ -61,9 +61,10 @@ public:
     /// Reads the status repeatedly until nothing is missing. Error `conflict` at the time limit,
     /// and `cancelled` after a stop.
     Result<ClusterStatus> await(const std::string& cluster, const Missing& missing);
-    /// The same for the time that replicas need to connect to a new leader. Returns the last status
-    /// even if something is missing.
-    Result<ClusterStatus> settle(const std::string& cluster, const Missing& missing);
+    /// The same for a short time, by default what replicas need to connect to a new leader. Returns
+    /// the last status even if something is missing.
+    Result<ClusterStatus> settle(const std::string& cluster, const Missing& missing,
+                                 std::chrono::milliseconds limit = k_reconnect_time);
     /// `choose_candidate`, after `settle`.
     Result<MemberHealth> await_candidate(const std::string& cluster,
                                          const advice::MemberFilter& filter = nullptr);
