@@ -167,7 +167,7 @@ struct SyncSummary {
     std::optional<std::string> leader;   ///< The leader that has chosen the standbys.
     std::vector<std::string> standbys;   ///< The names of the synchronous standbys.
     std::optional<std::int64_t> quorum;  ///< See `SyncState::quorum`.
-    /// Commits are blocked without a synchronous standby. Known only with a DCS.
+    /// Commits are blocked without a synchronous standby. False if the configuration is unknown.
     bool strict = false;
     /// False if the dynamic configuration sets `synchronous_commit` to `local` or `off`, and
     /// nullopt if it is unknown. A local configuration, a role or a session can override that

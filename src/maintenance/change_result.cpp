@@ -102,6 +102,28 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
                                    .member = *former,
                                    .message = advice::fencing_line(*former)});
     }
+    if (now->has_problem(problem_kind::writes_wait)) {
+        await_commits(cluster, report);
+    }
+}
+
+/// In strict mode, the new primary confirms no commit until a standby has connected.
+void Changer::await_commits(const std::string& cluster, ChangeReport& report) {
+    const auto blocked = [](const ClusterStatus& seen) -> std::optional<std::string> {
+        if (!seen.has_problem(problem_kind::writes_wait)) {
+            return std::nullopt;
+        }
+        return "the new primary has no standby that confirms commits, so they are blocked";
+    };
+    const auto now = session_.settle(cluster, blocked);
+    if (!now) {
+        report.warnings.push_back(
+            {.kind = Finding::Kind::not_checked,
+             .message = "commits were blocked, and may still be: " + to_line(now.error())});
+    } else if (auto message = blocked(*now)) {
+        report.warnings.push_back(
+            {.kind = Finding::Kind::no_standby, .message = *std::move(message)});
+    }
 }
 
 void Changer::check_new_files(const std::string& cluster, ChangeReport& report) {

@@ -8,6 +8,7 @@
 #include "change/plan_match.hpp"
 #include "maintenance/announced_change.hpp"
 #include "maintenance/catch_up_wait.hpp"
+#include "maintenance/commit_check.hpp"
 #include "maintenance/findings.hpp"
 #include "maintenance/pod_change.hpp"
 #include "maintenance/read_plan.hpp"
@@ -108,6 +109,13 @@ Result<void> Changer::check(ChangeReport& report) {
     if (plan.status && !plan.refusal) {
         change::add_findings(
             plan, check_files_before(plan, *plan.status, session_.login(), run_options().anyway));
+    }
+    if (plan.status && !plan.refusal) {
+        auto findings = check_commits(session_.requests(), plan, *plan.status);
+        if (!findings) {
+            return std::move(findings).error();
+        }
+        change::add_findings(plan, *std::move(findings));
     }
     auto checked = check_replication(plan);
     report.fingerprint = fingerprint_for(plan);

@@ -79,6 +79,7 @@ private:
     void report_loss(ChangeReport& report, LossCheck& check);
     bool is_already_done(const std::string& cluster, const OperationPlan& plan);
     void check_former_leader(const std::string& cluster, ChangeReport& report);
+    void await_commits(const std::string& cluster, ChangeReport& report);
     void check_new_files(const std::string& cluster, ChangeReport& report);
 
     Session& session_;

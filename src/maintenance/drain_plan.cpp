@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "change/checks.hpp"
 #include "maintenance/announced_change.hpp"
+#include "maintenance/commit_check.hpp"
 #include "maintenance/drain.hpp"
 #include "maintenance/findings.hpp"
 #include "maintenance/server_files.hpp"
@@ -197,14 +198,14 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
     for (const auto& [name, problem] : stalled) {
         findings.push_back(make_warning(Finding::Kind::not_streaming, name, problem));
     }
-    const auto copies = std::ranges::count_if(now.members, is_copy) - std::ssize(stalled);
-    if (now.sync && now.sync->strict && copies == 0) {
-        findings.push_back(make_refusal(
-            Finding::Kind::no_standby, "",
-            about(local, while_down + " there is no standby that receives WAL, and "
-                                      "synchronous_mode_strict then blocks all commits")));
+    const auto is_missing = [&](const MemberHealth& member) {
+        return is_local(member) || stalled.contains(member.name);
+    };
+    if (blocks_commits(now, leader, is_missing)) {
+        findings.push_back(blocked_commits(Finding::Severity::refusal, about(local, while_down)));
         return;
     }
+    const auto copies = std::ranges::count_if(now.members, is_copy) - std::ssize(stalled);
     for (const ClusterProblem& problem : now.problems) {
         if (problem.severity == Severity::critical ||
             problem.kind == problem_kind::former_leader_unseen) {

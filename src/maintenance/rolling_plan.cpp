@@ -5,6 +5,7 @@
 #include "change/fingerprint.hpp"
 #include "codec/document_values.hpp"
 #include "maintenance/announced_change.hpp"
+#include "maintenance/commit_check.hpp"
 #include "maintenance/findings.hpp"
 #include "maintenance/rolling_restart.hpp"
 #include "maintenance/server_files.hpp"
@@ -290,6 +291,15 @@ void RollingRestarter::find_risks() {
                                             escape_untrusted(name) +
                                                 " is not streaming. If its restart does not repair "
                                                 "that, the other members are not restarted"));
+        }
+    }
+    for (const std::string& name : report_.members) {
+        const auto is_missing = [&](const MemberHealth& member) {
+            return member.name == name || stalled_.contains(member.name);
+        };
+        if (name != report_.old_leader && blocks_commits(before_, report_.old_leader, is_missing)) {
+            findings.push_back(blocked_commits(Finding::Severity::warning,
+                                               "while " + escape_untrusted(name) + " restarts"));
         }
     }
     append(findings, change::maintenance_risks(before_, session_.has_dcs()));

@@ -64,7 +64,6 @@ std::chrono::seconds valid_ttl(std::int64_t ttl) {
 SyncSummary stored_sync(const Cluster& cluster) {
     SyncSummary sync;
     sync.quorum_mode = cluster.quorum_mode;
-    sync.strict = settings::is_truthy(cluster.config.find("synchronous_mode_strict"));
     sync.leader = cluster.sync->leader;
     sync.standbys = cluster.sync->standbys;
     sync.quorum = cluster.sync->quorum;
@@ -149,6 +148,8 @@ void set_cluster_facts(ClusterStatus& cluster, const PublishedView& published,
     cluster.primary_start_timeout = settings::primary_start_timeout(published.config());
     cluster.sync = find_sync(cluster, published, is_store_silent);
     if (cluster.sync && !published.config().is_null()) {
+        cluster.sync->strict =
+            settings::is_truthy(published.config().find("synchronous_mode_strict"));
         cluster.sync->commits_wait = settings::commits_wait_for_standby(published.config());
     }
 }

@@ -450,7 +450,7 @@ TEST_F(ChangeCommands, ADrainInStrictModeNeedsAStandbyThatReceivesWal) {
     sim_.write(1024);
     const auto refused = patctl(drain);
     EXPECT_EQ(refused.code, 1) << refused.out << refused.err;
-    EXPECT_THAT(refused.err, HasSubstr("there is no standby that receives WAL"));
+    EXPECT_THAT(refused.err, HasSubstr("there is no standby that streams from the primary"));
 }
 
 TEST_F(ChangeCommands, ACandidateThatStopsNoStandbyIsPreferred) {

@@ -1,0 +1,29 @@
+// Whether the primary can still confirm commits in strict mode while members are stopped.
+#pragma once
+
+#include "advice/candidate_choice.hpp"
+#include "maintenance/requests.hpp"
+
+#include <patroni/finding.hpp>
+#include <patroni/operation_plan.hpp>
+#include <patroni/status.hpp>
+
+#include <string>
+#include <vector>
+
+namespace patroni::maintenance {
+
+/// True if commits are blocked while `primary` is the primary and the members of `is_missing`
+/// receive no WAL.
+bool blocks_commits(const ClusterStatus& now, const std::string& primary,
+                    const advice::MemberFilter& is_missing);
+
+/// The finding that a change blocks commits `during`: "while pg2 restarts".
+Finding blocked_commits(Finding::Severity severity, const std::string& during);
+
+/// The findings for a restart, a reinit or a switchover, in the state `now`. The only Error is an
+/// interruption.
+Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPlan& plan,
+                                           const ClusterStatus& now);
+
+}  // namespace patroni::maintenance
