@@ -14,6 +14,7 @@ inline constexpr const char* certificate_expires = "certificate_expires";
 inline constexpr const char* cluster_unread = "cluster_unread";
 inline constexpr const char* demoted = "demoted";
 inline constexpr const char* failsafe = "failsafe";
+inline constexpr const char* few_standbys = "few_standbys";
 inline constexpr const char* former_leader_unseen = "former_leader_unseen";
 inline constexpr const char* gone = "gone";
 inline constexpr const char* lagging = "lagging";

@@ -32,6 +32,7 @@ constexpr std::array k_rows = {
     ProblemKind{service_address, "Service misses primary", critical, {30s}},
     ProblemKind{shared_address, "Members share an address", critical, {15s}},
     ProblemKind{not_synchronous, "No synchronous standby", warning, {60s}},
+    ProblemKind{few_standbys, "Too few synchronous standbys", warning, {60s}},
     ProblemKind{no_candidate, "No failover candidate", warning, {60s}, Remedy::explain},
     ProblemKind{slot_keeps_wal, "Slot retains WAL", warning, {10min}},
     ProblemKind{store_unseen, "Members cannot reach DCS", critical, {15s}},

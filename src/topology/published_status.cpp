@@ -45,6 +45,10 @@ void add_lock_problems(const Cluster& stored, WallTime now, ClusterStatus& clust
                  "synchronous_mode is on, but there is no synchronous standby"});
         }
     }
+    if (stored.leader && cluster.sync && !cluster.sync->standbys.empty()) {
+        std::ranges::move(check_standby_count(cluster.sync->standbys.size(), stored.config),
+                          std::back_inserter(cluster.problems));
+    }
 }
 
 /// Returns a problem if the leader should have renewed its lock by now.

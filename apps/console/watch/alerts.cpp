@@ -74,7 +74,8 @@ bool follows_from_member(const WatchedCluster& cluster, const ClusterProblem& pr
     };
     return problem.kind == problem_kind::former_leader_unseen ||
            ((problem.kind == problem_kind::no_candidate ||
-             problem.kind == problem_kind::not_synchronous) &&
+             problem.kind == problem_kind::not_synchronous ||
+             problem.kind == problem_kind::few_standbys) &&
             std::ranges::any_of(cluster.status().members, could_help));
 }
 

@@ -12,6 +12,7 @@
 #include <iterator>
 #include <map>
 #include <string>
+#include <utility>
 
 namespace patroni::topology {
 namespace {
@@ -183,6 +184,16 @@ std::string shared_names_text(const MemberHealth& primary) {
 
 }  // namespace
 
+Problems check_standby_count(std::size_t count, const Value& config) {
+    const std::int64_t wanted = settings::number_in_effect(config, "synchronous_node_count");
+    if (std::cmp_greater_equal(count, wanted)) {
+        return {};
+    }
+    return {{problem_kind::few_standbys, "",
+             "synchronous_node_count is " + std::to_string(wanted) +
+                 ", but the number of synchronous standbys is " + std::to_string(count)}};
+}
+
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published) {
     const MemberHealth* leader = cluster.find(cluster.primary.value_or(""));
     if (leader == nullptr || !settings::is_synchronous(published.config())) {
@@ -201,7 +212,7 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
                      " is not known to receive WAL. If it is hung, commits are blocked"}};
     }
     if (!standbys.working.empty()) {
-        return {};
+        return check_standby_count(standbys.count(), published.config());
     }
     if (commits_wait && settings::is_truthy(published.config().find("synchronous_mode_strict")) &&
         std::ranges::none_of(leader->replication, confirms_commits)) {

@@ -16,6 +16,10 @@ using Problems = std::vector<ClusterProblem>;
 /// `unfenced_leader`, `former_leader_unseen`: a former primary may still accept writes.
 Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView& published);
 Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedView& published);
+/// `few_standbys`, if `count` synchronous standbys are fewer than configured. Patroni then confirms
+/// commits with fewer copies, also in strict mode.
+Problems check_standby_count(std::size_t count, const Value& config);
+
 /// `writes_wait`, `not_synchronous`: in synchronous mode, too few standbys are known to work.
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// True if `not_synchronous` is about a standby that commits still wait for.

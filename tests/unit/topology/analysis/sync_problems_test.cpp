@@ -34,6 +34,14 @@ TEST(SyncProblems, MissingSynchronousStandby) {
     EXPECT_THAT(problem_kinds(two_members("{}").only()), IsEmpty());
 }
 
+TEST(SyncProblems, FewerStandbysThanConfigured) {
+    auto picture = two_members(R"({"synchronous_mode": true, "synchronous_node_count": 2})",
+                               primary_with_standby("streaming", "sync"));
+    cluster_in(picture).sync = SyncState{"p", {"r"}, {}};
+    EXPECT_THAT(problem_kinds(picture.only()), ElementsAre("few_standbys"));
+    EXPECT_EQ(picture.only().verdict, Verdict::degraded);
+}
+
 /// In strict mode Patroni sets synchronous_standby_names to '*' until it has chosen a standby.
 TEST(SyncProblems, GetClusterShowsWhetherPatroniHasChosenTheStandby) {
     const auto problems = [](Role published_role) {
