@@ -29,9 +29,10 @@ constexpr std::string_view k_no_datacenter = "No path to datacenter";
 constexpr std::string_view k_rate_limit = "rate limit exceeded";
 constexpr std::string_view k_many_connections = "too many concurrent connections";
 
-/// Since Consul 1.15 the text continues with the names of the token and the key.
+/// Since Consul 1.15 the text continues with the names of the token and the key. An agent puts its
+/// own words before those of the server.
 Error denied(const protocol::Response& response, const std::string& what) {
-    const bool unknown = response.body.starts_with("ACL not found");
+    const bool unknown = contains(response.body, "ACL not found");
     return answered_error(ErrorKind::unauthorized, response,
                           unknown ? "Consul does not know this token. Check the ACL token, such "
                                     "as 'token' in the consul section"
