@@ -15,6 +15,9 @@ namespace patroni::dcs {
 
 using codec::Entry;
 
+/// Whether the DCS has left out keys that this user may not read.
+enum class HiddenKeys { none, unknown, some };
+
 /// All keys below a prefix at one moment, sorted by key.
 struct Snapshot {
     std::vector<Entry> entries = {};
@@ -32,6 +35,7 @@ struct Snapshot {
     std::string endpoint = {};   ///< That responded.
     std::string forbidden = {};  ///< What could not be read: "list configmaps in default".
     std::optional<ValidityPeriod> certificate = {};  ///< Of this endpoint; nullopt without TLS.
+    HiddenKeys hidden = HiddenKeys::none;
 };
 
 struct Page {

@@ -57,14 +57,20 @@ std::vector<Cluster> clusters_of_snapshot(const std::string& name_space, const s
     return clusters;
 }
 
-std::vector<Problem> certificate_problems(const dcs::Snapshot& snapshot) {
+std::vector<Problem> snapshot_problems(const dcs::Snapshot& snapshot) {
+    std::vector<Problem> problems;
     const std::string expiry =
         snapshot.certificate ? expiry_warning(*snapshot.certificate, wall_now()) : "";
-    if (expiry.empty()) {
-        return {};
+    if (!expiry.empty()) {
+        problems.push_back({problem_kind::certificate_expires, snapshot.endpoint,
+                            "its certificate " + expiry + ": renew it"});
     }
-    return {{problem_kind::certificate_expires, snapshot.endpoint,
-             "its certificate " + expiry + ": renew it"}};
+    if (snapshot.hidden == dcs::HiddenKeys::some) {
+        problems.push_back({"partial_view", snapshot.endpoint,
+                            "Consul hides entries that this token may not read, so clusters or "
+                            "members are missing. Use a token that may read all of them"});
+    }
+    return problems;
 }
 
 void add_cluster(Discovery& discovery, Cluster cluster) {
@@ -82,7 +88,13 @@ void add_cluster(Discovery& discovery, Cluster cluster) {
 Result<Discovery> members_of_snapshot(const Seeds& seeds, dcs::Snapshot snapshot) {
     const std::string prefix = dcs_prefix(seeds.name_space, seeds.scope);
     Discovery discovery;
-    discovery.problems = certificate_problems(snapshot);
+    discovery.problems = snapshot_problems(snapshot);
+    // A policy usually covers a whole cluster, so only other clusters are in doubt.
+    if (snapshot.hidden == dcs::HiddenKeys::unknown && seeds.scope.empty()) {
+        discovery.problems.push_back({"partial_view", snapshot.endpoint,
+                                      "Consul may hide clusters from the anonymous token. Use a "
+                                      "token that may read all of them"});
+    }
     const std::string answered =
         snapshot.endpoint.empty() ? dcs::first_endpoint(seeds) : snapshot.endpoint;
     const std::string forbidden =

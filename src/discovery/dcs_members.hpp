@@ -16,8 +16,8 @@ namespace patroni::discovery {
 std::vector<Cluster> clusters_of_snapshot(const std::string& name_space, const std::string& scope,
                                           dcs::Snapshot snapshot);
 
-/// `certificate_expires` if the certificate of the DCS needs to be renewed.
-std::vector<Problem> certificate_problems(const dcs::Snapshot& snapshot);
+/// A certificate of the DCS that expires soon, and hidden keys.
+std::vector<Problem> snapshot_problems(const dcs::Snapshot& snapshot);
 
 /// Adds a cluster and its members.
 void add_cluster(Discovery& discovery, Cluster cluster);

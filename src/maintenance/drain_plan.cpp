@@ -55,6 +55,11 @@ void Drainer::check_source() {
                          "other clusters with a primary on " + host_->name() +
                              " are not listed, because the source is not a DCS"));
     }
+    if (!host_->partial_view().empty()) {
+        report_.findings.push_back(make_warning(Finding::Kind::not_checked, "",
+                                                "other clusters may have a primary on " +
+                                                    host_->name() + ". " + host_->partial_view()));
+    }
     if (seeds.kind == Seeds::Kind::kubernetes && seeds.name_space != "*") {
         std::string_view names = seeds.name_space;
         names.remove_suffix(names.ends_with(',') ? 1 : 0);

@@ -85,6 +85,11 @@ void DrainedHost::add_published_members(const Discovery& found) {
         throw Failure(refused("the DCS does not respond, so the leaders on " + name() +
                               " are unknown: " + found.problems.front().message));
     }
+    for (const Problem& problem : found.problems) {
+        if (problem.kind == "partial_view") {
+            partial_view_ = problem.message;
+        }
+    }
     for (const auto& [name, cluster] : found.clusters) {
         const auto* member = is_named(name) ? cluster.find(task_.host) : nullptr;
         if (member != nullptr && member->api) {

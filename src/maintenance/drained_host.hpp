@@ -29,6 +29,8 @@ public:
     const std::vector<DrainedMember>& members() const { return members_; }
     /// Clusters that are not selected, and have their leader on this host.
     const std::set<std::string>& skipped_clusters() const { return skipped_; }
+    /// Why the source may not show all clusters; empty: it does.
+    const std::string& partial_view() const { return partial_view_; }
     /// The names and addresses of this host.
     const std::set<std::string>& addresses() const { return addresses_; }
     /// True if Patroni manages a member elsewhere, which would notice a lost DCS.
@@ -63,6 +65,7 @@ private:
     std::set<std::string> all_names_;
     std::vector<DrainedMember> members_;
     std::set<std::string> skipped_;
+    std::string partial_view_;
     bool exists_ = false;
 };
 

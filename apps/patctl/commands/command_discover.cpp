@@ -10,9 +10,10 @@
 namespace patctl {
 namespace {
 
-/// True if the list of members is complete despite the problem.
+/// True if the list has all members that this user may see, despite the problem.
 bool is_remark(const patroni::Problem& problem) {
-    return problem.kind == "seed_without_cluster" || problem.kind == "stale_entry";
+    return problem.kind == "seed_without_cluster" || problem.kind == "stale_entry" ||
+           problem.kind == "partial_view";
 }
 
 int exit_code(const patroni::Discovery& discovery) {

@@ -137,6 +137,10 @@ private:
         if (std::ssize(clusters) > leaders) {
             text += ", and only replicas of " + count_text(std::ssize(clusters) - leaders);
         }
+        if (std::ranges::count(report.findings, patroni::Finding::Kind::not_checked,
+                               &patroni::Finding::kind) > 0) {
+            text += " in the part that was checked";
+        }
         reporter_.say(render::safe(host_) + text + "\n");
     }
 

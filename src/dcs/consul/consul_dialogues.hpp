@@ -45,8 +45,6 @@ public:
     Step resume(const protocol::Response& response) override;
 
 private:
-    bool may_hide_entries(const protocol::Response& response) const;
-
     std::string path_;
     Access access_;
 };

@@ -16,6 +16,17 @@ Refusal undecodable(const protocol::Response& response, std::string detail) {
         false, true};
 }
 
+/// For the anonymous token, Consul does not say whether it has filtered entries.
+HiddenKeys hidden_keys(const protocol::Response& response, const Access& access) {
+    if (response.header("X-Consul-Results-Filtered-By-Acls").value_or("") == "true") {
+        return HiddenKeys::some;
+    }
+    if (access.token.empty() && may_hide_keys(response)) {
+        return HiddenKeys::unknown;
+    }
+    return HiddenKeys::none;
+}
+
 }  // namespace
 
 ReadPrefix::ReadPrefix(std::string prefix, Access access)
@@ -54,14 +65,9 @@ Step ReadPrefix::snapshot_of(const protocol::Response& response) const {
             false, true};
     }
     std::erase_if(*entries, [this](const Entry& entry) { return !entry.key.starts_with(prefix_); });
-    return Snapshot{*std::move(entries), index_of(response).value_or(0)};
-}
-
-/// For the anonymous token, Consul does not say whether it has filtered entries.
-bool ReadService::may_hide_entries(const protocol::Response& response) const {
-    return access_.token.empty()
-               ? may_hide_keys(response)
-               : response.header("X-Consul-Results-Filtered-By-Acls").value_or("") == "true";
+    return Snapshot{.entries = *std::move(entries),
+                    .revision = index_of(response).value_or(0),
+                    .hidden = hidden_keys(response, access_)};
 }
 
 ReadService::ReadService(std::string path, Access access)
@@ -96,7 +102,8 @@ Step ReadService::resume(const protocol::Response& response) {
                                     bracketed(address) + ":" + std::to_string(*port),
                                     codec::natural_field(item, "ModifyIndex").value_or(0)});
     }
-    if (snapshot.entries.empty() && may_hide_entries(response)) {
+    snapshot.hidden = hidden_keys(response, access_);
+    if (snapshot.entries.empty() && snapshot.hidden != HiddenKeys::none) {
         Error error = answered_error(
             ErrorKind::unauthorized, response,
             "the service " + path_.substr(1) +

@@ -88,5 +88,20 @@ TEST(ConsulService, WhatTheTokenMayNotSeeIsNotEmpty) {
     }
 }
 
+TEST(ConsulKeys, AreOnlyAPartIfConsulHasFilteredThem) {
+    auto keys = response(200, R"([{"Key": "service/demo/leader", "ModifyIndex": 1}])");
+    const auto hidden_from = [&](const char* token) {
+        ReadPrefix reading("/service/", {Secret(token), ""});
+        reading.start();
+        return expect_step<Snapshot>(reading.resume(keys)).hidden;
+    };
+    EXPECT_EQ(hidden_from(""), dcs::HiddenKeys::none);
+    keys.headers.emplace_back("X-Consul-Default-Acl-Policy", "deny");
+    EXPECT_EQ(hidden_from(""), dcs::HiddenKeys::unknown);
+    EXPECT_EQ(hidden_from("token"), dcs::HiddenKeys::none);
+    keys.headers.emplace_back("X-Consul-Results-Filtered-By-ACLs", "true");
+    EXPECT_EQ(hidden_from("token"), dcs::HiddenKeys::some);
+}
+
 }  // namespace
 }  // namespace patroni::testing::consul_service
