@@ -88,6 +88,14 @@ TEST(ConsulService, WhatTheTokenMayNotSeeIsNotEmpty) {
     }
 }
 
+TEST(ConsulKeys, AnUnknownTokenIsRecognizedBehindAnAgent) {
+    ReadPrefix reading("/service/", {Secret("deleted"), ""});
+    reading.start();
+    const auto step = reading.resume(response(403, "rpc error making call: ACL not found"));
+    EXPECT_THAT(expect_step<Refusal>(step).error.message,
+                ::testing::HasSubstr("does not know this token"));
+}
+
 TEST(ConsulKeys, AreOnlyAPartIfConsulHasFilteredThem) {
     auto keys = response(200, R"([{"Key": "service/demo/leader", "ModifyIndex": 1}])");
     const auto hidden_from = [&](const char* token) {
