@@ -5,6 +5,7 @@
 #include "codec/dcs_values.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
+#include "settings/upstream.hpp"
 
 #include <algorithm>
 #include <array>
@@ -284,6 +285,14 @@ void plan_action(OperationPlan& plan, const DemoteCluster& action) {
     Value config = plan.seen.config.is_null() ? Value::object() : plan.seen.config;
     const bool is_standby = settings::is_standby_cluster(config);
     const bool is_changed = settings::patch_config(config, standby_patch(source, config));
+    for (const PublishedMember& member : plan.seen.members) {
+        if (member.postgres &&
+            settings::is_upstream(settings::upstream_of(config), *member.postgres)) {
+            return refuse(plan, Reason::bad_request,
+                          member.postgres->text() + " is the member " + in_quotes(member.name) +
+                              " of this cluster. Name a server of the other site");
+        }
+    }
     change_role(plan, Role::standby_leader, is_standby && !is_changed,
                 is_standby ? "let the standby cluster replicate from another source"
                            : "make the cluster a standby cluster");

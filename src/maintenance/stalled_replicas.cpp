@@ -14,12 +14,8 @@ namespace {
 
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
+using topology::last_position;
 using topology::position_of;
-
-/// The leader of a standby cluster is a standby itself.
-std::optional<Lsn> last_position(const MemberHealth& member) {
-    return std::max({member.lsn, member.received_lsn, member.replayed_lsn});
-}
 
 bool should_receive_wal(const MemberHealth& member) {
     return member.healthy && member.discovered.api && !settings::is_archive_replica(member.tags);

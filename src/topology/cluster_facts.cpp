@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
+#include "settings/upstream.hpp"
 #include "topology/member_health.hpp"
 #include "topology/selection.hpp"
 
@@ -20,16 +21,6 @@ std::optional<std::string> lock_holder(const ClusterStatus& cluster,
     });
     return published.lock_holder() && holder != members.rend() ? holder->name
                                                                : published.lock_holder();
-}
-
-std::string upstream_of(const Cluster& standby_cluster) {
-    const Value& config = *standby_cluster.config.find("standby_cluster");
-    const Value* host = config.find("host");
-    const Value* port = config.find("port");
-    return host == nullptr
-               ? std::string()
-               : settings::scalar_text(*host) + ":" +
-                     (port != nullptr ? settings::scalar_text(*port) : std::string("5432"));
 }
 
 /// Sets `paused` and `failsafe`. The members' own responses take precedence over published values.
@@ -135,8 +126,8 @@ void set_cluster_facts(ClusterStatus& cluster, const PublishedView& published,
                        const std::vector<const MemberStatus*>& responses, bool is_store_silent) {
     cluster.lock_source = published.source();
     cluster.lock_holder = lock_holder(cluster, published);
-    if (published.cluster() != nullptr && published.cluster()->standby_cluster) {
-        cluster.upstream = upstream_of(*published.cluster());
+    if (settings::is_standby_cluster(published.config())) {
+        cluster.upstream = settings::upstream_of(published.config());
     }
     cluster.scheduled_switchover = published.scheduled_switchover();
     cluster.paused = published.paused();

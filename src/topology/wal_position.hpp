@@ -3,7 +3,9 @@
 #pragma once
 
 #include <patroni/lsn.hpp>
+#include <patroni/status.hpp>
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 
@@ -20,6 +22,11 @@ inline std::optional<WalPosition> position_of(std::optional<Lsn> lsn,
         return std::nullopt;
     }
     return WalPosition{*lsn, timeline};
+}
+
+/// The end of the WAL that a primary or a standby has.
+inline std::optional<Lsn> last_position(const MemberHealth& member) {
+    return std::max({member.lsn, member.received_lsn, member.replayed_lsn});
 }
 
 inline bool are_comparable(const WalPosition& one, const WalPosition& other) {
