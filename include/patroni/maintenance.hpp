@@ -72,8 +72,8 @@ struct RunOptions {
     /// Announces each switchover or restart in the DCS this long before it begins, so that routers
     /// and pools hold their clients. It needs `waits`.
     std::optional<std::chrono::seconds> announce = std::nullopt;
-    /// Continues although a server would not start again, etcd would lose its quorum, or a replica
-    /// beside a rolling restart receives no WAL.
+    /// Continues although a server would not start again, etcd would lose its quorum, a replica
+    /// beside a rolling restart receives no WAL, or a move between two sites would lose commits.
     bool anyway = false;
     /// Fingerprints from a dry run with the same `announce` and `anyway`. If the list is not empty,
     /// any other plan is refused.

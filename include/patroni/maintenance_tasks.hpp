@@ -6,6 +6,7 @@
 #include <patroni/finding.hpp>
 #include <patroni/operation_plan.hpp>
 #include <patroni/outcome.hpp>
+#include <patroni/seeds.hpp>
 #include <patroni/status.hpp>
 
 #include <chrono>
@@ -48,7 +49,7 @@ struct ChangeReport {
     /// Identifies the plan for `RunOptions::approved_plans`. It is empty if the plan was refused.
     /// If there was nothing to do, it approves no plan.
     std::string fingerprint;
-    /// Whether a leader change has lost WAL. nullopt if that is unknown, or was not checked.
+    /// Whether a leader change or a PromoteCluster has lost WAL. nullopt if that is unknown.
     std::optional<bool> has_lost_data = {};
     /// The cluster after a verified ChangeConfig, with its pending restarts. nullopt for other
     /// changes, and if it could not be read.
@@ -82,6 +83,9 @@ struct Change {
     /// `RunOptions::approved_plans`.
     bool restarts_any = false;
     Dialog<Report> dialog = {};  ///< Shows and confirms the plan.
+    /// For PromoteCluster and DemoteCluster: the source of the cluster at the other site. nullopt:
+    /// it is looked for in the source of the Maintenance.
+    std::optional<Seeds> partner = std::nullopt;
 };
 
 /// The result of a task with several changes.

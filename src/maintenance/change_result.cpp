@@ -57,6 +57,9 @@ void Changer::conclude(const std::string& cluster, ChangeReport& report) {
     if (plan.leader_request && report.is_verified && report.outcome->kind == OutcomeKind::done) {
         check_former_leader(cluster, report);
     }
+    if (std::holds_alternative<PromoteCluster>(plan.action)) {
+        report.has_lost_data = loses_wal_;
+    }
     if (std::holds_alternative<ChangeConfig>(plan.action) && report.is_verified) {
         check_new_files(cluster, report);
     }

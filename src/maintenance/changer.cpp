@@ -14,6 +14,7 @@
 #include "maintenance/read_plan.hpp"
 #include "maintenance/send_plan.hpp"
 #include "maintenance/server_files.hpp"
+#include "maintenance/site_check.hpp"
 #include "maintenance/verification.hpp"
 
 #include <algorithm>
@@ -35,6 +36,10 @@ milliseconds status_timeout(const OperationPlan& plan, const RunOptions& options
         return k_status_timeout;
     }
     return std::clamp(*options.timeout / 4, milliseconds(1), k_status_timeout);
+}
+
+std::string cluster_of(const OperationPlan& plan) {
+    return plan.group ? plan.scope + "/" + std::to_string(*plan.group) : plan.scope;
 }
 
 bool may_have_begun(const Outcome& outcome) {
@@ -100,7 +105,7 @@ Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, Oper
     return one;
 }
 
-Result<void> Changer::check(ChangeReport& report) {
+Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& partner) {
     OperationPlan& plan = report.plan;
     check_approval(plan, change::action_facts(plan));
     if (auto checked = check_members(plan); !checked) {
@@ -117,6 +122,9 @@ Result<void> Changer::check(ChangeReport& report) {
         }
         change::add_findings(plan, *std::move(findings));
     }
+    if (auto checked = check_other_site(plan, partner); !checked) {
+        return checked;
+    }
     auto checked = check_replication(plan);
     report.fingerprint = fingerprint_for(plan);
     return checked;
@@ -126,8 +134,7 @@ Result<void> Changer::check_members(OperationPlan& plan) {
     if (!change::needs_checks(plan)) {
         return {};
     }
-    const std::string cluster =
-        plan.group ? plan.scope + "/" + std::to_string(*plan.group) : plan.scope;
+    const std::string cluster = cluster_of(plan);
     const milliseconds limit = status_timeout(plan, run_options());
     const auto end = steady_clock::now() + std::min(k_reconnect_time, loop().time_left() - limit);
     const Cluster* published = &plan.seen;
@@ -155,6 +162,30 @@ Result<void> Changer::check_members(OperationPlan& plan) {
         loop().sleep(delay);
     }
     return loop().interruption();
+}
+
+Result<void> Changer::check_other_site(OperationPlan& plan, const std::optional<Seeds>& partner) {
+    loses_wal_.reset();
+    if (plan.refusal || !moves_writes(plan)) {
+        return {};
+    }
+    auto now = session_.status(cluster_of(plan), k_status_timeout, &plan.seen);
+    if (loop().is_cancelled()) {
+        return loop().interruption();
+    }
+    if (!now) {
+        change::add_findings(
+            plan, {make_warning(Finding::Kind::not_checked, "",
+                                "the other site was not checked: " + to_line(now.error()))});
+        return {};
+    }
+    auto checked = check_sites(session_, plan, *now, partner);
+    if (!checked) {
+        return std::move(checked).error();
+    }
+    loses_wal_ = checked->loses_wal;
+    change::add_findings(plan, std::move(checked->findings));
+    return {};
 }
 
 Result<void> Changer::check_replication(OperationPlan& plan) {

@@ -33,8 +33,8 @@ public:
     /// Returns the plan for one of the members that `all` restarts: a random one, or the one that
     /// was approved.
     Result<OperationPlan> plan_any_restart(const std::string& cluster, OperationPlan all);
-    /// Runs all checks of `report.plan`, and sets the fingerprint.
-    Result<void> check(ChangeReport& report);
+    /// Runs all checks of `report.plan`, and sets the fingerprint. See `Change::partner`.
+    Result<void> check(ChangeReport& report, const std::optional<Seeds>& partner = std::nullopt);
     /// Starts the time limit again. From now on, only the tasks that were checked so far are
     /// approved.
     void on_confirmed();
@@ -69,6 +69,7 @@ private:
     std::string make_fingerprint(const OperationPlan& plan, const Value& task);
     std::string fingerprint_for(const OperationPlan& plan) const;
     Result<void> check_members(OperationPlan& plan);
+    Result<void> check_other_site(OperationPlan& plan, const std::optional<Seeds>& partner);
     Result<void> check_replication(OperationPlan& plan);
     Result<void> await_candidate(OperationPlan& plan);
     Result<OperationResult> send(const OperationPlan& plan);
@@ -88,6 +89,7 @@ private:
     std::vector<std::string> approved_ = run_options().approved_plans;  ///< Empty: any task.
     std::map<std::string, std::string> fingerprints_;                   ///< By cluster.
     std::optional<change::CatchUp> catch_up_;  ///< nullopt if there is no recent one.
+    std::optional<bool> loses_wal_;            ///< See `SiteCheck::loses_wal`.
 };
 
 }  // namespace patroni::maintenance

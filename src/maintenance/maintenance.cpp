@@ -47,7 +47,7 @@ ChangeReport checked_plan(Changer& changer, const Change& task) {
     if (task.restarts_any) {
         report.plan = changer.plan_any_restart(task.cluster, std::move(report.plan)).value();
     }
-    changer.check(report).value();
+    changer.check(report, task.partner).value();
     return report;
 }
 

@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
+#include "config/kubernetes_login.hpp"
 #include "patctl/change/change_dialog.hpp"
 #include "patctl/change/config_edit.hpp"
 #include "patctl/exit_code.hpp"
@@ -57,6 +58,10 @@ private:
                 return made;
             }
         }
+        auto partner = partner_source();
+        if (!partner) {
+            return std::move(partner).error();
+        }
         const auto on_plan = [this](const patroni::ChangeReport& planned) {
             report_ = planned;
             print_plan();
@@ -67,12 +72,29 @@ private:
         auto report = dialog_.run(patroni::Change{.action = std::move(action),
                                                   .cluster = cluster_,
                                                   .restarts_any = options_.any,
-                                                  .dialog = {on_plan, confirm}});
+                                                  .dialog = {on_plan, confirm},
+                                                  .partner = *std::move(partner)});
         if (!report) {
             return std::move(report).error();
         }
         report_ = *std::move(report);
         return {};
+    }
+
+    Result<std::optional<patroni::Seeds>> partner_source() const {
+        if (!options_.partner) {
+            return std::optional<patroni::Seeds>();
+        }
+        if (!patroni::contains(*options_.partner, "://")) {
+            patroni::Seeds same = access_.source().seeds;
+            same.scope = *options_.partner;
+            return std::optional(std::move(same));
+        }
+        auto other = patroni::config::seeds_from_url(*options_.partner, terminal_.environment);
+        if (!other) {
+            return std::move(other).error();
+        }
+        return std::optional(*std::move(other));
     }
 
     /// Without a configuration, the action stays, and its plan has the reason.

@@ -102,7 +102,8 @@ struct ChangeOptions {
     bool rolling = false;
     bool resume = false;
     patroni::StandbySource standby_source;
-    std::vector<std::string> settings;  ///< KEY=VALUE of the dynamic configuration.
+    std::optional<std::string> partner;  ///< A source URL, or a scope in the same source.
+    std::vector<std::string> settings;   ///< KEY=VALUE of the dynamic configuration.
     std::optional<std::string> apply_file;
     std::optional<std::string> replace_file;
     std::vector<std::string> approved_plans;  ///< Fingerprints; empty: any plan.

@@ -64,6 +64,7 @@ class ChangeOptions(TypedDict, total=False):
     leader: str | None
     member: str | list[str] | tuple[str, ...] | None
     no_wait: bool
+    partner: str | None
     peer_token_file: str | PathLike[str] | None
     pending: bool
     pg: str | list[str] | tuple[str, ...] | None

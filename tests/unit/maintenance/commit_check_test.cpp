@@ -13,7 +13,7 @@ namespace {
 ClusterStatus strict_cluster(const char* tags_of_pg3) {
     ClusterStatus cluster;
     cluster.primary = "pg1";
-    cluster.sync = SyncSummary{.standbys = {"pg2"}, .strict = true};
+    cluster.sync.emplace().strict = true;
     for (const char* name : {"pg1", "pg2", "pg3"}) {
         MemberHealth& member = cluster.members.emplace_back();
         member.name = name;

@@ -1,0 +1,36 @@
+// Which clusters replicate from each other. Nothing here does I/O.
+#pragma once
+
+#include <patroni/status.hpp>
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patroni::change {
+
+/// Another cluster with the data of the cluster that is promoted or demoted.
+struct Partner {
+    enum class Link {
+        upstream,    ///< The cluster follows it or will do so, or the user has named it.
+        downstream,  ///< It follows the cluster.
+        unknown,     ///< It has the same system identifier, as a restored copy has too.
+        other_data,  ///< The same as `upstream`, but with another system identifier.
+    };
+    ClusterStatus status;
+    Link link = Link::unknown;
+};
+
+/// True if `upstream` names a member of the cluster. See `settings::upstream_of`.
+bool has_server(const ClusterStatus& cluster, std::string_view upstream);
+
+/// True if the leader of `standby` is configured to replicate from `source`, or is seen doing so.
+bool follows(const ClusterStatus& standby, const ClusterStatus& source);
+
+/// Those of `others` that are related to `own`, whose upstream is or becomes `upstream`. If the
+/// user has named them, all with the same system identifier are partners.
+std::vector<Partner> find_partners(const ClusterStatus& own, std::string_view upstream,
+                                   std::vector<ClusterStatus> others, bool are_named);
+
+}  // namespace patroni::change

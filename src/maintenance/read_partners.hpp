@@ -1,0 +1,18 @@
+#pragma once
+
+#include "change/partners.hpp"
+#include "maintenance/session.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::maintenance {
+
+/// Returns the partners of `own` in the source `named`, or else in that of the session. See
+/// `change::find_partners`.
+Result<std::vector<change::Partner>> read_partners(Session& session, const ClusterStatus& own,
+                                                   const std::string& upstream,
+                                                   const std::optional<Seeds>& named);
+
+}  // namespace patroni::maintenance
