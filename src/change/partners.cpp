@@ -36,10 +36,13 @@ std::optional<Partner::Link> link_of(const ClusterStatus& own, std::string_view 
     if (has_server(other, upstream)) {
         return is_comparable && !has_same_data ? Link::other_data : Link::upstream;
     }
+    if (is_named && is_comparable) {
+        return has_same_data ? Link::upstream : Link::other_data;
+    }
     if (!has_same_data) {
         return std::nullopt;
     }
-    if (is_named || follows(own, other)) {
+    if (follows(own, other)) {
         return Link::upstream;
     }
     return follows(other, own) ? Link::downstream : Link::unknown;
@@ -60,12 +63,11 @@ bool follows(const ClusterStatus& standby, const ClusterStatus& source) {
 
 std::vector<Partner> find_partners(const ClusterStatus& own, std::string_view upstream,
                                    std::vector<ClusterStatus> others, bool are_named) {
+    std::erase_if(others, [&](const ClusterStatus& other) { return is_same_cluster(own, other); });
+    const bool is_named = are_named && others.size() == 1;
     std::vector<Partner> partners;
     for (ClusterStatus& other : others) {
-        if (is_same_cluster(own, other)) {
-            continue;
-        }
-        if (const auto link = link_of(own, upstream, other, are_named)) {
+        if (const auto link = link_of(own, upstream, other, is_named)) {
             partners.push_back({std::move(other), *link});
         }
     }

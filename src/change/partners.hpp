@@ -29,7 +29,7 @@ bool has_server(const ClusterStatus& cluster, std::string_view upstream);
 bool follows(const ClusterStatus& standby, const ClusterStatus& source);
 
 /// Those of `others` that are related to `own`, whose upstream is or becomes `upstream`. If the
-/// user has named them, all with the same system identifier are partners.
+/// user has named their source, and it has only one, that is the partner.
 std::vector<Partner> find_partners(const ClusterStatus& own, std::string_view upstream,
                                    std::vector<ClusterStatus> others, bool are_named);
 

@@ -53,14 +53,23 @@ std::vector<ClusterStatus> read_related(Session& session, Seeds seeds, const Clu
         return listed;
     }
     std::vector<ClusterStatus> clusters;
-    const Discovery found = Client(seeds, options).discover(timeout);
-    for (std::string& scope : related_scopes(found, own, upstream)) {
+    std::vector<std::string> scopes{seeds.scope};
+    if (seeds.scope.empty()) {
+        scopes = related_scopes(Client(seeds, options).discover(timeout), own, upstream);
+    }
+    for (std::string& scope : scopes) {
         if (session.loop().is_cancelled()) {
             throw Failure(session.loop().interruption());
         }
         seeds.scope = std::move(scope);
-        std::ranges::move(Client(seeds, options).status(timeout).clusters,
-                          std::back_inserter(clusters));
+        try {
+            std::ranges::move(Client(seeds, options).status(timeout).clusters,
+                              std::back_inserter(clusters));
+        } catch (const Failure&) {
+            if (clusters.empty()) {
+                throw;  // Otherwise the evidence of the probable partners would be lost.
+            }
+        }
     }
     return clusters;
 }

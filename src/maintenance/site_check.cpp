@@ -20,6 +20,7 @@ namespace {
 
 using change::Partner;
 using std::chrono::steady_clock;
+using topology::has_caught_up;
 using topology::last_position;
 using topology::position_of;
 using topology::WalPosition;
@@ -34,12 +35,6 @@ std::optional<WalPosition> end_of_wal(const ClusterStatus& cluster) {
     }
     const MemberHealth* leader = cluster.leader();
     return position_of(end, leader != nullptr ? leader->timeline : std::nullopt);
-}
-
-/// On a later timeline, the same position has other WAL. Patroni reports a new timeline of a
-/// standby one HA loop late.
-bool has_all(const WalPosition& standby, const WalPosition& end) {
-    return standby.lsn >= end.lsn && standby.timeline >= end.timeline;
 }
 
 /// The upstream of the cluster after a demotion, or before a promotion.
@@ -84,12 +79,16 @@ public:
     }
 
     void check_demotion(const std::vector<Partner>& partners) {
-        const auto next = std::ranges::find_if(partners, [](const Partner& partner) {
-            return partner.link == Partner::Link::upstream ||
-                   partner.link == Partner::Link::other_data;
-        });
-        if (next != partners.end()) {
-            return check_new_site(*next);
+        for (const Partner& partner : partners) {
+            if (partner.link == Partner::Link::upstream ||
+                partner.link == Partner::Link::other_data) {
+                return check_new_site(partner);
+            }
+        }
+        // The new upstream can be a proxy of the only standby cluster.
+        if (std::ranges::count(partners, Partner::Link::downstream, &Partner::link) == 1) {
+            return check_new_site(
+                *std::ranges::find(partners, Partner::Link::downstream, &Partner::link));
         }
         warn(Finding::Kind::not_checked,
              "it is unknown whether the new upstream has all WAL, because its cluster was not "
@@ -136,14 +135,18 @@ private:
                               byte_size_text(lag_bytes(end->lsn, reached->lsn)) +
                               " of the WAL of " + name_of(old) + ". Repair its replication first");
         }
-        // Replicas prove nothing about a primary that does not respond.
-        const bool is_final =
-            old.link == Partner::Link::upstream && site.standby_leader && end->timeline;
-        if (is_final && has_all(*reached, *end) && !result_.loses_wal) {
+        if (was_demoted(old) && end->timeline && reached->timeline == end->timeline &&
+            !result_.loses_wal) {
             result_.loses_wal = false;
             result_.findings.push_back(make_note(Finding::Kind::candidate_behind, "",
                                                  "this cluster has all WAL of " + name_of(old)));
         }
+    }
+
+    /// Only then is its WAL complete. Another standby cluster proves nothing about a lost primary.
+    bool was_demoted(const Partner& old) const {
+        return old.link == Partner::Link::upstream && old.status.standby_leader &&
+               change::follows(old.status, own_);
     }
 
     void check_new_site(const Partner& next) {
@@ -174,11 +177,14 @@ private:
             refuse(Finding::Kind::candidate_behind,
                    name_of(next) + " lacks " + byte_size_text(lag_bytes(end->lsn, reached->lsn)) +
                        " of the WAL of this cluster. Repair its replication first");
+        } else if (!has_caught_up(reached, *end)) {
+            warn(Finding::Kind::not_checked, "it is unknown whether " + name_of(next) +
+                                                 " has all WAL, because it is on another timeline");
         }
     }
 
-    /// Waits until the standby leader has the WAL up to `end`. Returns its last position; nullopt
-    /// if it reports none.
+    /// Waits until the standby leader has the WAL up to `end`. Patroni reports its new timeline
+    /// one HA loop late. Returns its last position; nullopt if it reports none.
     std::optional<WalPosition> await_wal(const ClusterStatus& standby, const WalPosition& end) {
         const MemberHealth* leader = standby.standby_leader ? standby.leader() : nullptr;
         if (leader == nullptr || !leader->discovered.api) {
@@ -188,13 +194,18 @@ private:
         const PolledMembers polled{.system_identifier = standby.system_identifier.value_or(""),
                                    .apis = {{leader->name, *leader->discovered.api}}};
         StepLoop& loop = session_.loop();
+        // The other site must not get the password of this one.
+        Seeds seeds;
+        seeds.kind = Seeds::Kind::members;
+        MemberOptions without_login;
+        without_login.tls = session_.options().member.tls;
+        Requests requests(loop, std::move(seeds), without_login, {});
         // With a timeout, the change needs the other half.
         const auto deadline = steady_clock::now() + std::min(k_catch_up_time, loop.time_left() / 2);
-        while (reached && !has_all(*reached, end) && steady_clock::now() < deadline &&
+        while (reached && !has_caught_up(reached, end) && steady_clock::now() < deadline &&
                !loop.is_cancelled()) {
             loop.sleep(poll_interval(1));
-            for (const auto& [name, status] :
-                 session_.requests().poll(polled, k_member_poll_timeout)) {
+            for (const auto& [name, status] : requests.poll(polled, k_member_poll_timeout)) {
                 if (const auto position = position_of(status.standby_position(), status.timeline)) {
                     reached = position;
                 }
@@ -225,6 +236,9 @@ Result<SiteCheck> check_sites(Session& session, const OperationPlan& plan, const
         checker.warn(Finding::Kind::not_checked,
                      "the other clusters were not read: " + to_line(partners.error()));
         partners = std::vector<Partner>();
+    } else if (named_partner && partners->empty()) {
+        checker.warn(Finding::Kind::not_checked,
+                     "the named partner was not found. Check its scope or URL");
     }
     if (plan.seen.standby_cluster) {
         checker.check_promotion(*partners);
