@@ -31,9 +31,19 @@ bool is_cascading(const ClusterStatus& now, const MemberHealth& member,
 /// that streams from the primary confirms commits, also with the tag `nosync`.
 bool can_confirm_commits(const ClusterStatus& now, const MemberHealth& member,
                          const std::string& primary) {
-    return member.name != primary && member.role_source == FactSource::live &&
-           member.state == "running" && !member.has_reason(problem_kind::not_streaming) &&
-           !settings::is_archive_replica(member.tags) && !is_cascading(now, member, primary);
+    if (member.name == primary || member.role_source != FactSource::live ||
+        member.state != "running") {
+        return false;
+    }
+    if (member.has_reason(problem_kind::not_streaming) ||
+        member.has_reason(problem_kind::lagging)) {
+        return false;
+    }
+    // A delayed replica connects to a new primary only after its delay.
+    if (primary != now.primary && settings::may_be_delayed(member.tags)) {
+        return false;
+    }
+    return !settings::is_archive_replica(member.tags) && !is_cascading(now, member, primary);
 }
 
 /// A change is not blamed for commits that are already blocked.

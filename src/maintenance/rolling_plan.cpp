@@ -295,7 +295,9 @@ void RollingRestarter::find_risks() {
     }
     for (const std::string& name : report_.members) {
         const auto is_missing = [&](const MemberHealth& member) {
-            return member.name == name || stalled_.contains(member.name);
+            const bool stays_away =
+                is_selected(member.name) && settings::may_be_delayed(member.tags);
+            return member.name == name || stalled_.contains(member.name) || stays_away;
         };
         if (name != report_.old_leader && blocks_commits(before_, report_.old_leader, is_missing)) {
             findings.push_back(blocked_commits(Finding::Severity::warning,

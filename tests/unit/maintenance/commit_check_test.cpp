@@ -43,9 +43,18 @@ TEST(CommitsInStrictMode, DoNotRelyOnAReplicaThatIsNotKnownToStream) {
     ClusterStatus silent = strict_cluster("{}");
     silent.members[2].role_source = FactSource::dcs;
     EXPECT_TRUE(blocks_without_pg2(silent));
-    ClusterStatus disconnected = strict_cluster("{}");
-    disconnected.members[2].reasons = {problem_kind::not_streaming};
-    EXPECT_TRUE(blocks_without_pg2(disconnected));
+    for (const char* reason : {problem_kind::not_streaming, problem_kind::lagging}) {
+        ClusterStatus disconnected = strict_cluster("{}");
+        disconnected.members[2].reasons = {reason};
+        EXPECT_TRUE(blocks_without_pg2(disconnected)) << reason;
+    }
+}
+
+TEST(CommitsInStrictMode, LoseADelayedReplicaWithALeaderChange) {
+    const ClusterStatus cluster = strict_cluster(R"({"nofailover": true, "noloadbalance": true})");
+    EXPECT_FALSE(blocks_without_pg2(cluster));
+    EXPECT_TRUE(maintenance::blocks_commits(
+        cluster, "pg2", [](const MemberHealth& member) { return member.name == "pg1"; }));
 }
 
 TEST(CommitsInStrictMode, DoNotWaitWithALocalSynchronousCommit) {
