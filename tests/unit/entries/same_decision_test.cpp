@@ -31,7 +31,8 @@ using Words = std::vector<std::string>;
 
 /// Without the name of the cluster, which some entries add, and without measured times.
 std::string plain(const std::string& text) {
-    return std::regex_replace(text, std::regex("^demo: | after [0-9]+ s"), "");
+    static const std::regex k_ignored("^demo: | after [0-9]+ s");
+    return std::regex_replace(text, k_ignored, "");
 }
 
 struct Answer {
