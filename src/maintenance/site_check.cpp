@@ -47,7 +47,7 @@ std::string upstream_in(const OperationPlan& plan) {
     return settings::upstream_of(plan.seen.config);
 }
 
-/// Both sites can have the same scope.
+/// The scope alone would be ambiguous, because both sites can have the same one.
 std::string name_of(const Partner& partner) {
     return "the partner " + in_quotes(partner.status.scope);
 }
