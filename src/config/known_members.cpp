@@ -1,24 +1,19 @@
 #include "config/known_members.hpp"
 
-#include "base/named_file.hpp"
-#include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 #include "codec/gone_members.hpp"
-#include "codec/json.hpp"
+#include "codec/source_name.hpp"
+#include "config/cache_files.hpp"
 
 #include <algorithm>
-#include <atomic>
-#include <cstdint>
 #include <filesystem>
-#include <fstream>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <system_error>
-#include <unistd.h>
 #include <utility>
 #include <vector>
 
@@ -31,54 +26,9 @@ using codec::text_field;
 
 constexpr const char* k_synchronous_mode = "synchronous_mode";
 
-/// The name of a source in the first releases. Several sources behind one host could have the same.
-std::string short_name_of(const Seeds& source) {
-    return std::string(to_string(source.kind)) + " " +
-           joined(source.endpoints, ",", &Origin::text) + " " + source.srv_domain + " " +
-           source.chroot + " " + source.directory + " " + source.name_space + " " + source.scope;
-}
-
-/// FNV-1a.
-std::string number_of(std::string_view text) {
-    std::uint64_t hash = 0xcbf29ce484222325U;
-    for (const char c : text) {
-        hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3U;
-    }
-    return std::to_string(hash);
-}
-
 /// The file has the whole name, so a collision is detected.
 std::string file_name_of(std::string_view name) {
-    return number_of(name) + ".json";
-}
-
-/// Identifies a source by everything that selects members. Empty parts add nothing, so the files of
-/// earlier releases remain valid.
-std::string name_of(const Seeds& source) {
-    const Seeds::KubernetesAccess& kubernetes = source.kubernetes;
-    const std::pair<std::string_view, std::string> parts[] = {
-        {"path", kubernetes.path},
-        // Tunnels can use the same local port, and K3s names every context "default", but each
-        // cluster has its own CA.
-        {"login", kubernetes.login},
-        {"ca", source.kind != Seeds::Kind::kubernetes || source.tls.ca_file.empty()
-                   ? ""
-                   : number_of(source.tls.ca_file)},
-        {"node", kubernetes.node},
-        {"labels", joined(kubernetes.labels, ",",
-                          [](const auto& label) { return label.first + "=" + label.second; })},
-        {"datacenter", source.datacenter},
-        {"srv-suffix", source.srv_suffix},
-        {"exhibitors", joined(source.exhibitors, ",", &Origin::text)},
-        {"server-name", source.tls.server_name},
-        {"proxy", source.endpoints.empty() || !source.endpoints.front().way
-                      ? ""
-                      : source.endpoints.front().way->text()}};
-    std::string name = short_name_of(source);
-    for (const auto& [what, value] : parts) {
-        name += value.empty() ? "" : " " + std::string(what) + "=" + value;
-    }
-    return name;
+    return codec::name_hash(name) + ".json";
 }
 
 /// False for a fixed list of members, for members that are only reachable through the source, and
@@ -86,33 +36,6 @@ std::string name_of(const Seeds& source) {
 bool is_kept(const Seeds& source) {
     return source.kind != Seeds::Kind::members && !source.kubernetes.through_api_server &&
            source.kubernetes.selector.empty();
-}
-
-/// nullopt without a cache directory.
-std::optional<std::filesystem::path> cache_directory(const Environment& environment) {
-    // The XDG specification says to ignore relative paths.
-    if (const auto cache = environment.set("XDG_CACHE_HOME"); cache && cache->starts_with('/')) {
-        return std::filesystem::path(*cache) / "patctl";
-    }
-    const auto home = environment.set("HOME");
-    return home ? std::optional(std::filesystem::path(*home) / ".cache" / "patctl") : std::nullopt;
-}
-
-/// Replaces the file atomically, because another process may be reading it, or another thread
-/// writing it.
-void write_file(const std::filesystem::path& file, const std::string& text) {
-    static std::atomic<unsigned> writes = 0;
-    std::filesystem::path fresh = file;
-    fresh.replace_extension(std::to_string(getpid()) + "-" + std::to_string(++writes));
-    std::ofstream stream(fresh, std::ios::binary);
-    stream << text;
-    stream.close();
-    std::error_code failed;
-    if (stream) {
-        std::filesystem::rename(fresh, file, failed);
-    } else {
-        std::filesystem::remove(fresh, failed);
-    }
 }
 
 /// Returns the leader that the member itself reports; may be empty. `GET /cluster` reports every
@@ -142,22 +65,18 @@ void add_members(std::vector<DiscoveredMember>& members, const Topology& cluster
 
 /// Returns nullopt if the file is unusable.
 std::optional<Value> read(const std::filesystem::path& file, const std::string& source) {
-    std::error_code ignored;
-    if (!std::filesystem::is_regular_file(file, ignored)) {
+    Value document = read_cache_file(file);
+    if (text_field(document, "source") != source) {
         return std::nullopt;
     }
-    const auto text = read_named_file(file);
-    auto document = text ? codec::parse_json(*text) : Result<Value>(Value());
-    return document && text_field(*document, "source") == source
-               ? std::optional(*std::move(document))
-               : std::nullopt;
+    return document;
 }
 
 /// Files of the first releases have no "clusters". They are read if their name can only mean this
 /// source.
 std::optional<Value> read_first_release(const std::filesystem::path& cache_directory,
                                         const Seeds& source) {
-    const std::string name = short_name_of(source);
+    const std::string name = codec::short_source_name(source);
     auto document = source.kubernetes.path.empty()
                         ? read(cache_directory / file_name_of(name), name)
                         : std::nullopt;
@@ -237,15 +156,12 @@ void save(const Seeds& source, const Discovery& known, const Environment& enviro
     if (!where || !is_kept(source)) {
         return;
     }
-    std::error_code failed;
-    if (std::filesystem::create_directories(*where, failed)) {
-        std::filesystem::permissions(*where, std::filesystem::perms::owner_all, failed);
-    }
     if (read_first_release(*where, source)) {
-        std::filesystem::remove(*where / file_name_of(short_name_of(source)), failed);
+        std::error_code failed;
+        std::filesystem::remove(*where / file_name_of(codec::short_source_name(source)), failed);
     }
-    const std::string name = name_of(source);
-    write_file(*where / file_name_of(name), codec::to_json(document_of(name, known)));
+    const std::string name = codec::source_name(source);
+    write_cache_file(*where / file_name_of(name), document_of(name, known));
 }
 
 /// True if the last report does not list the member.
@@ -263,9 +179,8 @@ void forget_everywhere(const std::vector<DiscoveredMember>& forgotten,
     std::error_code failed;
     const auto where = cache_directory(environment).value_or(std::filesystem::path());
     for (const auto& file : std::filesystem::directory_iterator(where, failed)) {
-        const auto text = read_named_file(file.path());
-        auto document = text ? codec::parse_json(*text) : Result<Value>(Value());
-        Value* members = document ? document->find("members") : nullptr;
+        Value document = read_cache_file(file.path());
+        Value* members = document.find("members");
         if (members == nullptr || members->if_array() == nullptr) {
             continue;
         }
@@ -281,7 +196,7 @@ void forget_everywhere(const std::vector<DiscoveredMember>& forgotten,
             }
         }
         if (is_changed) {
-            write_file(file.path(), codec::to_json(*document));
+            write_cache_file(file.path(), document);
         }
     }
 }
@@ -335,7 +250,7 @@ Discovery load_known_members(const Seeds& source, const Environment& environment
     if (!where || !is_kept(source)) {
         return {};
     }
-    const std::string name = name_of(source);
+    const std::string name = codec::source_name(source);
     auto document = read(*where / file_name_of(name), name);
     document = document ? std::move(document) : read_first_release(*where, source);
     if (document) {

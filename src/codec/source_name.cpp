@@ -1,0 +1,51 @@
+#include "codec/source_name.hpp"
+
+#include "base/text.hpp"
+
+#include <cstdint>
+#include <utility>
+
+namespace patroni::codec {
+
+std::string source_name(const Seeds& source) {
+    const Seeds::KubernetesAccess& kubernetes = source.kubernetes;
+    const std::pair<std::string_view, std::string> parts[] = {
+        {"path", kubernetes.path},
+        // Tunnels can use the same local port, and K3s names every context "default", but each
+        // cluster has its own CA.
+        {"login", kubernetes.login},
+        {"ca", source.kind != Seeds::Kind::kubernetes || source.tls.ca_file.empty()
+                   ? ""
+                   : name_hash(source.tls.ca_file)},
+        {"node", kubernetes.node},
+        {"labels", joined(kubernetes.labels, ",",
+                          [](const auto& label) { return label.first + "=" + label.second; })},
+        {"datacenter", source.datacenter},
+        {"srv-suffix", source.srv_suffix},
+        {"exhibitors", joined(source.exhibitors, ",", &Origin::text)},
+        {"server-name", source.tls.server_name},
+        {"proxy", source.endpoints.empty() || !source.endpoints.front().way
+                      ? ""
+                      : source.endpoints.front().way->text()}};
+    std::string name = short_source_name(source);
+    for (const auto& [what, value] : parts) {
+        name += value.empty() ? "" : " " + std::string(what) + "=" + value;
+    }
+    return name;
+}
+
+std::string short_source_name(const Seeds& source) {
+    return std::string(to_string(source.kind)) + " " +
+           joined(source.endpoints, ",", &Origin::text) + " " + source.srv_domain + " " +
+           source.chroot + " " + source.directory + " " + source.name_space + " " + source.scope;
+}
+
+std::string name_hash(std::string_view text) {
+    std::uint64_t hash = 0xcbf29ce484222325U;
+    for (const char c : text) {
+        hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3U;
+    }
+    return std::to_string(hash);
+}
+
+}  // namespace patroni::codec

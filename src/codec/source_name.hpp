@@ -1,0 +1,21 @@
+// The names under which a program remembers a source. They are part of stored files.
+#pragma once
+
+#include <patroni/seeds.hpp>
+
+#include <string>
+#include <string_view>
+
+namespace patroni::codec {
+
+/// Identifies a source by everything that selects members. Empty parts add nothing, so the files of
+/// earlier releases remain valid.
+std::string source_name(const Seeds& source);
+
+/// The name of a source in the first releases. Several sources behind one host could have the same.
+std::string short_source_name(const Seeds& source);
+
+/// The FNV-1a hash as a decimal number.
+std::string name_hash(std::string_view name);
+
+}  // namespace patroni::codec
