@@ -17,7 +17,7 @@ bool is_linked(const Cluster& other, const ClusterStatus& own, const std::string
         return member.postgres && settings::is_upstream(upstream, *member.postgres);
     };
     return std::ranges::any_of(other.members, is_upstream) ||
-           change::has_server(own, settings::upstream_of(other.config));
+           topology::has_server(own, settings::upstream_of(other.config));
 }
 
 /// The scopes that can have a partner, the probable ones first.
@@ -76,20 +76,20 @@ std::vector<ClusterStatus> read_related(Session& session, Seeds seeds, const Clu
 
 }  // namespace
 
-Result<std::vector<change::Partner>> read_partners(Session& session, const ClusterStatus& own,
-                                                   const std::string& upstream,
-                                                   const std::optional<Seeds>& named) {
+Result<std::vector<topology::Partner>> read_partners(Session& session, const ClusterStatus& own,
+                                                     const std::string& upstream,
+                                                     const std::optional<Seeds>& named) {
     if (!named && !session.has_dcs() && session.seeds().kind != Seeds::Kind::registrator) {
-        return std::vector<change::Partner>();  // Such a source has one cluster.
+        return std::vector<topology::Partner>();  // Such a source has one cluster.
     }
     Seeds seeds = named.value_or(session.seeds());
     if (!named) {
         seeds.scope.clear();
     }
     try {
-        return change::find_partners(own, upstream,
-                                     read_related(session, std::move(seeds), own, upstream),
-                                     named.has_value());
+        return topology::find_partners(own, upstream,
+                                       read_related(session, std::move(seeds), own, upstream),
+                                       named.has_value());
     } catch (const Failure& failure) {
         return failure.error();
     }

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "change/partners.hpp"
 #include "maintenance/session.hpp"
+#include "topology/partners.hpp"
 
 #include <optional>
 #include <string>
@@ -10,9 +10,9 @@
 namespace patroni::maintenance {
 
 /// Returns the partners of `own` in the source `named`, or else in that of the session. See
-/// `change::find_partners`.
-Result<std::vector<change::Partner>> read_partners(Session& session, const ClusterStatus& own,
-                                                   const std::string& upstream,
-                                                   const std::optional<Seeds>& named);
+/// `topology::find_partners`.
+Result<std::vector<topology::Partner>> read_partners(Session& session, const ClusterStatus& own,
+                                                     const std::string& upstream,
+                                                     const std::optional<Seeds>& named);
 
 }  // namespace patroni::maintenance

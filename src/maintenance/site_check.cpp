@@ -18,10 +18,10 @@
 namespace patroni::maintenance {
 namespace {
 
-using change::Partner;
 using std::chrono::steady_clock;
 using topology::has_caught_up;
 using topology::last_position;
+using topology::Partner;
 using topology::position_of;
 using topology::WalPosition;
 
@@ -146,7 +146,7 @@ private:
     /// Only then is its WAL complete. Another standby cluster proves nothing about a lost primary.
     bool was_demoted(const Partner& old) const {
         return old.link == Partner::Link::upstream && old.status.standby_leader &&
-               change::follows(old.status, own_);
+               topology::follows(old.status, own_);
     }
 
     void check_new_site(const Partner& next) {

@@ -1,11 +1,11 @@
-#include "change/partners.hpp"
+#include "topology/partners.hpp"
 
 #include "settings/upstream.hpp"
 
 #include <algorithm>
 #include <utility>
 
-namespace patroni::change {
+namespace patroni::topology {
 namespace {
 
 /// Both sites can use the same names for the cluster and its members.
@@ -74,4 +74,4 @@ std::vector<Partner> find_partners(const ClusterStatus& own, std::string_view up
     return partners;
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::topology

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::topology {
 
 /// Another cluster with the data of the cluster that is promoted or demoted.
 struct Partner {
@@ -33,4 +33,4 @@ bool follows(const ClusterStatus& standby, const ClusterStatus& source);
 std::vector<Partner> find_partners(const ClusterStatus& own, std::string_view upstream,
                                    std::vector<ClusterStatus> others, bool are_named);
 
-}  // namespace patroni::change
+}  // namespace patroni::topology

@@ -1,4 +1,4 @@
-#include "change/partners.hpp"
+#include "topology/partners.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -6,7 +6,7 @@
 namespace patroni::testing::partners {
 namespace {
 
-using Link = change::Partner::Link;
+using Link = topology::Partner::Link;
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 
@@ -29,7 +29,7 @@ std::vector<Link> links_of(const ClusterStatus& own, std::vector<ClusterStatus> 
                            bool are_named = false) {
     std::vector<Link> links;
     for (const auto& partner :
-         change::find_partners(own, own.upstream, std::move(others), are_named)) {
+         topology::find_partners(own, own.upstream, std::move(others), are_named)) {
         links.push_back(partner.link);
     }
     return links;
