@@ -47,6 +47,17 @@ type ClusterStatus struct {
 	AcceptsWrites          bool     `json:"accepts_writes"`           // As Patroni reports it. False also if that is unknown.
 	PromotionWithinSeconds *int     `json:"promotion_within_seconds"` // If a problem announces a promotion. 0: in the next HA loop.
 	NextCommands           []string `json:"next_commands"`            // Of patctl, without the source and the cluster.
+
+	Partners []Partner `json:"partners"` // Those that are known.
+}
+
+// Partner is a cluster with the same data at another site. One of the two follows the other, or was
+// seen doing so.
+type Partner struct {
+	Scope      string  `json:"scope"`
+	IsUpstream bool    `json:"is_upstream"` // It is the one that was followed last.
+	HasPrimary *bool   `json:"has_primary"` // nil if its leader was not read.
+	LagBytes   *uint64 `json:"lag_bytes"`   // The WAL of this upstream that the standby leader has not received.
 }
 
 // Problem is a problem of a cluster or member.

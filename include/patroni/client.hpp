@@ -15,10 +15,24 @@
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string_view>
+#include <vector>
 
 /// Contains all of libpatroni. Start with Client, Monitor or Maintenance.
 namespace [[gnu::visibility("default")]] patroni {
+
+/// How `Client::status` finds the other site of a cluster. It always compares the clusters of one
+/// report, and remembers their partnerships.
+struct PartnerOptions {
+    /// If true, it also queries partners that the report lacks, within the same timeout. For a
+    /// standby cluster without a known partner, it searches the DCS once.
+    bool are_read = false;
+    /// The source of a partner that cannot be recognized. It is read instead of the others.
+    std::optional<Seeds> named = {};
+    /// From earlier runs. Without them, a promoted standby cluster looks like a restored copy.
+    std::vector<Partnership> known = {};
+};
 
 /// Options of a Client. Clusters without TLS need none.
 struct ClientOptions {
@@ -43,6 +57,7 @@ struct ClientOptions {
     /// In Kubernetes: if this user may not reach the pods, `status` judges a cluster by what its
     /// pods publish, and adds the problem "not_queried" to the report. Otherwise it is `unknown`.
     bool accepts_published = false;
+    PartnerOptions partners = {};  ///< For standby clusters and their upstream clusters.
 };
 
 /// Finds the members of Patroni clusters and reports their status. To find out where to connect,

@@ -39,6 +39,10 @@ struct MaintenanceOptions {
     std::function<Discovery(const Seeds&)> load_known = {};
     /// Called on the thread of the task with each status that it has read.
     std::function<void(const Seeds&, const StatusReport&)> on_status = {};
+    /// Partnerships from earlier runs, for the promotion or demotion of a cluster.
+    std::vector<Partnership> known_partners = {};
+    /// Called on the thread of such a task with each partnership that it has found.
+    std::function<void(const Partnership&)> on_partner = {};
 };
 
 /// Something that has happened during a task.

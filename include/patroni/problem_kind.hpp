@@ -26,6 +26,7 @@ inline constexpr const char* no_address = "no_address";
 inline constexpr const char* no_answer = "no_answer";
 inline constexpr const char* no_candidate = "no_candidate";
 inline constexpr const char* no_leader = "no_leader";
+inline constexpr const char* no_writable_site = "no_writable_site";
 inline constexpr const char* nobody_answered = "nobody_answered";
 inline constexpr const char* not_running = "not_running";
 inline constexpr const char* not_streaming = "not_streaming";
@@ -51,6 +52,7 @@ inline constexpr const char* unfenced_leader = "unfenced_leader";
 inline constexpr const char* uninitialized = "uninitialized";
 inline constexpr const char* unlisted_member = "unlisted_member";
 inline constexpr const char* without_lock = "without_lock";
+inline constexpr const char* writable_partner = "writable_partner";
 inline constexpr const char* writes_wait = "writes_wait";
 
 }  // namespace problem_kind

@@ -177,6 +177,34 @@ struct SyncSummary {
     bool may_block_commits = false;
 };
 
+/// A cluster with the same data at another site. One of the two follows the other, or was seen
+/// doing so.
+struct PartnerStatus {
+    std::string scope;
+    bool is_upstream = false;              ///< It is the one that was followed last.
+    std::optional<bool> has_primary = {};  ///< nullopt if its leader was not read.
+    /// For a standby cluster and its upstream: the WAL that the standby leader has not received.
+    std::optional<std::uint64_t> lag_bytes = {};
+};
+
+/// Two clusters that are partners. A program can store it for `PartnerOptions::known`.
+struct Partnership {
+    /// A cluster is recognized by its scope, and by its source or the address of a member.
+    struct Site {
+        std::string scope;
+        std::string source;  ///< An opaque name. Empty if the source is a list of members.
+        std::vector<Origin> apis;
+
+        friend bool operator==(const Site&, const Site&) = default;
+    };
+
+    std::string system_identifier;
+    Site upstream;
+    Site follower;
+
+    friend bool operator==(const Partnership&, const Partnership&) = default;
+};
+
 /// The status of one cluster, identified by scope and system identifier. Two clusters with the same
 /// scope are listed separately.
 struct ClusterStatus {
@@ -217,6 +245,7 @@ struct ClusterStatus {
     /// If a problem announces a promotion: the longest time until Patroni can begin it. 0 stands
     /// for its next HA loop. nullopt while there is a leader, or if no time is known.
     std::optional<std::chrono::seconds> promotion_within = {};
+    std::vector<PartnerStatus> partners = {};  ///< Those that are known; see `PartnerOptions`.
 
     /// nullptr if there is no such member.
     const MemberHealth* find(std::string_view member) const noexcept;
@@ -250,11 +279,12 @@ struct StatusReport {
     std::vector<ClusterStatus> clusters;  ///< Sorted by scope, then system identifier.
     /// Problems of the source. Those of a cluster are in `ClusterStatus::problems`.
     std::vector<Problem> problems;
-    std::string source;                   ///< `Discovery::source`.
-    bool is_remembered = false;           ///< `Discovery::is_remembered`.
-    WallTime observed_at{};               ///< When the report was made.
-    std::chrono::microseconds elapsed{};  ///< How long that took.
-    KnownStore store = {};                ///< `Discovery::store`.
+    std::string source;                          ///< `Discovery::source`.
+    bool is_remembered = false;                  ///< `Discovery::is_remembered`.
+    WallTime observed_at{};                      ///< When the report was made.
+    std::chrono::microseconds elapsed{};         ///< How long that took.
+    KnownStore store = {};                       ///< `Discovery::store`.
+    std::vector<Partnership> partnerships = {};  ///< Those of `clusters`.
 };
 
 }  // namespace patroni

@@ -22,7 +22,9 @@ std::vector<std::pair<Remedy, NextCommand>> remedy_commands() {
              {"Check the change that unblocks commits", "edit-config synchronous_mode_strict=false",
               true}},
             {Remedy::flush_switchover,
-             {"Check how to cancel the switchover", "flush switchover", true}}};
+             {"Check how to cancel the switchover", "flush switchover", true}},
+            {Remedy::promote_cluster,
+             {"Check the promotion of this cluster", "promote-cluster", true}}};
 }
 
 Remedy remedy_of(const ClusterProblem& problem) {
@@ -168,7 +170,8 @@ std::vector<NextCommand> next_commands(const ClusterStatus& cluster) {
     }
     auto commands = CommandList(cluster).commands();
     commands.resize(std::min(commands.size(), k_max_steps));
-    if (commands.empty()) {
+    // Only the user can decide which site gives up its commits.
+    if (commands.empty() && !cluster.has_problem(problem_kind::writable_partner)) {
         commands.push_back(find_cause());
     }
     return commands;

@@ -158,6 +158,20 @@ std::string state_changes(const Cluster& before, const Cluster& now) {
     return joined(words, "; ");
 }
 
+std::string partner_text(const PartnerStatus& partner) {
+    const std::string name = "the partner " + in_quotes(partner.scope);
+    if (partner.lag_bytes == 0U) {
+        return "the standby leader has all WAL of " + name;
+    }
+    if (partner.lag_bytes) {
+        return "the standby leader is " + byte_size_text(*partner.lag_bytes) + " behind " + name;
+    }
+    if (!partner.has_primary) {
+        return "it is unknown whether " + name + " accepts writes";
+    }
+    return name + (*partner.has_primary ? " has a primary" : " is a standby cluster");
+}
+
 std::string pending_restart_text(const MemberHealth& member) {
     const auto* settings = member.pending_restart_reason.if_object();
     if (settings == nullptr || settings->empty()) {

@@ -41,4 +41,7 @@ std::string state_changes(const Cluster& before, const Cluster& now);
 /// Returns "restart pending: max_connections 100 -> 200".
 std::string pending_restart_text(const MemberHealth& member);
 
+/// The lag behind this partner, or else its role.
+std::string partner_text(const PartnerStatus& partner);
+
 }  // namespace patroni::advice

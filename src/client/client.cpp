@@ -8,6 +8,7 @@
 #include "codec/gone_members.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "discovery/discover.hpp"
+#include "status/partner_round.hpp"
 #include "status/request_budget.hpp"
 #include "status/status_round.hpp"
 #include "topology/problem_ages.hpp"
@@ -34,7 +35,8 @@ public:
           waiting_after_(options.waiting_after),
           uses_member_names_(options.uses_member_names),
           accepts_published_(options.accepts_published),
-          known_(std::make_shared<Discovery>(std::move(options.known))) {
+          known_(std::make_shared<Discovery>(std::move(options.known))),
+          partners_(std::make_shared<PartnerMemory>(PartnerMemory{std::move(options.partners)})) {
         if (seeds_.endpoints.empty() && !dcs::must_find_endpoints(seeds_)) {
             throw Failure(
                 Error{.kind = ErrorKind::config, .message = "the seeds have no endpoint"});
@@ -62,22 +64,7 @@ public:
                 request.published = published;
                 request.uses_member_names = uses_member_names_;
                 request.accepts_published = accepts_published_;
-                const auto timer =
-                    std::make_shared<boost::asio::steady_timer>(loop_.runtime().impl().context);
-                auto round = std::make_shared<StatusRound>(
-                    loop_.http(), std::move(request), memory_,
-                    [this, timer, next = std::move(next)](Result<StatusReport> report) mutable {
-                        timer->cancel();
-                        if (report) {
-                            ages_.update(*report);
-                            known_->promotions_due = codec::promotions_due(*report);
-                            count_requests(*report);
-                        }
-                        next(std::move(report));
-                    });
-                start_waiting_timer(round, *timer);
-                round->start();
-                return operation_of(round);
+                return start_rounds(std::move(request), std::move(next));
             });
     }
 
@@ -115,6 +102,41 @@ public:
     }
 
 private:
+    Operation start_rounds(discovery::Request request, Callback<void(Result<StatusReport>)> done) {
+        auto finish = [this, done = std::move(done)](Result<StatusReport> report) mutable {
+            if (report) {
+                ages_.update(*report);
+                known_->promotions_due = codec::promotions_due(*report);
+                count_requests(*report);
+            }
+            done(std::move(report));
+        };
+        const auto timer =
+            std::make_shared<boost::asio::steady_timer>(loop_.runtime().impl().context);
+        const auto steps = std::make_shared<Operation>();
+        auto on_report = [this, timer, steps, request,
+                          finish = std::move(finish)](Result<StatusReport> report) mutable {
+            timer->cancel();
+            if (!report) {
+                return finish(std::move(report));
+            }
+            // It keeps `steps` alive, through which it is cancelled.
+            const auto partners = std::make_shared<PartnerRound>(
+                loop_.http(), std::move(request), partners_, *std::move(report),
+                [steps, finish = std::move(finish)](Result<StatusReport> complete) mutable {
+                    finish(std::move(complete));
+                });
+            *steps = operation_of(partners);
+            partners->start();
+        };
+        const auto round = std::make_shared<StatusRound>(loop_.http(), std::move(request), memory_,
+                                                         std::move(on_report));
+        *steps = operation_of(round);
+        start_waiting_timer(round, *timer);
+        round->start();
+        return operation_of(steps);
+    }
+
     /// A caller that repeats `status` is waiting for something. It gets the lower rate only while
     /// the primary works without the DCS, when Patroni's threads matter most.
     void count_requests(const StatusReport& report) {
@@ -199,6 +221,7 @@ private:
     bool uses_member_names_;
     bool accepts_published_;
     std::shared_ptr<Discovery> known_;
+    std::shared_ptr<PartnerMemory> partners_;
     std::shared_ptr<RoundMemory> memory_ =
         std::make_shared<RoundMemory>(RoundMemory{.poll = {.checks_stalls = true}});
     RequestBudget budget_;

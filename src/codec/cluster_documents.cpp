@@ -109,6 +109,13 @@ Value seconds_or_null(const std::optional<std::chrono::seconds>& time) {
     return time ? Value(std::int64_t{time->count()}) : Value();
 }
 
+Value partner_of(const PartnerStatus& partner) {
+    return Value::object({{"scope", partner.scope},
+                          {"is_upstream", partner.is_upstream},
+                          {"has_primary", or_null(partner.has_primary)},
+                          {"lag_bytes", or_null(partner.lag_bytes)}});
+}
+
 Value cluster_of(const ClusterStatus& cluster) {
     return Value::object({{"scope", or_null(cluster.scope)},
                           {"system_identifier", or_null(cluster.system_identifier)},
@@ -122,6 +129,7 @@ Value cluster_of(const ClusterStatus& cluster) {
                           {"sync", sync_of(cluster.sync)},
                           {"scheduled_switchover", switchover_of(cluster.scheduled_switchover)},
                           {"promotion_within_seconds", seconds_or_null(cluster.promotion_within)},
+                          {"partners", array_of(cluster.partners, partner_of)},
                           {"problems", array_of(cluster.problems, cluster_problem)},
                           {"members", array_of(cluster.members, member_of)}});
 }

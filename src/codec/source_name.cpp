@@ -40,9 +40,17 @@ std::string short_source_name(const Seeds& source) {
            source.chroot + " " + source.directory + " " + source.name_space + " " + source.scope;
 }
 
-std::string name_hash(std::string_view text) {
+std::string source_of_site(Seeds source) {
+    if (source.kind == Seeds::Kind::api || source.kind == Seeds::Kind::members) {
+        return {};
+    }
+    source.scope.clear();
+    return name_hash(source_name(source));
+}
+
+std::string name_hash(std::string_view name) {
     std::uint64_t hash = 0xcbf29ce484222325U;
-    for (const char c : text) {
+    for (const char c : name) {
         hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3U;
     }
     return std::to_string(hash);

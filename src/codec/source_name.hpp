@@ -15,6 +15,9 @@ std::string source_name(const Seeds& source);
 /// The name of a source in the first releases. Several sources behind one host could have the same.
 std::string short_source_name(const Seeds& source);
 
+/// `Partnership::Site::source`: the same for all clusters of a source.
+std::string source_of_site(Seeds source);
+
 /// The FNV-1a hash as a decimal number.
 std::string name_hash(std::string_view name);
 

@@ -1,98 +1,122 @@
 #include "maintenance/read_partners.hpp"
 
-#include "settings/upstream.hpp"
+#include "codec/partnerships.hpp"
+#include "codec/source_name.hpp"
+#include "status/partner_round.hpp"
 
 #include <algorithm>
-#include <iterator>
+#include <deque>
 #include <utility>
 
 namespace patroni::maintenance {
 namespace {
 
-/// A DCS can have many copies of one cluster, and each status can take seconds.
-constexpr std::size_t k_max_scopes = 8;
+using topology::Partner;
+using topology::SeenCluster;
 
-bool is_linked(const Cluster& other, const ClusterStatus& own, const std::string& upstream) {
-    const auto is_upstream = [&](const PublishedMember& member) {
-        return member.postgres && settings::is_upstream(upstream, *member.postgres);
-    };
-    return std::ranges::any_of(other.members, is_upstream) ||
-           topology::has_server(own, settings::upstream_of(other.config));
-}
+/// Collects the clusters that can be partners. Its functions throw Failure.
+class Candidates {
+public:
+    explicit Candidates(Session& session)
+        : session_(session),
+          options_(session.client_options()),
+          timeout_(std::min(session.request_timeout(), k_status_timeout)) {
+        options_.known = {};  // They are those of the cluster that is changed.
+    }
 
-/// The scopes that can have a partner, the probable ones first.
-std::vector<std::string> related_scopes(const Discovery& found, const ClusterStatus& own,
-                                        const std::string& upstream) {
-    std::vector<std::string> scopes;
-    for (const auto& [name, cluster] : found.clusters) {
-        const std::string scope = name.substr(0, name.find('/'));
-        if (std::ranges::count(scopes, scope) > 0) {
-            continue;
-        }
-        if (is_linked(cluster, own, upstream)) {
-            scopes.insert(scopes.begin(), scope);
-        } else if (own.system_identifier && cluster.initialize == own.system_identifier) {
-            scopes.push_back(scope);
-        }
-    }
-    scopes.resize(std::min(scopes.size(), k_max_scopes));
-    return scopes;
-}
+    const std::vector<SeenCluster>& all() const { return seen_; }
 
-/// Queries only the members of related clusters. Throws Failure.
-std::vector<ClusterStatus> read_related(Session& session, Seeds seeds, const ClusterStatus& own,
-                                        const std::string& upstream) {
-    ClientOptions options = session.client_options();
-    options.known = {};  // They are those of `own`.
-    const auto timeout = std::min(session.request_timeout(), k_status_timeout);
-    if (!is_store(seeds.kind)) {
-        auto listed = Client(seeds, options).status(timeout).clusters;
-        std::erase_if(listed, [&](const ClusterStatus& one) {
-            return !seeds.scope.empty() && one.scope != seeds.scope;
-        });
-        return listed;
+    bool has(const Partnership::Site& site) const {
+        return std::ranges::any_of(
+            seen_, [&](const SeenCluster& one) { return codec::is_same_site(one.site, site); });
     }
-    std::vector<ClusterStatus> clusters;
-    std::vector<std::string> scopes{seeds.scope};
-    if (seeds.scope.empty()) {
-        scopes = related_scopes(Client(seeds, options).discover(timeout), own, upstream);
-    }
-    for (std::string& scope : scopes) {
-        if (session.loop().is_cancelled()) {
-            throw Failure(session.loop().interruption());
+
+    void read(const Seeds& seeds) {
+        if (session_.loop().is_cancelled()) {
+            throw Failure(session_.loop().interruption());
         }
-        seeds.scope = std::move(scope);
-        try {
-            std::ranges::move(Client(seeds, options).status(timeout).clusters,
-                              std::back_inserter(clusters));
-        } catch (const Failure&) {
-            if (clusters.empty()) {
-                throw;  // Otherwise the evidence of the probable partners would be lost.
+        for (ClusterStatus& cluster : Client(seeds, options_).status(timeout_).clusters) {
+            if (is_store(seeds.kind) || seeds.scope.empty() || cluster.scope == seeds.scope) {
+                const ClusterStatus& kept = clusters_.emplace_back(std::move(cluster));
+                seen_.push_back({&kept, codec::site_of(kept, codec::source_of_site(seeds))});
             }
         }
     }
-    return clusters;
+
+    /// In a DCS, only the members of related clusters are queried.
+    void search(Seeds seeds, const ClusterStatus& own, const std::string& upstream) {
+        if (!is_store(seeds.kind) || !seeds.scope.empty()) {
+            return read(seeds);
+        }
+        const Discovery found = Client(seeds, options_).discover(timeout_);
+        for (std::string& scope : topology::related_scopes(found, own, upstream)) {
+            seeds.scope = std::move(scope);
+            read(seeds);
+        }
+    }
+
+private:
+    Session& session_;
+    ClientOptions options_;
+    std::chrono::milliseconds timeout_;
+    std::deque<ClusterStatus> clusters_;
+    std::vector<SeenCluster> seen_;
+};
+
+/// A primary cluster is still the upstream before its demotion.
+void report_partnership(const MaintenanceOptions& options, const SeenCluster& own,
+                        const Partner& partner) {
+    const bool is_linked =
+        partner.link == Partner::Link::upstream || partner.link == Partner::Link::downstream;
+    const auto& identifier = own.status->system_identifier;
+    if (!options.on_partner || !is_linked || !identifier ||
+        partner.status.system_identifier != identifier) {
+        return;
+    }
+    Partnership partnership{*identifier, own.site, partner.site};
+    if (own.status->standby_leader && partner.link == Partner::Link::upstream) {
+        std::swap(partnership.upstream, partnership.follower);
+    }
+    options.on_partner(partnership);
 }
 
 }  // namespace
 
-Result<std::vector<topology::Partner>> read_partners(Session& session, const ClusterStatus& own,
-                                                     const std::string& upstream,
-                                                     const std::optional<Seeds>& named) {
-    if (!named && !session.has_dcs() && session.seeds().kind != Seeds::Kind::registrator) {
-        return std::vector<topology::Partner>();  // Such a source has one cluster.
+PartnerRead read_partners(Session& session, const ClusterStatus& own, const std::string& upstream,
+                          const std::optional<Seeds>& named) {
+    const SeenCluster seen{&own, codec::site_of(own, codec::source_of_site(session.seeds()))};
+    const auto& known = session.options().known_partners;
+    Candidates candidates(session);
+    PartnerRead result;
+    // The evidence of the other reads counts even after a failure.
+    const auto attempt = [&](const auto& read) {
+        try {
+            read();
+        } catch (const Failure& failure) {
+            result.error = failure.error();
+        }
+    };
+    if (named) {
+        attempt([&] { candidates.search(*named, own, upstream); });
+    } else {
+        Seeds all = session.seeds();
+        all.scope.clear();
+        // Any other source has one cluster.
+        if (session.has_dcs() || all.kind == Seeds::Kind::registrator) {
+            attempt([&] { candidates.search(all, own, upstream); });
+        }
+        for (const Partnership::Site& site : topology::known_partners(seen, known)) {
+            if (!candidates.has(site) && !site.apis.empty()) {
+                attempt([&] { candidates.read(seeds_of_members(site)); });
+            }
+        }
     }
-    Seeds seeds = named.value_or(session.seeds());
-    if (!named) {
-        seeds.scope.clear();
+    result.partners =
+        topology::find_partners(seen, upstream, candidates.all(), named.has_value(), known);
+    for (const Partner& partner : result.partners) {
+        report_partnership(session.options(), seen, partner);
     }
-    try {
-        return topology::find_partners(own, upstream,
-                                       read_related(session, std::move(seeds), own, upstream),
-                                       named.has_value());
-    } catch (const Failure& failure) {
-        return failure.error();
-    }
+    return result;
 }
 
 }  // namespace patroni::maintenance

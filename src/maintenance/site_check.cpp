@@ -231,19 +231,18 @@ bool moves_writes(const OperationPlan& plan) {
 Result<SiteCheck> check_sites(Session& session, const OperationPlan& plan, const ClusterStatus& own,
                               const std::optional<Seeds>& named_partner) {
     SiteChecker checker(session, own);
-    auto partners = read_partners(session, own, upstream_in(plan), named_partner);
-    if (!partners) {
+    const auto [partners, error] = read_partners(session, own, upstream_in(plan), named_partner);
+    if (error) {
         checker.warn(Finding::Kind::not_checked,
-                     "the other clusters were not read: " + to_line(partners.error()));
-        partners = std::vector<Partner>();
-    } else if (named_partner && partners->empty()) {
+                     "other clusters were not read: " + to_line(*error));
+    } else if (named_partner && partners.empty()) {
         checker.warn(Finding::Kind::not_checked,
                      "the named partner was not found. Check its scope or URL");
     }
     if (plan.seen.standby_cluster) {
-        checker.check_promotion(*partners);
+        checker.check_promotion(partners);
     } else {
-        checker.check_demotion(*partners);
+        checker.check_demotion(partners);
     }
     if (session.loop().is_cancelled()) {
         return session.loop().interruption();

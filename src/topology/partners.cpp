@@ -1,5 +1,6 @@
 #include "topology/partners.hpp"
 
+#include "codec/partnerships.hpp"
 #include "settings/upstream.hpp"
 
 #include <algorithm>
@@ -8,14 +9,8 @@
 namespace patroni::topology {
 namespace {
 
-/// Both sites can use the same names for the cluster and its members.
-bool is_same_cluster(const ClusterStatus& one, const ClusterStatus& other) {
-    return std::ranges::any_of(one.members, [&](const MemberHealth& member) {
-        const MemberHealth* namesake = other.find(member.name);
-        return one.scope == other.scope && namesake != nullptr && member.discovered.api &&
-               member.discovered.api == namesake->discovered.api;
-    });
-}
+/// A DCS can have many copies of one cluster, and each status can take seconds.
+constexpr std::size_t k_max_scopes = 8;
 
 /// This also finds a standby cluster that connects through a proxy or a virtual address.
 bool streams_to(const ClusterStatus& source, const std::string& standby_leader) {
@@ -48,6 +43,14 @@ std::optional<Partner::Link> link_of(const ClusterStatus& own, std::string_view 
     return follows(other, own) ? Link::downstream : Link::unknown;
 }
 
+bool is_linked(const Cluster& other, const ClusterStatus& own, std::string_view upstream) {
+    const auto is_upstream = [&](const PublishedMember& member) {
+        return member.postgres && settings::is_upstream(upstream, *member.postgres);
+    };
+    return std::ranges::any_of(other.members, is_upstream) ||
+           has_server(own, settings::upstream_of(other.config));
+}
+
 }  // namespace
 
 bool has_server(const ClusterStatus& cluster, std::string_view upstream) {
@@ -61,17 +64,58 @@ bool follows(const ClusterStatus& standby, const ClusterStatus& source) {
            (standby.standby_leader && streams_to(source, *standby.standby_leader));
 }
 
-std::vector<Partner> find_partners(const ClusterStatus& own, std::string_view upstream,
-                                   std::vector<ClusterStatus> others, bool are_named) {
-    std::erase_if(others, [&](const ClusterStatus& other) { return is_same_cluster(own, other); });
+std::vector<Partner> find_partners(const SeenCluster& own, std::string_view upstream,
+                                   std::vector<SeenCluster> others, bool are_named,
+                                   const std::vector<Partnership>& known) {
+    std::erase_if(others, [&](const SeenCluster& other) {
+        return codec::is_same_site(own.site, other.site);
+    });
     const bool is_named = are_named && others.size() == 1;
+    const auto former = known_partners(own, known);
     std::vector<Partner> partners;
-    for (ClusterStatus& other : others) {
-        if (const auto link = link_of(own, upstream, other, is_named)) {
-            partners.push_back({std::move(other), *link});
+    for (const SeenCluster& other : others) {
+        auto link = link_of(*own.status, upstream, *other.status, is_named);
+        const auto is_other = [&](const auto& site) {
+            return codec::is_same_site(site, other.site);
+        };
+        if (link == Partner::Link::unknown && std::ranges::any_of(former, is_other)) {
+            link = Partner::Link::former;
+        }
+        if (link) {
+            partners.push_back({*other.status, other.site, *link});
         }
     }
     return partners;
+}
+
+std::vector<Partnership::Site> known_partners(const SeenCluster& own,
+                                              const std::vector<Partnership>& known) {
+    const std::string identifier = own.status->system_identifier.value_or("");
+    std::vector<Partnership::Site> sites;
+    for (const Partnership& partnership : known) {
+        if (const auto* site = codec::partner_in(partnership, identifier, own.site)) {
+            sites.push_back(*site);
+        }
+    }
+    return sites;
+}
+
+std::vector<std::string> related_scopes(const Discovery& found, const ClusterStatus& own,
+                                        std::string_view upstream) {
+    std::vector<std::string> scopes;
+    for (const auto& [name, cluster] : found.clusters) {
+        const std::string scope = name.substr(0, name.find('/'));
+        if (std::ranges::count(scopes, scope) > 0) {
+            continue;
+        }
+        if (is_linked(cluster, own, upstream)) {
+            scopes.insert(scopes.begin(), scope);
+        } else if (own.system_identifier && cluster.initialize == own.system_identifier) {
+            scopes.push_back(scope);
+        }
+    }
+    scopes.resize(std::min(scopes.size(), k_max_scopes));
+    return scopes;
 }
 
 }  // namespace patroni::topology

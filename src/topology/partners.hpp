@@ -10,15 +10,23 @@
 
 namespace patroni::topology {
 
+/// A cluster, and how it is recognized later.
+struct SeenCluster {
+    const ClusterStatus* status;
+    Partnership::Site site;
+};
+
 /// Another cluster with the data of the cluster that is promoted or demoted.
 struct Partner {
     enum class Link {
         upstream,    ///< The cluster follows it or will do so, or the user has named it.
         downstream,  ///< It follows the cluster.
+        former,      ///< One of the two has followed the other before.
         unknown,     ///< It has the same system identifier, as a restored copy has too.
         other_data,  ///< The same as `upstream`, but with another system identifier.
     };
     ClusterStatus status;
+    Partnership::Site site;
     Link link = Link::unknown;
 };
 
@@ -30,7 +38,17 @@ bool follows(const ClusterStatus& standby, const ClusterStatus& source);
 
 /// Those of `others` that are related to `own`, whose upstream is or becomes `upstream`. If the
 /// user has named their source, and it has only one, that is the partner.
-std::vector<Partner> find_partners(const ClusterStatus& own, std::string_view upstream,
-                                   std::vector<ClusterStatus> others, bool are_named);
+std::vector<Partner> find_partners(const SeenCluster& own, std::string_view upstream,
+                                   std::vector<SeenCluster> others, bool are_named,
+                                   const std::vector<Partnership>& known);
+
+/// The sites that `known` has as partners of this cluster.
+std::vector<Partnership::Site> known_partners(const SeenCluster& own,
+                                              const std::vector<Partnership>& known);
+
+/// The scopes of a DCS that can have a partner of `own`, the probable ones first. There are at most
+/// eight.
+std::vector<std::string> related_scopes(const Discovery& found, const ClusterStatus& own,
+                                        std::string_view upstream);
 
 }  // namespace patroni::topology

@@ -20,6 +20,10 @@ constexpr std::string_view k_wrong_address =
 constexpr std::array k_rows = {
     ProblemKind{two_primaries, "Split brain", critical, {2s}},
     ProblemKind{unfenced_leader, "Old primary not fenced", critical, {2s}},
+    // The console polls the two sites at different times.
+    ProblemKind{writable_partner, "Both sites accept writes", critical, {10s}},
+    ProblemKind{
+        no_writable_site, "No site accepts writes", critical, {15s}, Remedy::promote_cluster},
     ProblemKind{former_leader_unseen, "Old primary unreachable", warning, {10s}},
     ProblemKind{no_leader, "No leader", critical, {15s}},
     // `no_leader` has already paged someone.

@@ -9,7 +9,7 @@
 namespace patroni::topology {
 
 /// The command of patctl that helps with a problem.
-enum class Remedy { none, doctor, explain, end_strict_mode, flush_switchover };
+enum class Remedy { none, doctor, explain, end_strict_mode, flush_switchover, promote_cluster };
 
 /// Everything that follows from the kind of a problem alone.
 struct ProblemKind {

@@ -2,7 +2,6 @@
 
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
-#include "config/kubernetes_login.hpp"
 #include "patctl/change/change_dialog.hpp"
 #include "patctl/change/config_edit.hpp"
 #include "patctl/exit_code.hpp"
@@ -58,7 +57,7 @@ private:
                 return made;
             }
         }
-        auto partner = partner_source();
+        auto partner = partner_source(options_, access_.source(), terminal_);
         if (!partner) {
             return std::move(partner).error();
         }
@@ -79,22 +78,6 @@ private:
         }
         report_ = *std::move(report);
         return {};
-    }
-
-    Result<std::optional<patroni::Seeds>> partner_source() const {
-        if (!options_.partner) {
-            return std::optional<patroni::Seeds>();
-        }
-        if (!patroni::contains(*options_.partner, "://")) {
-            patroni::Seeds same = access_.source().seeds;
-            same.scope = *options_.partner;
-            return std::optional(std::move(same));
-        }
-        auto other = patroni::config::seeds_from_url(*options_.partner, terminal_.environment);
-        if (!other) {
-            return std::move(other).error();
-        }
-        return std::optional(*std::move(other));
     }
 
     /// Without a configuration, the action stays, and its plan has the reason.

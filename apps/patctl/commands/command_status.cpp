@@ -1,12 +1,16 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "codec/partnerships.hpp"
+#include "codec/source_name.hpp"
 #include "config/known_members.hpp"
+#include "config/known_partners.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/source.hpp"
+#include "topology/analysis/partner_problems.hpp"
 
 #include <patroni/client.hpp>
 
@@ -28,6 +32,13 @@ using patroni::StatusReport;
 
 constexpr std::chrono::seconds k_repeat{2};
 
+/// True if the cluster has a leader, but two servers may accept writes, or none does.
+bool has_no_single_primary(const patroni::ClusterStatus& cluster) {
+    return cluster.verdict == patroni::Verdict::degraded &&
+           (cluster.has_problem(problem_kind::unfenced_leader) ||
+            std::ranges::any_of(cluster.problems, patroni::topology::is_problem_of_partners));
+}
+
 /// A missing leader (2) is worse than an unknown state (3).
 int worst_code(const StatusReport& report) {
     if (report.clusters.empty()) {
@@ -35,11 +46,8 @@ int worst_code(const StatusReport& report) {
     }
     int worst = check_ok;
     for (const auto& cluster : report.clusters) {
-        // Two members may accept writes.
-        const bool is_unfenced = cluster.verdict == patroni::Verdict::degraded &&
-                                 std::ranges::count(cluster.problems, problem_kind::unfenced_leader,
-                                                    &patroni::ClusterProblem::kind) > 0;
-        const int code = is_unfenced ? int{check_no_leader} : check_code(cluster.verdict);
+        const int code =
+            has_no_single_primary(cluster) ? int{check_no_leader} : check_code(cluster.verdict);
         if (code == check_no_leader) {
             return code;
         }
@@ -145,14 +153,35 @@ void print_problems(const StatusReport& report, Terminal& terminal) {
     for (const auto& cluster : report.clusters) {
         for (const auto& problem : cluster.problems) {
             if (problem.kind == problem_kind::nobody_answered ||
-                problem.kind == problem_kind::tls_failed) {
+                problem.kind == problem_kind::tls_failed ||
+                patroni::topology::is_problem_of_partners(problem)) {
                 print(cluster.scope, problem.message);
             }
         }
     }
 }
 
-void forget_members(const Options& options, ResolvedSource& source, Terminal& terminal) {
+/// Returns false if no cluster of the report has a partner with this scope.
+bool forget_partner(const std::string& scope, const Options& options, const ResolvedSource& source,
+                    const StatusReport& report, const Terminal& terminal) {
+    bool has_found = false;
+    for (const patroni::ClusterStatus& cluster : report.clusters) {
+        const auto site =
+            patroni::codec::site_of(cluster, patroni::codec::source_of_site(source.seeds));
+        for (const patroni::Partnership& partnership : report.partnerships) {
+            const auto* partner = patroni::codec::partner_in(
+                partnership, cluster.system_identifier.value_or(""), site);
+            if (partner != nullptr && partner->scope == scope &&
+                is_wanted(cluster.scope, options)) {
+                forget_partnership(partnership, terminal.environment);
+                has_found = true;
+            }
+        }
+    }
+    return has_found;
+}
+
+void forget_names(const Options& options, ResolvedSource& source, Terminal& terminal) {
     StatusReport report;
     try {
         report = patroni::Client(source.seeds, source.client).status(options.timeout);
@@ -160,11 +189,14 @@ void forget_members(const Options& options, ResolvedSource& source, Terminal& te
         report = {};  // Known members can be removed without a report.
     }
     for (const std::string& name : options.forgotten) {
-        if (!forget_member(name, options.scope, source.seeds, report, terminal.environment)) {
-            terminal.err("patctl: no missing member is named " + render::safe(name) + "\n");
+        if (!forget_member(name, options.scope, source.seeds, report, terminal.environment) &&
+            !forget_partner(name, options, source, report, terminal)) {
+            terminal.err("patctl: no partner and no missing member is named " + render::safe(name) +
+                         "\n");
         }
     }
     source.client.known = load_known_members(source.seeds, terminal.environment);
+    source.client.partners.known = load_partnerships(terminal.environment);
 }
 
 /// `--check --quiet`: prints the output only if the exit code is not 0.
@@ -228,6 +260,7 @@ private:
         StatusReport report = client.status(options_.timeout);
         waiting_.clear();
         save_known_members(source_.seeds, report, terminal_.environment);
+        save_partnerships(report.partnerships, terminal_.environment);
         select_cluster(report);
         if (style_.format == Format::tsv) {
             print_problems(report, terminal_);
@@ -292,9 +325,16 @@ int run_status(const Options& options, Terminal& terminal) {
     if (!source) {
         return report_read_failure(source.error(), options, terminal);
     }
-    if (!options.forgotten.empty()) {
-        forget_members(options, *source, terminal);
+    auto partner = partner_source(options, *source, terminal);
+    if (!partner) {
+        return report_read_failure(partner.error(), options, terminal);
     }
+    source->client.partners.known = load_partnerships(terminal.environment);
+    if (!options.forgotten.empty()) {
+        forget_names(options, *source, terminal);
+    }
+    source->client.partners.are_read = true;
+    source->client.partners.named = *std::move(partner);
     Options selected = options;
     if (source->pod) {
         selected.scope = source->seeds.scope;

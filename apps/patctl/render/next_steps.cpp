@@ -22,8 +22,8 @@ bool has_own_commands(const ClusterStatus& worst, bool is_only) {
     return is_only && !worst.scope.empty() && !worst.problems.empty();
 }
 
-/// For members that are listed only because this host has seen them before. It is no next step,
-/// because it would hide a member that has failed.
+/// For members and partners that are listed only because this host has seen them before. It is no
+/// next step, because it would hide a failure.
 std::string removal_hints(const ClusterStatus& cluster, const StatusStyle& style) {
     std::string hints;
     for (const MemberHealth& gone : cluster.members) {
@@ -32,6 +32,14 @@ std::string removal_hints(const ClusterStatus& cluster, const StatusStyle& style
             hints += "Only if you have removed " + safe(gone.name) + " for good: patctl status" +
                      safe(style.source) + " " + patroni::shell_word(cluster.scope) + " --forget " +
                      patroni::shell_word(gone.name) + "\n";
+        }
+    }
+    for (const patroni::PartnerStatus& partner : cluster.partners) {
+        if (cluster.primary && partner.has_primary == true) {
+            hints += "Only if " + safe(partner.scope) +
+                     " is meant to be independent: patctl status" + safe(style.source) + " " +
+                     patroni::shell_word(cluster.scope) + " --forget " +
+                     patroni::shell_word(partner.scope) + "\n";
         }
     }
     return hints;
@@ -68,6 +76,10 @@ std::string next_steps(const ClusterStatus& worst, bool is_only, const StatusSty
         const bool is_list = style.source.starts_with(" --members ");
         steps.push_back((is_list ? "patctl doctor" : "patctl discover") + named_source(style));
     }
+    const std::string hints = is_only ? removal_hints(worst, style) : "";
+    if (steps.empty()) {
+        return hints;
+    }
     constexpr std::size_t k_columns = 100;
     std::string one_line = "Next:";
     std::string several;
@@ -75,8 +87,7 @@ std::string next_steps(const ClusterStatus& worst, bool is_only, const StatusSty
         one_line += (one_line.size() > 5 ? "    " : "  ") + step;
         several += (several.empty() ? "Next:  " : "       ") + step + "\n";
     }
-    return (one_line.size() <= k_columns ? one_line + "\n" : several) +
-           (is_only ? removal_hints(worst, style) : "");
+    return (one_line.size() <= k_columns ? one_line + "\n" : several) + hints;
 }
 
 }  // namespace patctl::render

@@ -198,6 +198,9 @@ std::string cluster_block(const ClusterStatus& cluster, const StatusStyle& style
                 safe(problem.message) + duration(problem.lasted) + "  [" + safe(problem.kind) +
                 "]\n";
     }
+    for (const auto& partner : cluster.partners) {
+        text += "- " + patroni::advice::partner_text(partner) + "\n";
+    }
     for (const auto& member : cluster.members) {
         if (member.pending_restart == true) {
             text += "- " + safe(member.name) + "  " +

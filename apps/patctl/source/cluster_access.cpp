@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "client/cluster_reader.hpp"
 #include "config/known_members.hpp"
+#include "config/known_partners.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/member_choice.hpp"
@@ -145,10 +146,16 @@ patroni::Maintenance ClusterAccess::maintenance() {
     const auto remember = [this](const patroni::Seeds& seeds, const patroni::StatusReport& report) {
         on_status(seeds, report, true);
     };
-    return patroni::Maintenance(source_.seeds, {.member = member_options_,
-                                                .known = source_.client.known,
-                                                .load_known = load_known,
-                                                .on_status = remember});
+    const auto remember_partner = [this](const patroni::Partnership& partnership) {
+        save_partnerships({partnership}, terminal_.environment);
+    };
+    return patroni::Maintenance(source_.seeds,
+                                {.member = member_options_,
+                                 .known = source_.client.known,
+                                 .load_known = load_known,
+                                 .on_status = remember,
+                                 .known_partners = load_partnerships(terminal_.environment),
+                                 .on_partner = remember_partner});
 }
 
 patroni::RunOptions ClusterAccess::run_options(OnStep on_step) {

@@ -25,6 +25,7 @@ from .status import (
            Container,
            MemberError,
            MemberStatus,
+           Partner,
            Problem,
            SourceProblem,
            StatusReport,
@@ -33,5 +34,5 @@ from .status import (
 
 __all__ = ["AsyncMonitor", "AsyncPlan", "CallOptions", "ChangeError", "ChangeOptions", "Cluster", "ClusterStatus", "Command", "Config",
            "ConfigurationError", "Container", "Event", "Guard", "History", "HistoryEntry", "HostPort", "Member", "MemberError", "MemberStatus",
-           "Monitor", "Outcome", "PatroniError", "PatroniTimeout", "Plan", "Problem", "ScheduledSwitchover", "SelectOptions", "Selection",
-           "SourceProblem", "StatusReport", "Synchronous", "Target", "is_retryable"]
+           "Monitor", "Outcome", "Partner", "PatroniError", "PatroniTimeout", "Plan", "Problem", "ScheduledSwitchover", "SelectOptions",
+           "Selection", "SourceProblem", "StatusReport", "Synchronous", "Target", "is_retryable"]

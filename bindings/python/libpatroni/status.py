@@ -132,6 +132,19 @@ class Synchronous:
 
 
 @dataclass(frozen=True)
+class Partner:
+    """A cluster with the same data at another site. One of the two follows the other, or was seen doing so."""
+
+    scope: str = ""
+    #: It is the one that was followed last.
+    is_upstream: bool = False
+    #: None if its leader was not read.
+    has_primary: bool | None = None
+    #: The WAL of this upstream that the standby leader has not received.
+    lag_bytes: int | None = None
+
+
+@dataclass(frozen=True)
 class ClusterStatus:
     """The health of a cluster."""
 
@@ -156,6 +169,8 @@ class ClusterStatus:
     promotion_within_seconds: int | None = None
     #: The patctl commands for the problems, without the source and the cluster.
     next_commands: tuple[str, ...] = ()
+    #: Those that are known.
+    partners: tuple[Partner, ...] = ()
 
     @classmethod
     def from_fields(cls, fields: Mapping[str, Any]) -> ClusterStatus:
@@ -166,6 +181,7 @@ class ClusterStatus:
             problems=tuple(known_fields(Problem, one) for one in fields["problems"]),
             sync=sync and known_fields(Synchronous, sync, standbys=tuple(sync["standbys"])),
             next_commands=tuple(fields.get("next_commands", ())),  # An older patctl has none.
+            partners=tuple(known_fields(Partner, one) for one in fields.get("partners", ())),
             scheduled_switchover=ScheduledSwitchover.from_fields(fields["scheduled_switchover"]))
 
 

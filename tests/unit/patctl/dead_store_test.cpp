@@ -131,7 +131,7 @@ TEST_F(DeadStore, AMissingMemberIsReportedUntilItIsForgotten) {
     forget.insert(forget.end(), {"--forget", "pg3", "--forget", "pg9"});
     const auto printed = patctl(forget, around_);
     EXPECT_EQ(printed.code, 0) << "it was removed for good";
-    EXPECT_THAT(printed.err, HasSubstr("no missing member is named pg9"));
+    EXPECT_THAT(printed.err, HasSubstr("no partner and no missing member is named pg9"));
 }
 
 TEST_F(DeadStore, CompletesCommandsOptionsClustersAndMembers) {

@@ -1,0 +1,20 @@
+// The partnerships that this user's commands have seen. They are in one file of the cache for all
+// sources, because each site can have its own DCS.
+#pragma once
+
+#include "config/environment.hpp"
+
+#include <patroni/status.hpp>
+
+#include <vector>
+
+namespace patroni::config {
+
+std::vector<Partnership> load_partnerships(const Environment& environment);
+
+/// The others in the file stay.
+void save_partnerships(const std::vector<Partnership>& seen, const Environment& environment);
+
+void forget_partnership(const Partnership& ended, const Environment& environment);
+
+}  // namespace patroni::config

@@ -1,0 +1,128 @@
+#include "topology/analysis/partner_problems.hpp"
+
+#include "base/text.hpp"
+#include "codec/partnerships.hpp"
+#include "topology/analysis/severity.hpp"
+#include "topology/wal_position.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::topology {
+namespace {
+
+/// A partnership keeps its direction while both or none of the sites follow the other.
+void update_partnership(const SeenCluster& own, const SeenCluster& other,
+                        std::vector<Partnership>& known) {
+    const bool is_follower = follows(*own.status, *other.status);
+    const bool is_upstream = follows(*other.status, *own.status);
+    Partnership now{*own.status->system_identifier, own.site, other.site};
+    const auto earlier = std::ranges::find_if(
+        known, [&](const Partnership& one) { return codec::has_same_sites(one, now); });
+    if (earlier == known.end() && !is_follower && !is_upstream) {
+        return;
+    }
+    const bool keeps_direction = earlier != known.end() && is_follower == is_upstream;
+    if (keeps_direction ? codec::is_same_site(earlier->follower, own.site) : is_follower) {
+        std::swap(now.upstream, now.follower);
+    }
+    codec::add_partnership(known, std::move(now));
+}
+
+std::optional<bool> has_primary(const ClusterStatus& cluster) {
+    if (!cluster.primaries_seen.empty()) {
+        return true;
+    }
+    return cluster.standby_leader ? std::optional(false) : std::nullopt;
+}
+
+std::optional<WalPosition> position_of_leader(const ClusterStatus& cluster) {
+    const MemberHealth* leader = cluster.leader();
+    return leader != nullptr ? position_of(last_position(*leader), leader->timeline) : std::nullopt;
+}
+
+std::optional<std::uint64_t> lag_behind(const ClusterStatus& standby, const ClusterStatus& source) {
+    const auto reached = position_of_leader(standby);
+    const auto end = position_of_leader(source);
+    if (!standby.standby_leader || !reached || !end || !are_comparable(*reached, *end)) {
+        return std::nullopt;
+    }
+    return lag_bytes(end->lsn, reached->lsn);
+}
+
+void add_problem(ClusterStatus& cluster, const char* kind, std::string message) {
+    if (cluster.has_problem(kind)) {
+        return;
+    }
+    ClusterProblem problem{kind, "", std::move(message)};
+    set_severity(problem, cluster, false);
+    cluster.problems.push_back(std::move(problem));
+    if (cluster.verdict == Verdict::ok) {
+        cluster.verdict = Verdict::degraded;
+    }
+}
+
+void check_writes(ClusterStatus& cluster, const ClusterStatus& partner) {
+    const std::string name = "its partner " + in_quotes(partner.scope);
+    if (!cluster.primaries_seen.empty() && !partner.primaries_seen.empty()) {
+        add_problem(cluster, problem_kind::writable_partner,
+                    name + " accepts writes too, on " + in_quotes(partner.primaries_seen.front()) +
+                        ". Keep the clients away from one of the two clusters, save the commits "
+                        "that only it has, and demote it");
+    }
+    if (cluster.standby_leader && partner.standby_leader && follows(cluster, partner) &&
+        follows(partner, cluster)) {
+        add_problem(cluster, problem_kind::no_writable_site,
+                    "this cluster and " + name +
+                        " follow each other, so neither accepts writes. Promote one of them");
+    }
+}
+
+}  // namespace
+
+void compare_with_partners(ClusterStatus& cluster, const Partnership::Site& site,
+                           std::span<const SeenCluster> others, std::vector<Partnership>& known) {
+    if (!cluster.system_identifier) {
+        return;
+    }
+    std::vector<const SeenCluster*> copies;
+    for (const SeenCluster& other : others) {
+        if (other.status->system_identifier == cluster.system_identifier &&
+            !codec::is_same_site(other.site, site)) {
+            copies.push_back(&other);
+            update_partnership({&cluster, site}, other, known);
+        }
+    }
+    for (const Partnership& partnership : known) {
+        const auto* other = codec::partner_in(partnership, *cluster.system_identifier, site);
+        if (other == nullptr) {
+            continue;
+        }
+        PartnerStatus partner{.scope = other->scope, .is_upstream = other == &partnership.upstream};
+        const auto seen = std::ranges::find_if(copies, [&](const SeenCluster* copy) {
+            return codec::is_same_site(copy->site, *other);
+        });
+        if (seen != copies.end()) {
+            const ClusterStatus& status = *(*seen)->status;
+            partner.has_primary = has_primary(status);
+            partner.lag_bytes = partner.is_upstream ? lag_behind(cluster, status) : std::nullopt;
+            check_writes(cluster, status);
+        }
+        cluster.partners.push_back(std::move(partner));
+    }
+}
+
+bool is_problem_of_partners(const ClusterProblem& problem) {
+    return problem.kind == problem_kind::writable_partner ||
+           problem.kind == problem_kind::no_writable_site;
+}
+
+bool is_shared_with_upstream(const ClusterStatus& cluster, const ClusterProblem& problem) {
+    const bool are_primaries = problem.kind == problem_kind::writable_partner;
+    return is_problem_of_partners(problem) &&
+           std::ranges::any_of(cluster.partners, [&](const PartnerStatus& partner) {
+               return partner.is_upstream && partner.has_primary == are_primaries;
+           });
+}
+
+}  // namespace patroni::topology
