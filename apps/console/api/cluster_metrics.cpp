@@ -255,6 +255,9 @@ void add_lags(ClusterMetrics& clusters) {
                      return furthest(one.status(),
                                      [](const auto& member) { return member.replay_lag_bytes; });
                  });
+    clusters.add("upstream_lag_bytes",
+                 "Receive lag of a standby cluster behind its partner; absent if unknown.",
+                 [](const auto& one) { return upstream_lag(one.status()); });
 }
 
 void add_maintenance(ClusterMetrics& clusters) {

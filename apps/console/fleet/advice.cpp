@@ -10,6 +10,7 @@
 #include "patctl/render/next_steps.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
+#include "topology/analysis/partner_problems.hpp"
 #include "topology/member_health.hpp"
 
 #include <algorithm>
@@ -144,6 +145,13 @@ std::string candidate_text(const WatchedCluster& cluster) {
 
 std::string critical_advice(const Row& row, const TimedProblem& problem) {
     const ClusterStatus& status = row.cluster->status();
+    if (problem.what.kind == problem_kind::writable_partner) {
+        return "Keep the clients away from one of the two sites, and demote it. Its commits since "
+               "the promotion will be lost.";
+    }
+    if (problem.what.kind == problem_kind::no_writable_site) {
+        return "Promote one of the two sites.";
+    }
     if (const MemberHealth* stopped = patroni::advice::stopped_leader(status)) {
         return "Start PostgreSQL on " + stopped->name +
                ": it has all WAL, and Patroni does not start it while the cluster is paused.";
@@ -187,6 +195,9 @@ std::string state_text(const WatchedCluster& cluster) {
         return split_brain_text(status);
     }
     std::string text = leader_text(cluster) + candidate_text(cluster);
+    for (const patroni::PartnerStatus& partner : status.partners) {
+        text += " " + capitalized(patroni::advice::partner_text(partner)) + ".";
+    }
     if (const auto& planned = status.scheduled_switchover) {
         text += " A switchover" + (planned->to ? " to " + *planned->to : std::string()) +
                 " is scheduled for " + planned->at + ".";
@@ -208,7 +219,8 @@ std::string advice(const Row& row) {
     if (problem != nullptr && problem->what.severity == patroni::Severity::critical) {
         const auto left = problem->what.hold - (problem->seen - problem->since);
         const bool is_manual = status.paused == true || row.store->is_down() ||
-                               problem->what.kind == problem_kind::unfenced_leader;
+                               problem->what.kind == problem_kind::unfenced_leader ||
+                               patroni::topology::is_problem_of_partners(problem->what);
         return problem->is_open() || is_manual ? critical_advice(row, *problem)
                                                : "Patroni usually recovers from this on its "
                                                  "own. If not, it needs attention in " +

@@ -10,11 +10,20 @@ constexpr std::chrono::seconds k_save_interval{30};
 /// `keep_firing_for` in alerts.yml.
 constexpr std::chrono::minutes k_alert_lifetime{5};
 
+/// Partners can be in different stores. No store has an empty name.
+EventHistory::StateKey key_of_partners() {
+    return {"", "partners"};
+}
+
 }  // namespace
 
 void Memory::use(EventHistory& history) {
     history_ = &history;
     for (const auto& [key, json] : history.read_states()) {
+        if (key == key_of_partners()) {
+            partnerships_ = decode_partnerships(json);
+            continue;
+        }
         const auto& [name, cluster] = key;
         Store& store = stores_[name];
         if (cluster.empty()) {
@@ -42,6 +51,13 @@ void Memory::save(const std::string& store, StoreMemory memory) {
         (!is_same || memory.watched_until - saved.watched_until >= k_save_interval)) {
         saved = std::move(memory);
         history_->write_state({store, ""}, encode(saved));
+    }
+}
+
+void Memory::save(const std::vector<patroni::Partnership>& partnerships) {
+    if (history_ != nullptr && partnerships != partnerships_) {
+        partnerships_ = partnerships;
+        history_->write_state(key_of_partners(), encode(partnerships_));
     }
 }
 

@@ -24,6 +24,10 @@ public:
     /// Call it about once a second. It writes only changed alerts, and twice a minute.
     void save(const std::string& store, StoreMemory memory);
 
+    /// It writes only after a change.
+    void save(const std::vector<patroni::Partnership>& partnerships);
+
+    const std::vector<patroni::Partnership>& partnerships() const { return partnerships_; }
     /// Returns it only once.
     std::optional<ClusterMemory> take(const std::string& store, const std::string& cluster,
                                       patroni::WallTime now);
@@ -47,6 +51,7 @@ private:
 
     EventHistory* history_ = nullptr;
     std::map<std::string, Store> stores_;
+    std::vector<patroni::Partnership> partnerships_;  ///< As in the history.
 };
 
 }  // namespace console

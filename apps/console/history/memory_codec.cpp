@@ -3,6 +3,7 @@
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "codec/partnerships.hpp"
 #include "config/known_members.hpp"
 #include "console/api/api_documents.hpp"
 #include "settings/setting_value.hpp"
@@ -207,6 +208,14 @@ StoreMemory decode_store_memory(std::string_view json) {
                                                            : patroni::Severity::warning}};
     }
     return memory;
+}
+
+std::string encode(const std::vector<patroni::Partnership>& partnerships) {
+    return patroni::codec::to_json(patroni::codec::rows_of(partnerships));
+}
+
+std::vector<patroni::Partnership> decode_partnerships(std::string_view json) {
+    return patroni::codec::partnerships_of(parsed(json));
 }
 
 }  // namespace console

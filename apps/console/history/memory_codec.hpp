@@ -23,5 +23,7 @@ std::string encode(const ClusterMemory& memory);
 std::string encode(const StoreMemory& memory);
 ClusterMemory decode_cluster_memory(std::string_view json);
 StoreMemory decode_store_memory(std::string_view json);
+std::string encode(const std::vector<patroni::Partnership>& partnerships);
+std::vector<patroni::Partnership> decode_partnerships(std::string_view json);
 
 }  // namespace console

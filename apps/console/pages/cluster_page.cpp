@@ -6,6 +6,7 @@
 #include "console/pages/shapes.hpp"
 #include "console/site/hidden_paths.hpp"
 #include "patctl/render/words.hpp"
+#include "topology/analysis/partner_problems.hpp"
 #include "topology/member_health.hpp"
 
 #include <algorithm>
@@ -55,11 +56,13 @@ Html topology_card(const Row& row) {
     return html;
 }
 
-Html forget_button(const Row& row, const std::string& member) {
+/// `field` is "member" or "partner".
+Html forget_button(const Row& row, std::string_view field, const std::string& name,
+                   std::string_view question) {
     Html html;
     html << "<form data-post=\"/api/v1/clusters/"_html << row.path()
-         << "/forget\"><input type=hidden name=member value=\""_html << member
-         << "\"><button class=link>Removed or renamed? Forget "_html << short_name(member)
+         << "/forget\"><input type=hidden name="_html << field << " value=\""_html << name
+         << "\"><button class=link>"_html << question << " Forget "_html << short_name(name)
          << "</button> <output class=warn></output></form>"_html;
     return html;
 }
@@ -71,6 +74,7 @@ bool may_recover(const ClusterStatus& status, const TimedProblem& problem) {
     }
     return !problem.is_open() && status.paused != true &&
            problem.what.kind != patroni::problem_kind::unfenced_leader &&
+           !patroni::topology::is_problem_of_partners(problem.what) &&
            status.verdict != patroni::Verdict::split;
 }
 
@@ -86,7 +90,14 @@ void add_problem(Html& html, const Row& row, const TimedProblem& problem, bool i
          << "</span><div class=note>"_html << problem_name(kind)
          << (may_recover(row.cluster->status(), problem) ? "; usually resolves on its own" : "");
     if (is_operator && kind == patroni::problem_kind::gone && row.cluster->can_forget(member)) {
-        html << forget_button(row, member);
+        html << forget_button(row, "member", member, "Removed or renamed?");
+    }
+    if (is_operator && kind == patroni::problem_kind::writable_partner) {
+        for (const patroni::PartnerStatus& partner : row.cluster->status().partners) {
+            if (partner.has_primary == true) {
+                html << forget_button(row, "partner", partner.scope, "Independent on purpose?");
+            }
+        }
     }
     html << "</div></div>"_html;
 }

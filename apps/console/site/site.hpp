@@ -77,6 +77,7 @@ private:
     Response execute(const Request& request, const std::string& id, const Visitor& visitor);
     std::optional<Change> active_change(const Row& row, bool is_operator) const;
     Response forget(const Request& request, const Row& row, const Visitor& visitor);
+    Response forget_partner(const std::string& scope, const Row& row, const Visitor& visitor);
     Response silence(const Request& request, const Visitor& visitor, bool ends);
     Response stop(const std::string& id, const Visitor& visitor);
     void publish_change(const std::string& path);

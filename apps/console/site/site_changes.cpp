@@ -140,6 +140,9 @@ Response Site::forget(const Request& request, const Row& row, const Visitor& vis
         return respond(403, "you are not an operator\n");
     }
     const auto body = patroni::codec::parse_json(request.body);
+    if (const std::string partner = body ? text_field(*body, "partner") : ""; !partner.empty()) {
+        return forget_partner(partner, row, visitor);
+    }
     const std::string member = body ? text_field(*body, "member") : "";
     if (member.empty()) {
         return respond(400, "member: expected a name\n");
@@ -156,6 +159,19 @@ Response Site::forget(const Request& request, const Row& row, const Visitor& vis
                       .member = member,
                       .text = "forget the member " + member});
     return json(Value::object({{"forgotten", member}}));
+}
+
+Response Site::forget_partner(const std::string& scope, const Row& row, const Visitor& visitor) {
+    if (!fleet_.forget_partner(row, scope)) {
+        return respond(409, "cannot forget " + patroni::in_quotes(scope) +
+                                ": it is not a partner of this cluster\n");
+    }
+    audit_.on_action("forget", visitor,
+                     {.store = row.store->name(),
+                      .cluster = row.cluster->name(),
+                      .kind = std::string(k_change),
+                      .text = "forget the partner " + scope});
+    return json(Value::object({{"forgotten", scope}}));
 }
 
 Response Site::silence(const Request& request, const Visitor& visitor, bool ends) {

@@ -3,6 +3,7 @@
 #include "console/history/events.hpp"
 #include "console/watch/write_outage.hpp"
 #include "settings/member_tags.hpp"
+#include "topology/analysis/partner_problems.hpp"
 #include "topology/member_health.hpp"
 
 #include <algorithm>
@@ -222,6 +223,9 @@ void Alerts::add_critical(const WatchedCluster& cluster, bool may_be_shared, Wal
             continue;
         }
         no_warning_until_[name] = now + k_recovery_time;
+        if (patroni::topology::is_shared_with_upstream(cluster.status(), problem.what)) {
+            continue;  // That cluster has the alert.
+        }
         Alert alert = alert_of(cluster, problem);
         if (const auto outage = write_outage(cluster)) {
             alert.problem.message.insert(0, since_text(*outage) + " ");

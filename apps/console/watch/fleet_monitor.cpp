@@ -76,13 +76,17 @@ void FleetMonitor::add(std::string name, patroni::Seeds seeds,
         runtime_, std::move(name), std::move(seeds), std::move(client_options),
         [this](const WatchedStore& store, const WatchedCluster* cluster,
                const LeaderChange* change) { on_change(store, cluster, change); },
-        [this](const WatchedStore& store, WatchedCluster& cluster) { restore(store, cluster); }));
+        [this](const WatchedStore& store, WatchedCluster& cluster) { restore(store, cluster); },
+        [this](WatchedStore& store, const WatchedCluster& cluster, patroni::ClusterStatus& status) {
+            partners_.compare(store, cluster, status, patroni::wall_now());
+        }));
     stores_.back()->options = std::move(options);
     stores_.back()->login_options = std::move(login_options);
 }
 
 void FleetMonitor::set_history(std::unique_ptr<EventHistory> history) {
     memory_.use(*history);
+    partners_.restore(memory_.partnerships());
     events_.set_history(std::move(history));
 }
 
@@ -122,6 +126,7 @@ void FleetMonitor::start() {
 void FleetMonitor::stop() {
     alert_timer_.stop();
     host_timer_.stop();
+    memory_.save(partners_.known());
     for (const auto& store : stores_) {
         store->stop();
         for (const auto& [name, cluster] : store->clusters()) {
@@ -182,6 +187,14 @@ bool FleetMonitor::forget(const Row& row, const std::string& member) {
     }
     const auto store = std::ranges::find(stores_, row.store, &std::shared_ptr<WatchedStore>::get);
     (*store)->forget(*row.cluster, member);
+    return true;
+}
+
+bool FleetMonitor::forget_partner(const Row& row, const std::string& scope) {
+    if (!partners_.forget(*row.store, *row.cluster, scope)) {
+        return false;
+    }
+    poll_soon(row);
     return true;
 }
 
@@ -251,6 +264,7 @@ void FleetMonitor::update_alerts() {
         }
     }
     save_outages(now);
+    memory_.save(partners_.known());
     alert_timer_.start(std::chrono::seconds(1), [this] { update_alerts(); });
 }
 

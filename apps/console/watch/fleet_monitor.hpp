@@ -4,6 +4,7 @@
 #include "console/history/events.hpp"
 #include "console/history/memory.hpp"
 #include "console/watch/alerts.hpp"
+#include "console/watch/partner_watch.hpp"
 #include "console/watch/watched_store.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -77,6 +78,8 @@ public:
     void add_planned_work(const Row& row, const PlannedWork& work);
     /// Returns false unless `WatchedCluster::can_forget`.
     bool forget(const Row& row, const std::string& member);
+    /// Returns false if the cluster has no partner with this scope.
+    bool forget_partner(const Row& row, const std::string& scope);
 
     /// By the name of the DCS.
     const std::map<std::string, Alerts>& alerts() const noexcept { return alerts_; }
@@ -104,6 +107,7 @@ private:
     std::vector<std::shared_ptr<WatchedStore>> stores_;
     EventLog events_;
     Memory memory_;
+    PartnerWatch partners_;
     patroni::transport::LoopTimer host_timer_;
     std::map<std::string, Alerts> alerts_;
     patroni::transport::LoopTimer alert_timer_;

@@ -68,7 +68,16 @@ bool stops_writes(const ClusterStatus& status, const patroni::ClusterProblem& pr
 bool is_split_brain(const patroni::ClusterProblem& problem) {
     return problem.kind == problem_kind::two_primaries ||
            problem.kind == problem_kind::unfenced_leader ||
+           problem.kind == problem_kind::writable_partner ||
            problem.kind == problem_kind::without_lock;
+}
+
+std::optional<std::uint64_t> upstream_lag(const ClusterStatus& status) {
+    std::optional<std::uint64_t> lag;
+    for (const patroni::PartnerStatus& partner : status.partners) {
+        lag = std::max(lag, partner.lag_bytes);
+    }
+    return lag;
 }
 
 std::optional<std::uint64_t> worst_lag(const ClusterStatus& status) {
@@ -79,7 +88,7 @@ std::optional<std::uint64_t> worst_lag(const ClusterStatus& status) {
     for (const auto& member : status.members) {
         worst = std::max({worst, member.lag_bytes, member.replay_lag_bytes});
     }
-    return worst;
+    return std::max(worst, upstream_lag(status));
 }
 
 void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<WallTime> failures) {
@@ -283,7 +292,7 @@ void WatchedCluster::update_status(patroni::Discovery polled,
 
 void WatchedCluster::on_poll(patroni::Discovery polled,
                              const std::vector<patroni::topology::Observation>& responses,
-                             WallTime now, bool is_store_down) {
+                             WallTime now, bool is_store_down, const Compare& compare) {
     is_store_down = is_store_down || is_remembered_;
     const bool has_keys = !is_store_down && !has_lost_keys();
     update_status(std::move(polled), responses, has_keys);
@@ -304,6 +313,9 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     const auto stops = [&](const auto& problem) { return stops_writes(status_, problem); };
     leadership_.on_poll(status_, !is_standby && std::ranges::any_of(status_.problems, stops), now);
     roles_.add(status_, now);
+    if (compare) {
+        compare(status_);
+    }
     add_lasting_problems(now);
     update_lost_members(now);
     add_lag_sample(now);

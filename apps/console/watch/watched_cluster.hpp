@@ -15,6 +15,7 @@
 #include <array>
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -111,10 +112,13 @@ public:
     bool is_removed(patroni::WallTime now) const;
     /// Also those whose keys have expired within a day.
     std::vector<patroni::DiscoveredMember> members() const;
+    /// Adds what only other clusters can show to a new status.
+    using Compare = std::function<void(patroni::ClusterStatus&)>;
     /// While the DCS is down, only the responses count.
     void on_poll(patroni::Discovery polled,
                  const std::vector<patroni::topology::Observation>& responses,
-                 patroni::WallTime now, bool is_store_down = false);
+                 patroni::WallTime now, bool is_store_down = false,
+                 const Compare& compare = nullptr);
 
     const patroni::Cluster& published() const { return *published_; }
     /// Only valid after the first poll.
@@ -186,6 +190,8 @@ inline constexpr std::array k_lasting_problems{k_restless, k_paused_long, k_keys
 
 /// True if another server than the leader may accept writes.
 bool is_split_brain(const patroni::ClusterProblem& problem);
+/// The lag of a standby cluster behind its partner; nullopt: unknown.
+std::optional<std::uint64_t> upstream_lag(const patroni::ClusterStatus& status);
 /// The highest lag of a running standby; nullopt: unknown.
 std::optional<std::uint64_t> worst_lag(const patroni::ClusterStatus& status);
 

@@ -63,11 +63,13 @@ struct WatchedStore::Poll {
 };
 
 WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni::Seeds seeds,
-                           patroni::ClientOptions client_options, Changed changed, Restore restore)
+                           patroni::ClientOptions client_options, Changed changed, Restore restore,
+                           Compare compare)
     : name_(std::move(name)),
       seeds_(std::move(seeds)),
       changed_(std::move(changed)),
       restore_(std::move(restore)),
+      compare_(std::move(compare)),
       member_tls_(
           std::make_shared<const patroni::TlsSettings>(std::move(client_options.member_tls))),
       loop_(&runtime, {.log = patroni::log_of(client_options)}),
@@ -469,7 +471,8 @@ void WatchedStore::finish_poll(Poll& poll) {
     }
     if (!detect_isolation(poll) && is_running) {
         const std::string before = visible_state(cluster);
-        cluster.on_poll(std::move(poll.targets), poll.responses, now, error_ && outage_);
+        cluster.on_poll(std::move(poll.targets), poll.responses, now, error_ && outage_,
+                        [&](patroni::ClusterStatus& status) { compare_(*this, cluster, status); });
         if (visible_state(cluster) != before) {
             changed_(*this, &cluster, nullptr);
         }

@@ -40,9 +40,14 @@ public:
     /// Restores a new cluster from before a restart.
     using Restore = std::function<void(const WatchedStore&, WatchedCluster&)>;
 
+    /// Compares the new status of a cluster with other clusters.
+    using Compare =
+        std::function<void(WatchedStore&, const WatchedCluster&, patroni::ClusterStatus&)>;
+
     /// `runtime` must outlive it. Throws Failure (config unsupported).
     WatchedStore(patroni::Runtime& runtime, std::string name, patroni::Seeds seeds,
-                 patroni::ClientOptions client_options, Changed changed, Restore restore);
+                 patroni::ClientOptions client_options, Changed changed, Restore restore,
+                 Compare compare);
 
     void start();
     void stop();
@@ -114,6 +119,7 @@ private:
     patroni::Seeds seeds_;
     Changed changed_;
     Restore restore_;
+    Compare compare_;
     std::shared_ptr<const patroni::TlsSettings> member_tls_;
     patroni::CallLoop loop_;
     std::shared_ptr<patroni::dcs::Backend> backend_;

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "console/watch/watched_store.hpp"
+
+#include <patroni/status.hpp>
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace console {
+
+/// Compares each cluster with its partners in all stores. It needs no requests of its own.
+class PartnerWatch {
+public:
+    void restore(std::vector<patroni::Partnership> known) { known_ = std::move(known); }
+    const std::vector<patroni::Partnership>& known() const noexcept { return known_; }
+
+    /// Completes `status`, which is the new one of `cluster`. The store must outlive this object.
+    void compare(WatchedStore& store, const WatchedCluster& cluster, patroni::ClusterStatus& status,
+                 patroni::WallTime now);
+    /// Returns false if the cluster has no partner with this scope.
+    bool forget(const WatchedStore& store, const WatchedCluster& cluster, const std::string& scope);
+
+private:
+    using Place = std::pair<WatchedStore*, WatchedStore::Name>;
+
+    std::vector<patroni::Partnership> known_;
+    std::map<std::string, std::set<Place>> places_;  ///< By system identifier.
+};
+
+}  // namespace console
