@@ -1,5 +1,6 @@
 #pragma once
 
+#include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
 
 #include <cstddef>
@@ -42,6 +43,7 @@ struct Fleet {
     std::vector<FleetCluster> clusters;  ///< The worst verdict first, then by name.
     /// The revision of the DCS that was read; 0 if the DCS does not report one.
     std::uint64_t revision = 0;
+    std::vector<Problem> problems = {};  ///< With "partial_view", clusters can be missing.
 };
 
 }  // namespace patroni

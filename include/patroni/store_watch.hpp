@@ -55,6 +55,8 @@ struct StoreEvent {
     std::string endpoint;
     /// Why the endpoint failed, or why the watch ended.
     std::optional<Error> error;
+    /// Of a `current` event. With "partial_view", clusters or members can be missing.
+    std::vector<Problem> problems = {};
 };
 
 /// "connected", "lost", "gap", "cluster", "keys", "current", "ended".

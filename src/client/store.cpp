@@ -118,6 +118,8 @@ public:
                     [all](dcs::Page page) {
                         if (page.first) {  // Also when the read restarts at another endpoint.
                             all->fleet.clusters.clear();
+                            all->fleet.problems = discovery::hidden_key_problems(
+                                page.hidden, "", all->reader.prefix());
                         }
                         all->reader.add_page(std::move(page), all->add);
                     },

@@ -12,13 +12,6 @@ void set_address(Value& object, const std::optional<Origin>& api) {
     object.set("port", api ? Value(int{api->address.port}) : Value());
 }
 
-Value problems_of(const std::vector<Problem>& problems) {
-    return array_of(problems, [](const Problem& problem) {
-        return Value::object(
-            {{"kind", problem.kind}, {"where", problem.where}, {"message", problem.message}});
-    });
-}
-
 /// Patroni omits empty tags. `{}` means that the member has none, null that they are unknown.
 Value tags_of(const MemberHealth& member) {
     if (!member.tags.is_null()) {
@@ -145,6 +138,13 @@ Value discovered_member(const DiscoveredMember& member) {
 }
 
 }  // namespace
+
+Value problems_of(const std::vector<Problem>& problems) {
+    return array_of(problems, [](const Problem& problem) {
+        return Value::object(
+            {{"kind", problem.kind}, {"where", problem.where}, {"message", problem.message}});
+    });
+}
 
 Value discover_document(const Discovery& discovery) {
     return Value::object({{"format", "patroni.discover/1"},

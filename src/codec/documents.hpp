@@ -102,4 +102,7 @@ Value status_document(const StatusReport& report, AddClusterFields add_fields = 
 /// `patctl watch` prints one per line. `at` is the time of the event.
 Value watch_document(const StoreEvent& event, WallTime at);
 
+/// The problems of a source, as in all documents.
+Value problems_of(const std::vector<Problem>& problems);
+
 }  // namespace patroni::codec

@@ -36,6 +36,7 @@ Value fleet_document(const Fleet& fleet, const std::string& source) {
     return Value::object({{"format", "patroni.fleet/1"},
                           {"source", source},
                           {"revision", revision_value(fleet.revision)},
+                          {"problems", problems_of(fleet.problems)},
                           {"clusters", array_of(fleet.clusters, [](const FleetCluster& cluster) {
                                return Value::object({{"scope", cluster.scope},
                                                      {"group", or_null(cluster.group)},
@@ -72,7 +73,8 @@ Value watch_document(const StoreEvent& event, WallTime at) {
                                                         {"now", key_state(change.now)}});
                                                })},
                           {"endpoint", or_null(event.endpoint)},
-                          {"error", std::move(error)}});
+                          {"error", std::move(error)},
+                          {"problems", problems_of(event.problems)}});
 }
 
 Value dcs_dump_document(const std::string& prefix, const std::string& store,

@@ -49,7 +49,7 @@ Operation Backend::start_read_pages(std::string prefix, transport::SteadyTime de
             if (!snapshot) {
                 return done(std::move(snapshot).error());
             }
-            page({std::move(snapshot->entries), true});
+            page({std::move(snapshot->entries), true, snapshot->hidden});
             done(snapshot->revision);
         });
 }

@@ -42,6 +42,7 @@ struct Page {
     std::vector<Entry> entries;  ///< Sorted, after those of the previous page.
     /// Discard all previous pages: the read has started, or started over.
     bool first = false;
+    HiddenKeys hidden = HiddenKeys::none;
 };
 
 }  // namespace patroni::dcs

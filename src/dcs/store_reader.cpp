@@ -164,7 +164,7 @@ private:
         }
         head.certificate = result->certificate;
         if (arrived == nullptr) {
-            on_page(Page{std::exchange(head.entries, {}), true}, &head);
+            on_page(Page{std::exchange(head.entries, {}), true, head.hidden}, &head);
             return;
         }
         // The DCS prepares the next page while this one is decoded.

@@ -1,5 +1,7 @@
 #include "discovery/cluster_mirror.hpp"
 
+#include "discovery/dcs_members.hpp"
+
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -79,6 +81,7 @@ std::vector<StoreEvent> ClusterMirror::on_snapshot(const dcs::WatchSnapshot& sna
     std::ranges::move(apply(std::move(changes), snapshot.now.revision), std::back_inserter(events));
     if (marks_end) {
         events.push_back(simple(StoreEvent::Kind::current, snapshot.now.revision));
+        events.back().problems = hidden_key_problems(snapshot.now.hidden, scope_, prefix_);
     }
     return events;
 }

@@ -57,18 +57,30 @@ std::vector<Cluster> clusters_of_snapshot(const std::string& name_space, const s
     return clusters;
 }
 
-std::vector<Problem> snapshot_problems(const dcs::Snapshot& snapshot) {
-    std::vector<Problem> problems;
+std::vector<Problem> snapshot_problems(const dcs::Snapshot& snapshot, const std::string& scope) {
+    std::vector<Problem> problems = hidden_key_problems(snapshot.hidden, scope, snapshot.endpoint);
     const std::string expiry =
         snapshot.certificate ? expiry_warning(*snapshot.certificate, wall_now()) : "";
     if (!expiry.empty()) {
         problems.push_back({problem_kind::certificate_expires, snapshot.endpoint,
                             "its certificate " + expiry + ": renew it"});
     }
-    if (snapshot.hidden == dcs::HiddenKeys::some) {
-        problems.push_back({"partial_view", snapshot.endpoint,
+    return problems;
+}
+
+std::vector<Problem> hidden_key_problems(dcs::HiddenKeys hidden, const std::string& scope,
+                                         const std::string& where) {
+    std::vector<Problem> problems;
+    if (hidden == dcs::HiddenKeys::some) {
+        problems.push_back({"partial_view", where,
                             "Consul hides entries that this token may not read, so clusters or "
                             "members are missing. Use a token that may read all of them"});
+    }
+    // A policy usually covers a whole cluster, so only other clusters are in doubt.
+    if (hidden == dcs::HiddenKeys::unknown && scope.empty()) {
+        problems.push_back({"partial_view", where,
+                            "Consul may hide clusters from the anonymous token. Use a token that "
+                            "may read all of them"});
     }
     return problems;
 }
@@ -88,13 +100,7 @@ void add_cluster(Discovery& discovery, Cluster cluster) {
 Result<Discovery> members_of_snapshot(const Seeds& seeds, dcs::Snapshot snapshot) {
     const std::string prefix = dcs_prefix(seeds.name_space, seeds.scope);
     Discovery discovery;
-    discovery.problems = snapshot_problems(snapshot);
-    // A policy usually covers a whole cluster, so only other clusters are in doubt.
-    if (snapshot.hidden == dcs::HiddenKeys::unknown && seeds.scope.empty()) {
-        discovery.problems.push_back({"partial_view", snapshot.endpoint,
-                                      "Consul may hide clusters from the anonymous token. Use a "
-                                      "token that may read all of them"});
-    }
+    discovery.problems = snapshot_problems(snapshot, seeds.scope);
     const std::string answered =
         snapshot.endpoint.empty() ? dcs::first_endpoint(seeds) : snapshot.endpoint;
     const std::string forbidden =

@@ -17,7 +17,11 @@ std::vector<Cluster> clusters_of_snapshot(const std::string& name_space, const s
                                           dcs::Snapshot snapshot);
 
 /// A certificate of the DCS that expires soon, and hidden keys.
-std::vector<Problem> snapshot_problems(const dcs::Snapshot& snapshot);
+std::vector<Problem> snapshot_problems(const dcs::Snapshot& snapshot, const std::string& scope);
+
+/// `partial_view`, if a read of this scope may lack keys. The scope is empty for all clusters.
+std::vector<Problem> hidden_key_problems(dcs::HiddenKeys hidden, const std::string& scope,
+                                         const std::string& where);
 
 /// Adds a cluster and its members.
 void add_cluster(Discovery& discovery, Cluster cluster);

@@ -132,7 +132,7 @@ std::optional<std::string> postgres_sibling(std::string_view directory) {
 Discovery members_of_registrator(std::string_view directory, const dcs::Snapshot& snapshot,
                                  const dcs::Snapshot& postgres) {
     Discovery discovery;
-    discovery.problems = snapshot_problems(snapshot);
+    discovery.problems = snapshot_problems(snapshot, "");
     dcs::Snapshot postgres_entries = postgres;
     std::vector<Candidate> candidates;
     for (const auto& entry : snapshot.entries) {

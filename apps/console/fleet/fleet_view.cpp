@@ -133,6 +133,9 @@ FleetView::FleetView(const FleetMonitor& fleet, const std::string& query, std::s
         for (const TimedProblem& warning : store->warnings()) {
             warnings.insert(warning.what.message);
         }
+        for (const patroni::Problem& problem : store->read_problems()) {
+            warnings.insert("The list of " + store->name() + " is incomplete. " + problem.message);
+        }
     }
     for (const patroni::ClusterProblem& warning : fleet.warnings()) {
         warnings.insert(warning.message);

@@ -151,6 +151,7 @@ void WatchedStore::on_event(const StoreEvent& event) {
             ++counts_.changes;
             return on_cluster(event);
         case StoreEvent::Kind::current:
+            read_problems_ = event.problems;
             return on_current();
         case StoreEvent::Kind::connected:
             retry_timer_.stop();

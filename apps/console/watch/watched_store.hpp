@@ -82,6 +82,8 @@ public:
     const std::set<Name>& unresponsive() const noexcept { return unresponsive_; }
     /// About the certificate and the quorum of the DCS.
     std::vector<TimedProblem> warnings() const;
+    /// See `StoreEvent::problems`. They have no alert, because a token can be limited on purpose.
+    const std::vector<patroni::Problem>& read_problems() const noexcept { return read_problems_; }
 
     struct Counts {
         std::uint64_t changes = 0;
@@ -131,6 +133,7 @@ private:
     patroni::transport::LoopTimer outage_timer_;
     patroni::transport::LoopTimer certificate_timer_;
     std::string certificate_warning_;
+    std::vector<patroni::Problem> read_problems_;
     QuorumWatch quorum_;
     std::map<Name, std::unique_ptr<WatchedCluster>> clusters_;
     /// Without the clusters that are being polled.

@@ -2,6 +2,7 @@
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/command_output.hpp"
+#include "patctl/render/words.hpp"
 #include "patctl/source/source.hpp"
 
 #include <patroni/store.hpp>
@@ -25,6 +26,12 @@ int run_fleet(const Options& options, Terminal& terminal) {
         patroni::Store store(std::move(source->seeds), {.trace = source->client.trace});
         const auto fleet = store.fleet(options.timeout);
         terminal.out(render::fleet_text(fleet, kind, format));
+        if (!is_document(format)) {
+            for (const patroni::Problem& problem : fleet.problems) {
+                terminal.err("patctl: " + render::safe(problem.where) + ": " +
+                             render::safe(problem.message) + "\n");
+            }
+        }
         if (fleet.clusters.empty()) {
             return options.check ? int{check_unknown} : int{exit_nothing};
         }

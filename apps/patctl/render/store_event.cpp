@@ -51,7 +51,8 @@ std::string event_words(const StoreEvent& event, bool all) {
         case StoreEvent::Kind::gap:
             return "changes may be missing here: the DCS no longer has them";
         case StoreEvent::Kind::current:
-            return "up to date";
+            return event.problems.empty() ? "up to date"
+                                          : "up to date, but " + event.problems.front().message;
         case StoreEvent::Kind::ended:
             return "ended: " + (event.error ? to_line(*event.error) : std::string());
         case StoreEvent::Kind::cluster:

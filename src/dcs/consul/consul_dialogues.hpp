@@ -107,9 +107,11 @@ private:
     std::chrono::milliseconds silence_;
     std::function<Time()> clock_;
 
-    std::uint64_t index_ = 0;       ///< 0: the next request is a plain read.
-    std::optional<Entries> state_;  ///< The last reported one.
-    bool has_gap_ = false;          ///< Changes may be missing before the next state.
+    std::uint64_t index_ = 0;               ///< 0: the next request is a plain read.
+    std::optional<Entries> state_;          ///< The last reported one.
+    bool has_gap_ = false;                  ///< Changes may be missing before the next state.
+    HiddenKeys hidden_ = HiddenKeys::none;  ///< Of the last response with keys.
+    HiddenKeys reported_hidden_ = HiddenKeys::none;
 
     bool is_checking_rights_ = false;  ///< After a 404; see ReadPrefix.
     std::uint64_t missing_at_ = 0;     ///< The index of the 404, and its time.

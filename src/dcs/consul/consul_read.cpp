@@ -16,17 +16,6 @@ Refusal undecodable(const protocol::Response& response, std::string detail) {
         false, true};
 }
 
-/// For the anonymous token, Consul does not say whether it has filtered entries.
-HiddenKeys hidden_keys(const protocol::Response& response, const Access& access) {
-    if (response.header("X-Consul-Results-Filtered-By-Acls").value_or("") == "true") {
-        return HiddenKeys::some;
-    }
-    if (access.token.empty() && may_hide_keys(response)) {
-        return HiddenKeys::unknown;
-    }
-    return HiddenKeys::none;
-}
-
 }  // namespace
 
 ReadPrefix::ReadPrefix(std::string prefix, Access access)

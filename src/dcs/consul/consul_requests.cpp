@@ -187,4 +187,14 @@ Result<std::vector<Entry>> parse_entries(std::string_view body) {
     return entries;
 }
 
+HiddenKeys hidden_keys(const protocol::Response& response, const Access& access) {
+    if (response.header("X-Consul-Results-Filtered-By-Acls").value_or("") == "true") {
+        return HiddenKeys::some;
+    }
+    if (access.token.empty() && may_hide_keys(response)) {
+        return HiddenKeys::unknown;
+    }
+    return HiddenKeys::none;
+}
+
 }  // namespace patroni::dcs::consul

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "dcs/dialogues.hpp"
+#include "dcs/snapshot.hpp"
 
 #include <patroni/secret.hpp>
 
@@ -36,6 +37,9 @@ std::optional<std::uint64_t> index_of(const protocol::Response& response);
 /// True if a 404 can also mean that the token may not see the keys. Where access is denied by
 /// default, only the read of a single key is refused with 403.
 bool may_hide_keys(const protocol::Response& response);
+
+/// For the anonymous token, Consul does not say whether it has filtered entries.
+HiddenKeys hidden_keys(const protocol::Response& response, const Access& access);
 
 /// The error for users. `what` is the request: "read /service/demo/".
 Refusal explain(const protocol::Response& response, const std::string& what);

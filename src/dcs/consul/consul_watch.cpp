@@ -104,6 +104,7 @@ WatchStep WatchPrefix::on_entries(const protocol::Response& response) {
     }
     std::erase_if(*entries, [this](const Entry& read) { return !read.key.starts_with(prefix_); });
     answer_bytes_ = response.body.size();
+    hidden_ = hidden_keys(response, access_);
     return on_state(std::move(*entries), index_of(response).value_or(0), clock_());
 }
 
@@ -147,15 +148,17 @@ WatchStep WatchPrefix::serve(std::vector<WatchEvent> events) {
 
 std::vector<WatchEvent> WatchPrefix::changed_state(Entries entries) {
     const bool first = !state_;
-    const bool gap = std::exchange(has_gap_, false) && !first;
+    const bool has_other_view = std::exchange(reported_hidden_, hidden_) != hidden_;
+    const bool gap = (std::exchange(has_gap_, false) || has_other_view) && !first;
     // Consul can respond without a change, and after a lost connection everything is read again.
-    if (!first &&
+    if (!first && !has_other_view &&
         std::equal(state_->begin(), state_->end(), entries.begin(), entries.end(), same)) {
         return {};
     }
     state_ = std::move(entries);
     std::vector<WatchEvent> events;
-    events.push_back(WatchSnapshot{{*state_, index_}, gap});
+    events.push_back(
+        WatchSnapshot{{.entries = *state_, .revision = index_, .hidden = hidden_}, gap});
     return events;
 }
 

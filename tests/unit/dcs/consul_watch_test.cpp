@@ -134,6 +134,16 @@ TEST_F(ConsulWatch, AResponseAfterTheWaitIsNoChange) {
     EXPECT_THAT(ask(), HasSubstr("index=32"));
 }
 
+TEST_F(ConsulWatch, SaysWhenConsulBeginsToHideKeys) {
+    EXPECT_EQ(expect_step<WatchSnapshot>(answer(state(32, "a", 32))).now.hidden,
+              dcs::HiddenKeys::none);
+    auto filtered = state(33, "a", 32);
+    filtered.headers.emplace_back("X-Consul-Results-Filtered-By-ACLs", "true");
+    const auto partial = expect_step<WatchSnapshot>(answer(filtered));
+    EXPECT_EQ(partial.now.hidden, dcs::HiddenKeys::some);
+    EXPECT_TRUE(partial.gap) << "only then does the watch report `current` again";
+}
+
 TEST_F(ConsulWatch, AKeyOfAnotherServiceIsNotOfThisPrefix) {
     const auto first =
         expect_step<WatchSnapshot>(answer(store_sample("consul-blocking-foreign-write")));
