@@ -22,7 +22,7 @@ from .layout import (
     as_yaml,
     merged,
 )
-from .machines import ADDRESS, DB_HOSTS, DOMAIN, HOSTS, Machines, call
+from .machines import ADDRESS, DB_HOSTS, DOMAIN, Machines, call
 from .ssh import start_sshd
 
 PSQL = "psql -XAtq -v ON_ERROR_STOP=1 -h /run/postgresql"
@@ -45,12 +45,13 @@ class Lab(Machines):
     def __init__(self, folder, setup=None, detached=False):
         super().__init__(folder, detached)
         self.setup = setup or Setup(**self.state.get("setup", {}))
+        self.hosts = ("admin", *self.setup.db_hosts)
         self.dcs = dcs.KINDS[self.setup.dcs](self)
 
     # ---- up
 
     def up(self, programs):
-        """Returns when db1 is the primary and both replicas are streaming."""
+        """Returns when db1 is the primary and the replicas are streaming."""
         self.install(programs)
         self.start_dcs()
         self.bootstrap()
@@ -62,28 +63,35 @@ class Lab(Machines):
         self.state["setup"] = dataclasses.asdict(self.setup)
         self.save()
         self._make_certificate("ca")
-        for host in DB_HOSTS:
+        for host in self.setup.db_hosts:
             self.add_volume(host, self.setup.postgres, self.setup.volume_megabytes)
-        for host in HOSTS:
+        for host in self.hosts:
             super().power_on(host)
             self._install_common(host)
         self._install_admin()
-        for host in DB_HOSTS:
+        for host in self.setup.db_hosts:
             self._install_database(host)
 
+    def services_of(self, host):
+        """Returns those that start with a database host."""
+        has_dcs = host in DB_HOSTS or self.setup.dcs == "consul"
+        return ["dcs"] * has_dcs + ["patroni"] * (host in self.setup.patroni_hosts)
+
     def start_dcs(self):
-        for host in DB_HOSTS:
-            self.start(host, "dcs")
+        for host in self.setup.db_hosts:
+            if "dcs" in self.services_of(host):
+                self.start(host, "dcs")
         self.dcs.initialize()
 
     def bootstrap(self):
         self.start("db1", "patroni")
         wait_until("initdb on db1", lambda: "initialized a new cluster" in self.patroni_log("db1"), 180, 0.3)
         self.must("db1", f"cd {self.setup.data_dir}; rm postgresql.conf pg_hba.conf pg_ident.conf")  # as pg_createcluster does
-        self.sql("db1", f"""CREATE USER app PASSWORD '{PASSWORD['app']}'; CREATE DATABASE app OWNER app;
+        alone = "SET synchronous_commit = local;"  # In strict mode, commits would wait for a standby.
+        self.sql("db1", f"""{alone} CREATE USER app PASSWORD '{PASSWORD['app']}'; CREATE DATABASE app OWNER app;
                             CREATE USER monitor PASSWORD '{PASSWORD['monitor']}' IN ROLE pg_monitor;""")
-        self.sql("db1", "SET ROLE app; CREATE TABLE ledger (id bigint PRIMARY KEY)", "app")
-        for host in DB_HOSTS[1:]:
+        self.sql("db1", f"{alone} SET ROLE app; CREATE TABLE ledger (id bigint PRIMARY KEY)", "app")
+        for host in self.setup.patroni_hosts[1:]:
             self.start(host, "patroni")
         self.wait_healthy()
 
@@ -111,7 +119,8 @@ class Lab(Machines):
         self._make_certificate(host)
         for kind in ("crt", "key"):
             self.write(host, f"/etc/tls/server.{kind}", (self.folder / f"{host}.{kind}").read_text())
-        self.dcs.install(host)
+        if "dcs" in self.services_of(host):
+            self.dcs.install(host)
         self.write_config(host)
         self.write(host, f"{self.setup.config_dir}/postgresql.conf", f"data_directory = '{self.setup.data_dir}'\n", "644")
         self.write(host, f"{self.setup.config_dir}/pg_ident.conf", "", "640")
@@ -127,10 +136,10 @@ class Lab(Machines):
 
     def power_on(self, host):
         super().power_on(host)
-        if host in DB_HOSTS:
+        if host in self.setup.db_hosts:
             start_sshd(self, host)
-            self.start(host, "dcs")
-            self.start(host, "patroni")
+            for service in self.services_of(host):
+                self.start(host, service)
 
     def signal_postgres(self, host, name):
         """Sends a signal to the postmaster and its children, if they are running."""
@@ -184,15 +193,22 @@ class Lab(Machines):
             return ""
 
     def primaries(self):
-        return [host for host in DB_HOSTS if self.answer(host, "SELECT pg_is_in_recovery()") == "f"]
+        return [host for host in self.setup.patroni_hosts if self.answer(host, "SELECT pg_is_in_recovery()") == "f"]
 
     def primary(self):
         return wait_until("one primary", lambda: len(found := self.primaries()) == 1 and found[0], 120, 0.5)
 
     def replicas(self):
         primary = self.primary()
-        return [host for host in DB_HOSTS if host != primary]
+        return [host for host in self.setup.patroni_hosts if host != primary]
 
     def wait_healthy(self, seconds=240):
+        """A replica can stream from another one. One with the tag nostream only has to run."""
+        hosts = self.setup.patroni_hosts
+        archive_replicas = [host for host in hosts if self.setup.by_host.get(host, {}).get("tags", {}).get("nostream")]
         query = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND application_name LIKE 'db_'"
-        wait_until("two streaming replicas", lambda: any(self.answer(host, query) == "2" for host in DB_HOSTS), seconds, 0.5)
+
+        def are_streaming():
+            streams = sum(int(self.answer(host, query) or 0) for host in hosts)
+            return streams >= len(hosts) - 1 - len(archive_replicas) and all(self.answer(host, "SELECT 1") for host in archive_replicas)
+        wait_until("the replicas are streaming", are_streaming, seconds, 0.5)

@@ -1,12 +1,13 @@
-"""The DCS of the lab: a node of etcd or ZooKeeper on each database host. Its service has the name `dcs`."""
+"""The DCS of the lab: a node of etcd, ZooKeeper or Consul on db1 to db3. Its service has the name `dcs`."""
 
+import json
 import socket
 
 from lab import parts
 from lab.waiting import wait_until
 from lab.zookeeper import JARS
 
-from .layout import CA, DCS_PORT, PASSWORD, as_yaml
+from .layout import CA, CONSUL_TOKEN, DCS_PORT, PASSWORD, as_yaml
 from .machines import ADDRESS, DB_HOSTS, DOMAIN
 
 
@@ -74,4 +75,43 @@ class ZooKeeper:
             return b"Mode: " in link.makefile("rb").read()
 
 
-KINDS = {"etcd": Etcd, "zookeeper": ZooKeeper}
+class Consul:
+    """Servers on db1 to db3, and a client agent on each other host. ACLs deny everything without a token.
+
+    The agent on admin has Patroni's token as its default, for the clients whose source is a URL.
+    """
+
+    RPC_PORT = 8300
+    command = property(lambda self: f"{parts.consul()} agent -config-file /etc/dcs/consul.json")
+
+    def __init__(self, lab):
+        self.lab = lab
+
+    def install(self, host):
+        tokens = {"agent": CONSUL_TOKEN["root"]}
+        config = {"node_name": host, "data_dir": "/var/lib/postgresql/consul", "bind_addr": ADDRESS[host], "client_addr": ADDRESS[host],
+                  "retry_join": [ADDRESS[one] for one in DB_HOSTS], "retry_interval": "1s", "disable_update_check": True,
+                  "leave_on_terminate": False, "ports": {"dns": -1, "grpc_tls": -1, "serf_wan": -1}, "connect": {"enabled": False},
+                  "performance": {"raft_multiplier": 3}, "acl": {"enabled": True, "default_policy": "deny", "tokens": tokens}}
+        if host in DB_HOSTS:
+            config |= {"server": True, "bootstrap_expect": len(DB_HOSTS)}
+            tokens["initial_management"] = CONSUL_TOKEN["root"]
+        if host == "admin":
+            tokens["default"] = CONSUL_TOKEN["patroni"]
+        self.lab.write(host, "/etc/dcs/consul.json", json.dumps(config))
+
+    def _curl(self, host, path, user="root"):
+        return f"curl -sSf -m 10 -H 'X-Consul-Token: {CONSUL_TOKEN[user]}' http://{ADDRESS[host]}:{DCS_PORT['consul']}/v1/{path}"
+
+    def initialize(self):
+        wait_until("Consul has its first token", lambda: self.lab.run("admin", self._curl("db1", "acl/token/self")).returncode == 0, 120, 0.5)
+        rules = f'key_prefix "{self.lab.setup.namespace[1:]}" {{ policy = "write" }} session_prefix "" {{ policy = "write" }}'
+        for path, body in (("acl/policy", {"Name": "patroni", "Rules": rules}),
+                           ("acl/token", {"SecretID": CONSUL_TOKEN["patroni"], "Policies": [{"Name": "patroni"}]})):
+            self.lab.must("admin", f"{self._curl('db1', path)} -X PUT -d @-", input=json.dumps(body))
+        self.install("admin")
+        self.lab.start("admin", "dcs")
+        wait_until("the agent on admin has a server", lambda: self.lab.run("admin", self._curl("admin", "status/leader")).returncode == 0, 120, 0.5)
+
+
+KINDS = {"etcd": Etcd, "zookeeper": ZooKeeper, "consul": Consul}

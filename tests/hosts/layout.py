@@ -5,14 +5,16 @@ import json
 
 from lab import parts
 
-from .machines import ADDRESS, ARCHIVE, DB_HOSTS, DOMAIN
+from .machines import ADDRESS, ALL_DB_HOSTS, ARCHIVE, DB_HOSTS, DOMAIN
 
 PASSWORD = {user: f"{user}-secret" for user in ("root", "patroni", "api", "postgres", "replicator", "rewind", "app", "monitor")}
 CA = "/etc/tls/ca.crt"
 PATRONICTL_FILE = "/var/lib/postgresql/.config/patroni/patronictl.yaml"  # on admin
 ROUTER_FILE = "/etc/patroni-router.yml"  # on admin
 REST_PORT, POSTGRES_PORT = 8008, 5432
-DCS_PORT = {"etcd": 2379, "zookeeper": 2181}
+DCS_PORT = {"etcd": 2379, "zookeeper": 2181, "consul": 8500}
+CONSUL_TOKEN = {"root": "00000000-0000-4000-8000-000000000001", "patroni": "00000000-0000-4000-8000-000000000002"}
+RESTORE_COMMAND = f"cp {ARCHIVE}/%f %p"
 
 
 def as_yaml(value):
@@ -44,12 +46,20 @@ class Setup:
     postgres: int = 15  # the major version
     patroni: str = parts.MODERN
     layout: str = "autobase"  # or debian
-    dcs: str = "etcd"  # or zookeeper
+    dcs: str = "etcd"  # or zookeeper, consul
     log: str = "stderr"  # or csvlog, jsonlog
     volume_megabytes: int = 2048  # of the file system with the data directory
     dynamic: dict = dataclasses.field(default_factory=dict)  # changes of the first dynamic configuration
     local: dict = dataclasses.field(default_factory=dict)  # changes of Patroni's file on every host
+    by_host: dict = dataclasses.field(default_factory=dict)  # further changes of that file on single hosts
+    members: int = 3  # With two, db3 has only a node of the DCS.
+    standby_members: int = 0  # of a standby cluster on the next hosts, in the same DCS
 
+    member_hosts = property(lambda self: ALL_DB_HOSTS[:self.members])
+    standby_hosts = property(lambda self: ALL_DB_HOSTS[self.members:self.members + self.standby_members])
+    patroni_hosts = property(lambda self: self.member_hosts + self.standby_hosts)
+    db_hosts = property(lambda self: max(self.patroni_hosts, DB_HOSTS, key=len))
+    standby_scope = property(lambda self: f"{self.scope}-west")
     is_debian = property(lambda self: self.layout == "debian")
     scope = property(lambda self: f"{self.postgres}-main" if self.is_debian else "prod")
     namespace = property(lambda self: "/postgresql-common/" if self.is_debian else "/service/")
@@ -59,11 +69,21 @@ class Setup:
     postgres_bin = property(lambda self: parts.postgres(self.postgres))
     patroni_bin = property(lambda self: parts.venv(self.patroni) / "bin")
 
+    def address_of(self, host):
+        """Returns the name or address that a member publishes."""
+        return ADDRESS[host] if self.is_debian else f"{host}.{DOMAIN}"
+
     def dcs_section(self):
+        if self.dcs == "consul":
+            return self._consul_section("admin")
         nodes = [f"{host}.{DOMAIN}:{DCS_PORT[self.dcs]}" for host in DB_HOSTS]
         if self.dcs == "zookeeper":
             return {"zookeeper": {"hosts": nodes}}
         return {"etcd3": {"hosts": ",".join(nodes), "protocol": "https", "cacert": CA, "username": "patroni", "password": PASSWORD["patroni"]}}
+
+    @staticmethod
+    def _consul_section(host):
+        return {"consul": {"host": f"{ADDRESS[host]}:{DCS_PORT['consul']}", "token": CONSUL_TOKEN["patroni"]}}
 
     def client_config(self):
         """Returns what a client of the cluster needs."""
@@ -91,8 +111,20 @@ class Setup:
                       "parameters": parameters if self.is_debian else parameters | self._logging()}
         return merged({"ttl": 20, "loop_wait": 4, "retry_timeout": 8, "maximum_lag_on_failover": 1048576, "postgresql": postgresql}, self.dynamic)
 
+    def upstream(self, hosts):
+        """Returns the section standby_cluster that follows the primary among these hosts."""
+        return {"host": ",".join(map(self.address_of, hosts)), "port": POSTGRES_PORT, "restore_command": RESTORE_COMMAND}
+
     def local_config(self, host):
-        name = ADDRESS[host] if self.is_debian else f"{host}.{DOMAIN}"
+        config = merged(self._common_config(host), self.by_host.get(host, {}))
+        if self.dcs == "consul":  # Each host has an agent.
+            config |= self._consul_section(host)
+        if host in self.standby_hosts:
+            return merged(config, {"scope": self.standby_scope, "bootstrap": {"dcs": {"standby_cluster": self.upstream(self.member_hosts)}}})
+        return config
+
+    def _common_config(self, host):
+        name = self.address_of(host)
         return merged(self.client_config() | {
             "name": host, "log": {"dir": "/var/log/patroni"},
             "restapi": {"listen": f"{ADDRESS[host]}:{REST_PORT}", "connect_address": f"{name}:{REST_PORT}", "certfile": "/etc/tls/server.crt",

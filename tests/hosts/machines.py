@@ -14,8 +14,9 @@ from lab import parts
 from lab.waiting import wait_until
 
 DB_HOSTS = ("db1", "db2", "db3")
-ADDRESS = {"admin": "10.77.0.10", "db1": "10.77.0.11", "db2": "10.77.0.12", "db3": "10.77.0.13"}
-HOSTS = tuple(ADDRESS)
+HOSTS = ("admin", *DB_HOSTS)
+ALL_DB_HOSTS = (*DB_HOSTS, "db4", "db5")  # A set-up with more members has these too.
+ADDRESS = {host: f"10.77.0.{10 + number}" for number, host in enumerate(("admin", *ALL_DB_HOSTS))}
 SWITCH_ADDRESS = "10.77.0.1"  # of the test itself. No cut applies to it
 ALIASES = "10.77.0.100-10.77.0.199"  # further addresses of admin
 DOMAIN = "lab.test"
@@ -55,6 +56,8 @@ class Machines:
     survives a power failure. The hosts end with this process, unless they are `detached`.
     """
 
+    hosts = HOSTS
+
     def __init__(self, folder, detached=False):
         self.folder = pathlib.Path(folder).resolve()
         self.detached = detached
@@ -90,7 +93,7 @@ class Machines:
         self._on_switch(f"""
             ip link set lo up; ip link add br0 type bridge; ip address add {SWITCH_ADDRESS}/24 dev br0; ip link set br0 up
             mount -t tmpfs -o mode=755 disks {self.folder}/disks
-            cd {self.folder}/disks; install -d -o postgres -g postgres archive {' '.join(HOSTS)}""")
+            cd {self.folder}/disks; install -d -o postgres -g postgres archive {' '.join(self.hosts)}""")
         self._join_network()
 
     def _make_empty_folder(self):
@@ -223,14 +226,14 @@ class Machines:
         self.must(target, f"nft add rule inet lab input {shlex.quote(rule)} {verdict}", "root")
 
     def isolate(self, host):
-        for other in HOSTS:
+        for other in self.hosts:
             if other != host:
                 self.cut(host, other)
                 self.cut(other, host)
 
     def heal(self, *hosts):
         """Ends the cuts whose target is one of these hosts, or all cuts."""
-        for host in filter(self.pid, hosts or HOSTS):
+        for host in filter(self.pid, hosts or self.hosts):
             self.must(host, "nft flush chain inet lab input", "root")
 
     def add_alias(self, number):

@@ -110,7 +110,7 @@ class PostgresRecord:
 
     def commits(self, begin, end):
         """Returns (time, host) of each row that this observer has committed."""
-        return sorted((at, host) for host in DB_HOSTS for at, has_committed in self._commits[host].between(begin, end) if has_committed)
+        return sorted((at, host) for host in self._commits for at, has_committed in self._commits[host].between(begin, end) if has_committed)
 
     def seconds_of_standstill(self, begin, end):
         """Returns the longest time in which the observers of all hosts were late, although none has failed. Then the machine stood still."""
@@ -123,17 +123,17 @@ class PostgresRecord:
         return max(until - since for since, until in itertools.pairwise(times)) - INTERVAL
 
     def writable(self, at):
-        return [host for host in DB_HOSTS if self.state(host, at) == WRITABLE]
+        return [host for host in self._states if self.state(host, at) == WRITABLE]
 
 
 class PostgresObserver(Threads, PostgresRecord):
     """Asks each server for its state four times a second, and commits a row on each primary. No cut link affects it."""
 
-    def __init__(self, lab):
+    def __init__(self, lab, hosts=DB_HOSTS):
         super().__init__()
         lab.sql(lab.primary(), "SET ROLE app; CREATE TABLE IF NOT EXISTS probe (at timestamptz DEFAULT now())", "app")
-        PostgresRecord.__init__(self, {host: History() for host in DB_HOSTS}, {host: History() for host in DB_HOSTS})
-        for host in DB_HOSTS:
+        PostgresRecord.__init__(self, {host: History() for host in hosts}, {host: History() for host in hosts})
+        for host in hosts:
             self.repeat(INTERVAL, self._ask, host, Session(host, "monitor"))
             self.repeat(INTERVAL, self._write, host, Session(host, "app"))
 

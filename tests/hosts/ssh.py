@@ -4,7 +4,7 @@ import pathlib
 
 from lab import parts
 
-from .machines import ADDRESS, DB_HOSTS, DOMAIN, LOGS
+from .machines import ADDRESS, DOMAIN, LOGS
 
 SSHD = "/usr/sbin/sshd"
 PORT = 2222  # Only the configuration of the user has it.
@@ -21,7 +21,7 @@ def enable_ssh(lab):
         raise parts.Missing("no sshd (scripts/lab-install --ssh installs it)")
     key = lab.must("admin", "mkdir -p ~/.ssh; ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; cat ~/.ssh/id_ed25519.pub")
     known_hosts = ""
-    for host in DB_HOSTS:
+    for host in lab.setup.db_hosts:
         lab.write(host, "/etc/ssh/admin.pub", key)
         lab.write(host, "/etc/ssh/lab.conf", f"Port {PORT}\nHostKey /etc/ssh/lab_key\nAuthorizedKeysFile /etc/ssh/admin.pub\nPasswordAuthentication no\n")
         host_key = lab.must(host, """usermod --password '*' postgres  # sshd refuses a locked account
