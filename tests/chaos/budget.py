@@ -6,8 +6,10 @@ import itertools
 
 import limits
 from hosts.observer import INTERVAL, moments
+from shape import Shape
 
 WINDOW = 20  # the budget is checked in each span of so many seconds
+THREE_MEMBERS = Shape()
 
 
 def lock_changes(dcs, begin, end):
@@ -26,19 +28,21 @@ def is_waiting(client, at):
     return at - client.rows.last(at)[0] > 2 * INTERVAL
 
 
-def budget_of(client, begin, changes, switchovers):
+def budget_of(client, begin, changes, switchovers, shape):
     """Returns the number of requests that a client may send in the window from `begin` on. `changes` counts those of the leader lock."""
     starts = len(client.starts.between(begin - WINDOW, begin + WINDOW))
     if client.kind == "console":
         rounds = WINDOW / limits.CONSOLE_POLL + WINDOW / limits.EARLY_POLL + starts
-        return limits.CONSOLE_ROUND * rounds + limits.CONSOLE_BURST * (changes + switchovers)
+        requests = shape.members + limits.STALL_REQUESTS * shape.synchronous_count
+        return len(shape.sites) * (requests * rounds + shape.members * limits.CONSOLE_BURST_ROUNDS * (changes + switchovers))
     bursts = 1 + changes + starts
     waiting = INTERVAL * sum(is_waiting(client, at) for at in moments(begin, begin + WINDOW))
-    overdraft = limits.ROUND_OVERDRAFT if client.source == "dcs" else limits.OVERDRAFT
-    return limits.IDLE_RATE * (WINDOW - waiting) + limits.WAITING_RATE * waiting + limits.BURST * bursts + overdraft
+    overdraft = shape.members * limits.MEMBER_OVERDRAFT if client.source == "dcs" else limits.OVERDRAFT
+    burst = max(limits.BURST, shape.members * limits.MEMBER_BURST)
+    return limits.IDLE_RATE * (WINDOW - waiting) + limits.WAITING_RATE * waiting + burst * bursts + overdraft
 
 
-def excesses(requests, clients, dcs, commands=(), primary_changes=lambda _begin, _end: 0):
+def excesses(requests, clients, dcs, commands=(), primary_changes=lambda _begin, _end: 0, shape=THREE_MEMBERS):
     """Returns (time, text) of each span in which a ClientRecord has exceeded its budget.
 
     `requests` has a list for each member. `dcs` has the reads of the leader lock, and `commands` each Change of the operator.
@@ -58,6 +62,6 @@ def excesses(requests, clients, dcs, commands=(), primary_changes=lambda _begin,
             if client.source != "dcs":
                 changes = max(changes, primary_changes(begin - WINDOW, begin + WINDOW))
             switchovers = switchover_requests(commands, begin - WINDOW, begin + WINDOW)
-            if count > (budget := budget_of(client, begin, changes, switchovers)):
+            if count > (budget := budget_of(client, begin, changes, switchovers, shape)):
                 found.append((begin, f"{client.name} sent {count} requests in {WINDOW} s; its budget is {budget:.0f}"))
     return found

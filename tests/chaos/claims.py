@@ -14,7 +14,6 @@ from invariants import (
     leader_changes,
     primaries,
     primary_changes,
-    roles_in,
     round_at,
     spans,
     synchronous_standbys,
@@ -28,12 +27,12 @@ from witnesses import NOBODY
 
 def looks_idle(record, status, primary):
     """Whether commits wait only for the lost confirmations of a standby that has all WAL. The REST API shows an idle cluster then."""
-    roles = roles_in(record, round_at(record, status.begin))
+    roles = round_at(record, status.begin).roles
     cuts = [fault for fault in faults_at(record, status.begin) if isinstance(fault, Cut)]
     standbys = synchronous_standbys(record, primary, status.begin)
     is_one_way = any(cut.loses_only_confirmations(primary, standby, roles) for cut in cuts for standby in standbys)
     lags = set(status.standby_lags)
-    has_all_wal = 0 in lags if record.mode == "quorum" else lags == {0}  # One standby is a quorum.
+    has_all_wal = status.standby_lags.count(0) >= record.shape.synchronous_count if record.mode == "quorum" else lags == {0}
     return is_one_way and has_all_wal and record.postgres.state(primary, status.begin) == BLOCKED
 
 
@@ -55,8 +54,7 @@ def has_lost_unnamed_standby(record, status, primary):
 def resends_confirmation(record, primary, standby, at):
     """Whether this standby has replayed WAL since the repair of its link, and the primary has not committed yet."""
     played = round_at(record, at)
-    roles = roles_in(record, played)
-    cuts = [since for since, fault in played.faults if isinstance(fault, Cut) and fault.cuts_replication(primary, standby, roles)]
+    cuts = [since for since, fault in played.faults if isinstance(fault, Cut) and fault.cuts_replication(primary, standby, played.roles)]
     if not cuts or record.postgres.commits(played.repaired, at):
         return False
     # TCP doubles its wait after each attempt, so the next attempt is at most the length of the cut away.
@@ -97,7 +95,7 @@ def claims_of_writes_are_true(record):
         has_rows = any(row.host == status.writable for writer in record.clients_of("writer") for _, row in writer.rows.between(begin, until))
         if all(status.writable not in hosts for hosts in writable) and not has_rows:
             found.append((end, f"{status.writable} {record.postgres.state(status.writable, end)}, but status reported: {status}"))
-        elif all(len(hosts) > 1 for hosts in writable) and not {"unfenced_leader", "former_leader_unseen"} & set(status.problems):
+        elif all(len(hosts) > 1 for hosts in writable) and not {"unfenced_leader", "former_leader_unseen", "writable_partner"} & set(status.problems):
             found.append((end, f"{' and '.join(writable[-1])} accept writes, but status reported: {status}"))
     return first_of_each_round(record, found)
 

@@ -10,8 +10,16 @@ import urllib.parse
 
 from documents import Status, console_alerts
 from hosts.cluster import programs_in
-from hosts.layout import CA, DCS_PORT, PASSWORD, PATRONICTL_FILE, ROUTER_FILE
-from hosts.machines import ADDRESS, DB_HOSTS, DOMAIN, LOGS, PROGRAMS, call
+from hosts.layout import (
+    CA,
+    DCS_PORT,
+    PASSWORD,
+    PATRONICTL_FILE,
+    ROUTER_FILE,
+    as_yaml,
+    merged,
+)
+from hosts.machines import ADDRESS, ALL_DB_HOSTS, DB_HOSTS, DOMAIN, LOGS, PROGRAMS, call
 from hosts.observer import History, Threads
 from lab import parts
 from plan import FOLLOWERS
@@ -21,7 +29,8 @@ from sources import REGISTRATOR, member_urls
 WRITERS = parts.REPOSITORY / "tests/chaos/writers"
 PYTHON_WRITER = f"PATCTL={PROGRAMS}/patctl /usr/bin/python3 -B {PROGRAMS}/python/writer.py"
 CONSOLE_PORT = 8010
-MOST_STARTS = 8  # of a writer; each start has its own table
+CONSOLE_FILE = "/etc/patroni/console.yml"
+MOST_STARTS = 16  # of a writer; each start has its own table
 
 
 def build(bindir, checkout, folder):
@@ -40,17 +49,21 @@ def build(bindir, checkout, folder):
 
 def host_named(name):
     """Returns the host with this name or address."""
-    return next(host for host in DB_HOSTS if name in (host, ADDRESS[host], f"{host}.{DOMAIN}"))
+    return next(host for host in ALL_DB_HOSTS if name in (host, ADDRESS[host], f"{host}.{DOMAIN}"))
 
 
 class Client:
-    """A program that is started again a second after its end, as by systemd."""
+    """A program that is started again a second after its end, as by systemd.
+
+    At each start, the words of `clients.placeholders` are replaced in its command.
+    """
 
     kind = None
     first_input = ""
 
     def __init__(self, clients, name, command, source="dcs"):
         self.lab, self.timeline, self.has_ended = clients.lab, clients.timeline, clients.has_ended
+        self._placeholders = clients.placeholders
         self._is_stopped = False
         self.name, self.command, self.source = name, command, source
         self.address, self.group = self.lab.add_alias(len(clients.by_name))
@@ -67,6 +80,11 @@ class Client:
         self._is_stopped = True
         self.lab.stop("admin", self.name, "KILL")
 
+    def restart(self):
+        if processes := self._processes():
+            self._is_killed = True
+            self.lab.run("admin", "kill -KILL " + " ".join(process.name for process in processes))
+
     def _supervise(self):
         with open(self.lab.path("admin", f"{LOGS}/{self.name}.log"), "a", buffering=1) as log:
             while not (self.has_ended.is_set() or self._is_stopped):
@@ -75,7 +93,9 @@ class Client:
                 self.has_ended.wait(1)
 
     def _run(self, log):
-        script = f"cd; echo $$ > /run/lab/{self.name}.pid; exec env " + self.command.replace("{start}", str(self._start_number))
+        script = f"cd; echo $$ > /run/lab/{self.name}.pid; exec env {self.command}"
+        for word, text in {"{start}": str(self._start_number), **self._placeholders}.items():
+            script = script.replace(word, text)
         self.starts.add(True)
         line = ""
         with subprocess.Popen(self.lab.command("admin", script, group=self.group), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
@@ -157,7 +177,7 @@ class Follower(Client):
     first_input = json.dumps({"id": 1, "ask": "select", "wait": 600}) + "\n"
 
     def __init__(self, clients, name, arguments):
-        super().__init__(clients, name, f"patctl follow {arguments} {clients.lab.setup.scope}", "urls" if arguments else "dcs")
+        super().__init__(clients, name, f"patctl follow {arguments} {{scope}}", "urls" if arguments else "dcs")
         self.answers = History()
         self._asked = History()
 
@@ -178,25 +198,28 @@ class Console(Client):
     kind = "console"
 
     def __init__(self, clients):
-        super().__init__(clients, "console", f"STATE_DIRECTORY=/var/lib/postgresql patctl serve --listen 127.0.0.1:{CONSOLE_PORT}")
+        super().__init__(clients, "console", f"STATE_DIRECTORY=/var/lib/postgresql patctl serve -c {CONSOLE_FILE} --listen 127.0.0.1:{CONSOLE_PORT}")
+        config = self.lab.setup.client_config()
+        self.lab.write("admin", CONSOLE_FILE, as_yaml(merged(config, {"scope": None}) if clients.sites.other else config))
+        self._sites = clients.sites
         self.alerts = History()  # a list of (severity, problem)
         self.silences = History()  # of the whole cluster: its end. A silence replaces the previous one
         self.cluster = None  # its newest patroni.cluster/1
-        self._cluster_path = None
+        self._store = None
 
     def _get(self, path):
         return json.loads(self.lab.must("admin", f"curl -sSf -m 10 http://127.0.0.1:{CONSOLE_PORT}/api/v1/{path}"))
 
-    def get_cluster(self, suffix=""):
-        """Returns a document of the API about the cluster. Raises RuntimeError without a response."""
-        if not self._cluster_path:
+    def get_cluster(self, scope, suffix=""):
+        """Returns a document of the API about a cluster. Raises RuntimeError without a response."""
+        if not self._store:
             [store] = self._get("fleet")["stores"]
-            self._cluster_path = f"clusters/{urllib.parse.quote(store['name'], safe='')}/{self.lab.setup.scope}"
-        return self._get(self._cluster_path + suffix)
+            self._store = urllib.parse.quote(store["name"], safe="")
+        return self._get(f"clusters/{self._store}/{scope}{suffix}")
 
     def read_cluster(self):
         try:
-            self.cluster = self.get_cluster()
+            self.cluster = self.get_cluster(self._sites.active)
         except RuntimeError:  # It is restarting.
             self.cluster = None
 
@@ -210,34 +233,54 @@ class Console(Client):
 
 
 class Clients(Threads):
-    def __init__(self, lab, plan, timeline):
+    def __init__(self, lab, plan, timeline, sites):
         super().__init__()
-        self.lab, self.timeline = lab, timeline
+        self.lab, self.timeline, self.sites = lab, timeline, sites
+        self._scheme = "http" if plan.has_registrator else "https"
+        self.placeholders = {}
+        self._configure(sites.active)
         self.by_name = {}
         self.statuses = History()  # at the end of each run
         self.commands = History()  # of the operator too; at the start of each run
         self.console = self._add(Console(self))
-        self._scheme = "http" if plan.has_registrator else "https"
         self.writers = self._add_writers(plan.sources)
-        urls = f"--cacert {CA} --api {member_urls(self._scheme)}"
+        urls = f"--cacert {CA} --api {{members}}"
         self.followers = [self._add(Follower(self, f"follow-{number}", urls if number <= plan.followers_with_urls else ""))
                           for number in range(1, FOLLOWERS + 1)]
+
+    def _configure(self, scope):
+        setup = self.lab.setup
+        self.placeholders.update({"{scope}": scope, "{members}": member_urls(self._scheme, self.sites.hosts[scope])})
+        router = setup.router_config() | {"clusters": {scope: {"patroni": PATRONICTL_FILE}}}
+        for path, config in ((PATRONICTL_FILE, setup.client_config() | {"scope": scope}), (ROUTER_FILE, router)):
+            self.lab.write("admin", f"{path}.new", as_yaml(config))
+            self.lab.must("admin", f"mv {path}.new {path}", "root")
+
+    def _follow_move(self):
+        """The applications get the other site as soon as it is promoted."""
+        if (scope := self.sites.active) != self.placeholders["{scope}"]:
+            self.timeline.add(f"the clients move to {scope}")
+            self._configure(scope)
+            for client in self.by_name.values():
+                if client is not self.console:
+                    client.restart()
 
     def _add_writers(self, sources):
         setup = self.lab.setup
         nodes = ",".join(f"{host}.{DOMAIN}:{DCS_PORT[setup.dcs]}" for host in DB_HOSTS)
-        dcs = f"etcd3-tls://patroni:{PASSWORD['patroni']}@{nodes}" if setup.dcs == "etcd" else f"zookeeper://{nodes}"
-        urls = {"dcs": dcs + setup.namespace, "urls": member_urls(self._scheme), "registrator": REGISTRATOR}
+        dcs = {"etcd": f"etcd3-tls://patroni:{PASSWORD['patroni']}@{nodes}", "zookeeper": f"zookeeper://{nodes}",
+               "consul": f"consul://{ADDRESS['admin']}:{DCS_PORT['consul']}"}[setup.dcs]
+        urls = {"dcs": dcs + setup.namespace, "urls": "{members}", "registrator": REGISTRATOR}
         files_or_urls = urls | {"dcs": PATRONICTL_FILE}
         if sources["routed"] == "dcs":
             arguments = f"-c {ROUTER_FILE}"
         else:
-            arguments = f"{urls[sources['routed']]} {setup.scope} --control /run/lab/router.control"
+            arguments = f"{urls[sources['routed']]} {{scope}} --control /run/lab/router.control"
         self._add(Router(self, "router", arguments, sources["routed"], "routed"))
         commands = {"routed": f"{PYTHON_WRITER} 'host=127.0.0.1 port=5000 {{login}}'",
                     "python": f"{PYTHON_WRITER} '{{login}}' {files_or_urls[sources['python']]}",
                     "go": f"go-writer '{{login}}' {files_or_urls[sources['go']]}",
-                    "cpp": f"09_pool {urls[sources['cpp']]} {setup.scope} '{{login}}'"}
+                    "cpp": f"09_pool {urls[sources['cpp']]} {{scope}} '{{login}}'"}
         return [self._add(Writer(self, name, f"SSL_CERT_FILE={CA} {command}", sources[name])) for name, command in commands.items()]
 
     def _add(self, client):
@@ -251,6 +294,7 @@ class Clients(Threads):
         self.repeat(2, self.console.scrape)
         self.repeat(2, self.console.read_cluster)
         self.repeat(2, self._status)
+        self.repeat(0.5, self._follow_move)
 
     def patctl(self, words):
         """Returns the completed process. Ctrl-C ends a command after two minutes."""

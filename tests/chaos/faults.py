@@ -1,19 +1,22 @@
 """The faults. They name hosts by the role that these have at the start of a round. `repair` ends all of them."""
 
+import itertools
 import time
 from typing import NamedTuple
 
+from hosts.dcs import Consul
 from hosts.layout import DCS_PORT, POSTGRES_PORT, REST_PORT
 from hosts.machines import DB_HOSTS
 from hosts.observer import STREAMING
 
 MEMBERS = ("the primary", "replica 1", "replica 2")
-GROUPS = {**{role: [role] for role in (*MEMBERS, "admin")}, "both replicas": MEMBERS[1:], "all members": MEMBERS,
-          "the primary and replica 1": MEMBERS[:2], "all hosts": (*MEMBERS, "admin")}
+# Each group is a slice of the database hosts, in the order of their roles.
+GROUPS = {"the primary": slice(1), "replica 1": slice(1, 2), "replica 2": slice(2, 3), "all replicas": slice(1, None), "all members": slice(None),
+          "the primary and replica 1": slice(2), "the other replicas": slice(2, None)}
 ONE_MEMBER = ("the primary", "the primary", "replica 1", "replica 2")
-LINKS = (("the primary", "replica 1"), ("the primary", "both replicas"), ("both replicas", "the primary"), ("replica 1", "the primary"),
+LINKS = (("the primary", "replica 1"), ("the primary", "all replicas"), ("all replicas", "the primary"), ("replica 1", "the primary"),
          ("replica 2", "the primary"), ("replica 1", "replica 2"), ("the primary", "all hosts"), ("replica 1", "all hosts"),
-         ("admin", "the primary"), ("admin", "replica 1"), ("admin", "all members"))
+         ("the other replicas", "the primary and replica 1"), ("admin", "the primary"), ("admin", "replica 1"), ("admin", "all members"))
 FILLER = "filler"
 
 
@@ -21,12 +24,26 @@ def choose(chance):
     return chance.choices(KINDS, (5, 2, 8, 1, 1))[0].choose(chance)
 
 
-def roles_with(primary):
-    return dict(zip(MEMBERS, [primary, *(host for host in DB_HOSTS if host != primary)], strict=True), admin="admin")
+def roles_with(primary, shape, chance):
+    """Returns {role: host}. The replicas of the primary come first, then the other site or a host with only the DCS."""
+    own = [host for host in shape.site_of(primary) if host != primary]
+    others = [host for host in shape.db_hosts if host not in shape.site_of(primary)]
+    replicas = chance.sample(own, len(own)) + chance.sample(others, len(others))
+    return {"the primary": primary} | {f"replica {number}": host for number, host in enumerate(replicas, 1)}
 
 
 def hosts_of(group, roles):
-    return [roles[role] for role in GROUPS[group]]
+    hosts = list(roles.values())
+    if group in GROUPS:
+        return hosts[GROUPS[group]]
+    return {"admin": ["admin"], "all hosts": [*hosts, "admin"]}[group]
+
+
+def dcs_port_between(setup, source, target):
+    """Returns None if the source is no client of the DCS on the target."""
+    if setup.dcs != "consul" or source == target:
+        return DCS_PORT[setup.dcs]
+    return None if source in DB_HOSTS else Consul.RPC_PORT
 
 
 def signal_if_running(lab, host, service, name):
@@ -55,13 +72,15 @@ class Cut(NamedTuple):
         return f"cut from {self.source} to {self.target} ({self.what})"
 
     def begin(self, world, roles):
-        port = {"PostgreSQL": POSTGRES_PORT, "REST API": REST_PORT, "DCS": DCS_PORT[world.lab.setup.dcs]}.get(self.what)
-        for source in hosts_of(self.source, roles):
-            for target in hosts_of(self.target, roles):
-                if source != target or self.what == "DCS":  # Patroni can lose the node on its own host too.
-                    world.lab.cut(source, target, port)
-                    if self.what == "both directions":
-                        world.lab.cut(target, source)
+        lab, port = world.lab, {"PostgreSQL": POSTGRES_PORT, "REST API": REST_PORT}.get(self.what)
+        for source, target in itertools.product(hosts_of(self.source, roles), hosts_of(self.target, roles)):
+            if self.what == "DCS":  # Patroni can lose the node on its own host too.
+                if dcs_port := dcs_port_between(lab.setup, source, target):
+                    lab.cut(source, target, dcs_port)
+            elif source != target:
+                lab.cut(source, target, port)
+                if self.what == "both directions":
+                    lab.cut(target, source)
 
     @property
     def hides_dcs(self):
@@ -75,9 +94,9 @@ class Cut(NamedTuple):
     @property
     def separates_standbys(self):
         """Whether WAL no longer gets from the primary to any replica."""
-        if (self.source, self.target) == ("both replicas", "the primary"):
+        if (self.source, self.target) == ("all replicas", "the primary"):
             return self.what not in ("REST API", "DCS")
-        is_from_primary = self.source == "the primary" and self.target in ("both replicas", "all hosts")
+        is_from_primary = self.source == "the primary" and self.target in ("all replicas", "all hosts")
         return is_from_primary and self.what in ("one direction", "both directions")
 
     def leads(self, source, target, roles):
@@ -105,7 +124,7 @@ class PowerLoss(NamedTuple):
 
     @classmethod
     def choose(cls, chance):
-        return cls(chance.choice([*ONE_MEMBER, "both replicas", "the primary and replica 1"]))
+        return cls(chance.choice([*ONE_MEMBER, "all replicas", "the primary and replica 1"]))
 
     def __str__(self):
         return f"power loss on {self.group}"
@@ -125,7 +144,7 @@ class ServiceFault(NamedTuple):
     @classmethod
     def choose(cls, chance):
         service = chance.choice(["Patroni", "PostgreSQL", "DCS"])
-        groups = [*MEMBERS, "both replicas", "all members", "all members"] if service == "DCS" else ONE_MEMBER
+        groups = [*MEMBERS, "all replicas", "all members", "all members"] if service == "DCS" else ONE_MEMBER
         return cls(service, chance.choice(["killed", "killed", "frozen", "restarted"]), chance.choice(groups))
 
     def __str__(self):
@@ -157,9 +176,9 @@ class FullVolume(NamedTuple):
     def begin(self, world, roles):
         """The primary then uses up the WAL files that exist, as a busy server would within seconds."""
         lab, host, primary = world.lab, roles[self.role], roles["the primary"]
-        if not lab.pid(host):
+        if not lab.pid(host) or host not in lab.setup.patroni_hosts:
             return
-        lab.run(host, f"cd {lab.setup.data_dir}/..; fallocate -l $(($(df -B1 --output=avail . | tail -1) - 1000000)) {FILLER}; cat /dev/zero >> {FILLER}")
+        lab.run(host, f"cd {lab.setup.volume} || exit; fallocate -l $(($(df -B1 --output=avail . | tail -1) - 1000000)) {FILLER}; cat /dev/zero >> {FILLER}")
         for _ in range(12):
             has_switched = lab.answer(primary, "SELECT pg_logical_emit_message(false, '', ''); SELECT pg_switch_wal()")
             if not has_switched or (host != primary and world.postgres.state(host, time.time()) != STREAMING):
@@ -187,9 +206,9 @@ KINDS = (Cut, PowerLoss, ServiceFault, FullVolume, ClientKilled)
 def repair(lab):
     """Ends all faults, except that services which have ended must be started again."""
     lab.heal()
-    for host in DB_HOSTS:
+    for host in lab.setup.db_hosts:
         if not lab.pid(host):
             lab.power_on(host)
-        lab.must(host, f"rm -f {lab.setup.data_dir}/../{FILLER}")
+        lab.must(host, f"rm -f {lab.setup.volume}/{FILLER}")
         lab.signal_postgres(host, "CONT")
         lab.run(host, "kill -CONT $(cat /run/lab/dcs.pid /run/lab/patroni.pid)")

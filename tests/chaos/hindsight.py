@@ -1,7 +1,6 @@
 """The invariant "true postmortem". The faults and the witnesses judge what `patctl postmortem` reads in the logs."""
 
-from faults import GROUPS, Cut, FullVolume, PowerLoss, ServiceFault
-from hosts.machines import DB_HOSTS
+from faults import MEMBERS, Cut, FullVolume, PowerLoss, ServiceFault
 from hosts.observer import BLOCKED, WRITABLE, moments
 from invariants import invariant, is_hang_of_postgres
 from limits import LAST_HEARTBEAT, LOOP_WAIT
@@ -20,10 +19,10 @@ OF_COMMAND = {"switchover": {"switchover"}, "failover": {"manual_failover"}, "re
 def causes_of(fault):
     """Returns what a fault does to the leader. With a second fault or a switchover, each member can be the leader by then."""
     if isinstance(fault, ServiceFault):
-        everywhere = len(GROUPS[fault.group]) > 1 and fault.how != "restarted"
+        everywhere = fault.group not in MEMBERS and fault.how != "restarted"
         return OF_SERVICE.get((fault.service, fault.how), {"dcs_down"} if everywhere else WITHOUT_DCS)
     if isinstance(fault, PowerLoss):
-        return {"host_lost"} | ({"dcs_down"} if len(GROUPS[fault.group]) > 1 else set())
+        return {"host_lost"} | ({"dcs_down"} if fault.group not in MEMBERS else set())
     if isinstance(fault, Cut):
         return {"dcs_unreachable_from_leader"} | (set() if fault.what == "DCS" else {"leader_isolated", "dcs_down"})
     return {"postgres_crashed"} if isinstance(fault, FullVolume) else set()
@@ -51,8 +50,8 @@ def true_causes(record, played):
 def had_outage(record, played):
     """True if the primary of the round's beginning has stopped, or was replaced. Commits that only wait leave no trace in a log."""
     old = record.postgres.writable(played.begin)
-    states = [{host: record.postgres.state(host, at) for host in DB_HOSTS} for at in moments(played.begin, played.healed)]
-    is_replaced = any(state[host] == WRITABLE for state in states for host in DB_HOSTS if host not in old)
+    states = [{host: record.postgres.state(host, at) for host in record.shape.hosts} for at in moments(played.begin, played.healed)]
+    is_replaced = any(state[host] == WRITABLE for state in states for host in record.shape.hosts if host not in old)
     is_frozen = any(is_hang_of_postgres(fault) for _, fault in played.faults)
     return is_replaced or (not is_frozen and sum(state[host] not in (WRITABLE, BLOCKED) for state in states for host in old) > 8)
 

@@ -8,8 +8,8 @@ import traceback
 
 import budget
 import limits
-from faults import ClientKilled, Cut, PowerLoss, ServiceFault, hosts_of, roles_with
-from hosts.machines import ADDRESS, DB_HOSTS
+from faults import ClientKilled, Cut, PowerLoss, ServiceFault, hosts_of
+from hosts.machines import ADDRESS
 from hosts.observer import BLOCKED, WRITABLE, moments
 from limits import PRECISION, RECOVERY, SLOW_REQUEST, TTL
 from witnesses import NOBODY, LivenessObserver
@@ -53,17 +53,13 @@ def round_at(record, moment):
     return [played for played in record.rounds if played.begin <= moment][-1]
 
 
-def roles_in(record, played):
-    return roles_with(record.dcs.holder(played.begin))
-
-
 def failures_of(record, host, begin, end):
     """Returns the faults that began in this time, and stopped this host, its Patroni or its PostgreSQL."""
     found = []
     for played in record.rounds:
         for at, fault in played.faults:
             stops_member = isinstance(fault, PowerLoss) or (isinstance(fault, ServiceFault) and fault.service != "DCS")
-            if begin <= at <= end and stops_member and host in hosts_of(fault.group, roles_in(record, played)):
+            if begin <= at <= end and stops_member and host in hosts_of(fault.group, played.roles):
                 found.append(fault)
     return found
 
@@ -90,7 +86,7 @@ def leader_changes(record, begin, end):
 
 
 def primaries(record, at):
-    return [host for host in DB_HOSTS if record.postgres.state(host, at) in (WRITABLE, BLOCKED)]
+    return [host for host in record.shape.hosts if record.postgres.state(host, at) in (WRITABLE, BLOCKED)]
 
 
 def synchronous_standbys(record, primary, at):
@@ -131,7 +127,7 @@ def requests_and_logins_were_counted(record):
 @invariant("no harm")
 def requests_within_budget(record):
     commands = [change for _, change in record.changes.between(*whole_run(record))]
-    found = budget.excesses(record.requests, record.clients.values(), record.dcs, commands, functools.partial(primary_changes, record))
+    found = budget.excesses(record.requests, record.clients.values(), record.dcs, commands, functools.partial(primary_changes, record), record.shape)
     return first_of_each_round(record, found)
 
 
@@ -139,7 +135,7 @@ def requests_within_budget(record):
 def logins_within_budget(record):
     """Each Monitor, command and Patroni is a program."""
     for played in record.rounds:
-        programs = len(record.clients) + len(DB_HOSTS) + len(record.commands.between(played.begin, played.end))
+        programs = len(record.clients) + len(record.shape.hosts) + len(record.commands.between(played.begin, played.end))
         if (count := record.dcs.logins(played.begin, played.end)) > limits.LOGINS * programs:
             yield played.begin, f"etcd received {count} logins from {programs} programs in this round"
 
@@ -179,7 +175,7 @@ def liveness_does_not_wait(record):
     """Patroni's REST API has five threads. Other members can block them too."""
     ours = {ADDRESS["admin"]: "commands"} | {client.address: client.name for client in record.clients.values()}
     found = []
-    for host in DB_HOSTS:
+    for host in record.shape.hosts:
         blocking = [one for one in record.requests[host] if one.address in ours and blocks_a_thread(record, host, one)]
         blocking = [one for one in blocking if not is_read_of_a_failed_primary(record, one) and not was_on_its_way_to_a_hang(record, host, one)]
         for at, _ in record.liveness_waits[host].between(*whole_run(record)):
@@ -214,7 +210,7 @@ def lock_lost_at(record, host, moment):
 
 
 def next_promotion(record, host, moment):
-    others = [other for other in DB_HOSTS if other != host]
+    others = [other for other in record.shape.hosts if other != host]
     promoted = spans(moment, whole_run(record)[1], lambda at: any(record.postgres.state(other, at) in (WRITABLE, BLOCKED) for other in others))
     return next(promoted, (0, 0))[0]
 
@@ -223,11 +219,15 @@ def describe_loss(host, rows):
     return f"{len(rows)} rows that {host} committed in {rows[-1][0] - rows[0][0]:.1f} s are lost"
 
 
+def replaces_primary(change):
+    return change.words.startswith("promote-cluster") or any(operation.is_leader_change for operation in change.operations)
+
+
 def changes_that_replaced(record, host, moment):
     """Returns the commands that have caused the next promotion."""
     promoted = next_promotion(record, host, moment)
     return [change for _, change in record.changes.between(*whole_run(record))
-            if change.begin <= promoted <= change.end + PRECISION and any(one.is_leader_change for one in change.operations)]
+            if change.begin <= promoted <= change.end + PRECISION and replaces_primary(change)]
 
 
 def has_reported_loss(changes):
@@ -281,7 +281,7 @@ def time_to_notice_by_polls(record, host, moment):
     if not sees_failover_candidate(record, host, moment):
         return math.inf
     if any(hides_expiry(fault) for fault in faults_at(record, moment)):
-        return limits.NEXT_POLL
+        return limits.NEXT_POLL + limits.NEXT_POLL_PER_MEMBER * max(record.shape.members - 3, 0)
     return limits.LOCK_GRACE
 
 
@@ -296,11 +296,12 @@ def hides_expiry(fault):
 
 def sees_failover_candidate(record, host, moment):
     """In synchronous mode, the replica that a client cannot reach can be the only candidate."""
-    unseen = sum(not record.patroni_responds(other, moment) for other in DB_HOSTS if other != host)
+    candidates = {other for other in record.shape.site_of(host) if other != host and record.shape.can_be_promoted(other)}
+    unseen = {other for other in candidates if not record.patroni_responds(other, moment)}
     for fault in faults_at(record, moment):
         if isinstance(fault, Cut) and fault.source == "admin" and fault.what not in ("PostgreSQL", "DCS"):
-            unseen += {"the primary": 0, "replica 1": 1, "all members": 2}[fault.target]
-    return unseen < (1 if record.mode == "synchronous" else 2)
+            unseen |= candidates & set(hosts_of(fault.target, round_at(record, moment).roles))
+    return not unseen if record.mode == "synchronous" else unseen != candidates
 
 
 # ---- useful advice

@@ -25,21 +25,22 @@ def stated(number, page, words):
     return number
 
 
-TTL, LOOP_WAIT, RETRY_TIMEOUT, MEMBERS = 20, 4, 8, 3  # of the lab
+TTL, LOOP_WAIT, RETRY_TIMEOUT = 20, 4, 8  # of the lab
 
 # ---- no harm
 
 IDLE_RATE = stated(0.5, LOAD, "or the cluster is changing | at most {} a second")
 WAITING_RATE = stated(2, LOAD, "a caller waits for a primary | at most {} a second")
 BURST = stated(6, LOAD, "A burst of {} requests")
+MEMBER_BURST = stated(2, LOAD, "or {} for each member")
 stated(None, LOAD, "For a client without a DCS, a restart of the primary counts as such a change")
-ROUND_OVERDRAFT = MEMBERS * stated(1, LOAD, "can exceed the burst by {} request for each member")
+MEMBER_OVERDRAFT = stated(1, LOAD, "can exceed the burst by {} request for each member")
 OVERDRAFT = stated(8, LOAD, "can exceed the burst by {} requests")
 CONSOLE_POLL = stated(1.2, LOAD, "sends a round every {} s while a member has the leader lock")  # its fastest steady pace
 EARLY_POLL = stated(5, LOAD, "causes an early round, at most once in {} s")
-CONSOLE_ROUND = MEMBERS + 2  # requests
+STALL_REQUESTS = 2  # of a round, for each synchronous standby
 stated(None, LOAD, "query a synchronous standby once more if it lacks WAL, and a third time")
-CONSOLE_BURST = MEMBERS * stated(5, LOAD, "with {} rounds a second") * stated(5, LOAD, "for {} s after a request for a leader change and after each change of the leader lock")
+CONSOLE_BURST_ROUNDS = stated(5, LOAD, "with {} rounds a second") * stated(5, LOAD, "for {} s after a request for a leader change and after each change of the leader lock")
 UNNOTICED_DCS_LOSS = LOOP_WAIT + stated(4, LOAD, "shows the loss of the DCS only after `loop_wait` plus {} s. If the primary fails in that time")
 HANG_CHECK = stated(1, LOAD, "A hang that begins in the {} s before a request can be missed")
 LOGINS = stated(1.5, LOAD, "at most {} logins for each program")
@@ -49,7 +50,9 @@ LOGINS = stated(1.5, LOAD, "at most {} logins for each program")
 LOCK_GRACE = stated(1, TOPOLOGY, "after {} second (`lock_grace`)")
 UNNOTICED_DCS_NODE = {"etcd": stated(8, TOPOLOGY, "after up to {} s with etcd v3"),
                       "zookeeper": stated(15, TOPOLOGY, "after up to {} s otherwise")}
+UNNOTICED_DCS_NODE["consul"] = UNNOTICED_DCS_NODE["zookeeper"]
 NEXT_POLL = stated(7, TOPOLOGY, "That takes about {} s with three members")
+NEXT_POLL_PER_MEMBER = stated(2.5, TOPOLOGY, "and {} s longer for each further one")
 stated(None, TOPOLOGY, "Writes continue after the expiry if no failover can follow")
 
 # ---- true status, true forecasts, useful advice

@@ -4,7 +4,9 @@ import time
 
 from documents import Operation, console_commands, documents_in
 from hosts.observer import History
+from plan import MOVE
 from record import Change
+from sites import Mover
 
 CHANGES = ("switchover", "failover", "drain", "restart", "reinit", "reload", "pause", "resume", "edit-config", "flush")
 PATIENCE = 15  # seconds between two attempts of the same advice
@@ -18,16 +20,24 @@ class Operator:
         self.reboots = History()  # (host, begin of its drain)
         self._followed = {}  # {advice: time}
         self._number = 64
+        self._mover = Mover(self)
 
     def do(self, task, roles):
+        if task.words == MOVE:
+            self._mover.demote()
+            return
         self._number += 1
         host = roles[task.role]
-        change, has_warned = self._change(task.words.format(host=host, number=self._number), adviser=None)
+        change, has_warned = self.change(task.words.format(host=host, number=self._number), adviser=None)
         if task.words.startswith("drain") and change.code == 0 and not has_warned and self.world.shut_down(host):
             self.reboots.add((host, change.begin))
 
     def follow_advice(self):
         """Advice for a change is a dry run. If that has no objection, the operator makes the change."""
+        if self._mover.is_moving():
+            self._mover.promote()
+            time.sleep(2)  # until the observer has read the result
+            return
         for adviser, words in self._current_advice():
             if time.time() - self._followed.get(words, 0) < PATIENCE:
                 continue
@@ -42,7 +52,7 @@ class Operator:
         advice = []
         for command in clients.statuses.last(now)[1].next_commands:
             verb, _, arguments = command.partition(" ")
-            advice.append(("status", f"{verb} {self.world.lab.setup.scope} {arguments}".strip()))
+            advice.append(("status", f"{verb} {self.world.sites.active} {arguments}".strip()))
         if cluster := clients.console.cluster:
             advice += [("console", words) for words in console_commands(cluster)]
         return advice
@@ -51,9 +61,15 @@ class Operator:
         ended = self.world.clients.patctl(f"{words} --timeout 10" if words.startswith("wait") else f"{words} -f pretty")
         self.world.timeline.add(f"advice of {adviser}: patctl {words}: exit code {ended.returncode}", ended.stdout + ended.stderr)
         if words.startswith(CHANGES) and ended.returncode == 0:
-            self._change(words.replace(" --dry-run", ""), adviser)
+            self.change(words.replace(" --dry-run", ""), adviser)
 
-    def _change(self, words, adviser):
+    def has_objection(self, words):
+        """Whether the dry run of a change fails or has a warning."""
+        ended = self.world.clients.patctl(f"{words} --dry-run -f json --timeout 60")
+        self.world.timeline.add(f"operator: patctl {words} --dry-run: exit code {ended.returncode}", ended.stdout + ended.stderr)
+        return ended.returncode != 0 or any(Operation.read(document).notices for document in documents_in(ended.stdout))
+
+    def change(self, words, adviser):
         """Returns the Change, and whether the command had a warning."""
         begin = time.time()
         self.world.timeline.add(f"operator: patctl {words}")

@@ -11,7 +11,6 @@ from claims import (
 )
 from documents import time_of
 from faults import Cut, PowerLoss
-from hosts.machines import DB_HOSTS
 from hosts.observer import BLOCKED, DOWN, INTERVAL, STALE, STREAMING, moments
 from invariants import (
     DETECTION,
@@ -169,7 +168,7 @@ def was_dcs_down(record, gap):
 def had_no_standby(record, gap):
     """A standby that is cut off still reports that it is streaming."""
     is_cut_off = any(isinstance(fault, Cut) and fault.separates_standbys for fault in faults_at(record, gap.begin + PRECISION))
-    return is_cut_off or all(record.postgres.state(host, gap.begin) != STREAMING for host in DB_HOSTS)
+    return is_cut_off or all(record.postgres.state(host, gap.begin) != STREAMING for host in record.shape.site_of(gap.old))
 
 
 def seconds_as_unreachable_leader(record, gap):
@@ -198,8 +197,8 @@ def has_lost_synchronous_standby(record, gap):
 
 def seconds_until_a_standby_streams(record, gap):
     """Counts from the end of the outage."""
-    times = moments(gap.end, whole_run(record)[1])
-    return next((at for at in times if any(record.postgres.state(host, at) == STREAMING for host in DB_HOSTS)), times[-1]) - gap.end
+    times, site = moments(gap.end, whole_run(record)[1]), record.shape.site_of(gap.new)
+    return next((at for at in times if any(record.postgres.state(host, at) == STREAMING for host in site)), times[-1]) - gap.end
 
 
 def replayed_commits(record, gap):
@@ -321,8 +320,8 @@ def spread_while_observed(record, gap):
     spread += seconds_of_lost_confirmations(record, gap)
     to_notice = 0
     if has_lost_synchronous_standby(record, gap):
-        delays = [delay_of_patroni(record, gap, host) for host in DB_HOSTS if host not in (gap.old, gap.new)]
-        to_notice = BUSY_POLL + min(max(delays), POLL_TIMEOUT)
+        delays = [delay_of_patroni(record, gap, host) for host in record.shape.site_of(gap.old) if host not in (gap.old, gap.new)]
+        to_notice = BUSY_POLL + min(max(delays, default=0), POLL_TIMEOUT)
         to_notice = seconds_lost_to_a_stop(record, gap, to_notice + seconds_lost_to_waiting_commits(record, gap))
     if gap.old == gap.new and (in_doubt := seconds_with_a_silent_standby(record, gap)):
         return spread + max(in_doubt + BUSY_POLL, to_notice)

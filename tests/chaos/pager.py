@@ -17,7 +17,7 @@ FOLDER = "/var/lib/postgresql/pager"
 PROMETHEUS, ALERTMANAGER = "127.0.0.1:9090", "127.0.0.1:9093"
 SCRAPE_INTERVAL = 2
 DELIVERY = 2 * SCRAPE_INTERVAL + 2  # seconds from the console to the webhook: a scrape, an evaluation, and Alertmanager
-SPLIT_BRAIN = ("two_primaries", "unfenced_leader")
+SPLIT_BRAIN = ("two_primaries", "unfenced_leader", "writable_partner")
 
 
 def programs():
@@ -88,7 +88,7 @@ class Pager:
 
     def _receive(self, alert):
         labels = alert["labels"]
-        page = Page(labels["alertname"], labels.get("problem", ""), labels.get("member", ""), alert["fingerprint"], alert["startsAt"])
+        page = Page(labels["alertname"], labels.get("problem", ""), labels.get("member", ""), alert["fingerprint"], alert["startsAt"], labels.get("scope", ""))
         self.timeline.add(f"pager: {labels['severity']} {page} is {alert['status']}", json.dumps(alert, indent=1) + "\n")
         if labels["severity"] != "critical":
             return

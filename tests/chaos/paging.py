@@ -4,13 +4,11 @@ import itertools
 
 from claims import is_silenced
 from faults import ClientKilled, Cut, hosts_of
-from hosts.machines import DB_HOSTS
-from hosts.observer import moments
+from hosts.observer import DOWN, moments
 from invariants import (
     faults_at,
     invariant,
     primaries,
-    roles_in,
     round_at,
     spans,
     synchronous_standbys,
@@ -65,20 +63,30 @@ def is_console_cut_off(record, moment):
     if not cuts:
         return False
     played = round_at(record, moment)
-    roles = roles_in(record, played)
-    leaders = {holder for _, holder in record.dcs.reads(played.begin, moment)} & set(DB_HOSTS)
+    leaders = {holder for _, holder in record.dcs.reads(played.begin, moment)} & set(record.shape.hosts)
     standbys = {standby for leader in leaders for standby in synchronous_standbys(record, leader, moment)}
     for cut in cuts:
-        hidden = set(hosts_of(cut.target, roles))
+        hidden = set(hosts_of(cut.target, played.roles))
         if cut.hides_dcs or hidden & leaders or (cut.what == "REST API" and hidden & standbys):
             return True
     return False
+
+
+def is_other_site_led(record, at):
+    """Whether the standby cluster has a running leader, and the console can see that."""
+    leader = record.other_leaders.last(at)[1]
+    if not leader or record.postgres.state(leader, at) == DOWN or not record.patroni_responds(leader, at):
+        return False
+    cuts = [fault for fault in faults_at(record, at) if isinstance(fault, Cut) and fault.affects_admin]
+    return all(leader not in hosts_of(cut.target, round_at(record, at).roles) for cut in cuts)
 
 
 def needs_no_page(record, at):
     """Whether one primary commits and has the lock, and the console can see that. The state of a replica is no reason for a page."""
     writable = record.postgres.writable(at)
     if writable != [record.dcs.holder(at)] or primaries(record, at) != writable or is_console_cut_off(record, at):
+        return False
+    if record.shape.has_two_sites and not is_other_site_led(record, at):
         return False
     old_primaries = primaries(record, round_at(record, at).begin)  # They may not be fenced.
     return all(record.patroni_responds(host, at) for host in writable + old_primaries)
@@ -110,16 +118,23 @@ def count_causes(record, begin, end):
     """Counts the faults, shutdowns and completed commands that can have stopped writes in this time."""
     faults = [fault for played in record.rounds for at, fault in played.faults if at <= end and begin <= played.healed]
     changes = [change for _, change in record.changes.between(begin, whole_run(record)[1])
-               if change.begin <= end and change.code == 0 and change.words.startswith(("switchover", "failover", "drain", "restart"))]
+               if change.begin <= end and change.code == 0 and change.words.startswith(("switchover", "failover", "drain", "restart", "demote-cluster"))]
     shutdowns = record.reboots.between(round_at(record, begin).begin, end)
     return sum(not isinstance(fault, ClientKilled) for fault in faults) + len(changes) + len(shutdowns)
 
 
+def are_of_two_clusters(first, second):
+    is_of_partners = first.problem == second.problem and first.problem in ("writable_partner", "no_writable_site")
+    return first.scope and second.scope and first.scope != second.scope and not is_of_partners
+
+
 @invariant("no doubled page")
 def one_cause_pages_once(record):
-    """Split brain may have a page of its own."""
+    """Split brain may have a page of its own, and so may a second cluster that the same fault has hit."""
     for begin, end in troubles(record):
         for (first_at, first), (at, second) in itertools.combinations(record.pages.between(begin, end), 2):
+            if are_of_two_clusters(first, second):
+                continue
             if (first.problem in SPLIT_BRAIN) == (second.problem in SPLIT_BRAIN) and count_causes(record, begin, at) <= 1:
                 restart = ", after a restart of the console" * bool(record.console.starts.between(first_at - DELIVERY, at))
                 yield at, f"one cause paged as {first}, and {at - first_at:.0f} s later as {second}{restart}"

@@ -5,8 +5,9 @@ import time
 from typing import NamedTuple
 
 import faults
-from hosts.layout import Setup
+from hosts.layout import Setup, merged
 from lab import parts
+from shape import PURPOSES, Shape
 from witnesses import REQUEST_LOG
 
 PATRONIS = ("3.3.11", parts.MODERN)
@@ -15,6 +16,7 @@ WRITERS = ("routed", "python", "go", "cpp")
 # {host} is a member, and {number} differs from round to round.
 TASKS = ("switchover", "switchover --candidate {host}", "drain {host}", "restart --rolling", "edit-config postgresql.parameters.work_mem={number}MB",
          "edit-config postgresql.parameters.max_locks_per_transaction={number}")
+MOVE = "demote-cluster, then promote-cluster"
 
 
 class Task(NamedTuple):
@@ -32,7 +34,7 @@ class Silence(NamedTuple):
 
     def do(self, world, roles):
         member = roles[self.role] if self.role else ""
-        ended = world.clients.patctl(f"silence {world.lab.setup.scope} {self.seconds}s {member}")
+        ended = world.clients.patctl(f"silence {world.sites.active} {self.seconds}s {member}")
         world.timeline.add(f"{self}: exit code {ended.returncode}", ended.stdout + ended.stderr)
         if ended.returncode == 0 and not member:
             world.clients.console.silences.add(time.time() + self.seconds)
@@ -71,23 +73,29 @@ class Plan:
         self.mode = choose(["asynchronous", "synchronous", *["quorum"] * (patroni == parts.MODERN)])
         self.has_failsafe = choose([False, True])
         self.followers_with_urls = choose([0, 0, 4, 10])
+        self.shape = Shape.choose(random.Random(f"shape of {seed}"), self.mode != "asynchronous", can_demote=patroni == parts.MODERN)
         self.sources = {name: self._source_of(name) for name in WRITERS}
         self.has_registrator = "registrator" in self.sources.values()
         without_tls = {"restapi": {"certfile": None, "keyfile": None}} if self.has_registrator else {}
+        dynamic = {"synchronous_mode": {"asynchronous": False, "synchronous": True, "quorum": "quorum"}[self.mode],
+                   "failsafe_mode": self.has_failsafe, "postgresql": {"parameters": {"max_wal_size": "96MB", "min_wal_size": "32MB"}}}
         self.setup = Setup(
-            postgres=choose(range(13, 19)), patroni=patroni, layout=choose(["autobase", "debian"]), dcs=choose(["etcd", "etcd", "zookeeper"]),
-            volume_megabytes=768,
-            dynamic={"synchronous_mode": {"asynchronous": False, "synchronous": True, "quorum": "quorum"}[self.mode],
-                     "failsafe_mode": self.has_failsafe, "postgresql": {"parameters": {"max_wal_size": "96MB", "min_wal_size": "32MB"}}},
-            local=REQUEST_LOG | without_tls)
+            postgres=choose(range(13, 19)), patroni=patroni, layout=choose(["autobase", "debian"]), dcs=choose(["etcd", "etcd", "zookeeper", "consul"]),
+            volume_megabytes=768, dynamic=merged(dynamic, self.shape.dynamic_config()), local=REQUEST_LOG | without_tls,
+            by_host={host: PURPOSES[purpose] for host, purpose in self.shape.purposes.items()},
+            members=self.shape.members, standby_members=self.shape.members if self.shape.has_two_sites else 0)
 
     def _source_of(self, writer):
-        """It has its own random numbers. Registrator is the rarest source, because its lab has a REST API without TLS."""
-        return random.Random(f"source of {writer} in {self.seed}").choices(["dcs", "urls", "registrator"], [3, 2, 1])[0]
+        """It has its own random numbers. Registrator is the rarest source, because its lab has a REST API without TLS.
+
+        Its directory would list both sites, and the pools need a source with one cluster.
+        """
+        weights = [3, 2, 0 if self.shape.has_two_sites else 1]
+        return random.Random(f"source of {writer} in {self.seed}").choices(["dcs", "urls", "registrator"], weights)[0]
 
     def __str__(self):
         setup = self.setup
-        return (f"PostgreSQL {setup.postgres}, Patroni {setup.patroni}, {self.mode}, {'' if self.has_failsafe else 'no '}failsafe mode, "
+        return (f"{self.shape}, PostgreSQL {setup.postgres}, Patroni {setup.patroni}, {self.mode}, {'' if self.has_failsafe else 'no '}failsafe mode, "
                 f"{setup.layout} layout, {setup.dcs}, {self.followers_with_urls} of {FOLLOWERS} followers with member URLs, "
                 + ", ".join(f"{name}: {source}" for name, source in self.sources.items()))
 
@@ -100,7 +108,12 @@ class Plan:
         task = None
         if chance.random() < 0.7:
             task = chance.randrange(1, seconds // 2), Task(chance.choice(TASKS), chance.choice(faults.MEMBERS))
+        if self.shape.has_two_sites and chance.random() < 0.6:
+            task = chance.randrange(1, seconds // 2), Task(MOVE, "the primary")
         return Round(seconds, chosen, task, self._console_actions(number, seconds))
+
+    def roles(self, number, primary):
+        return faults.roles_with(primary, self.shape, random.Random(f"roles in round {number} of {self.seed}"))
 
     def _console_actions(self, number, seconds):
         """They have their own random numbers, and so do not change the faults of a seed."""

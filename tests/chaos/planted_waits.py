@@ -220,7 +220,7 @@ def an_entry_ends_early_after_a_cut_of_the_link_to_an_asynchronous_standby(calm)
 @violates(outages.outages_are_recorded)
 def an_entry_ends_early_after_a_cut_of_a_port_that_replication_does_not_use(calm):
     an_entry_ends_when_the_standby_has_its_wal_again(calm)
-    calm.record.rounds[-1].faults[:] = [(calm.at, Cut("the primary", "both replicas", "PostgreSQL"))]
+    calm.record.rounds[-1].faults[:] = [(calm.at, Cut("the primary", "all replicas", "PostgreSQL"))]
 
 
 @violates(outages.outages_are_recorded)

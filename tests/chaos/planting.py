@@ -4,7 +4,7 @@ import datetime
 import math
 
 from documents import Operation
-from faults import Cut
+from faults import MEMBERS, Cut
 from hosts.machines import DB_HOSTS
 from hosts.observer import moments
 from record import Change, Row
@@ -52,7 +52,8 @@ class Calm:
         self.at = self.begin + 40  # when the planted event happens
         self.primary = record.dcs.holder(last.end)
         self.replica, self.other_replica = (host for host in DB_HOSTS if host != self.primary)
-        record.rounds.append(last._replace(begin=self.begin, faults=[], repaired=self.begin, healed=self.begin, end=self.end, usage=dict(last.usage)))
+        record.rounds.append(last._replace(begin=self.begin, faults=[], repaired=self.begin, healed=self.begin, end=self.end, usage=dict(last.usage),
+                                           roles=dict(zip(MEMBERS, (self.primary, self.replica, self.other_replica), strict=True))))
         for history in (*record.postgres._states.values(), *record.postgres._commits.values(), *record.dcs._reads.values(),
                         *record.liveness_responses.values(), record.is_healthy, *(one.rows for one in record.clients_of("writer")),
                         *(one.answers for one in record.clients_of("follower"))):
@@ -81,7 +82,7 @@ class Calm:
         """Commits wait for 20 s because of a cut link. It is repaired after 10 s, and this standby replays WAL 5 s later."""
         self.lose_synchronous_standby(seconds_later=30)
         self.stop_writes(20)
-        cut = Cut("the primary", "both replicas", "both directions")
+        cut = Cut("the primary", "all replicas", "both directions")
         self.record.rounds[-1] = self.record.rounds[-1]._replace(faults=[(self.at, cut)], repaired=self.at + 10)
         for host in (self.replica, self.other_replica):
             overwrite(self.record.replayed_commits[host], self.at, self.end, self.at - 1)

@@ -9,6 +9,7 @@ import faults
 from documents import Incident, Operation, Status
 from hosts.observer import History, PostgresRecord, moments
 from limits import NO_RESPONSE
+from shape import Shape
 from witnesses import DcsRecord, Request
 
 FILE = "record.json.xz"
@@ -34,6 +35,7 @@ class Played(NamedTuple):
     end: float
     usage: dict  # of each client at the end
     silent: list  # clients that have stopped responding
+    roles: dict  # {role: host} at its beginning
 
 
 class Change(NamedTuple):
@@ -53,9 +55,10 @@ class Page(NamedTuple):
     member: str
     fingerprint: str
     start: str
+    scope: str = ""  # empty for several clusters
 
     def __str__(self):
-        return " ".join(filter(None, (self.name, self.problem, self.member)))
+        return " ".join(filter(None, (self.name, self.scope, self.problem, self.member)))
 
 
 class ClientRecord(NamedTuple):
@@ -78,6 +81,7 @@ class Record:
     mode: str
     has_failsafe: bool
     dcs_kind: str
+    shape: Shape
     rounds: list
     errors: list  # of the test's own threads, such as a missing field
 
@@ -85,7 +89,9 @@ class Record:
     postgres: PostgresRecord
     synchronous_standbys: dict  # {host: History}, as its PostgreSQL lists them
     replayed_commits: dict  # {host: History} of the time of its last one
-    dcs: DcsRecord
+    dcs: DcsRecord  # of the site that was promoted last
+    are_all_standbys: History  # of two sites: whether the DCS has both as standby clusters
+    other_leaders: History  # of the other site
     is_healthy: History
     liveness_responses: dict  # {host: History}
     liveness_waits: dict  # {host: History}
@@ -133,7 +139,7 @@ class Record:
         return json.loads(lzma.decompress(path.read_bytes()), object_hook=decoded)
 
 
-TUPLES = {kind.__name__: kind for kind in (Row, Usage, Played, Change, Page, ClientRecord, Incident, Operation, Status, Request, *faults.KINDS)}
+TUPLES = {kind.__name__: kind for kind in (Row, Usage, Played, Change, Page, ClientRecord, Incident, Operation, Status, Request, Shape, *faults.KINDS)}
 OBJECTS = {kind.__name__: kind for kind in (Record, History, PostgresRecord, DcsRecord)}
 COLLECTIONS = {"tuple": tuple, "set": set}
 

@@ -13,13 +13,13 @@ SERVICE = "postgres"  # of registrator
 REGISTRATOR = f"registrator+etcd://{ETCD}/{SERVICE}-{REST_PORT}"
 
 
-def member_urls(scheme):
-    return ",".join(f"{scheme}://{host}.{DOMAIN}:{REST_PORT}" for host in DB_HOSTS)
+def member_urls(scheme, hosts=DB_HOSTS):
+    return ",".join(f"{scheme}://{host}.{DOMAIN}:{REST_PORT}" for host in hosts)
 
 
-def register_members():
+def register_members(hosts=DB_HOSTS):
     """Writes the keys that registrator writes for the two ports of each container."""
-    for number, host in enumerate(DB_HOSTS, 1):
+    for number, host in enumerate(hosts, 1):
         for port in (REST_PORT, POSTGRES_PORT):
             url = f"http://{ADDRESS['admin']}:{ETCD_PORT}/v2/keys/{SERVICE}-{port}/{host}.{DOMAIN}:container-{number}:{port}"
             value = urllib.parse.urlencode({"value": f"{ADDRESS[host]}:{port}"})
@@ -37,4 +37,4 @@ class RegistratorLab(Lab):
         super().start_dcs()
         self.start("admin", "registry", SingleEtcd.command)
         SingleEtcd().initialize()
-        register_members()
+        register_members(self.setup.member_hosts)

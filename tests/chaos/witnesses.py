@@ -4,13 +4,14 @@ import base64
 import http.client
 import json
 import re
+import threading
 import time
 from typing import NamedTuple
 
-from hosts.layout import DCS_PORT, PASSWORD
+from hosts.layout import CONSUL_TOKEN, DCS_PORT, PASSWORD
 from hosts.machines import ADDRESS, DB_HOSTS
 from hosts.observer import History, Session, Threads
-from lab import zookeeper
+from lab import http_client, zookeeper
 
 NOBODY = ""
 # The part of Patroni's file that `requests_to` needs.
@@ -81,6 +82,25 @@ class ZooKeeperNode:
         return 0
 
 
+class ConsulNode:
+    def __init__(self, _lab, host):
+        self.url = f"http://{ADDRESS[host]}:{DCS_PORT['consul']}/v1/kv"
+        self.own_logins = History()
+
+    def read(self, key):
+        try:
+            status, text = http_client.request("GET", f"{self.url}{key}?raw&consistent", headers={"X-Consul-Token": CONSUL_TOKEN["root"]}, timeout=3)
+        except (OSError, http.client.HTTPException):
+            return None
+        return {200: text, 404: NOBODY}.get(status)
+
+    def new_logins(self):
+        return 0
+
+
+NODES = {"etcd": EtcdNode, "zookeeper": ZooKeeperNode, "consul": ConsulNode}
+
+
 class DcsRecord:
     """What the DCS has reported. Each argument has a History for each node."""
 
@@ -111,12 +131,13 @@ class DcsRecord:
 
 
 class DcsObserver(Threads, DcsRecord):
-    """Reads the leader lock and the key `sync` from each node twice a second, and counts the logins."""
+    """Reads the leader lock and the key `sync` of the active site from each node twice a second, and counts the logins."""
 
-    def __init__(self, lab):
+    def __init__(self, lab, sites):
         super().__init__()
-        self.prefix = f"{lab.setup.namespace}{lab.setup.scope}/"
-        self.nodes = {host: {"etcd": EtcdNode, "zookeeper": ZooKeeperNode}[lab.setup.dcs](lab, host) for host in DB_HOSTS}
+        self.namespace, self.sites = lab.setup.namespace, sites
+        self.nodes = {host: NODES[lab.setup.dcs](lab, host) for host in DB_HOSTS}
+        self._sites_lock = threading.Lock()
         reads, named_standbys, logins = ({host: History() for host in DB_HOSTS} for _ in range(3))
         DcsRecord.__init__(self, reads, named_standbys, logins, {host: node.own_logins for host, node in self.nodes.items()})
         for host, node in self.nodes.items():
@@ -128,11 +149,19 @@ class DcsObserver(Threads, DcsRecord):
         return DcsRecord(self._reads, self._named_standbys, self._logins, self._own_logins)
 
     def _read(self, host):
-        if (holder := self.nodes[host].read(self.prefix + "leader")) is None:
+        def read_key(scope, name):
+            return self.nodes[host].read(f"{self.namespace}{scope}/{name}")
+
+        scope = self.sites.active
+        if (holder := read_key(scope, "leader")) is None:
             return
-        self._reads[host].add(holder)
-        if (sync := self.nodes[host].read(self.prefix + "sync")) is not None:
+        if scope == self.sites.active:
+            self._reads[host].add(holder)
+        if (sync := read_key(scope, "sync")) is not None:
             self._named_standbys[host].add(json.loads(sync or "{}").get("sync_standby"))
+        if self.sites.other and self._sites_lock.acquire(blocking=False):
+            self.sites.read(read_key)
+            self._sites_lock.release()
 
 
 class SyncObserver(Threads):
@@ -144,11 +173,11 @@ class SyncObserver(Threads):
     QUERY = ("SELECT coalesce(array_agg(application_name), '{}'), extract(epoch FROM pg_last_xact_replay_timestamp())::float8 "
              "FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')")
 
-    def __init__(self):
+    def __init__(self, hosts):
         super().__init__()
-        self.standbys = {host: History() for host in DB_HOSTS}
-        self.replayed = {host: History() for host in DB_HOSTS}
-        for host in DB_HOSTS:
+        self.standbys = {host: History() for host in hosts}
+        self.replayed = {host: History() for host in hosts}
+        for host in hosts:
             self.repeat(0.5, self._ask, host, Session(host, "monitor"))
 
     def _ask(self, host, session):
@@ -171,7 +200,7 @@ def requests_to(lab, host):
 
 
 def requests_to_members(lab):
-    return {host: requests_to(lab, host) for host in DB_HOSTS}
+    return {host: requests_to(lab, host) for host in lab.setup.patroni_hosts}
 
 
 class LivenessObserver(Threads):
@@ -182,9 +211,10 @@ class LivenessObserver(Threads):
     def __init__(self, lab):
         super().__init__()
         self.lab = lab
-        self.waits = {host: History() for host in DB_HOSTS}
-        self.responses = {host: History() for host in DB_HOSTS}
-        for host in DB_HOSTS:
+        hosts = lab.setup.patroni_hosts
+        self.waits = {host: History() for host in hosts}
+        self.responses = {host: History() for host in hosts}
+        for host in hosts:
             self.repeat(2, self._ask, host)
 
     def _ask(self, host):

@@ -1,7 +1,6 @@
 """A cluster with its clients, observers and operator. It plays the rounds of a plan."""
 
 import contextlib
-import itertools
 import json
 import threading
 import time
@@ -9,9 +8,10 @@ import traceback
 
 import faults
 from clients import Clients
-from documents import Incident
+from documents import Incident, time_of
 from hosts.machines import DB_HOSTS, call
 from hosts.observer import (
+    IDLE,
     STREAMING,
     History,
     PostgresObserver,
@@ -24,6 +24,8 @@ from limits import NO_RESPONSE, RECOVERY
 from on_duty import Operator
 from pager import Pager
 from record import Played, Record
+from shape import ARCHIVE_TIMEOUT
+from sites import Sites
 from witnesses import DcsObserver, LivenessObserver, SyncObserver, requests_to_members
 
 CALM = 20  # seconds without faults after the servers have recovered
@@ -35,17 +37,19 @@ class World(Threads):
     def __init__(self, lab, plan, timeline):
         super().__init__()
         self.lab, self.plan, self.timeline = lab, plan, timeline
-        self.postgres, self.dcs, self.liveness = PostgresObserver(lab), DcsObserver(lab), LivenessObserver(lab)
-        self.sync = SyncObserver()
-        self.clients = Clients(lab, plan, timeline)
+        self.shape, self.sites = plan.shape, Sites(lab.setup)
+        self.postgres, self.dcs, self.liveness = PostgresObserver(lab, self.shape.hosts), DcsObserver(lab, self.sites), LivenessObserver(lab)
+        self.sync = SyncObserver(self.shape.hosts)
+        self.clients = Clients(lab, plan, timeline, self.sites)
         self.operator = Operator(self)
         self.pager = Pager(lab, timeline)
         self.rounds = []
         self.errors = []
         threading.excepthook = self._note_error
         self.is_healthy = History()
-        self._sessions = {host: Session(host, "monitor") for host in DB_HOSTS}
+        self._sessions = {host: Session(host, "monitor") for host in self.shape.hosts}
         self._has_faults = False
+        self._repaired_at = time.time()
         self._restarting = set()  # (host, service)
         self._hosts_lock = threading.Lock()
 
@@ -74,7 +78,7 @@ class World(Threads):
         if self.errors:
             raise RuntimeError(self.errors[0][1])
         self.pager.wait_ready()
-        self._rest(begin, [], begin)
+        self._rest(begin, [], begin, self.plan.roles(0, self.lab.primary()))
 
     def _are_clients_ready(self):
         histories = [self.clients.statuses, *(one.rows for one in self.clients.writers), *(one.answers for one in self.clients.followers)]
@@ -84,17 +88,28 @@ class World(Threads):
 
     def _look(self):
         now = time.time()
-        states = {host: self.postgres.state(host, now) for host in DB_HOSTS}
+        hosts = self.shape.hosts
+        states = {host: self.postgres.state(host, now) for host in hosts}
         writable, serving, holder = self.postgres.writable(now), self.dcs.serving(now), self.dcs.holder(now)
-        responding = [host for host in DB_HOSTS if self.liveness.responses[host].last(now)[0] > now - NO_RESPONSE]
-        are_all_up = writable == [holder] and list(states.values()).count(STREAMING) == 2 and len(serving) == len(responding) == 3
-        self.is_healthy.add(are_all_up and (self.plan.mode == "asynchronous" or self._has_synchronous_standby(holder)))
+        are_all_up = (writable == [holder] and all(self._replicates(host, now) for host in hosts if host != holder) and len(serving) == len(DB_HOSTS)
+                      and all(self.liveness.responses[host].last(now)[0] > now - NO_RESPONSE for host in hosts))
+        self.is_healthy.add(are_all_up and (self.plan.mode == "asynchronous" or self._has_synchronous_standbys(holder)))
         lock = "unknown" if holder is None else holder or "free"
         self.timeline.add_if_changed("servers", ", ".join(f"{host} {state}" for host, state in states.items()) + f"; lock: {lock}; {len(serving)} DCS nodes")
 
-    def _has_synchronous_standby(self, primary):
-        """Patroni can take 20 s to choose one among standbys that are streaming."""
-        return self._sessions[primary].row("SELECT 1 FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')") is not None
+    def _replicates(self, host, at):
+        """A nostream replica gets the commits from the archive."""
+        if self.shape.purposes.get(host) != "nostream":
+            return self.postgres.state(host, at) == STREAMING
+        return self.postgres.state(host, at) == IDLE and at - (self.sync.replayed[host].last(at)[1] or 0) < 2 * ARCHIVE_TIMEOUT
+
+    def _has_synchronous_standbys(self, primary):
+        """Patroni can take 20 s to choose them among standbys that are streaming."""
+        row = self._sessions[primary].row("SELECT count(*) FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')")
+        return row is not None and row[0] >= self.shape.synchronous_count
+
+    def seconds_since_repair(self):
+        return 0 if self._has_faults else time.time() - self._repaired_at
 
     def was_healthy(self, begin, end):
         return all(self.is_healthy.last(at)[1] for at in moments(begin, end))
@@ -110,10 +125,11 @@ class World(Threads):
     def _restart_services(self):
         """Without faults, as systemd does: Patroni ends if it starts before ZooKeeper has a quorum."""
         with self._hosts_lock:
-            for host, service in itertools.product(filter(self.lab.pid, DB_HOSTS), ("dcs", "patroni")):
-                if (not self._has_faults or (host, service) in self._restarting) and not self.lab.is_running(host, service):
-                    self._restarting.discard((host, service))
-                    self.lab.start(host, service)
+            for host in filter(self.lab.pid, self.shape.db_hosts):
+                for service in self.lab.services_of(host):
+                    if (not self._has_faults or (host, service) in self._restarting) and not self.lab.is_running(host, service):
+                        self._restarting.discard((host, service))
+                        self.lab.start(host, service)
 
     def shut_down(self, host):
         """Switches a host off until the repair. False if the repair is over."""
@@ -130,8 +146,8 @@ class World(Threads):
 
     def play(self, number):
         planned, primary = self.plan.round(number), self.lab.primary()
-        roles = faults.roles_with(primary)
-        self.timeline.add(f"ROUND {number} ({', '.join(f'{role} is {roles[role]}' for role in faults.MEMBERS)}): {planned}")
+        roles = self.plan.roles(number, primary)
+        self.timeline.add(f"ROUND {number} ({', '.join(f'{role} is {host}' for role, host in roles.items())}): {planned}")
         begin, begun, has_healed = time.time(), [], threading.Event()
         self._has_faults = True
         operator = threading.Thread(target=self._operate, args=(planned.task, roles, begin, has_healed), daemon=True)
@@ -146,7 +162,7 @@ class World(Threads):
                 fault.begin(self, roles)
         time.sleep(max(0, begin + planned.seconds - time.time()))
         with self._hosts_lock:
-            self._has_faults = False
+            self._has_faults, self._repaired_at = False, time.time()
             self._restarting.clear()
             self.timeline.add("REPAIR")
             faults.repair(self.lab)
@@ -156,7 +172,7 @@ class World(Threads):
         operator.join()
         console.join()
         self._recover()
-        self._rest(begin, begun, repaired)
+        self._rest(begin, begun, repaired, roles)
 
     def _operate(self, task, roles, begin, has_healed):
         while not has_healed.wait(0.5):
@@ -180,7 +196,7 @@ class World(Threads):
                 self._restart_dcs()
                 continue
             for host in self.lab.replicas():
-                if self.postgres.state(host, time.time()) != STREAMING:
+                if not self._replicates(host, time.time()):
                     self.timeline.add(f"the lab {verb} {host}, which has not recovered")
                     remedy(host)
         return self._wait_healed(2 * RECOVERY_LIMIT)
@@ -201,7 +217,7 @@ class World(Threads):
     def _reinitialize(self, host):
         self.lab.request(host, "POST", "/reinitialize", {"force": True}, 60)
 
-    def _rest(self, begin, begun, repaired):
+    def _rest(self, begin, begun, repaired, roles):
         healed = time.time()
         self.timeline.add("HEALED")
         for follower in self.clients.followers:
@@ -214,23 +230,26 @@ class World(Threads):
         end, clients = time.time(), self.clients
         silent = [one.name for one in clients.followers if end - one.last_line_at > 15]
         silent += ["console"] * (end - clients.console.alerts.last(end)[0] > 15) + ["status"] * (end - clients.statuses.last(end)[0] > 15)
-        self.rounds.append(Played(begin, begun, repaired, healed, end, {name: one.usage() for name, one in clients.by_name.items()}, silent))
+        self.rounds.append(Played(begin, begun, repaired, healed, end, {name: one.usage() for name, one in clients.by_name.items()}, silent, roles))
 
     # ---- the record
 
     def record(self):
         """Ends the observers, and returns what they have seen."""
         clients, operator = self.clients, self.operator
-        outages = clients.console.get_cluster("/outages")["outages"]
+        outages = [outage for scope in self.sites.hosts for outage in clients.console.get_cluster(scope, "/outages")["outages"]]
+        outages.sort(key=lambda outage: time_of(outage["began"]), reverse=True)
         self.end()
         return Record(
             title=f"seed {self.plan.seed}: {self.plan}", begin=self.timeline.begin, mode=self.plan.mode, has_failsafe=self.plan.has_failsafe,
-            dcs_kind=self.lab.setup.dcs, rounds=self.rounds, errors=self.errors,
+            dcs_kind=self.lab.setup.dcs, shape=self.shape, rounds=self.rounds, errors=self.errors,
+            are_all_standbys=self.sites.are_all_standbys, other_leaders=self.sites.other_leaders,
             postgres=self.postgres.record(), dcs=self.dcs.record(), is_healthy=self.is_healthy, liveness_responses=self.liveness.responses,
             liveness_waits=self.liveness.waits, requests=requests_to_members(self.lab), kept_rows=self._kept_rows(),
             synchronous_standbys=self.sync.standbys, replayed_commits=self.sync.replayed,
             clients={name: client.record() for name, client in clients.by_name.items()}, statuses=clients.statuses,
-            alerts=clients.console.alerts, outages=outages, pages=self.pager.pages, firing=self.pager.firing, incidents=self._incidents(),
+            alerts=clients.console.alerts, outages=outages, pages=self.pager.pages, firing=self.pager.firing,
+            incidents=[incident for site in self.shape.sites for incident in self._incidents(site)],
             commands=clients.commands, advice=operator.advice, changes=operator.changes, reboots=operator.reboots,
             silences=clients.console.silences)
 
@@ -239,7 +258,7 @@ class World(Threads):
         tables = {row.table for writer in self.clients.writers for _, row in writer.rows.between(0, time.time())}
         return {table: set(map(int, self.lab.sql(primary, f"SELECT n FROM {table}", "app").split())) for table in tables}
 
-    def _incidents(self):
-        logs = [f"--logs={self.lab.path(host, f'/var/log/{program}')}" for host in DB_HOSTS for program in ("patroni", "postgresql")]
+    def _incidents(self, hosts):
+        logs = [f"--logs={self.lab.path(host, f'/var/log/{program}')}" for host in hosts for program in ("patroni", "postgresql")]
         document = json.loads(call(self.lab.folder / "bin/patctl", "postmortem", *logs, "-f", "json", timeout=60))
         return [Incident.read(incident) for incident in document["incidents"]]

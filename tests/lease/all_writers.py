@@ -21,6 +21,7 @@ class AllWriters(Threads):
         super().__init__()
         self.lab = lab
         self.by_name = {}
+        self.placeholders = {}
         self._by_source = {name: self._add_source(name, 5000 + 10 * number) for number, name in enumerate(SOURCES)}
         setup = lab.setup
         self.control = self._add(Writer(self, "control", f"09_pool {setup.dcs_url}{setup.namespace} {setup.scope} '{{login}}'", "dcs"))

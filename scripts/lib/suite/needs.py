@@ -30,6 +30,6 @@ RELEASE = build("release")
 
 SERVERS = lab("servers", "")
 FURTHER_DCS = lab("further DCS", "--only 4.1 --consul --etcd --kubernetes")
-HOSTS = lab("further servers", f"--pager --ssh --patroni {OLDER_PATRONI} " + " ".join(f"--postgres {one}" for one in POSTGRES_VERSIONS))
+HOSTS = lab("further servers", f"--pager --ssh --consul --patroni {OLDER_PATRONI} " + " ".join(f"--postgres {one}" for one in POSTGRES_VERSIONS))
 LINTERS = python_tools("linters", "build/python-tools", "scripts/lib/linters.txt")
 PYTEST = python_tools("pytest", "build/python-tests", "bindings/python/tests/requirements.txt")
