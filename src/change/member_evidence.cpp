@@ -96,7 +96,7 @@ std::set<std::string> awaited_standbys(const OperationPlan& plan) {
     std::set<std::string> names;
     for (const PublishedMember& member : plan.seen.members) {
         const bool streams_from_leader =
-            member.state == "streaming" && member.tags.find("replicatefrom") == nullptr;
+            member.state == "streaming" && settings::replicates_from(member.tags).empty();
         // A delayed replica connects again only after its delay.
         const bool reconnects =
             (has_request(plan, leader->name) || has_request(plan, member.name)) &&

@@ -7,6 +7,7 @@
 #include "doctor/host_reader.hpp"
 #include "doctor/host_route.hpp"
 #include "doctor/server_reader.hpp"
+#include "settings/member_tags.hpp"
 
 #include <algorithm>
 #include <array>
@@ -35,7 +36,7 @@ std::vector<const MemberHealth*> future_upstreams(const ClusterStatus& status,
     upstreams.insert(upstreams.begin(), status.leader());
     std::erase_if(upstreams, [&](const MemberHealth* one) {
         return one == nullptr || one->name == member.name || one->can_take_over == false ||
-               member.tags.find("replicatefrom") != nullptr;
+               !settings::replicates_from(member.tags).empty();
     });
     upstreams.resize(std::min(upstreams.size(), k_max_upstreams));
     return upstreams;

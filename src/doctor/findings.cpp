@@ -5,6 +5,7 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
 #include "doctor/log_errors.hpp"
+#include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
 
 #include <algorithm>
@@ -115,9 +116,9 @@ bool ClusterFacts::lacks_patroni(const HostFacts& host) const {
 
 std::string ClusterFacts::upstream_of(std::string_view member) const {
     const MemberHealth* found = status.find(member);
-    const Value* tag = found != nullptr ? found->tags.find("replicatefrom") : nullptr;
-    if (tag != nullptr && tag->if_string() != nullptr) {
-        return escape_untrusted(*tag->if_string());
+    const std::string tagged = found != nullptr ? settings::replicates_from(found->tags) : "";
+    if (!tagged.empty()) {
+        return escape_untrusted(tagged);
     }
     if (status.is_led_by(member)) {
         return status.upstream.empty() ? "its upstream server" : escape_untrusted(status.upstream);

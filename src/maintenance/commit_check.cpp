@@ -15,15 +15,13 @@ bool needs_standby(const ClusterStatus& now) {
     return now.primary && now.sync && now.sync->strict && now.sync->commits_wait != false;
 }
 
-/// Patroni ignores the tag if it names no other replica.
 bool is_cascading(const ClusterStatus& now, const MemberHealth& member,
                   const std::string& primary) {
-    const Value* tag = member.tags.find("replicatefrom");
-    const std::string* name = tag != nullptr ? tag->if_string() : nullptr;
-    if (name == nullptr || *name == primary || *name == member.name) {
+    const std::string name = settings::replicates_from(member.tags);
+    if (name == primary || name == member.name) {
         return false;
     }
-    const MemberHealth* upstream = now.find(*name);
+    const MemberHealth* upstream = now.find(name);
     return upstream != nullptr && upstream->role != Role::gone;
 }
 

@@ -40,6 +40,11 @@ bool is_archive_replica(const Value& tags) {
     return is_truthy(tags.find("nostream"));
 }
 
+std::string replicates_from(const Value& tags) {
+    const Value* tag = tags.find("replicatefrom");
+    return is_set(tag) ? scalar_text(*tag) : std::string();
+}
+
 bool may_be_delayed(const Value& tags) {
     return !allows_promotion(tags) && is_truthy(tags.find("noloadbalance"));
 }

@@ -4,6 +4,7 @@
 #include <patroni/value.hpp>
 
 #include <cstdint>
+#include <string>
 
 namespace patroni::settings {
 
@@ -17,6 +18,9 @@ std::int64_t failover_priority(const Value& tags);
 bool allows_synchronous(const Value& tags);
 /// True for the tag `nostream`: the member gets only whole WAL segments, from the archive.
 bool is_archive_replica(const Value& tags);
+/// The member in the tag `replicatefrom`; empty without one. Patroni ignores it if it names no
+/// other replica.
+std::string replicates_from(const Value& tags);
 /// True if the member is neither promoted nor read, as a delayed replica should be. Patroni does
 /// not report `recovery_min_apply_delay`.
 bool may_be_delayed(const Value& tags);

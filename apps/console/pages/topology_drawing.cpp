@@ -2,6 +2,7 @@
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
+#include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
 #include "topology/member_health.hpp"
 
@@ -39,11 +40,9 @@ const MemberHealth* source_of(const MemberHealth& member, const ClusterStatus& s
             return &other;
         }
     }
-    if (const auto* tag = member.tags.find("replicatefrom")) {
-        const auto* named = status.find(patroni::settings::scalar_text(*tag));
-        if (named != nullptr && named != &member) {
-            return named;
-        }
+    const auto* named = status.find(patroni::settings::replicates_from(member.tags));
+    if (named != nullptr && named != &member) {
+        return named;
     }
     return status.leader() != nullptr || status.primaries_seen.empty()
                ? status.leader()

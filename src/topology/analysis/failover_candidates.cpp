@@ -122,7 +122,6 @@ bool has_streaming_replica(const ClusterStatus& cluster) {
     };
     return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
         return member.role_source == FactSource::live && member.replication_state == "streaming" &&
-               !settings::is_truthy(member.tags.find("replicatefrom")) &&
                !streams_from_standby(member);
     });
 }
