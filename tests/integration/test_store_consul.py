@@ -1,8 +1,13 @@
 """patroni::Store on a real Consul, with and without ACLs, and with lost responses."""
 
+import json
+
+from lab import http_client, processes
 from lab.consul import Consul
+from lab.ports import free_port
 from lab.store_calls import CONFIG, StoreCalls
 from lab.testcase import LabTestCase
+from lab.waiting import wait_until
 
 
 class StoreConsul(StoreCalls, LabTestCase):
@@ -55,6 +60,21 @@ class StoreConsulToken(StoreConsul):
             self.assertEqual((refused["kind"], refused["reason"]), ("rejected", "access_denied"), refused)
         self.assertEqual(self.key(), before)
         self.assertEqual(self.call("clusters", "demo", login=("", reader))["clusters"][0]["keys"]["config"], before)
+
+    def test_a_list_says_that_clusters_are_hidden(self):
+        self.fresh()
+        self.store.put("/service/other/leader", "pg1")
+        self.addCleanup(self.store.delete, "/service/other/leader")
+        token_file, port = self.workspace.path / "token", free_port()
+        source = ["--consul", self.store.address, "--token-file", token_file]
+        for token, kinds in ((self.login[1], []), (self.store.make_token("part", 'key_prefix "service/demo/" { policy = "read" }'), ["partial_view"])):
+            token_file.write_text(token)
+            for command in (["discover"], ["status", "--all"]):
+                document = json.loads(self.patctl(*command, *source, "-f", "json").out)
+                self.assertEqual([problem["kind"] for problem in document["problems"] if problem["kind"] == "partial_view"], kinds, command)
+        console = processes.start([self.patctl.program, "serve", *source, "--listen", f"127.0.0.1:{port}"], self.workspace.path / "serve.log")
+        self.addCleanup(processes.stop, console)
+        wait_until("the console says so", lambda: "is incomplete" in http_client.request("GET", f"http://127.0.0.1:{port}/api/v1/fleet")[1], 60)
 
     def test_unreadable_clusters_are_an_error(self):
         self.fresh()

@@ -1,13 +1,19 @@
 """The procedures of docs/operations/two-sites.md, on a cluster and its standby cluster."""
 
 import json
+import re
 
+from lab import http_client, processes
 from lab.cluster import Cluster
 from lab.etcd import Etcd
 from lab.member import ModernMember
 from lab.ports import free_port
 from lab.testcase import LabTestCase
 from lab.waiting import wait_until
+
+
+def kinds(cluster):
+    return [problem["kind"] for problem in cluster["problems"]]
 
 
 class TwoSites(LabTestCase):
@@ -25,6 +31,30 @@ class TwoSites(LabTestCase):
         cls.west.start()
         cls.wait_for_stream(cls.west)
         cls.east.sql("CREATE TABLE orders (id int)")
+        cls.console_port = free_port()
+        cls.start_console()
+
+    @classmethod
+    def start_console(cls):
+        cls.console = processes.start([cls.patctl.program, "serve", cls.dcs, "--listen", f"127.0.0.1:{cls.console_port}",
+                                       "--history", cls.workspace.path / "history.db"], cls.workspace.path / "serve.log")
+        cls.addClassCleanup(processes.stop, cls.console)
+
+    def metrics(self):
+        return http_client.request("GET", f"http://127.0.0.1:{self.console_port}/metrics")[1]
+
+    def alerts(self):
+        """Returns (scope, problem) of each critical alert."""
+        alerts = [dict(re.findall(r'(\w+)="([^"]*)"', line)) for line in self.metrics().splitlines() if line.startswith("patctl_alert{")]
+        return [(alert["scope"], alert["problem"]) for alert in alerts if alert["severity"] == "critical"]
+
+    def status(self, *arguments, cache="cache", code=0):
+        """Returns the only cluster of the report."""
+        result = self.patctl("status", *arguments, "--check", "-f", "json", "--timeout", "20",
+                             environment={"XDG_CACHE_HOME": str(self.workspace.path / cache)})
+        self.assert_exit(result, code)
+        [cluster] = json.loads(result.out)["clusters"]
+        return cluster
 
     @staticmethod
     def wait_for_stream(site):
@@ -51,6 +81,12 @@ class TwoSites(LabTestCase):
         self.assert_exit(result, 1)
         self.assertIn(reason, result.out)
 
+    def test_0_the_standby_cluster_has_its_lag(self):
+        [partner] = self.status(self.dcs, "west")["partners"]
+        self.assertEqual((partner["scope"], partner["is_upstream"], partner["has_primary"]), ("east", True, True))
+        self.assertIsNotNone(partner["lag_bytes"])
+        wait_until("the console has the lag", lambda: re.search(r'patroni_cluster_upstream_lag_bytes\{[^}]*"west"', self.metrics()), 90)
+
     def test_1_nothing_is_promoted_beside_a_primary(self):
         self.assert_refused(self.change("promote-cluster", self.west), "still accepts writes")
         self.assert_refused(self.change("promote-cluster", self.west, "--partner", self.east.api_url, source=self.west.api_url), "still accepts writes")
@@ -66,6 +102,8 @@ class TwoSites(LabTestCase):
     def test_3_after_the_repair_the_move_loses_nothing(self):
         self.follow(self.west, self.east.postgres_port)
         self.wait_for_stream(self.west)
+        self.assertIn("no_writable_site", kinds(self.status(self.dcs, "west", code=2)))
+        wait_until("one alert", lambda: [problem for _, problem in self.alerts()] == ["no_writable_site"], 120)
         result = self.change("promote-cluster", self.west)
         self.assert_exit(result, 0)
         self.assertIs(json.loads(result.out)["data_lost"], False, result.out)
@@ -89,8 +127,25 @@ class TwoSites(LabTestCase):
         self.assertIn("it is unknown whether commits are lost", result.out)
 
     def test_6_the_failed_site_returns(self):
+        self.assertIsNone(self.status(self.dcs, "west")["partners"][0]["has_primary"])
+        processes.stop(self.console)
         self.east.resume()
         wait_until("it is a second primary", self.east.is_primary, 120)
+        self.start_console()
+        wait_until("one alert", lambda: self.alerts() == [("east", "writable_partner")], 120)
+        for source in ([self.dcs, "east"], [self.dcs, "west"], [self.west.api_url]):
+            self.assertEqual(kinds(self.status(*source, code=2)), ["writable_partner"])
+
+    def test_7_without_a_memory_it_can_be_a_copy(self):
+        self.assertEqual(self.status(self.dcs, "west", cache="new")["partners"], [])
+        self.status(self.dcs, "west", "--partner", self.east.api_url, cache="new", code=2)
+        self.status(self.dcs, "east", cache="new", code=2)
+        self.assertEqual(self.status(self.dcs, "east", "--forget", "west", cache="new")["partners"], [])
+        url = f"http://127.0.0.1:{self.console_port}/api/v1/clusters/etcd3/east/forget"
+        self.assertEqual(http_client.request("POST", url, json.dumps({"partner": "west"}), headers={"X-Patctl": "1"})[0], 200)
+        wait_until("no alert", lambda: not self.alerts(), 120)
+
+    def test_8_the_failed_site_is_demoted(self):
         result = self.demote(self.east, self.west)
         self.assert_exit(result, 0)
         self.assertIn("accepts writes too", result.out)
