@@ -13,6 +13,8 @@
 
 #include <algorithm>
 #include <functional>
+#include <memory>
+#include <mutex>
 #include <optional>
 #include <utility>
 
@@ -29,6 +31,37 @@ template <class T>
 struct Step {
     std::function<T(Session&)> run;
     milliseconds timeout{0};  ///< 0: only its requests have limits.
+};
+
+/// Keeps the connection to the DCS from one step to the next. Thread-safe.
+class KeptConnection {
+public:
+    /// All stores of a Runtime share their connection.
+    struct Connection {
+        std::shared_ptr<Runtime> runtime = std::make_shared<Runtime>();
+        std::optional<Store> store;
+    };
+
+    /// A step that runs beside another one gets a new connection.
+    std::unique_ptr<Connection> take(const Seeds& seeds) {
+        if (const std::lock_guard lock(mutex_); idle_) {
+            return std::move(idle_);
+        }
+        auto connection = std::make_unique<Connection>();
+        if (is_store(seeds.kind)) {
+            connection->store.emplace(*connection->runtime, seeds);
+        }
+        return connection;
+    }
+
+    void keep(std::unique_ptr<Connection> connection) {
+        const std::lock_guard lock(mutex_);
+        idle_ = std::move(connection);
+    }
+
+private:
+    std::mutex mutex_;
+    std::unique_ptr<Connection> idle_;
 };
 
 Step<OperationPlan> prepare_step(std::string_view scope, Action action, std::optional<int> group) {
@@ -126,7 +159,7 @@ public:
     }
 
     template <class T>
-    T run(const Step<T>& step) const {
+    T run(const Step<T>& step) {
         loop.check_blocking();
         return run(step, member_, {});
     }
@@ -198,11 +231,18 @@ private:
     }
 
     template <class T>
-    T run(const Step<T>& step, const MemberOptions& member, const std::stop_token& stop) const {
-        Session session(seeds_, {.maintenance = {.member = member},
-                                 .run = {.timeout = step.timeout, .waits = false, .stop = stop},
-                                 .limits = limits_});
-        return step.run(session);
+    T run(const Step<T>& step, const MemberOptions& member, const std::stop_token& stop) {
+        auto connection = connection_.take(seeds_);
+        std::optional<Session> session;
+        session.emplace(
+            seeds_, Session::Options{.maintenance = {.member = member},
+                                     .run = {.timeout = step.timeout, .waits = false, .stop = stop},
+                                     .limits = limits_,
+                                     .runtime = connection->runtime});
+        T result = step.run(*session);
+        session.reset();  // Before another thread can get its runtime.
+        connection_.keep(std::move(connection));
+        return result;
     }
 
     Seeds seeds_;
@@ -210,6 +250,7 @@ private:
     MemberOptions member_;
     rest::MemberAccess access_;
     std::optional<Store> store_;  ///< For watches. It also keeps a login to Kubernetes.
+    KeptConnection connection_;
     /// The last member, so that the threads end before what they use.
     maintenance::TaskThreads threads_;
 };

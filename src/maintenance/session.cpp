@@ -84,7 +84,7 @@ bool awaits_synchronous(const ClusterStatus& cluster, const advice::MemberFilter
 }  // namespace
 
 Session::Session(const Seeds& seeds, Options options)
-    : loop_(std::move(options.run)),
+    : loop_(std::move(options.run), std::move(options.runtime)),
       given_seeds_(seeds),
       seeds_(seeds),
       options_(std::move(options.maintenance)),

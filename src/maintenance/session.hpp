@@ -12,6 +12,7 @@
 
 #include <chrono>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -28,7 +29,8 @@ public:
         MaintenanceOptions maintenance = {};
         RunOptions run = {};
         RequestLimits limits = {};
-        bool accepts_published = false;  ///< See `ClientOptions::accepts_published`.
+        bool accepts_published = false;              ///< See `ClientOptions::accepts_published`.
+        std::shared_ptr<Runtime> runtime = nullptr;  ///< See `StepLoop`.
     };
 
     Session(const Seeds& seeds, Options options);

@@ -24,7 +24,9 @@ StepLoop::Waiting::Waiting(StepLoop& loop, std::string what) : loop_(loop) {
     loop_.next_progress_ = steady_clock::now() + k_progress_interval;
 }
 
-StepLoop::StepLoop(RunOptions options) : options_(std::move(options)) {
+StepLoop::StepLoop(RunOptions options, std::shared_ptr<Runtime> runtime)
+    : options_(std::move(options)),
+      runtime_(runtime ? std::move(runtime) : std::make_shared<Runtime>()) {
     if (options_.timeout == milliseconds(0)) {
         options_.timeout.reset();
     }
@@ -39,7 +41,7 @@ void StepLoop::sleep(milliseconds time) {
 
 void StepLoop::sleep_until(const std::function<bool()>& is_over, milliseconds limit) {
     bool has_passed = false;
-    transport::LoopTimer timer(runtime_.impl().context);
+    transport::LoopTimer timer(runtime_->impl().context);
     timer.start(limit, [&] {
         has_passed = true;
         wake();
@@ -86,7 +88,7 @@ void StepLoop::run_until(const std::function<bool()>& is_done) {
             next_progress_ = steady_clock::now() + k_progress_interval;
             report_state("waiting for " + awaited_);
         }
-        runtime_.run_for(time_until_next_check());
+        runtime_->run_for(time_until_next_check());
     }
 }
 

@@ -36,9 +36,10 @@ public:
         StepLoop& loop_;
     };
 
-    explicit StepLoop(RunOptions options);
+    /// Without a `runtime`, it has one of its own. No other thread may use it meanwhile.
+    explicit StepLoop(RunOptions options, std::shared_ptr<Runtime> runtime = nullptr);
 
-    Runtime& runtime() { return runtime_; }
+    Runtime& runtime() { return *runtime_; }
     const RunOptions& options() const { return options_; }
 
     /// Calls `start(done)`, which returns an Operation, and returns its result. If the task is
@@ -58,7 +59,7 @@ public:
     /// The same until `is_over` returns true. Call `wake` when that may have changed.
     void sleep_until(const std::function<bool()>& is_over, std::chrono::milliseconds limit);
     /// Thread-safe.
-    void wake() { runtime_.stop(); }
+    void wake() { runtime_->stop(); }
 
     /// Starts the time limit again, for example after a question to the user.
     void restart_limit();
@@ -110,7 +111,7 @@ private:
     void explain_timeout(Error& error) const;
 
     RunOptions options_;
-    Runtime runtime_;
+    std::shared_ptr<Runtime> runtime_;
     Time begun_ = std::chrono::steady_clock::now();
     Time change_begun_ = begun_;
     std::chrono::seconds notice_{};

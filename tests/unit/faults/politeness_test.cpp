@@ -209,8 +209,7 @@ TEST(Politeness, AVerificationHearsOfChangesAndAsksNoMember) {
     // The watch reads once, then waits. The verification reads at its start, after the watch's
     // read, and at its end.
     EXPECT_LE(lab.sim.etcd_traffic().requests - before, 5U);
-    // Each step of Operations has its own connection for reads, and the watch has another.
-    EXPECT_EQ(lab.sim.etcd_traffic().connections, 3U);
+    EXPECT_EQ(lab.sim.etcd_traffic().connections, 2U);
     EXPECT_EQ(requests_to_members(lab, Kind::etcd3), of_checks);
 }
 
