@@ -41,6 +41,7 @@ inline constexpr const char* scope_mismatch = "scope_mismatch";
 inline constexpr const char* service_address = "service_address";
 inline constexpr const char* shared_address = "shared_address";
 inline constexpr const char* slot_keeps_wal = "slot_keeps_wal";
+inline constexpr const char* standby_unseen = "standby_unseen";
 inline constexpr const char* store_silent = "store_silent";
 inline constexpr const char* store_unseen = "store_unseen";
 inline constexpr const char* switchover_overdue = "switchover_overdue";

@@ -33,6 +33,7 @@ constexpr std::array k_rows = {
     ProblemKind{without_lock, "Primary without lock", critical, {0s, k_plus_ttl}},
     ProblemKind{nobody_answered, "No member responds", critical, {30s}},
     ProblemKind{writes_wait, "Commits blocked", critical, {15s}, Remedy::end_strict_mode},
+    ProblemKind{standby_unseen, "Synchronous standby lost", critical, {15s}, Remedy::doctor},
     ProblemKind{service_address, "Service misses primary", critical, {30s}},
     ProblemKind{shared_address, "Members share an address", critical, {15s}},
     ProblemKind{not_synchronous, "No synchronous standby", warning, {60s}},

@@ -41,6 +41,9 @@ constexpr std::array k_phrases{
            "have a primary without the leader lock",
            {problem_kind::without_lock}},
     Phrase{"cannot commit", "cannot commit", {problem_kind::writes_wait}},
+    Phrase{"has lost a synchronous standby",
+           "have lost a synchronous standby",
+           {problem_kind::standby_unseen}},
     Phrase{"has another problem", "have other problems", {}},
 };
 

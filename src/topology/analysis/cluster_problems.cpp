@@ -129,6 +129,34 @@ std::string stall_text(const MemberHealth& standby) {
            "synchronous_commit is remote_apply. Resume its replay, or end the query that blocks it";
 }
 
+/// True if its PostgreSQL is hung, or if neither the DCS nor its port shows a sign of life.
+bool is_lost(const MemberHealth& standby) {
+    return standby.is_postgres_hung ||
+           (standby.role == Role::gone && standby.postgres_listens != true);
+}
+
+/// The primary lists a lost standby until wal_sender_timeout. In strict mode, or while the standby
+/// has a member key, Patroni waits for that too.
+Problems unconfirmed_problems(const ClusterStatus& cluster, const Standbys& standbys,
+                              std::size_t needed) {
+    Problems problems{{problem_kind::not_synchronous, "",
+                       "the synchronous standby " + standbys.unconfirmed.front() +
+                           " is not known to receive WAL. If it is hung, commits are blocked"}};
+    std::vector<std::string> lost;
+    for (const std::string& name : standbys.unconfirmed) {
+        if (const MemberHealth* standby = cluster.find(name);
+            standby != nullptr && is_lost(*standby)) {
+            lost.push_back(name);
+        }
+    }
+    if (standbys.count() - standbys.stalled.size() - lost.size() < needed) {
+        problems.push_back({problem_kind::standby_unseen, lost.front(),
+                            "is a synchronous standby, and its PostgreSQL does not respond. "
+                            "Commits are probably blocked until it is back or replaced"});
+    }
+    return problems;
+}
+
 /// Finds addresses such as localhost, the default of `connect_address`. If all members have one,
 /// the whole cluster is on one host.
 Problems find_local_addresses(const PublishedView& published) {
@@ -207,9 +235,7 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
         return {{problem_kind::writes_wait, name, stall_text(*cluster.find(name))}};
     }
     if (standbys.receiving() < needed) {
-        return {{problem_kind::not_synchronous, "",
-                 "the synchronous standby " + standbys.unconfirmed.front() +
-                     " is not known to receive WAL. If it is hung, commits are blocked"}};
+        return unconfirmed_problems(cluster, standbys, needed);
     }
     if (!standbys.working.empty()) {
         return check_standby_count(standbys.count(), published.config());

@@ -82,6 +82,25 @@ TEST(SyncProblems, WritesAreUnknownWhileTheListedStandbyIsNotRunning) {
     }
 }
 
+// Found by tests/chaos, seed 7316. There was only a warning until wal_sender_timeout.
+TEST(SyncProblems, AListedStandbyWithoutASignOfLifeIsCritical) {
+    auto picture = two_members(R"({"synchronous_mode": true, "synchronous_mode_strict": true})",
+                               primary_with_standby("streaming", "sync"));
+    cluster_in(picture).sync = SyncState{"p", {"r"}, {}};
+    topology::Observation& standby = picture.observations.back();
+    standby.answer = Error{.kind = ErrorKind::timeout, .message = "no response"};
+    EXPECT_FALSE(picture.only().has_problem("standby_unseen")) << "only this host may be cut off";
+    standby.is_postgres_hung = true;
+    EXPECT_TRUE(picture.only().has_problem("standby_unseen"));
+
+    standby.is_postgres_hung = false;
+    picture.discovery.members.back().seen_at = WallTime();
+    cluster_in(picture).members.pop_back();
+    EXPECT_TRUE(picture.only().has_problem("standby_unseen"));
+    standby.postgres_listens = true;
+    EXPECT_FALSE(picture.only().has_problem("standby_unseen")) << "only its Patroni has stopped";
+}
+
 // Found by tests/chaos, seed 10264502.
 TEST(SyncProblems, WritesAreUnknownWithoutTheDcsAndWithoutAConnectedStandby) {
     const auto may_block_commits = [](const char* config, const MemberStatus& primary) {
