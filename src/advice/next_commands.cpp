@@ -94,9 +94,10 @@ private:
         if (stopped != cluster_.members.end()) {
             add_restart(shell_word(stopped->name));
         }
-        // A rolling restart needs a candidate for its switchover.
+        // A rolling restart needs a candidate and the DCS for its switchover.
         const bool can_restart = cluster_.members.size() == 1 || cluster_.takes_switchover;
-        if (can_restart && are_all_running(cluster_) && !may_block_commits(cluster_) &&
+        if (can_restart && cluster_.failsafe != true && are_all_running(cluster_) &&
+            !may_block_commits(cluster_) &&
             std::ranges::count(cluster_.members, std::optional(true),
                                &MemberHealth::pending_restart) > 0) {
             add_restart("--pending --rolling");
