@@ -19,6 +19,7 @@ constexpr std::string_view k_use_watchdog =
 
 constexpr Cause k_switchover{"switchover", "A switchover was requested.", ""};
 constexpr Cause k_manual_failover{"manual_failover", "A manual failover was requested.", ""};
+constexpr Cause k_cluster_demoted{"cluster_demoted", "The cluster was made a standby cluster.", ""};
 constexpr Cause k_dcs_unreachable{"dcs_unreachable_from_leader",
                                   "{} could not use the DCS, while other members could.",
                                   k_use_failsafe};
@@ -64,6 +65,12 @@ constexpr Cause k_lag{"no_failover_lag",
                       "Alert on lag, or turn on synchronous_mode."};
 
 Causes requested_change(const Outage& outage) {
+    const Event* demotion = outage.own({Kind::demotes_cluster});
+    const Event* stop = outage.stop();
+    // The log of PostgreSQL can have whole seconds.
+    if (demotion != nullptr && (stop == nullptr || demotion->time < stop->time + 2s)) {
+        return {&k_cluster_demoted};
+    }
     const auto last_request = [&](Kind kind) {
         const Event* found = nullptr;
         for (const Event& event : outage.during) {

@@ -23,6 +23,7 @@ constexpr auto k_messages = std::to_array<Message>({
     {"received failover request", Kind::failover_request},
     {"switchover: demot", Kind::switchover},
     {"manual failover: demot", Kind::manual_failover},
+    {"Demoting self (demote-cluster)", Kind::demotes_cluster},
     {"Request to server ", Kind::dcs_endpoint},
     {"Error communicating with DCS", Kind::dcs_lost},
     {"failed to update leader lock", Kind::dcs_lost},
@@ -89,6 +90,8 @@ std::string description_of(const Event& event) {
         case Kind::switchover:
         case Kind::manual_failover:
             return "demotes itself on request";
+        case Kind::demotes_cluster:
+            return "demotes itself, because this is now a standby cluster";
         case Kind::dcs_endpoint:
             return "a request to the DCS at " + subject + " fails";
         case Kind::dcs_lost:

@@ -24,6 +24,7 @@ enum class Kind : std::uint8_t {
     failover_request,
     switchover,
     manual_failover,
+    demotes_cluster,
     dcs_endpoint,
     dcs_lost,
     demotes_without_dcs,

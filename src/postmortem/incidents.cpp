@@ -79,6 +79,10 @@ void measure_two_primaries(const Outage& outage, const Causes& causes, Incident&
 
 void describe_data(const Outage& outage, Incident& incident) {
     const std::string leader = name_of(outage);
+    if (outage.own({Kind::demotes_cluster}) != nullptr) {
+        incident.data = "Unknown. The cluster has followed another one.";
+        return;
+    }
     if (outage.end == nullptr) {
         incident.data = "Unknown. The logs end before there is a primary again.";
         return;

@@ -20,6 +20,18 @@ TEST(Incidents, AFailoverHasNoWaitOfAnEarlierSwitchover) {
                 ::testing::Not(::testing::HasSubstr("No replica was eligible")));
 }
 
+// Found by tests/chaos, seed 7316.
+TEST(Incidents, TheDemotionOfAClusterIsNoStopOfPatroni) {
+    const auto at = [](std::chrono::milliseconds time) { return WallTime(400'000h + time); };
+    const auto report = find_incidents({{Kind::leads, at(100ms), true, "a"},
+                                        {Kind::demotes_cluster, at(1100ms), true, "a"},
+                                        {Kind::shutdown, at(1200ms), true, "a"},
+                                        {Kind::ready, at(60'100ms), true, "a"}});
+    ASSERT_EQ(report.incidents.size(), 1U);
+    EXPECT_EQ(report.incidents[0].cause, "cluster_demoted");
+    EXPECT_EQ(report.incidents[0].wal_discarded, std::nullopt);
+}
+
 // Found by tests/chaos, seed 876535.
 TEST(Incidents, ARestartBeforeTheLastHeartbeatIsNoCause) {
     const auto at = [](std::chrono::milliseconds time) { return WallTime(400'000h + time); };
