@@ -402,8 +402,15 @@ def error_of_limits(record, gap, entry):
     return None
 
 
+def is_move(record, gap):
+    """The old site can also be promoted again."""
+    return any(are_standbys for _, are_standbys in record.are_all_standbys.between(gap.begin - DETECTION, gap.end))
+
+
 def error_of(record, gap, entries):
     """Returns what is wrong with the entries of a gap, or None."""
+    if not entries and is_move(record, gap):
+        return None
     if not entries:
         invisible = max(seconds_of_lost_confirmations(record, gap), seconds_without_a_trace(record, gap))
         invisible = max(invisible, record.postgres.seconds_of_standstill(gap.begin, gap.end))
