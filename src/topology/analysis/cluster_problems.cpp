@@ -108,7 +108,17 @@ Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary
 
 /// Only the DCS names a standby that is not connected. Patroni cannot replace it without the DCS.
 bool may_have_lost_standby(const MemberHealth& primary, const PublishedView& published) {
-    return !published.lock_known() && std::ranges::none_of(primary.replication, confirms_commits);
+    const auto wanted = settings::number_in_effect(published.config(), "synchronous_node_count");
+    return !published.lock_known() &&
+           std::ranges::count_if(primary.replication, confirms_commits) < wanted;
+}
+
+/// True if commits need a standby that Patroni has chosen, and that is not connected.
+bool lacks_chosen_standby(const Standbys& standbys, const Value& config) {
+    const auto wanted = settings::number_in_effect(config, "synchronous_node_count");
+    const bool has_quorum =
+        settings::is_quorum_mode(config) && std::cmp_greater_equal(standbys.count(), wanted);
+    return !standbys.disconnected.empty() && !has_quorum;
 }
 
 /// How many of the standbys must confirm each commit.
@@ -237,7 +247,9 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     if (standbys.receiving() < needed) {
         return unconfirmed_problems(cluster, standbys, needed);
     }
-    if (!standbys.working.empty()) {
+    const bool lacks_chosen = commits_wait && lacks_chosen_standby(standbys, published.config());
+    const bool may_lack_one = commits_wait && may_have_lost_standby(*leader, published);
+    if (!standbys.working.empty() && !lacks_chosen && !may_lack_one) {
         return check_standby_count(standbys.count(), published.config());
     }
     if (commits_wait && settings::is_truthy(published.config().find("synchronous_mode_strict")) &&
@@ -255,9 +267,9 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
     if (cluster.members.size() == 1) {
         return {};
     }
-    if (commits_wait && may_have_lost_standby(*leader, published)) {
+    if (may_lack_one) {
         return {{problem_kind::not_synchronous, "",
-                 "no synchronous standby is connected to the primary. If it still waits for one, "
+                 "a synchronous standby is missing on the primary. If it still waits for one, "
                  "commits are blocked until that standby or the DCS is back"}};
     }
     return {{problem_kind::not_synchronous, "",

@@ -42,6 +42,18 @@ TEST(SyncProblems, FewerStandbysThanConfigured) {
     EXPECT_EQ(picture.only().verdict, Verdict::degraded);
 }
 
+TEST(SyncProblems, CommitsWaitForEachOfTwoChosenStandbys) {
+    const auto may_block_commits = [](const char* config) {
+        auto picture = two_members(config, primary_with_standby("streaming", "sync"));
+        cluster_in(picture).sync = SyncState{"p", {"r", "lost"}, {}};
+        return picture.only().sync->may_block_commits;
+    };
+    EXPECT_TRUE(may_block_commits(R"({"synchronous_mode": true, "synchronous_node_count": 2})"));
+    EXPECT_TRUE(
+        may_block_commits(R"({"synchronous_mode": "quorum", "synchronous_node_count": 2})"));
+    EXPECT_FALSE(may_block_commits(R"({"synchronous_mode": "quorum"})"));
+}
+
 /// In strict mode Patroni sets synchronous_standby_names to '*' until it has chosen a standby.
 TEST(SyncProblems, GetClusterShowsWhetherPatroniHasChosenTheStandby) {
     const auto problems = [](Role published_role) {
