@@ -26,6 +26,20 @@ bool commits_may_wait(const ClusterStatus& status) {
     return status.sync && status.sync->may_block_commits;
 }
 
+/// After the reboot of a standby, the primary lists its old connection until TCP notices that.
+/// Patroni can make it synchronous, although the standby itself reports that it does not stream.
+bool has_dead_connection(const ClusterStatus& status) {
+    const MemberHealth* primary = status.leader();
+    if (primary == nullptr || (status.sync && status.sync->quorum_mode)) {
+        return false;
+    }
+    return std::ranges::any_of(primary->replication, [&](const auto& connection) {
+        const MemberHealth* standby = status.find(connection.application_name);
+        return connection.sync_state == "sync" && standby != nullptr && standby->observed_at &&
+               standby->has_reason(patroni::problem_kind::not_streaming);
+    });
+}
+
 /// Returns until when a poll shows the state of the primary. If its commits may be blocked, a slow
 /// standby can already report one that was made after they have resumed.
 WallTime end_of_evidence(const ClusterStatus& status, const MemberHealth* primary, WallTime now) {
@@ -272,7 +286,10 @@ bool WriteMeter::shows_outage(const ClusterStatus& status, bool have_commits_sto
     if (!is_in_doubt(status) || precedes_first_standby(*primary)) {
         return false;
     }
-    return have_commits_stopped || !has_connected_standby(*primary);
+    const bool is_new_doubt =
+        doubt_ == Doubt::none || *primary->observed_at - in_doubt_since_ < k_max_doubt;
+    return have_commits_stopped || !has_connected_standby(*primary) ||
+           (is_new_doubt && has_dead_connection(status));
 }
 
 void WriteMeter::note_outage(const ClusterStatus& status, WallTime seen_until) {
@@ -417,7 +434,10 @@ Outage WriteMeter::ended_outage(const ClusterStatus& status, const MemberHealth&
     const bool have_commits_waited =
         primary.name == state_.primary && (signs_.may_have_waited || has_lost_standby(status));
     WallTime end = *primary.observed_at;
-    if (have_commits_waited || primary.name == signs_.blocked_successor) {
+    // A new primary has no connections of lost standbys.
+    const bool may_still_wait =
+        primary.name == signs_.blocked_successor && !has_connected_standby(primary);
+    if (have_commits_waited || may_still_wait) {
         end = end_of_wait(status, end, poll_end);
     }
     end = std::min(end, signs_.resumed_at.value_or(end));

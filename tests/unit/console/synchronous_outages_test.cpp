@@ -173,6 +173,19 @@ TEST_F(Outages, DoNotBeginWithAResponseFromBeforeTheFirstStandby) {
     EXPECT_THAT(changes(), testing::IsEmpty());
 }
 
+// Found by tests/chaos, seed 7309.
+TEST_F(Outages, IncludeTheWaitForADeadConnectionThatPatroniHasChosen) {
+    script.key("config", R"({"synchronous_mode":true})");
+    script.key("sync", R"({"leader":"pg1"})");
+    script.stop_streaming();
+    script.advance();
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg2"})");
+    poll_each_second(10);
+    script.key("sync", R"({"leader":"pg1"})");
+    poll_each_second(1);
+    EXPECT_GE(only_outage().limits.at_most, seconds(11));
+}
+
 // Found by tests/chaos, seed 10264502.
 TEST_F(Outages, OfALostStandbyLastWhileTheDcsIsDown) {
     begin_busy_synchronous_mode();
