@@ -5,7 +5,7 @@ import math
 import limits
 from faults import Cut
 from hosts.machines import DB_HOSTS
-from hosts.observer import BLOCKED, DOWN, INTERVAL, moments
+from hosts.observer import BLOCKED, DOWN, moments
 from invariants import (
     DETECTION,
     faults_at,
@@ -20,7 +20,7 @@ from invariants import (
     whole_run,
 )
 from limits import ALERT, CONFIRMATION, EARLY_END, PRECISION, QUIET
-from witnesses import NOBODY
+from witnesses import NOBODY, SyncObserver
 
 # ---- true status
 
@@ -48,7 +48,7 @@ def seconds_waiting_for_unnamed_standby(record, primary, at):
 
 def has_lost_unnamed_standby(record, status, primary):
     """Whether commits wait for a standby that has just disconnected, and that the DCS does not name. The REST API has no trace of it."""
-    return 0 < seconds_waiting_for_unnamed_standby(record, primary, status.begin + INTERVAL) <= DETECTION
+    return 0 < seconds_waiting_for_unnamed_standby(record, primary, status.begin + SyncObserver.INTERVAL) <= DETECTION
 
 
 def resends_confirmation(record, primary, standby, at):

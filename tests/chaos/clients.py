@@ -80,10 +80,11 @@ class Client:
         self._is_stopped = True
         self.lab.stop("admin", self.name, "KILL")
 
-    def restart(self):
-        if processes := self._processes():
-            self._is_killed = True
-            self.lab.run("admin", "kill -KILL " + " ".join(process.name for process in processes))
+    def pids_to_kill(self):
+        """Its end is no crash then."""
+        processes = self._processes()
+        self._is_killed = bool(processes)
+        return [process.name for process in processes]
 
     def _supervise(self):
         with open(self.lab.path("admin", f"{LOGS}/{self.name}.log"), "a", buffering=1) as log:
@@ -261,9 +262,8 @@ class Clients(Threads):
         if (scope := self.sites.active) != self.placeholders["{scope}"]:
             self.timeline.add(f"the clients move to {scope}")
             self._configure(scope)
-            for client in self.by_name.values():
-                if client is not self.console:
-                    client.restart()
+            pids = [pid for client in self.by_name.values() if client is not self.console for pid in client.pids_to_kill()]
+            self.lab.run("admin", f"kill -KILL {' '.join(pids)}")
 
     def _add_writers(self, sources):
         setup = self.lab.setup

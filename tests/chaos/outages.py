@@ -195,6 +195,12 @@ def has_lost_synchronous_standby(record, gap):
     return is_lost and record.postgres.state(gap.old, gap.begin + PRECISION) != DOWN
 
 
+def has_lost_only_witness(record, gap):
+    streaming = [host for host in record.shape.site_of(gap.old) if record.postgres.state(host, gap.begin + STALE + INTERVAL) == STREAMING]
+    has_witness = any(record.shape.purposes.get(host) != "delayed" for host in streaming)
+    return gap.old == gap.new and has_lost_synchronous_standby(record, gap) and not has_witness
+
+
 def seconds_until_a_standby_streams(record, gap):
     """Counts from the end of the outage."""
     times, site = moments(gap.end, whole_run(record)[1]), record.shape.site_of(gap.new)
@@ -332,7 +338,7 @@ def allowed_spread(record, gap):
     """Returns how far the limits may be apart: the table under "Outages" in the manual."""
     if was_console_restarted(record, gap) or was_console_cut_off(record, gap):
         return math.inf
-    if was_dcs_down(record, gap) or had_no_standby(record, gap):
+    if was_dcs_down(record, gap) or had_no_standby(record, gap) or has_lost_only_witness(record, gap):
         return math.inf
     spread = spread_while_observed(record, gap)
     if gap.longest_part:

@@ -170,6 +170,7 @@ class SyncObserver(Threads):
     `replayed` has the time of the last commit that each host has replayed, even if that commit still waits on the primary.
     """
 
+    INTERVAL = 0.5
     QUERY = ("SELECT coalesce(array_agg(application_name), '{}'), extract(epoch FROM pg_last_xact_replay_timestamp())::float8 "
              "FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')")
 
@@ -178,7 +179,7 @@ class SyncObserver(Threads):
         self.standbys = {host: History() for host in hosts}
         self.replayed = {host: History() for host in hosts}
         for host in hosts:
-            self.repeat(0.5, self._ask, host, Session(host, "monitor"))
+            self.repeat(self.INTERVAL, self._ask, host, Session(host, "monitor"))
 
     def _ask(self, host, session):
         row = session.row(self.QUERY)
