@@ -28,7 +28,7 @@ struct PartnerOptions {
     /// If true, it also queries partners that the report lacks, within the same timeout. For a
     /// standby cluster without a known partner, it searches the DCS once.
     bool are_read = false;
-    /// The source of a partner that cannot be recognized. It is read instead of the others.
+    /// The source of a partner that cannot be recognized.
     std::optional<Seeds> named = {};
     /// From earlier runs. Without them, a promoted standby cluster looks like a restored copy.
     std::vector<Partnership> known = {};

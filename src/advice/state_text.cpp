@@ -161,7 +161,7 @@ std::string state_changes(const Cluster& before, const Cluster& now) {
 std::string partner_text(const PartnerStatus& partner) {
     const std::string name = "the partner " + in_quotes(partner.scope);
     if (partner.lag_bytes == 0U) {
-        return "the standby leader has all WAL of " + name;
+        return "the standby leader has all WAL that " + name + " last reported";
     }
     if (partner.lag_bytes) {
         return "the standby leader is " + byte_size_text(*partner.lag_bytes) + " behind " + name;

@@ -2,13 +2,13 @@
 #include "base/logging.hpp"
 #include "base/operation_of.hpp"
 #include "client/call_loop.hpp"
+#include "client/partner_check.hpp"
 #include "client/primary_search.hpp"
 #include "client/runtime_impl.hpp"
 #include "client/shared_store.hpp"
 #include "codec/gone_members.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "discovery/discover.hpp"
-#include "status/partner_round.hpp"
 #include "status/request_budget.hpp"
 #include "status/status_round.hpp"
 #include "topology/problem_ages.hpp"
@@ -36,7 +36,7 @@ public:
           uses_member_names_(options.uses_member_names),
           accepts_published_(options.accepts_published),
           known_(std::make_shared<Discovery>(std::move(options.known))),
-          partners_(std::make_shared<PartnerMemory>(PartnerMemory{std::move(options.partners)})) {
+          partners_(loop_.http(), std::move(options.partners)) {
         if (seeds_.endpoints.empty() && !dcs::must_find_endpoints(seeds_)) {
             throw Failure(
                 Error{.kind = ErrorKind::config, .message = "the seeds have no endpoint"});
@@ -92,7 +92,10 @@ public:
 
     template <class T, class Start>
     T block(Start start_operation) {
-        return loop_.block<T>(std::move(start_operation), [this] { store_.reset(); });
+        return loop_.block<T>(std::move(start_operation), [this] {
+            store_.reset();
+            partners_.disconnect();
+        });
     }
 
     std::chrono::milliseconds status_delay() const {
@@ -120,14 +123,12 @@ private:
             if (!report) {
                 return finish(std::move(report));
             }
-            // It keeps `steps` alive, through which it is cancelled.
-            const auto partners = std::make_shared<PartnerRound>(
-                loop_.http(), std::move(request), partners_, *std::move(report),
+            // The callback keeps `steps` alive, through which the check is cancelled.
+            *steps = partners_.start(
+                std::move(request), *std::move(report),
                 [steps, finish = std::move(finish)](Result<StatusReport> complete) mutable {
                     finish(std::move(complete));
                 });
-            *steps = operation_of(partners);
-            partners->start();
         };
         const auto round = std::make_shared<StatusRound>(loop_.http(), std::move(request), memory_,
                                                          std::move(on_report));
@@ -138,19 +139,15 @@ private:
     }
 
     /// A caller that repeats `status` is waiting for something. It gets the lower rate only while
-    /// the primary works without the DCS, when Patroni's threads matter most.
+    /// a primary works without the DCS.
     void count_requests(const StatusReport& report) {
         std::size_t requests = 0;
         std::size_t members = 0;
-        bool is_urgent = true;
+        bool is_urgent = !partners_.has_partner_without_dcs();
         for (const ClusterStatus& cluster : report.clusters) {
             requests = std::max(requests, memory_->requests_for(cluster));
             members = std::max(members, cluster.members.size());
-            const bool is_without_dcs =
-                report.is_remembered || cluster.failsafe == true ||
-                std::ranges::count(cluster.problems, problem_kind::cluster_unread,
-                                   &ClusterProblem::kind) > 0;
-            is_urgent = is_urgent && !(is_without_dcs && cluster.primary);
+            is_urgent = is_urgent && !works_without_dcs(report, cluster);
         }
         const auto now = std::chrono::steady_clock::now();
         budget_.set(is_urgent, members, now);
@@ -221,7 +218,7 @@ private:
     bool uses_member_names_;
     bool accepts_published_;
     std::shared_ptr<Discovery> known_;
-    std::shared_ptr<PartnerMemory> partners_;
+    PartnerCheck partners_;
     std::shared_ptr<RoundMemory> memory_ =
         std::make_shared<RoundMemory>(RoundMemory{.poll = {.checks_stalls = true}});
     RequestBudget budget_;

@@ -14,8 +14,8 @@ struct PartnerRead {
     std::optional<Error> error;  ///< Of a read, so partners can be missing.
 };
 
-/// Finds the partners of `own` in the source `named`. Without one, they are in the source of the
-/// session, or known from earlier runs. See `topology::find_partners`.
+/// Finds the partners of `own` among those of earlier runs, and in the source `named`, or else in
+/// that of the session. See `topology::find_partners`.
 PartnerRead read_partners(Session& session, const ClusterStatus& own, const std::string& upstream,
                           const std::optional<Seeds>& named);
 

@@ -30,13 +30,6 @@ constexpr std::chrono::minutes k_max_gap{1};
 /// After a longer time, a cluster may have had a leader without a promotion.
 constexpr std::chrono::minutes k_max_leaderless_gap{10};
 
-/// True if the source may respond later. A rejected password or a missing cluster is final.
-bool is_temporary(ErrorKind kind) {
-    return kind == ErrorKind::resolve || kind == ErrorKind::connect_refused ||
-           kind == ErrorKind::unreachable || kind == ErrorKind::timeout ||
-           kind == ErrorKind::reset || kind == ErrorKind::http_status;
-}
-
 /// True if the member may still report its own state: for `GET /cluster` Patroni needs the DCS, and
 /// a proxy turns a timeout into a status.
 bool may_report_itself(const Seeds& seeds, const Error& error) {
@@ -51,6 +44,12 @@ MemberKey key_of(const DiscoveredMember& member) {
 }
 
 }  // namespace
+
+bool is_temporary(ErrorKind kind) {
+    return kind == ErrorKind::resolve || kind == ErrorKind::connect_refused ||
+           kind == ErrorKind::unreachable || kind == ErrorKind::timeout ||
+           kind == ErrorKind::reset || kind == ErrorKind::http_status;
+}
 
 transport::SteadyTime part_of(transport::SteadyTime deadline, int percent) {
     const auto now = steady_clock::now();

@@ -33,6 +33,11 @@ bool has_new_member(const ClusterOverview& overview, const Discovery& discovery)
 
 }  // namespace
 
+bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster) {
+    return cluster.primary && (report.is_remembered || cluster.failsafe == true ||
+                               cluster.has_problem(problem_kind::cluster_unread));
+}
+
 std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
     const auto reached = std::ranges::count_if(cluster.members, [&](const MemberHealth& member) {
         if (member.error && member.error->kind == ErrorKind::timeout) {

@@ -40,6 +40,10 @@ struct RoundMemory {
     OverviewSchedule* schedule_of(const std::string& scope);
 };
 
+/// True if the primary runs, but this host or Patroni cannot reach the DCS. Patroni's threads
+/// matter most then.
+bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster);
+
 /// The work behind `Client::status`, with one deadline:
 /// 1. A MemberPoll discovers and queries all members.
 /// 2. Without a DCS, one member of each cluster gets `GET /cluster` if its OverviewSchedule says

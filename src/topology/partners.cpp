@@ -53,6 +53,10 @@ bool is_linked(const Cluster& other, const ClusterStatus& own, std::string_view 
 
 }  // namespace
 
+bool is_standby_cluster(const ClusterStatus& cluster) {
+    return cluster.standby_leader || !cluster.upstream.empty();
+}
+
 bool has_server(const ClusterStatus& cluster, std::string_view upstream) {
     return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
         return member.postgres && settings::is_upstream(upstream, *member.postgres);
@@ -65,16 +69,16 @@ bool follows(const ClusterStatus& standby, const ClusterStatus& source) {
 }
 
 std::vector<Partner> find_partners(const SeenCluster& own, std::string_view upstream,
-                                   std::vector<SeenCluster> others, bool are_named,
+                                   std::vector<SeenCluster> others,
                                    const std::vector<Partnership>& known) {
     std::erase_if(others, [&](const SeenCluster& other) {
         return codec::is_same_site(own.site, other.site);
     });
-    const bool is_named = are_named && others.size() == 1;
+    const bool has_one_named = std::ranges::count_if(others, &SeenCluster::is_named) == 1;
     const auto former = known_partners(own, known);
     std::vector<Partner> partners;
     for (const SeenCluster& other : others) {
-        auto link = link_of(*own.status, upstream, *other.status, is_named);
+        auto link = link_of(*own.status, upstream, *other.status, other.is_named && has_one_named);
         const auto is_other = [&](const auto& site) {
             return codec::is_same_site(site, other.site);
         };
@@ -86,6 +90,20 @@ std::vector<Partner> find_partners(const SeenCluster& own, std::string_view upst
         }
     }
     return partners;
+}
+
+std::optional<Partnership> partnership_of(const SeenCluster& own, const Partner& partner) {
+    const auto& identifier = own.status->system_identifier;
+    if (!identifier || partner.status.system_identifier != identifier) {
+        return std::nullopt;
+    }
+    if (partner.link == Partner::Link::upstream && is_standby_cluster(*own.status)) {
+        return Partnership{*identifier, partner.site, own.site};
+    }
+    if (partner.link == Partner::Link::upstream || partner.link == Partner::Link::downstream) {
+        return Partnership{*identifier, own.site, partner.site};
+    }
+    return std::nullopt;
 }
 
 std::vector<Partnership::Site> known_partners(const SeenCluster& own,

@@ -14,6 +14,7 @@ namespace patroni::topology {
 struct SeenCluster {
     const ClusterStatus* status;
     Partnership::Site site;
+    bool is_named = false;  ///< It is from the source that the user has named as the partner.
 };
 
 /// Another cluster with the data of the cluster that is promoted or demoted.
@@ -30,6 +31,9 @@ struct Partner {
     Link link = Link::unknown;
 };
 
+/// It is configured as one, or its leader is a standby leader.
+bool is_standby_cluster(const ClusterStatus& cluster);
+
 /// True if `upstream` names a member of the cluster. See `settings::upstream_of`.
 bool has_server(const ClusterStatus& cluster, std::string_view upstream);
 
@@ -37,10 +41,14 @@ bool has_server(const ClusterStatus& cluster, std::string_view upstream);
 bool follows(const ClusterStatus& standby, const ClusterStatus& source);
 
 /// Those of `others` that are related to `own`, whose upstream is or becomes `upstream`. If the
-/// user has named their source, and it has only one, that is the partner.
+/// user has named a source, and it has only one, that is a partner.
 std::vector<Partner> find_partners(const SeenCluster& own, std::string_view upstream,
-                                   std::vector<SeenCluster> others, bool are_named,
+                                   std::vector<SeenCluster> others,
                                    const std::vector<Partnership>& known);
+
+/// Returns nullopt if the two are not known to replicate from each other. A primary cluster is the
+/// upstream even if it is about to be demoted.
+std::optional<Partnership> partnership_of(const SeenCluster& own, const Partner& partner);
 
 /// The sites that `known` has as partners of this cluster.
 std::vector<Partnership::Site> known_partners(const SeenCluster& own,

@@ -136,6 +136,10 @@ class TwoSites(LabTestCase):
         for source in ([self.dcs, "east"], [self.dcs, "west"], [self.west.api_url]):
             self.assertEqual(kinds(self.status(*source, code=2)), ["writable_partner"])
 
+    def test_6_then_a_partner_is_found_without_its_dcs(self):
+        dead = f"etcd3://127.0.0.1:{free_port()}"
+        self.assertEqual(kinds(self.status(self.west.api_url, "--partner", dead, code=2)), ["writable_partner"])
+
     def test_7_without_a_memory_it_can_be_a_copy(self):
         self.assertEqual(self.status(self.dcs, "west", cache="new")["partners"], [])
         self.status(self.dcs, "west", "--partner", self.east.api_url, cache="new", code=2)

@@ -92,14 +92,19 @@ void add_problem(Html& html, const Row& row, const TimedProblem& problem, bool i
     if (is_operator && kind == patroni::problem_kind::gone && row.cluster->can_forget(member)) {
         html << forget_button(row, "member", member, "Removed or renamed?");
     }
-    if (is_operator && kind == patroni::problem_kind::writable_partner) {
-        for (const patroni::PartnerStatus& partner : row.cluster->status().partners) {
-            if (partner.has_primary == true) {
-                html << forget_button(row, "partner", partner.scope, "Independent on purpose?");
-            }
+    html << "</div></div>"_html;
+}
+
+/// For partners that may have been made independent, or removed.
+Html partner_buttons(const Row& row) {
+    const ClusterStatus& status = row.cluster->status();
+    Html html;
+    for (const patroni::PartnerStatus& partner : status.partners) {
+        if (status.primary && partner.has_primary != false) {
+            html << forget_button(row, "partner", partner.scope, "Independent or removed?");
         }
     }
-    html << "</div></div>"_html;
+    return html;
 }
 
 /// The changes that are possible now, the most likely first. Reinit is in the table of members.
@@ -178,8 +183,9 @@ Page cluster_page(const FleetMonitor& fleet, const Row& row, bool is_operator,
     }
     html << (row.urgency == Urgency::critical ? "<p class=\"lead crit\">"_html
                                               : "<p class=lead>"_html)
-         << state_text(cluster) << "</p>"_html << outage_line(*row.store)
-         << progress_link(active_change) << "<div class=grid><div>"_html << topology_card(row);
+         << state_text(cluster) << "</p>"_html << (is_operator ? partner_buttons(row) : Html())
+         << outage_line(*row.store) << progress_link(active_change) << "<div class=grid><div>"_html
+         << topology_card(row);
     if (!cluster.problems().empty()) {
         html << "<section class=card><h2>Problems</h2>"_html;
         for (const TimedProblem& problem : cluster.problems()) {

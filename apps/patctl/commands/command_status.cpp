@@ -260,13 +260,23 @@ private:
         StatusReport report = client.status(options_.timeout);
         waiting_.clear();
         save_known_members(source_.seeds, report, terminal_.environment);
-        save_partnerships(report.partnerships, terminal_.environment);
+        save_new_partnerships(report);
         select_cluster(report);
         if (style_.format == Format::tsv) {
             print_problems(report, terminal_);
         }
         screen.show(render::status_text(report, style_), style_.format);
         return options_.check ? worst_code(report) : exit_code(report);
+    }
+
+    /// Another run can have forgotten one of the others.
+    void save_new_partnerships(const StatusReport& report) {
+        auto changed = report.partnerships;
+        std::erase_if(changed, [&](const patroni::Partnership& one) {
+            return std::ranges::count(saved_, one) > 0;
+        });
+        save_partnerships(changed, terminal_.environment);
+        saved_ = report.partnerships;
     }
 
     void show_or_fail(patroni::Client& client, const Screen& screen) {
@@ -308,6 +318,7 @@ private:
     const Options& options_;
     Terminal& terminal_;
     ResolvedSource source_;
+    std::vector<patroni::Partnership> saved_ = source_.client.partners.known;
     render::StatusStyle style_;
     WaitingLine waiting_{terminal_};
 };

@@ -140,9 +140,13 @@ std::string stall_text(const MemberHealth& standby) {
 }
 
 /// True if its PostgreSQL is hung, or if neither the DCS nor its port shows a sign of life.
-bool is_lost(const MemberHealth& standby) {
-    return standby.is_postgres_hung ||
-           (standby.role == Role::gone && standby.postgres_listens != true);
+bool is_lost(const MemberHealth& standby, const ClusterStatus& cluster) {
+    if (standby.role != Role::gone) {
+        return standby.is_postgres_hung;
+    }
+    // During a pause, Patroni is often stopped on purpose, and a firewall can hide the port.
+    const bool is_silent = standby.postgres && !standby.postgres_listens && cluster.paused != true;
+    return is_silent || standby.postgres_listens == false;
 }
 
 /// The primary lists a lost standby until wal_sender_timeout. In strict mode, or while the standby
@@ -155,7 +159,7 @@ Problems unconfirmed_problems(const ClusterStatus& cluster, const Standbys& stan
     std::vector<std::string> lost;
     for (const std::string& name : standbys.unconfirmed) {
         if (const MemberHealth* standby = cluster.find(name);
-            standby != nullptr && is_lost(*standby)) {
+            standby != nullptr && is_lost(*standby, cluster)) {
             lost.push_back(name);
         }
     }

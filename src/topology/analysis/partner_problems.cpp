@@ -22,6 +22,11 @@ void update_partnership(const SeenCluster& own, const SeenCluster& other,
     if (earlier == known.end() && !is_follower && !is_upstream) {
         return;
     }
+    // Without a leader, the DCS may lack the address of a primary that is still running.
+    if (earlier != known.end() &&
+        (own.status->leader() == nullptr || other.status->leader() == nullptr)) {
+        return;
+    }
     const bool keeps_direction = earlier != known.end() && is_follower == is_upstream;
     if (keeps_direction ? codec::is_same_site(earlier->follower, own.site) : is_follower) {
         std::swap(now.upstream, now.follower);
@@ -50,31 +55,43 @@ std::optional<std::uint64_t> lag_behind(const ClusterStatus& standby, const Clus
     return lag_bytes(end->lsn, reached->lsn);
 }
 
-void add_problem(ClusterStatus& cluster, const char* kind, std::string message) {
-    if (cluster.has_problem(kind)) {
-        return;
-    }
-    ClusterProblem problem{kind, "", std::move(message)};
-    set_severity(problem, cluster, false);
-    cluster.problems.push_back(std::move(problem));
-    if (cluster.verdict == Verdict::ok) {
-        cluster.verdict = Verdict::degraded;
-    }
+/// A site can have been read twice. Only a read with a leader tells something.
+const ClusterStatus* find_site(const std::vector<const SeenCluster*>& copies,
+                               const Partnership::Site& site) {
+    const auto found = std::ranges::find_if(copies, [&](const SeenCluster* copy) {
+        return codec::is_same_site(copy->site, site) && has_primary(*copy->status).has_value();
+    });
+    return found != copies.end() ? (*found)->status : nullptr;
 }
 
-void check_writes(ClusterStatus& cluster, const ClusterStatus& partner) {
+std::vector<ClusterProblem> find_write_problems(const ClusterStatus& cluster,
+                                                const ClusterStatus& partner) {
     const std::string name = "its partner " + in_quotes(partner.scope);
     if (!cluster.primaries_seen.empty() && !partner.primaries_seen.empty()) {
-        add_problem(cluster, problem_kind::writable_partner,
-                    name + " accepts writes too, on " + in_quotes(partner.primaries_seen.front()) +
-                        ". Keep the clients away from one of the two clusters, save the commits "
-                        "that only it has, and demote it");
+        return {{problem_kind::writable_partner, "",
+                 name + " accepts writes too, on " + in_quotes(partner.primaries_seen.front()) +
+                     ". Keep the clients away from one of the two clusters, save the commits "
+                     "that only it has, and demote it"}};
     }
     if (cluster.standby_leader && partner.standby_leader && follows(cluster, partner) &&
         follows(partner, cluster)) {
-        add_problem(cluster, problem_kind::no_writable_site,
-                    "this cluster and " + name +
-                        " follow each other, so neither accepts writes. Promote one of them");
+        return {{problem_kind::no_writable_site, "",
+                 "this cluster and " + name +
+                     " follow each other, so neither accepts writes. Promote one of them"}};
+    }
+    return {};
+}
+
+void check_writes(ClusterStatus& cluster, const ClusterStatus& partner) {
+    for (ClusterProblem& problem : find_write_problems(cluster, partner)) {
+        if (cluster.has_problem(problem.kind)) {
+            continue;
+        }
+        set_severity(problem, cluster, false);
+        cluster.problems.push_back(std::move(problem));
+        if (cluster.verdict == Verdict::ok) {
+            cluster.verdict = Verdict::degraded;
+        }
     }
 }
 
@@ -99,14 +116,10 @@ void compare_with_partners(ClusterStatus& cluster, const Partnership::Site& site
             continue;
         }
         PartnerStatus partner{.scope = other->scope, .is_upstream = other == &partnership.upstream};
-        const auto seen = std::ranges::find_if(copies, [&](const SeenCluster* copy) {
-            return codec::is_same_site(copy->site, *other);
-        });
-        if (seen != copies.end()) {
-            const ClusterStatus& status = *(*seen)->status;
-            partner.has_primary = has_primary(status);
-            partner.lag_bytes = partner.is_upstream ? lag_behind(cluster, status) : std::nullopt;
-            check_writes(cluster, status);
+        if (const ClusterStatus* seen = find_site(copies, *other)) {
+            partner.has_primary = has_primary(*seen);
+            partner.lag_bytes = partner.is_upstream ? lag_behind(cluster, *seen) : std::nullopt;
+            check_writes(cluster, *seen);
         }
         cluster.partners.push_back(std::move(partner));
     }

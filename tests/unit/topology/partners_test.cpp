@@ -33,11 +33,12 @@ ClusterStatus site(const std::string& name, std::string upstream = {}, const cha
     return cluster;
 }
 
-std::vector<topology::SeenCluster> seen(const std::vector<ClusterStatus>& clusters) {
+std::vector<topology::SeenCluster> seen(const std::vector<ClusterStatus>& clusters,
+                                        bool are_named = false) {
     std::vector<topology::SeenCluster> all;
     all.reserve(clusters.size());
     for (const ClusterStatus& cluster : clusters) {
-        all.push_back({&cluster, codec::site_of(cluster, "dcs")});
+        all.push_back({&cluster, codec::site_of(cluster, "dcs"), are_named});
     }
     return all;
 }
@@ -46,7 +47,7 @@ std::vector<Link> links_of(const ClusterStatus& own, const std::vector<ClusterSt
                            bool are_named = false, const std::vector<Partnership>& known = {}) {
     std::vector<Link> links;
     for (const auto& partner : topology::find_partners(
-             {&own, codec::site_of(own, "dcs")}, own.upstream, seen(others), are_named, known)) {
+             {&own, codec::site_of(own, "dcs")}, own.upstream, seen(others, are_named), known)) {
         links.push_back(partner.link);
     }
     return links;

@@ -108,6 +108,9 @@ TEST(SyncProblems, AListedStandbyWithoutASignOfLifeIsCritical) {
     standby.is_postgres_hung = false;
     picture.discovery.members.back().seen_at = WallTime();
     cluster_in(picture).members.pop_back();
+    picture.discovery.members.back().postgres.reset();
+    EXPECT_FALSE(picture.only().has_problem("standby_unseen")) << "its port was not checked";
+    picture.discovery.members.back().postgres = HostPort{"r", 5432};
     EXPECT_TRUE(picture.only().has_problem("standby_unseen"));
     standby.postgres_listens = true;
     EXPECT_FALSE(picture.only().has_problem("standby_unseen")) << "only its Patroni has stopped";
