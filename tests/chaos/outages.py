@@ -125,12 +125,21 @@ def joined(gaps, entries):
     return found
 
 
+def is_move(record, gap):
+    """The old site can also be promoted again."""
+    return any(are_standbys for _, are_standbys in record.are_all_standbys.between(gap.begin - DETECTION, gap.end))
+
+
 def split_at_failed_promotion(record, gap, entries):
-    """Returns two gaps if a new primary has got a fault as soon as it had responded to the console, and before any commit."""
+    """Returns two gaps if a new primary has got a fault or was demoted as soon as it had responded to the console, and before any commit."""
     for entry in entries:
         is_promotion = entry.at_most is not None and entry.leader != gap.old and record.dcs.holder(entry.end) == entry.leader
+        if not is_promotion or not gap.begin < entry.end < gap.end:
+            continue
         has_successor = any(entry.begin < other.begin < gap.end for other in entries)
-        if is_promotion and has_successor and gap.begin < entry.end < gap.end and failures_of(record, entry.leader, entry.end - PRECISION, entry.end + PRECISION):
+        has_failed = has_successor and failures_of(record, entry.leader, entry.end - PRECISION, entry.end + PRECISION)
+        was_demoted = record.are_all_standbys.last(entry.end + PRECISION)[1]
+        if has_failed or was_demoted:
             return [Gap(gap.begin, entry.end, gap.old, entry.leader), Gap(entry.end, gap.end, entry.leader, gap.new)]
     return [gap]
 
@@ -406,11 +415,6 @@ def error_of_limits(record, gap, entry):
     if round(entry.at_most - entry.at_least, 3) > (allowed := allowed_spread(record, gap)):
         return f"the limits are {entry.at_most - entry.at_least:.1f} s apart, but the manual allows {allowed:.1f} s"
     return None
-
-
-def is_move(record, gap):
-    """The old site can also be promoted again."""
-    return any(are_standbys for _, are_standbys in record.are_all_standbys.between(gap.begin - DETECTION, gap.end))
 
 
 def error_of(record, gap, entries):
