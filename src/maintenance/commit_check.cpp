@@ -89,6 +89,12 @@ bool blocks_commits(const ClusterStatus& now, const std::string& primary,
            });
 }
 
+bool has_confirming_standby(const ClusterStatus& now, const std::string& primary) {
+    return std::ranges::any_of(now.members, [&](const MemberHealth& member) {
+        return can_confirm_commits(now, member, primary);
+    });
+}
+
 Finding blocked_commits(Finding::Severity severity, const std::string& during) {
     return {.kind = Finding::Kind::no_standby,
             .severity = severity,

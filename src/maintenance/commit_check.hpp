@@ -18,6 +18,9 @@ namespace patroni::maintenance {
 bool blocks_commits(const ClusterStatus& now, const std::string& primary,
                     const advice::MemberFilter& is_missing);
 
+/// True if a replica could confirm the commits of this member as a primary.
+bool has_confirming_standby(const ClusterStatus& now, const std::string& primary);
+
 /// The finding that a change blocks commits `during`: "while pg2 restarts".
 Finding blocked_commits(Finding::Severity severity, const std::string& during);
 

@@ -5,6 +5,7 @@
 #include "base/text.hpp"
 #include "change/plan_parts.hpp"
 #include "maintenance/catch_up_wait.hpp"
+#include "maintenance/commit_check.hpp"
 #include "maintenance/findings.hpp"
 #include "maintenance/read_partners.hpp"
 #include "settings/setting_value.hpp"
@@ -37,14 +38,42 @@ std::optional<WalPosition> end_of_wal(const ClusterStatus& cluster) {
     return position_of(end, leader != nullptr ? leader->timeline : std::nullopt);
 }
 
+/// The dynamic configuration after the change.
+Value config_after(const OperationPlan& plan) {
+    Value config = plan.seen.config.is_null() ? Value::object() : plan.seen.config;
+    if (const auto* demote = std::get_if<DemoteCluster>(&plan.action)) {
+        settings::patch_config(config, change::standby_patch(demote->source, config));
+    } else if (std::holds_alternative<PromoteCluster>(plan.action)) {
+        settings::patch_config(config, Value::object({{"standby_cluster", Value()}}));
+    } else if (const auto* edit = std::get_if<ChangeConfig>(&plan.action)) {
+        if (edit->replaces) {
+            return edit->patch;
+        }
+        settings::patch_config(config, edit->patch);
+    }
+    return config;
+}
+
 /// The upstream of the cluster after a demotion, or before a promotion.
 std::string upstream_in(const OperationPlan& plan) {
-    if (const auto* demote = std::get_if<DemoteCluster>(&plan.action)) {
-        Value config = Value::object();
-        settings::patch_config(config, change::standby_patch(demote->source, config));
-        return settings::upstream_of(config);
+    return settings::upstream_of(plan.seen.standby_cluster ? plan.seen.config : config_after(plan));
+}
+
+/// True if both histories have this timeline, but another promotion has begun it.
+bool has_begun_differently(std::int64_t timeline, const std::vector<HistoryEntry>& one,
+                           const std::vector<HistoryEntry>& other) {
+    const auto first = std::ranges::find(one, timeline - 1, &HistoryEntry::timeline);
+    const auto second = std::ranges::find(other, timeline - 1, &HistoryEntry::timeline);
+    if (first == one.end() || second == other.end()) {
+        return false;
     }
-    return settings::upstream_of(plan.seen.config);
+    return first->lsn != second->lsn ||
+           (first->new_leader && second->new_leader && first->new_leader != second->new_leader);
+}
+
+bool is_strict(const Value& config) {
+    return settings::is_synchronous(config) && settings::commits_wait_for_standby(config) &&
+           settings::is_truthy(config.find("synchronous_mode_strict"));
 }
 
 /// The scope alone would be ambiguous, because both sites can have the same one.
@@ -52,9 +81,19 @@ std::string name_of(const Partner& partner) {
     return "the partner " + in_quotes(partner.status.scope);
 }
 
+/// The other site must not get the password of this one.
+Requests requests_without_login(Session& session) {
+    Seeds seeds;
+    seeds.kind = Seeds::Kind::members;
+    MemberOptions options;
+    options.tls = session.options().member.tls;
+    return Requests(session.loop(), std::move(seeds), options, {});
+}
+
 class SiteChecker {
 public:
-    SiteChecker(Session& session, const ClusterStatus& own) : session_(session), own_(own) {}
+    SiteChecker(Session& session, const OperationPlan& plan, const ClusterStatus& own)
+        : session_(session), plan_(plan), own_(own), requests_(requests_without_login(session)) {}
 
     SiteCheck take_result() { return std::move(result_); }
 
@@ -62,7 +101,21 @@ public:
         result_.findings.push_back(make_warning(kind, "", std::move(message)));
     }
 
+    void check_pause() {
+        if (own_.paused == true) {
+            refuse(Finding::Kind::paused,
+                   "the cluster is paused, so Patroni would change its role only when it is "
+                   "resumed. Resume it first",
+                   Harm::downtime);
+        }
+    }
+
     void check_promotion(const std::vector<Partner>& partners) {
+        if (own_.standby_leader && is_strict(config_after(plan_)) &&
+            !has_confirming_standby(own_, *own_.standby_leader)) {
+            result_.findings.push_back(
+                blocked_commits(Finding::Severity::doubt, "after the promotion"));
+        }
         for (const Partner& partner : partners) {
             if (partner.link == Partner::Link::unknown) {
                 warn_of_copy(partner);
@@ -96,13 +149,15 @@ public:
     }
 
 private:
-    void refuse(Finding::Kind kind, std::string message) {
+    enum class Harm { loss, downtime };
+
+    void refuse(Finding::Kind kind, std::string message, Harm harm = Harm::loss) {
         Finding finding = make_warning(kind, "", std::move(message));
         if (!session_.loop().options().anyway) {
             finding.severity = Finding::Severity::refusal;
             finding.message += ", or make the change anyway";
         }
-        finding.loses_data = true;
+        finding.loses_data = harm == Harm::loss;
         result_.findings.push_back(std::move(finding));
     }
 
@@ -135,8 +190,10 @@ private:
                               byte_size_text(lag_bytes(end->lsn, reached->lsn)) +
                               " of the WAL of " + name_of(old) + ". Repair its replication first");
         }
-        if (was_demoted(old) && end->timeline && reached->timeline == end->timeline &&
-            !result_.loses_wal) {
+        // A site that is ahead can have another history with the same timeline number.
+        const bool is_at_same_end =
+            end->timeline && reached->timeline == end->timeline && reached->lsn == end->lsn;
+        if (was_demoted(old) && is_at_same_end && !result_.loses_wal) {
             result_.loses_wal = false;
             result_.findings.push_back(make_note(Finding::Kind::candidate_behind, "",
                                                  "this cluster has all WAL of " + name_of(old)));
@@ -156,11 +213,14 @@ private:
                           "the new upstream is in the cluster " + in_quotes(site.scope) +
                               ", which has another system identifier. Name another server");
         }
+        const std::string upstream = upstream_in(plan_);
+        if (!upstream.empty() && !topology::has_server(site, upstream)) {
+            warn(Finding::Kind::not_checked, "no member of " + name_of(next) +
+                                                 " publishes the address " + in_quotes(upstream) +
+                                                 ". Make sure that it leads there");
+        }
         if (site.primary) {
-            return warn(Finding::Kind::was_primary,
-                        name_of(next) +
-                            " accepts writes too. Save the commits that only this "
-                            "cluster has, because they are discarded");
+            return check_second_primary(next);
         }
         // The last segment is archived only when the primary stops.
         if (site.standby_leader && site.leader()->replication_state == "in archive recovery") {
@@ -173,6 +233,11 @@ private:
             warn(Finding::Kind::not_checked,
                  "it is unknown whether " + name_of(next) +
                      " has all WAL, because a leader does not report its position");
+        } else if (is_ahead_of_primary(*reached)) {
+            refuse(Finding::Kind::newer_timeline,
+                   name_of(next) +
+                       " has WAL that this cluster has not written, so their histories "
+                       "differ. Rebuild it from this cluster first");
         } else if (reached->lsn < end->lsn) {
             refuse(Finding::Kind::candidate_behind,
                    name_of(next) + " lacks " + byte_size_text(lag_bytes(end->lsn, reached->lsn)) +
@@ -181,6 +246,45 @@ private:
             warn(Finding::Kind::not_checked, "it is unknown whether " + name_of(next) +
                                                  " has all WAL, because it is on another timeline");
         }
+    }
+
+    /// Patroni compares only the numbers of timelines. If two of them are equal, it does not
+    /// rewind, and PostgreSQL replays the WAL of another history.
+    void check_second_primary(const Partner& next) {
+        warn(Finding::Kind::was_primary, name_of(next) +
+                                             " accepts writes too. Save the commits that only this "
+                                             "cluster has, because they are discarded");
+        const MemberHealth* other = next.status.leader();
+        const auto timeline = own_.leader() != nullptr ? own_.leader()->timeline : std::nullopt;
+        if (!timeline || !other->timeline || *timeline > *other->timeline) {
+            return;
+        }
+        if (*timeline == *other->timeline ||
+            has_begun_differently(*timeline, history_of(*own_.leader()), history_of(*other))) {
+            refuse(Finding::Kind::newer_timeline,
+                   "both sites have a timeline " + std::to_string(*timeline) +
+                       " of their own. Patroni would not rewind this cluster, and its data would "
+                       "be damaged. Switch over in it until its timeline is above " +
+                       std::to_string(*other->timeline) + ", or rebuild it");
+        }
+    }
+
+    std::vector<HistoryEntry> history_of(const MemberHealth& primary) {
+        if (!primary.discovered.api || primary.reports_failsafe) {
+            return {};
+        }
+        auto history = requests_.get_history(*primary.discovered.api);
+        return history ? std::move(history->entries) : std::vector<HistoryEntry>();
+    }
+
+    /// The primary is queried after the standby, which cannot be ahead of that position.
+    bool is_ahead_of_primary(const WalPosition& standby) {
+        const MemberHealth* primary = own_.leader();
+        if (primary == nullptr || !primary->discovered.api || standby.lsn <= primary->lsn) {
+            return false;
+        }
+        const auto now = requests_.get_status(*primary->discovered.api);
+        return now && now->location && standby.lsn > *now->location;
     }
 
     /// Waits until the standby leader has the WAL up to `end`. Patroni reports its new timeline
@@ -194,18 +298,12 @@ private:
         const PolledMembers polled{.system_identifier = standby.system_identifier.value_or(""),
                                    .apis = {{leader->name, *leader->discovered.api}}};
         StepLoop& loop = session_.loop();
-        // The other site must not get the password of this one.
-        Seeds seeds;
-        seeds.kind = Seeds::Kind::members;
-        MemberOptions without_login;
-        without_login.tls = session_.options().member.tls;
-        Requests requests(loop, std::move(seeds), without_login, {});
         // With a timeout, the change needs the other half.
         const auto deadline = steady_clock::now() + std::min(k_catch_up_time, loop.time_left() / 2);
         while (reached && !has_caught_up(reached, end) && steady_clock::now() < deadline &&
                !loop.is_cancelled()) {
             loop.sleep(poll_interval(1));
-            for (const auto& [name, status] : requests.poll(polled, k_member_poll_timeout)) {
+            for (const auto& [name, status] : requests_.poll(polled, k_member_poll_timeout)) {
                 if (const auto position = position_of(status.standby_position(), status.timeline)) {
                     reached = position;
                 }
@@ -215,22 +313,26 @@ private:
     }
 
     Session& session_;
+    const OperationPlan& plan_;
     const ClusterStatus& own_;
+    Requests requests_;
     SiteCheck result_;
 };
 
 }  // namespace
 
 bool moves_writes(const OperationPlan& plan) {
-    if (plan.seen.standby_cluster) {
-        return std::holds_alternative<PromoteCluster>(plan.action);
-    }
-    return std::holds_alternative<DemoteCluster>(plan.action);
+    const bool can_move = std::holds_alternative<PromoteCluster>(plan.action) ||
+                          std::holds_alternative<DemoteCluster>(plan.action) ||
+                          std::holds_alternative<ChangeConfig>(plan.action);
+    return can_move &&
+           settings::is_standby_cluster(config_after(plan)) != plan.seen.standby_cluster;
 }
 
 Result<SiteCheck> check_sites(Session& session, const OperationPlan& plan, const ClusterStatus& own,
                               const std::optional<Seeds>& named_partner) {
-    SiteChecker checker(session, own);
+    SiteChecker checker(session, plan, own);
+    checker.check_pause();
     const auto [partners, error] = read_partners(session, own, upstream_in(plan), named_partner);
     if (error) {
         checker.warn(Finding::Kind::not_checked,

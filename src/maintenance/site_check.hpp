@@ -1,4 +1,5 @@
 // The checks of PromoteCluster and DemoteCluster, which move the writes to another site.
+// ChangeConfig can do the same.
 #pragma once
 
 #include "maintenance/session.hpp"

@@ -62,6 +62,15 @@ class TwoSites(LabTestCase):
             return site.status().get("replication_state") == "streaming" and site.get("/standby-leader")[0] == 200
         wait_until(f"{site.name} streams", streams, 120)
 
+    @staticmethod
+    def promote_again(site, until):
+        """After a crash, Patroni starts its only member as a standby, and promotes it to the next timeline."""
+        while (timeline := site.status()["timeline"]) < until:
+            site.kill()
+            site.resume()
+            wait_until("the next timeline", lambda timeline=timeline: site.is_primary() and site.status().get("timeline", 0) > timeline, 120)
+        wait_until("the history has it", lambda: len(site.get("/history")[1]) == timeline - 1, 60)
+
     def follow(self, site, port):
         site.request("PATCH", "/config", json.dumps({"standby_cluster": {"port": port}}))
 
@@ -91,6 +100,17 @@ class TwoSites(LabTestCase):
         self.assert_refused(self.change("promote-cluster", self.west), "still accepts writes")
         self.assert_refused(self.change("promote-cluster", self.west, "--partner", self.east.api_url, source=self.west.api_url), "still accepts writes")
         self.assert_refused(self.demote(self.east, self.east), "of this cluster")
+        self.assert_refused(self.change("edit-config", self.west, "standby_cluster=null"), "still accepts writes")
+
+    def test_1_the_plan_has_what_would_stop_the_writes(self):
+        elsewhere = self.change("demote-cluster", self.east, "--host", "127.0.0.1", "--port", str(free_port()), "--dry-run")
+        self.assertIn("publishes the address", elsewhere.out)
+        strict = self.change("edit-config", self.west, "standby_cluster=null", "synchronous_mode=true", "synchronous_mode_strict=true",
+                             "--anyway", "--dry-run")
+        self.assertIn("blocks all commits", strict.out)
+        self.assert_exit(self.change("pause", self.east), 0)
+        self.assert_refused(self.demote(self.east, self.west), "is paused")
+        self.assert_exit(self.change("resume", self.east), 0)
 
     def test_2_a_move_over_a_cut_link_is_refused(self):
         self.cut_off(self.west)
@@ -149,8 +169,18 @@ class TwoSites(LabTestCase):
         self.assertEqual(http_client.request("POST", url, json.dumps({"partner": "west"}), headers={"X-Patctl": "1"})[0], 200)
         wait_until("no alert", lambda: not self.alerts(), 120)
 
-    def test_8_the_failed_site_is_demoted(self):
+    def test_8_it_is_not_demoted_with_the_same_timeline_number(self):
+        self.promote_again(self.east, until=self.west.status()["timeline"])
+        self.assert_refused(self.demote(self.east, self.west), "would not rewind")
+        self.promote_again(self.west, until=self.east.status()["timeline"] + 1)
+        self.assert_refused(self.demote(self.east, self.west), "would not rewind")
+
+    def test_9_with_a_higher_timeline_it_is_rewound(self):
+        self.east.sql("INSERT INTO orders VALUES (3)")
+        self.west.sql("INSERT INTO orders VALUES (4)")
+        self.promote_again(self.east, until=self.west.status()["timeline"] + 1)
         result = self.demote(self.east, self.west)
         self.assert_exit(result, 0)
         self.assertIn("accepts writes too", result.out)
         self.wait_for_stream(self.east)
+        wait_until("it has the rows of west", lambda: self.east.sql("SELECT sum(id) FROM orders") == "7", 60)

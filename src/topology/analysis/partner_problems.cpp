@@ -52,6 +52,11 @@ std::optional<std::uint64_t> lag_behind(const ClusterStatus& standby, const Clus
     if (!standby.standby_leader || !reached || !end || !are_comparable(*reached, *end)) {
         return std::nullopt;
     }
+    // A standby that is ahead was read later, or has another history.
+    const bool is_streaming = standby.leader()->replication_state == "streaming";
+    if (reached->lsn > end->lsn && !is_streaming) {
+        return std::nullopt;
+    }
     return lag_bytes(end->lsn, reached->lsn);
 }
 

@@ -107,6 +107,9 @@ TEST(Partners, ShowTheLagOfTheStandbyClusterOnTheSameTimeline) {
     std::vector<Partnership> known;
     EXPECT_EQ(compared(west, {east}, known).partners.at(0).lag_bytes, 3000U);
     EXPECT_EQ(compared(east, {west}, known).partners.at(0).lag_bytes, std::nullopt);
+    west.members[0].received_lsn = Lsn(9000);
+    EXPECT_EQ(compared(west, {east}, known).partners.at(0).lag_bytes, std::nullopt) << "diverged";
+    west.members[0].received_lsn = Lsn(2000);
     west.members[0].timeline = 1;
     EXPECT_EQ(compared(west, {east}, known).partners.at(0).lag_bytes, std::nullopt);
 }
