@@ -92,6 +92,16 @@ void add_partnership(std::vector<Partnership>& known, Partnership partnership) {
     }
 }
 
+bool remove_partner(std::vector<Partnership>& known, const ClusterStatus& own, std::string source,
+                    const std::string& scope) {
+    const Site site = site_of(own, std::move(source));
+    const auto is_ended = [&](const Partnership& partnership) {
+        const Site* partner = partner_in(partnership, own.system_identifier.value_or(""), site);
+        return partner != nullptr && partner->scope == scope;
+    };
+    return std::erase_if(known, is_ended) > 0;
+}
+
 Value rows_of(const std::vector<Partnership>& partnerships) {
     return array_of(partnerships, [](const Partnership& one) {
         return Value::object({{"system_identifier", one.system_identifier},

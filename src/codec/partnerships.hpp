@@ -27,6 +27,10 @@ bool has_same_sites(const Partnership& one, const Partnership& other);
 /// Replaces a partnership of the same sites. Of more than a thousand, the oldest is dropped.
 void add_partnership(std::vector<Partnership>& known, Partnership partnership);
 
+/// Removes the partners of `own` that have this scope. Returns false if there is none.
+bool remove_partner(std::vector<Partnership>& known, const ClusterStatus& own, std::string source,
+                    const std::string& scope);
+
 Value rows_of(const std::vector<Partnership>& partnerships);
 /// Skips invalid rows.
 std::vector<Partnership> partnerships_of(const Value& rows);

@@ -1,6 +1,7 @@
 #include "config/known_partners.hpp"
 
 #include "codec/partnerships.hpp"
+#include "codec/source_name.hpp"
 #include "config/cache_files.hpp"
 
 namespace patroni::config {
@@ -35,10 +36,14 @@ void save_partnerships(const std::vector<Partnership>& seen, const Environment& 
     }
 }
 
-void forget_partnership(const Partnership& ended, const Environment& environment) {
+bool forget_partner(const std::string& scope, const ClusterStatus& cluster, const Seeds& source,
+                    const Environment& environment) {
     auto all = load_partnerships(environment);
-    std::erase_if(all, [&](const Partnership& one) { return codec::has_same_sites(one, ended); });
+    if (!codec::remove_partner(all, cluster, codec::source_of_site(source), scope)) {
+        return false;
+    }
     write(all, environment);
+    return true;
 }
 
 }  // namespace patroni::config

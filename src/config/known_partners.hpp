@@ -4,8 +4,10 @@
 
 #include "config/environment.hpp"
 
+#include <patroni/seeds.hpp>
 #include <patroni/status.hpp>
 
+#include <string>
 #include <vector>
 
 namespace patroni::config {
@@ -15,6 +17,8 @@ std::vector<Partnership> load_partnerships(const Environment& environment);
 /// The others in the file stay.
 void save_partnerships(const std::vector<Partnership>& seen, const Environment& environment);
 
-void forget_partnership(const Partnership& ended, const Environment& environment);
+/// Returns false if the cluster, which is from `source`, has no partner with this scope.
+bool forget_partner(const std::string& scope, const ClusterStatus& cluster, const Seeds& source,
+                    const Environment& environment);
 
 }  // namespace patroni::config

@@ -50,12 +50,7 @@ void PartnerWatch::compare(WatchedStore& store, const WatchedCluster& cluster,
 
 bool PartnerWatch::forget(const WatchedStore& store, const WatchedCluster& cluster,
                           const std::string& scope) {
-    const std::string identifier = cluster.status().system_identifier.value_or("");
-    const auto own = site_of(cluster.status(), store.name());
-    return std::erase_if(known_, [&](const patroni::Partnership& partnership) {
-               const auto* partner = patroni::codec::partner_in(partnership, identifier, own);
-               return partner != nullptr && partner->scope == scope;
-           }) > 0;
+    return patroni::codec::remove_partner(known_, cluster.status(), store.name(), scope);
 }
 
 }  // namespace console

@@ -1,7 +1,5 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "codec/partnerships.hpp"
-#include "codec/source_name.hpp"
 #include "config/known_members.hpp"
 #include "config/known_partners.hpp"
 #include "patctl/commands/commands.hpp"
@@ -161,26 +159,6 @@ void print_problems(const StatusReport& report, Terminal& terminal) {
     }
 }
 
-/// Returns false if no cluster of the report has a partner with this scope.
-bool forget_partner(const std::string& scope, const Options& options, const ResolvedSource& source,
-                    const StatusReport& report, const Terminal& terminal) {
-    bool has_found = false;
-    for (const patroni::ClusterStatus& cluster : report.clusters) {
-        const auto site =
-            patroni::codec::site_of(cluster, patroni::codec::source_of_site(source.seeds));
-        for (const patroni::Partnership& partnership : report.partnerships) {
-            const auto* partner = patroni::codec::partner_in(
-                partnership, cluster.system_identifier.value_or(""), site);
-            if (partner != nullptr && partner->scope == scope &&
-                is_wanted(cluster.scope, options)) {
-                forget_partnership(partnership, terminal.environment);
-                has_found = true;
-            }
-        }
-    }
-    return has_found;
-}
-
 void forget_names(const Options& options, ResolvedSource& source, Terminal& terminal) {
     StatusReport report;
     try {
@@ -189,8 +167,15 @@ void forget_names(const Options& options, ResolvedSource& source, Terminal& term
         report = {};  // Known members can be removed without a report.
     }
     for (const std::string& name : options.forgotten) {
-        if (!forget_member(name, options.scope, source.seeds, report, terminal.environment) &&
-            !forget_partner(name, options, source, report, terminal)) {
+        bool is_known =
+            forget_member(name, options.scope, source.seeds, report, terminal.environment);
+        for (const patroni::ClusterStatus& cluster : report.clusters) {
+            if (is_wanted(cluster.scope, options) &&
+                forget_partner(name, cluster, source.seeds, terminal.environment)) {
+                is_known = true;
+            }
+        }
+        if (!is_known) {
             terminal.err("patctl: no partner and no missing member is named " + render::safe(name) +
                          "\n");
         }
