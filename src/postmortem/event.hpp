@@ -16,6 +16,7 @@ enum class Kind : std::uint8_t {
     name,  ///< Only tells whose log it is.
     leads,
     follows,
+    leads_standby_cluster,
     lock_free,
     lags,
     paused,

@@ -247,6 +247,19 @@ Incident stray_incident(const Outage& outage) {
             .timeline = timeline_of(outage, outage.end->time)};
 }
 
+Incident cluster_promotion(const Outage& outage) {
+    Incident incident{.began = outage.first_sign->time,
+                      .cause = "cluster_promoted",
+                      .explanation = "The standby cluster was promoted.",
+                      .data = "Unknown. Only its upstream cluster can show what it lacks."};
+    incident.has_ended = outage.end != nullptr;
+    if (outage.end != nullptr) {
+        incident.new_leader = outage.successor();
+    }
+    incident.timeline = timeline_of(outage, incident.began);
+    return incident;
+}
+
 /// The history has the promotions of members whose logs are missing.
 void add_promotions(const std::vector<HistoryEntry>& history, const PostmortemReport& report,
                     Events& events) {
@@ -264,6 +277,9 @@ void add_promotions(const std::vector<HistoryEntry>& history, const PostmortemRe
 Incident incident_of(const Outage& outage, const ClusterPast& cluster) {
     if (outage.is_stray) {
         return stray_incident(outage);
+    }
+    if (outage.is_cluster_promotion) {
+        return cluster_promotion(outage);
     }
     const Causes causes = failures_of(outage);
     Incident incident{.has_ended = outage.end != nullptr};

@@ -110,8 +110,19 @@ Kind kind_of_failed_request(std::string_view text) {
                                                 : Kind::api_failed;
 }
 
+/// Of a member that follows no leader. `text` is the message after "no action. I am (".
+Kind kind_of_heartbeat(std::string_view text) {
+    if (contains(text, "the leader with the lock")) {
+        return Kind::leads;
+    }
+    if (contains(text, "the standby leader with the lock")) {
+        return Kind::leads_standby_cluster;
+    }
+    return contains(text, "), ") ? Kind::name : Kind::paused;
+}
+
 bool is_heartbeat(Kind kind) {
-    return kind == Kind::leads || kind == Kind::follows;
+    return kind == Kind::leads || kind == Kind::follows || kind == Kind::leads_standby_cluster;
 }
 
 /// These come in each HA loop, or from each session, as long as the trouble lasts.
@@ -231,10 +242,7 @@ void LogScanner::read_message(std::string_view line, std::size_t position, const
     } else if (kind == Kind::follows) {
         member_ = word_at(after, ")");
         subject = word_after(after, "following a leader (", ")");
-        kind = !subject.empty()                              ? Kind::follows
-               : contains(after, "the leader with the lock") ? Kind::leads
-               : contains(after, "), ")                      ? Kind::name
-                                                             : Kind::paused;
+        kind = subject.empty() ? kind_of_heartbeat(after) : Kind::follows;
     } else if (kind == Kind::api_failed) {
         subject = word_at(after, ":");
         kind = kind_of_failed_request(after);

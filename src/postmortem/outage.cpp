@@ -48,7 +48,27 @@ public:
     std::vector<Outage> outages() && { return std::move(outages_); }
 
 private:
+    /// A standby cluster has no primary that could fail. Returns false for any other cluster.
+    bool read_in_standby_cluster(const Event& event) {
+        // The outage of a demoted primary lasts until the next promotion.
+        if (event.kind == Kind::leads_standby_cluster && (!open_ || open_->leader.empty())) {
+            open_.reset();
+            leader_.clear();
+            is_standby_cluster_ = true;
+        } else if (is_standby_cluster_ &&
+                   is(event, {Kind::promoted, Kind::promoting, Kind::ready, Kind::leads})) {
+            open_ = Outage{"", &event};
+            open_->is_cluster_promotion = true;
+            is_standby_cluster_ = false;
+            has_stopped_ = true;
+        }
+        return is_standby_cluster_;
+    }
+
     void read(const Event& event) {
+        if (read_in_standby_cluster(event)) {
+            return;
+        }
         if (!open_ && leader_.empty()) {
             leader_ = first_leader(event);
         }
@@ -189,7 +209,9 @@ private:
             begin, end == nullptr ? limit : std::find_if(end + 1, limit, [&](const Event& one) {
                 return !is_coarse || one.time >= end->time + 1s;
             })};
-        find_leader(outage);
+        if (!outage.is_cluster_promotion) {
+            find_leader(outage);
+        }
         const std::span later(outage.during.data() + outage.during.size(), limit);
         const Event* again = first(later, [&](const Event& one) {
             return one.member == outage.leader &&
@@ -212,6 +234,7 @@ private:
     std::vector<Outage> outages_;
     std::string leader_;
     std::optional<Outage> open_;
+    bool is_standby_cluster_ = false;
     bool has_stopped_ = false;  ///< The PostgreSQL of the leader, in the open outage.
 };
 

@@ -26,6 +26,7 @@ struct Outage {
     /// The member of `end` was promoted without Patroni, while the leader went on. Then `leader` is
     /// that member.
     bool is_stray = false;
+    bool is_cluster_promotion = false;  ///< Of a standby cluster, so there is no old leader.
 
     /// Returns the leader at the end, which must exist.
     const std::string& successor() const {

@@ -13,7 +13,7 @@ OF_SERVICE = {
     ("PostgreSQL", "killed"): {"postgres_crashed"}, ("PostgreSQL", "restarted"): {"postgres_crashed"},
     ("PostgreSQL", "frozen"): {"patroni_stalled"}}  # Patroni waits for it
 OF_COMMAND = {"switchover": {"switchover"}, "failover": {"manual_failover"}, "restart": {"switchover", "postgres_restarted"},
-              "demote-cluster": {"cluster_demoted"},
+              "demote-cluster": {"cluster_demoted"}, "promote-cluster": {"cluster_promoted"},
               "drain": {"switchover", "patroni_stopped"}}  # The operator then shuts the host down.
 
 

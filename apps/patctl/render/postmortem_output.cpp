@@ -29,6 +29,9 @@ std::string length_text(std::chrono::milliseconds time) {
 }
 
 std::string title_of(const Incident& incident) {
+    if (incident.cause == "cluster_promoted") {
+        return "promotion of the standby cluster";
+    }
     const std::string old_leader = shown_word(incident.old_leader.value_or(""));
     const bool is_planned = incident.cause == "switchover" && incident.other_causes.empty();
     const bool is_open = incident.cause == "unknown" || incident.cause == "switchover";

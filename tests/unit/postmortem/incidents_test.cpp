@@ -32,6 +32,22 @@ TEST(Incidents, TheDemotionOfAClusterIsNoStopOfPatroni) {
     EXPECT_EQ(report.incidents[0].wal_discarded, std::nullopt);
 }
 
+// Found by tests/chaos, seed 7482.
+TEST(Incidents, ThePromotionOfAStandbyClusterIsNoFailover) {
+    const auto at = [](std::chrono::milliseconds time) { return WallTime(400'000h + time); };
+    const auto report = find_incidents({{Kind::leads_standby_cluster, at(100ms), true, "a"},
+                                        {Kind::api_unreachable, at(20'100ms), true, "b", "a"},
+                                        {Kind::leads_standby_cluster, at(21'100ms), true, "b"},
+                                        {Kind::recovers, at(40'100ms), true, "a"},
+                                        {Kind::promoted, at(90'100ms), true, "b"},
+                                        {Kind::shutdown, at(90'200ms), true, "a"},
+                                        {Kind::ready, at(90'300ms), true, "b"}});
+    ASSERT_EQ(report.incidents.size(), 1U);
+    EXPECT_EQ(report.incidents[0].cause, "cluster_promoted");
+    EXPECT_EQ(report.incidents[0].old_leader, std::nullopt);
+    EXPECT_EQ(report.incidents[0].new_leader, "b");
+}
+
 // Found by tests/chaos, seed 876535.
 TEST(Incidents, ARestartBeforeTheLastHeartbeatIsNoCause) {
     const auto at = [](std::chrono::milliseconds time) { return WallTime(400'000h + time); };
