@@ -95,6 +95,7 @@ stated(None, CONSOLE, "no synchronous standby responds, but one may still confir
 stated(None, CONSOLE, "outage lies between two polls")
 stated(None, CONSOLE, "not recorded, because a standby cluster has no outages")
 stated(None, CONSOLE, "the only standby that streams without a delay is lost | the lower limit can be 0")
+NEXT_CONFIRMATION = stated(10, CONSOLE, "waiting commits resume only with its next confirmation, up to {} s later")
 AFTER_EXPIRY = stated(1, CONSOLE, "so the lower limit begins {} s after the lock has expired")
 stated(None, CONSOLE, "the synchronous standby of a busy primary is lost | up to a poll interval further apart, plus the time that a poll waits for a standby")
 stated(None, CONSOLE, "further commits begin to wait for a lost standby that the primary still lists | the other standbys replay them, so the lower limit covers only the longest time without one")

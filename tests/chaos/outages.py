@@ -29,6 +29,7 @@ from limits import (
     AFTER_EXPIRY,
     BUSY_POLL,
     LATE_STAMP,
+    NEXT_CONFIRMATION,
     NO_RESPONSE,
     POLL_TIMEOUT,
     PRECISION,
@@ -277,6 +278,15 @@ def seconds_until_a_resent_confirmation(record, gap):
     return INTERVAL * sum(awaits_resent_confirmation(record, gap.new, at) for at in moments(gap.begin, gap.end - INTERVAL))
 
 
+def seconds_until_an_unchosen_standby_confirms(record, gap):
+    """In strict mode, any standby is synchronous while Patroni has chosen none."""
+    def is_waiting(at):
+        return synchronous_standbys(record, gap.new, at) and record.dcs.names_no_standby(at)
+    if not record.shape.is_strict or not is_waiting(gap.end - PRECISION):
+        return 0
+    return min(INTERVAL * sum(bool(is_waiting(at)) for at in moments(gap.begin, gap.end)), NEXT_CONFIRMATION)
+
+
 def delay_of_patroni(record, gap, member):
     """Returns the longest time for which the console waited for this member without a break, near the end of the outage."""
     polls = {host: [one for one in requests if one.address == record.console.address] for host, requests in record.requests.items()}
@@ -401,7 +411,8 @@ def unrecorded_seconds(record, gap):
     if gap.old == gap.new:  # A time without any commit is an outage, also before a replayed one.
         until_replay = gap._replace(end=gap.begin + seconds_of_replay_without_the_lock(record, gap))
         at_the_begin = INTERVAL * len(commits_without_the_lock(record, until_replay))
-    return at_the_begin + max(seconds_without_a_trace(record, gap), seconds_until_a_resent_confirmation(record, gap))
+    return at_the_begin + max(seconds_without_a_trace(record, gap), seconds_until_a_resent_confirmation(record, gap),
+                              seconds_until_an_unchosen_standby_confirms(record, gap))
 
 
 def error_of_limits(record, gap, entry):

@@ -1,11 +1,13 @@
 """The planted cases for the invariant "true outages" in which commits wait for a synchronous standby."""
 
 
+import invariants
 import outages
-from documents import Status
+from documents import Operation, Status
 from faults import Cut
 from planted_outages import an_entry_without_an_outage_has_a_high_upper_limit
 from planting import insert, is_allowed_by, overwrite, remove, violates
+from record import Change
 from witnesses import Request
 
 
@@ -233,3 +235,44 @@ def an_entry_ends_before_the_standby_has_its_wal_again(calm):
 def an_entry_ends_when_an_asynchronous_standby_has_its_wal_again(calm):
     calm.resend_wal(calm.other_replica)
     calm.add_outage_entry(14, 15.5)
+
+
+def wait_for_unchosen_standby(calm, is_strict):
+    calm.record.shape = calm.record.shape._replace(is_strict=is_strict)
+    calm.stop_writes(6)
+    calm.lose_synchronous_standby(seconds_later=1)
+    overwrite(calm.record.synchronous_standbys[calm.primary], calm.at + 2, calm.end, [calm.other_replica])
+    calm.add_outage_entry(1, 2.5)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def an_entry_ends_before_an_unchosen_standby_confirms(calm):
+    wait_for_unchosen_standby(calm, is_strict=True)
+
+
+@violates(outages.outages_are_recorded)
+def an_entry_ends_as_early_without_strict_mode(calm):
+    wait_for_unchosen_standby(calm, is_strict=False)
+
+
+def stop_writes_of_the_site(calm, is_move):
+    calm.stop_writes(20)
+    overwrite(calm.record.are_all_standbys, calm.at, calm.at + 19, is_move)
+    overwrite(calm.record.are_all_standbys, calm.at + 20, calm.end, False)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def a_move_has_no_entry(calm):
+    stop_writes_of_the_site(calm, is_move=True)
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_beside_a_standby_cluster_has_no_entry(calm):
+    stop_writes_of_the_site(calm, is_move=False)
+
+
+@violates(invariants.commands_report_their_loss)
+def a_promoted_site_lacks_a_row(calm):
+    calm.lose_row()
+    calm.promote_replica()
+    insert(calm.record.changes, calm.at + 5, Change(calm.at - 1, calm.at + 5, "promote-cluster west", None, 0, [Operation(False, None, [], 0)]))
