@@ -233,6 +233,9 @@ void Leadership::on_poll(const ClusterStatus& status, bool is_down, WallTime now
     if (is_down || may_be_blocked || std::ranges::count(status.primaries_seen, leader->name) == 0) {
         return;
     }
+    if (writes_.has_responded_while_waiting(status, *leader)) {
+        return;
+    }
     auto outage = writes_.on_writer(status, *leader, now);
     if (is_changing_) {
         return finish_change(std::move(outage));

@@ -342,6 +342,12 @@ bool WriteMeter::may_be_blocked(const ClusterStatus& status, WallTime now) {
     return doubt_ == Doubt::open;
 }
 
+bool WriteMeter::has_responded_while_waiting(const ClusterStatus& status,
+                                             const MemberHealth& primary) const {
+    return state_.down_since && signs_.may_have_waited && primary.observed_at < sync_changed_at_ &&
+           !is_at_end_of_poll(latest_commit(status, state_.clock_lag), status);
+}
+
 void WriteMeter::on_lock_lost(std::optional<bool> is_planned) {
     // The primary of a switchover stops before it releases the lock.
     if (!std::exchange(signs_.has_lost_lock, true) || is_planned == true) {

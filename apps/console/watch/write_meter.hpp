@@ -66,6 +66,10 @@ public:
     void on_free_lock_taken(patroni::WallTime at) { downtime_.on_free_lock_taken(at); }
     /// True if commits wait for a standby that is not known to work. Call it for each poll.
     bool may_be_blocked(const patroni::ClusterStatus& status, patroni::WallTime now);
+    /// True if its commits may still have waited when it responded. A slow poll has the DCS of its
+    /// end, and the primary can have stopped since then.
+    bool has_responded_while_waiting(const patroni::ClusterStatus& status,
+                                     const patroni::MemberHealth& primary) const;
     /// `primary` runs, and its commits are not known to be blocked. Returns the outage that has
     /// ended, if there was one.
     std::optional<Outage> on_writer(const patroni::ClusterStatus& status,

@@ -173,6 +173,20 @@ TEST_F(Outages, DoNotBeginWithAResponseFromBeforeTheFirstStandby) {
     EXPECT_THAT(changes(), testing::IsEmpty());
 }
 
+// Found by tests/chaos, seed 7490.
+TEST_F(Outages, DoNotEndWithAResponseFromBeforeTheStandbyWasGivenUp) {
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "");
+    poll_each_second(10);
+    script.key("sync", R"({"leader":"pg1"})");
+    script.set_delay("pg1", seconds(-1));
+    script.advance(seconds(2));
+    script.set_delay("pg1", seconds(0));
+    script.start_primary();
+    poll_each_second(1);
+    EXPECT_GE(only_outage().limits.at_most, seconds(13));
+}
+
 // Found by tests/chaos, seed 7309.
 TEST_F(Outages, IncludeTheWaitForADeadConnectionThatPatroniHasChosen) {
     script.key("config", R"({"synchronous_mode":true})");
