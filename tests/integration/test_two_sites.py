@@ -94,6 +94,7 @@ class TwoSites(LabTestCase):
         [partner] = self.status(self.dcs, "west")["partners"]
         self.assertEqual((partner["scope"], partner["is_upstream"], partner["has_primary"]), ("east", True, True))
         self.assertIsNotNone(partner["lag_bytes"])
+        self.status(self.dcs, "west", "--partner", "misspelt", code=3)
         wait_until("the console has the lag", lambda: re.search(r'patroni_cluster_upstream_lag_bytes\{[^}]*"west"', self.metrics()), 90)
 
     def test_1_nothing_is_promoted_beside_a_primary(self):

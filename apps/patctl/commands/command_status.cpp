@@ -42,7 +42,9 @@ int worst_code(const StatusReport& report) {
     if (report.clusters.empty()) {
         return check_unknown;
     }
-    int worst = check_ok;
+    const bool lacks_partner =
+        std::ranges::count(report.problems, "partner_unread", &patroni::Problem::kind) > 0;
+    int worst = lacks_partner ? check_unknown : check_ok;
     for (const auto& cluster : report.clusters) {
         const int code =
             has_no_single_primary(cluster) ? int{check_no_leader} : check_code(cluster.verdict);
