@@ -95,7 +95,7 @@ std::optional<discovery::Request> PartnerSearch::request_for(const Seeds& seeds)
 }
 
 /// In a DCS, only the members of related clusters are queried.
-void PartnerSearch::search(Seeds seeds, Reason reason) {
+void PartnerSearch::search(const Seeds& seeds, Reason reason) {
     if (!is_store(seeds.kind) || !seeds.scope.empty()) {
         return read(seeds, reason);
     }

@@ -63,7 +63,7 @@ private:
     enum class Reason { named, related };
 
     std::optional<discovery::Request> request_for(const Seeds& seeds);
-    void search(Seeds seeds, Reason reason);
+    void search(const Seeds& seeds, Reason reason);
     void read(const Seeds& seeds, Reason reason);
     void add(FoundClusters::Found found);
     void read_stored_addresses();

@@ -10,7 +10,7 @@ constexpr std::chrono::seconds k_save_interval{30};
 /// `keep_firing_for` in alerts.yml.
 constexpr std::chrono::minutes k_alert_lifetime{5};
 
-/// Partners can be in different stores. No store has an empty name.
+/// Each partner can have its own DCS. No DCS has an empty name.
 EventHistory::StateKey key_of_partners() {
     return {"", "partners"};
 }

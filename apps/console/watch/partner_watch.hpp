@@ -18,7 +18,7 @@ public:
     void restore(std::vector<patroni::Partnership> known) { known_ = std::move(known); }
     const std::vector<patroni::Partnership>& known() const noexcept { return known_; }
 
-    /// Completes `status`, which is the new one of `cluster`. The store must outlive this object.
+    /// Completes `status`, which is the new one of `cluster`. `store` must outlive this object.
     void compare(WatchedStore& store, const WatchedCluster& cluster, patroni::ClusterStatus& status,
                  patroni::WallTime now);
     /// Returns false if the cluster has no partner with this scope.

@@ -76,7 +76,7 @@ std::string next_steps(const ClusterStatus& worst, bool is_only, const StatusSty
         const bool is_list = style.source.starts_with(" --members ");
         steps.push_back((is_list ? "patctl doctor" : "patctl discover") + named_source(style));
     }
-    const std::string hints = is_only ? removal_hints(worst, style) : "";
+    std::string hints = is_only ? removal_hints(worst, style) : "";
     if (steps.empty()) {
         return hints;
     }
