@@ -22,6 +22,8 @@ constexpr milliseconds k_down_poll_interval{520};
 constexpr milliseconds k_close_poll_interval{1200};
 /// For each member, while commits arrive. Otherwise a short outage could lie between two polls.
 constexpr milliseconds k_busy_poll_interval{600};
+/// With more than three members, the limits of an outage would be further apart than 2 s.
+constexpr milliseconds k_max_busy_poll_interval{1800};
 /// For each cluster of the DCS, so that a large fleet costs no more if it is busy.
 constexpr milliseconds k_fleet_poll_interval{30};
 constexpr std::chrono::minutes k_max_measured_outage{10};
@@ -62,7 +64,9 @@ milliseconds poll_interval(const WatchedCluster& cluster, bool is_running, Store
     } else if (down_since && now - *down_since < k_max_measured_outage) {
         interval = std::min(interval, k_down_poll_interval * members);
     } else if (cluster.leadership().is_busy() && !down_since) {
-        interval = std::min(interval, std::max(k_busy_poll_interval * members, fleet_interval));
+        const auto busy_interval =
+            std::min(k_busy_poll_interval * members, k_max_busy_poll_interval);
+        interval = std::min(interval, std::max(busy_interval, fleet_interval));
     }
     if (!store.has_error && needs_close_polls(cluster, now)) {
         interval = std::min(interval, std::max(k_close_poll_interval, fleet_interval));

@@ -1,5 +1,8 @@
 // How often the console sends its requests.
+#include "console/watch/poll_pace.hpp"
+
 #include "support/idle_clock.hpp"
+#include "unit/console/cluster_script.hpp"
 #include "unit/console/console_fleet.hpp"
 
 #include <chrono>
@@ -34,6 +37,17 @@ TEST_F(ConsoleFleet, KeepsItsPaceAfterChangesOfTheDcsDuringAPoll) {
     ASSERT_TRUE(run_until([&] { return requests() >= before + 8; }));
     // The first two can still be due to a change. The others are at least a second apart.
     EXPECT_GE(std::chrono::steady_clock::now() - begin, 5s);
+}
+
+// Found by tests/chaos, seed 7487.
+TEST(PollPace, OfABusyClusterIsNoSlowerWithFiveMembers) {
+    ClusterScript script = healthy_cluster();
+    script.member("pg4", "replica");
+    script.member("pg5", "replica");
+    script.commit(script.now() + std::chrono::seconds(5));
+    script.advance();
+    EXPECT_LE(poll_interval(script.cluster, true, {.clusters = 1}, script.now()),
+              std::chrono::seconds(2));
 }
 
 // Found by tests/chaos, seed 6827822.
