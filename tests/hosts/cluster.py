@@ -203,12 +203,13 @@ class Lab(Machines):
         return [host for host in self.setup.patroni_hosts if host != primary]
 
     def wait_healthy(self, seconds=240):
-        """A replica can stream from another one. One with the tag nostream only has to run."""
+        """Equal replicas must stream from one server. A replica with the tag nostream only has to run."""
         hosts = self.setup.patroni_hosts
         archive_replicas = [host for host in hosts if self.setup.by_host.get(host, {}).get("tags", {}).get("nostream")]
         query = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND application_name LIKE 'db_'"
 
         def are_streaming():
-            streams = sum(int(self.answer(host, query) or 0) for host in hosts)
+            counts = [int(self.answer(host, query) or 0) for host in hosts]
+            streams = sum(counts) if self.setup.by_host or self.setup.standby_hosts else max(counts)
             return streams >= len(hosts) - 1 - len(archive_replicas) and all(self.answer(host, "SELECT 1") for host in archive_replicas)
         wait_until("the replicas are streaming", are_streaming, seconds, 0.5)
