@@ -131,7 +131,7 @@ class Client:
         """Kills the process with the Monitor. In Python and Go, that is a child."""
         if processes := self._processes():
             self._is_killed = len(processes) == 1
-            self.starts.add(True)
+            self.starts.add(signal)
             self.lab.run("admin", f"kill -{signal} {processes[-1].name}")
 
     def usage(self):

@@ -159,13 +159,19 @@ def is_a_member_unreachable(record, at):
     return is_silent or any(waits.between(at - NO_RESPONSE, at + NO_RESPONSE) for waits in record.liveness_waits.values())
 
 
+def was_console_killed_unaware(record, gap):
+    """Whether it was killed before it could know of the outage. Only the lost standby could tell its next run the last commit."""
+    restarts = record.console.starts.between(gap.begin - SPREAD, gap.begin + BUSY_POLL)
+    return any(signal == "KILL" for _, signal in restarts) and has_lost_synchronous_standby(record, gap)
+
+
 def has_console_missed(record, gap):
     """The console was running at each scrape of its alerts."""
     scrapes = [at for at, _ in record.alerts.between(gap.begin - SEARCH, gap.end + SEARCH)]
     pauses = [until - since for since, until in itertools.pairwise(scrapes) if since < gap.end + SPREAD and until > gap.begin - SPREAD]
     starts = [at for at, _ in record.console.starts.between(gap.begin - SPREAD, gap.end + SPREAD)]
     has_started_without_dcs = any(not record.dcs.serving(at) for start in starts for at in moments(start, start + ABSENCE))
-    if was_console_cut_off(record, gap) or has_started_without_dcs:
+    if was_console_cut_off(record, gap) or has_started_without_dcs or was_console_killed_unaware(record, gap):
         return True
     first_poll = POLL_TIMEOUT if any(is_a_member_unreachable(record, start) for start in starts) else 0
     return bool(starts) and max(pauses, default=math.inf) + first_poll > ABSENCE

@@ -182,6 +182,18 @@ def an_outage_has_no_upper_limit_after_a_short_restart_of_the_console(calm):
 
 
 @is_allowed_by(outages.outages_are_recorded)
+def an_outage_has_no_upper_limit_if_the_console_is_killed_as_the_standby_fails(calm):
+    an_observed_outage_has_no_upper_limit(calm)
+    insert(calm.record.console.starts, calm.at + 0.5, "KILL")
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_no_upper_limit_if_the_console_is_stopped_as_the_standby_fails(calm):
+    an_observed_outage_has_no_upper_limit(calm)
+    insert(calm.record.console.starts, calm.at + 0.5, "TERM")
+
+
+@is_allowed_by(outages.outages_are_recorded)
 def an_outage_has_no_upper_limit_after_a_long_stop_of_the_console(calm):
     an_outage_has_no_upper_limit_after_a_short_restart_of_the_console(calm)
     remove(calm.record.alerts, calm.at + 2, calm.at + 8)

@@ -66,7 +66,7 @@ class ClientRecord(NamedTuple):
     kind: str  # writer, router, follower or console
     source: str  # dcs, urls or registrator
     address: str
-    starts: History  # of the program or its Monitor
+    starts: History  # of the program or its Monitor. A restart by the test first adds its signal
     crashes: History
     rows: History | None = None  # of a writer, or of the only client of a router
     questions: History | None = None  # to a follower
