@@ -59,13 +59,14 @@ std::string upstream_in(const OperationPlan& plan) {
     return settings::upstream_of(plan.seen.standby_cluster ? plan.seen.config : config_after(plan));
 }
 
-/// True if both histories have this timeline, but another promotion has begun it.
-bool has_begun_differently(std::int64_t timeline, const std::vector<HistoryEntry>& one,
-                           const std::vector<HistoryEntry>& other) {
+/// True if another promotion has begun this timeline in each history; nullopt if one lacks it.
+std::optional<bool> has_begun_differently(std::int64_t timeline,
+                                          const std::vector<HistoryEntry>& one,
+                                          const std::vector<HistoryEntry>& other) {
     const auto first = std::ranges::find(one, timeline - 1, &HistoryEntry::timeline);
     const auto second = std::ranges::find(other, timeline - 1, &HistoryEntry::timeline);
     if (first == one.end() || second == other.end()) {
-        return false;
+        return std::nullopt;
     }
     return first->lsn != second->lsn ||
            (first->new_leader && second->new_leader && first->new_leader != second->new_leader);
@@ -229,16 +230,18 @@ private:
         }
         const auto end = end_of_wal(own_);
         const auto reached = end ? await_wal(site, *end) : std::nullopt;
-        if (!reached) {
+        const auto is_ahead = reached ? is_ahead_of_primary(*reached) : std::nullopt;
+        const bool is_behind = reached && reached->lsn < end->lsn;
+        if (!is_ahead && !is_behind) {
             warn(Finding::Kind::not_checked,
                  "it is unknown whether " + name_of(next) +
                      " has all WAL, because a leader does not report its position");
-        } else if (is_ahead_of_primary(*reached)) {
+        } else if (is_ahead == true) {
             refuse(Finding::Kind::newer_timeline,
                    name_of(next) +
                        " has WAL that this cluster has not written, so their histories "
                        "differ. Rebuild it from this cluster first");
-        } else if (reached->lsn < end->lsn) {
+        } else if (is_behind) {
             refuse(Finding::Kind::candidate_behind,
                    name_of(next) + " lacks " + byte_size_text(lag_bytes(end->lsn, reached->lsn)) +
                        " of the WAL of this cluster. Repair its replication first");
@@ -254,21 +257,38 @@ private:
         warn(Finding::Kind::was_primary, name_of(next) +
                                              " accepts writes too. Save the commits that only this "
                                              "cluster has, because they are discarded");
-        const MemberHealth* other = next.status.leader();
-        const auto timeline = own_.leader() != nullptr ? own_.leader()->timeline : std::nullopt;
-        if (!timeline || !other->timeline || *timeline > *other->timeline) {
-            return;
-        }
-        if (*timeline == *other->timeline ||
-            has_begun_differently(*timeline, history_of(*own_.leader()), history_of(*other))) {
+        const auto collides = has_colliding_timeline(next.status);
+        if (!collides) {
+            warn(Finding::Kind::not_checked,
+                 "it is unknown whether Patroni will rewind this cluster, because a timeline or a "
+                 "history was not read. Compare the histories of both sites first");
+        } else if (*collides) {
             refuse(Finding::Kind::newer_timeline,
-                   "both sites have a timeline " + std::to_string(*timeline) +
+                   "both sites have a timeline " + std::to_string(*own_.leader()->timeline) +
                        " of their own. Patroni would not rewind this cluster, and its data would "
                        "be damaged. Switch over in it until its timeline is above " +
-                       std::to_string(*other->timeline) + ", or rebuild it");
+                       std::to_string(*next.status.leader()->timeline) + ", or rebuild it");
         }
     }
 
+    /// True if the other site has a timeline of its own with the number of this one.
+    std::optional<bool> has_colliding_timeline(const ClusterStatus& site) {
+        const MemberHealth* own = own_.leader();
+        const MemberHealth* other = site.leader();
+        if (own == nullptr || !own->timeline || !other->timeline) {
+            return std::nullopt;
+        }
+        if (*own->timeline == *other->timeline) {
+            return true;
+        }
+        // All copies share the first timeline.
+        if (*own->timeline > *other->timeline || *own->timeline == 1) {
+            return false;
+        }
+        return has_begun_differently(*own->timeline, history_of(*own), history_of(*other));
+    }
+
+    /// Empty if it was not read.
     std::vector<HistoryEntry> history_of(const MemberHealth& primary) {
         if (!primary.discovered.api || primary.reports_failsafe) {
             return {};
@@ -278,13 +298,20 @@ private:
     }
 
     /// The primary is queried after the standby, which cannot be ahead of that position.
-    bool is_ahead_of_primary(const WalPosition& standby) {
+    /// nullopt if the primary does not report it.
+    std::optional<bool> is_ahead_of_primary(const WalPosition& standby) {
         const MemberHealth* primary = own_.leader();
-        if (primary == nullptr || !primary->discovered.api || standby.lsn <= primary->lsn) {
+        if (primary == nullptr || !primary->discovered.api) {
+            return std::nullopt;
+        }
+        if (standby.lsn <= primary->lsn) {
             return false;
         }
         const auto now = requests_.get_status(*primary->discovered.api);
-        return now && now->location && standby.lsn > *now->location;
+        if (!now || !now->location) {
+            return std::nullopt;
+        }
+        return standby.lsn > *now->location;
     }
 
     /// Waits until the standby leader has the WAL up to `end`. Patroni reports its new timeline
