@@ -88,7 +88,7 @@ std::optional<std::uint64_t> worst_lag(const ClusterStatus& status) {
     for (const auto& member : status.members) {
         worst = std::max({worst, member.lag_bytes, member.replay_lag_bytes});
     }
-    return std::max(worst, upstream_lag(status));
+    return worst;
 }
 
 void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<WallTime> failures) {
