@@ -8,6 +8,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/change.hpp"
 #include "patctl/render/words.hpp"
+#include "patctl/source/partner_source.hpp"
 #include "postgres/server_settings.hpp"
 
 #include <algorithm>

@@ -7,6 +7,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
+#include "patctl/source/partner_source.hpp"
 #include "patctl/source/source.hpp"
 #include "topology/analysis/partner_problems.hpp"
 

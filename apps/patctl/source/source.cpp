@@ -484,23 +484,6 @@ Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
     return source;
 }
 
-Result<std::optional<Seeds>> partner_source(const Options& options, const ResolvedSource& own,
-                                            const Terminal& terminal) {
-    if (!options.partner) {
-        return std::optional<Seeds>();
-    }
-    if (!patroni::contains(*options.partner, "://")) {
-        Seeds same = own.seeds;
-        same.scope = *options.partner;
-        return std::optional(std::move(same));
-    }
-    auto other = patroni::config::seeds_from_url(*options.partner, terminal.environment);
-    if (!other) {
-        return std::move(other).error();
-    }
-    return std::optional(*std::move(other));
-}
-
 bool names_source(const SourceOptions& options) {
     return options != SourceOptions();
 }

@@ -38,11 +38,6 @@ patroni::Result<ResolvedSource> resolve_source(const Options& options, Terminal&
 patroni::Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
                                               const std::string& what);
 
-/// The source of `--partner`; nullopt without that option.
-patroni::Result<std::optional<patroni::Seeds>> partner_source(const Options& options,
-                                                              const ResolvedSource& own,
-                                                              const Terminal& terminal);
-
 bool names_source(const SourceOptions& options);
 Options without_source(Options options);
 

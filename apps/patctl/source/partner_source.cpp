@@ -1,0 +1,30 @@
+#include "patctl/source/partner_source.hpp"
+
+#include "base/text.hpp"
+#include "config/kubernetes_login.hpp"
+
+#include <utility>
+
+namespace patctl {
+
+using patroni::Result;
+using patroni::Seeds;
+
+Result<std::optional<Seeds>> partner_source(const Options& options, const ResolvedSource& own,
+                                            const Terminal& terminal) {
+    if (!options.partner) {
+        return std::optional<Seeds>();
+    }
+    if (!patroni::contains(*options.partner, "://")) {
+        Seeds same = own.seeds;
+        same.scope = *options.partner;
+        return std::optional(std::move(same));
+    }
+    auto other = patroni::config::seeds_from_url(*options.partner, terminal.environment);
+    if (!other) {
+        return std::move(other).error();
+    }
+    return std::optional(*std::move(other));
+}
+
+}  // namespace patctl
