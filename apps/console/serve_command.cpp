@@ -8,6 +8,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/options/help.hpp"
 #include "patctl/render/words.hpp"
+#include "patctl/source/passwords.hpp"
 #include "patctl/source/source.hpp"
 #include "patctl/stop_signals.hpp"
 #include "serve/listener.hpp"

@@ -4,6 +4,7 @@
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "patctl/failure.hpp"
+#include "patctl/source/passwords.hpp"
 #include "patctl/source/source.hpp"
 
 #include <patroni/member.hpp>

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
+#include "patctl/source/passwords.hpp"
 
 #include <patroni/client.hpp>
 

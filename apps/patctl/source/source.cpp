@@ -10,6 +10,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/reporter.hpp"
+#include "patctl/source/passwords.hpp"
 
 #include <patroni/diagnosis.hpp>
 
@@ -25,7 +26,6 @@ namespace {
 
 using patroni::Error;
 using patroni::Result;
-using patroni::Secret;
 using patroni::Seeds;
 using patroni::Value;
 using patroni::config::Environment;
@@ -307,26 +307,6 @@ std::string connection_words(const ConnectionOptions& options, bool has_token) {
     return words + (options.insecure ? " --insecure" : "");
 }
 
-Result<void> read_credentials(const Options& options, Terminal& terminal, Seeds& seeds) {
-    if (options.user || options.password_file) {
-        seeds.user = options.user.value_or(seeds.user);
-        auto password = read_password(
-            {"--user", "--password-file", seeds.user, options.password_file}, terminal);
-        if (!password) {
-            return std::move(password).error();
-        }
-        seeds.password = *std::move(password);
-    }
-    if (options.token_file && is_consul(seeds)) {
-        auto token = read_password({"", "--token-file", "", options.token_file}, terminal);
-        if (!token) {
-            return std::move(token).error();
-        }
-        seeds.token = *std::move(token);
-    }
-    return {};
-}
-
 /// Applies the connection options to a source from an option or the configuration.
 Result<void> apply_options(const Options& options, Terminal& terminal, ResolvedSource& source) {
     std::string problem = option_conflict(options, source);
@@ -359,7 +339,7 @@ Result<void> apply_options(const Options& options, Terminal& terminal, ResolvedS
         seeds.scope = *options.scope;
         set_namespace_from_scope(seeds, seeds.scope);
     }
-    if (auto read = read_credentials(options, terminal, seeds); !read) {
+    if (auto read = read_dcs_credentials(options, terminal, seeds); !read) {
         return read;
     }
     apply_tls(options, source.client.member_tls);
@@ -406,29 +386,6 @@ SourceAdvice ResolvedSource::advice() const {
         advice.login = "The options for a login to the DCS are --user NAME --password-file FILE";
     }
     return advice;
-}
-
-Result<Secret> read_password(const PasswordOption& option, Terminal& terminal) {
-    if (!option.file) {
-        auto typed = terminal.ask_secret("Password for user " + option.user + ": ");
-        if (!typed) {
-            return misuse(std::string(option.user_option) + " needs " + option.file_option +
-                          " FILE, because there is no terminal to ask for the password");
-        }
-        return Secret(*std::move(typed));
-    }
-    auto line = patroni::read_first_line(*option.file);
-    if (!line) {
-        return misuse(std::string(option.file_option) + " " + to_line(line.error()));
-    }
-    if (line->ends_with('\r')) {
-        line->pop_back();
-    }
-    if (line->empty()) {
-        return misuse(std::string(option.file_option) + " " + *option.file +
-                      ": the first line is empty");
-    }
-    return Secret(*std::move(line));
 }
 
 Result<ResolvedSource> resolve_source(const Options& options, Terminal& terminal) {

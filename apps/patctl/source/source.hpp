@@ -41,15 +41,4 @@ patroni::Result<ResolvedSource> resolve_store(const Options& options, Terminal& 
 bool names_source(const SourceOptions& options);
 Options without_source(Options options);
 
-struct PasswordOption {
-    const char* user_option;
-    const char* file_option;
-    std::string user;
-    const std::optional<std::string>& file;
-};
-
-/// Reads the first line of the file ("-": standard input), or asks on the terminal. No option takes
-/// the password itself, because every user of the host can read arguments.
-patroni::Result<patroni::Secret> read_password(const PasswordOption& option, Terminal& terminal);
-
 }  // namespace patctl
