@@ -7,32 +7,57 @@ connection pools that use them, and `libpatroni.sqlalchemy` and `libpatroni.djan
 from .async_monitor import AsyncMonitor, AsyncPlan
 from .errors import ChangeError, ConfigurationError, PatroniError, PatroniTimeout
 from .guard import Guard
+from .kinds import (
+    ChangeErrorKind,
+    ClusterKind,
+    Delivery,
+    ErrorKind,
+    EventKind,
+    FactSource,
+    MemberRole,
+    MemberState,
+    OutcomeKind,
+    OutcomeReason,
+    ProblemKind,
+    ReplicationState,
+    Severity,
+    SourceKind,
+    SourceProblemKind,
+    SynchronousModeSetting,
+    SyncMode,
+    Verdict,
+)
 from .model import (
-           Cluster,
-           Event,
-           HostPort,
-           Member,
-           Outcome,
-           ScheduledSwitchover,
-           Selection,
+    Cluster,
+    Event,
+    HostPort,
+    Member,
+    Outcome,
+    ScheduledSwitchover,
+    Selection,
 )
 from .monitor import Monitor, Plan
 from .options import CallOptions, ChangeOptions, Command, SelectOptions, Target
 from .records import Config, History, HistoryEntry
 from .retry import is_retryable
 from .status import (
-           ClusterStatus,
-           Container,
-           MemberError,
-           MemberStatus,
-           Partner,
-           Problem,
-           SourceProblem,
-           StatusReport,
-           Synchronous,
+    ClusterStatus,
+    Container,
+    MemberError,
+    MemberStatus,
+    Partner,
+    Problem,
+    SourceProblem,
+    StatusReport,
+    Synchronous,
 )
 
-__all__ = ["AsyncMonitor", "AsyncPlan", "CallOptions", "ChangeError", "ChangeOptions", "Cluster", "ClusterStatus", "Command", "Config",
-           "ConfigurationError", "Container", "Event", "Guard", "History", "HistoryEntry", "HostPort", "Member", "MemberError", "MemberStatus",
-           "Monitor", "Outcome", "Partner", "PatroniError", "PatroniTimeout", "Plan", "Problem", "ScheduledSwitchover", "SelectOptions",
-           "Selection", "SourceProblem", "StatusReport", "Synchronous", "Target", "is_retryable"]
+__all__ = [
+    "AsyncMonitor", "AsyncPlan", "CallOptions", "ChangeError", "ChangeErrorKind", "ChangeOptions", "Cluster",
+    "ClusterKind", "ClusterStatus", "Command", "Config", "ConfigurationError", "Container", "Delivery", "ErrorKind",
+    "Event", "EventKind", "FactSource", "Guard", "History", "HistoryEntry", "HostPort", "Member", "MemberError",
+    "MemberRole", "MemberState", "MemberStatus", "Monitor", "Outcome", "OutcomeKind", "OutcomeReason", "Partner",
+    "PatroniError", "PatroniTimeout", "Plan", "Problem", "ProblemKind", "ReplicationState", "ScheduledSwitchover",
+    "SelectOptions", "Selection", "Severity", "SourceKind", "SourceProblem", "SourceProblemKind", "StatusReport",
+    "SyncMode", "Synchronous", "SynchronousModeSetting", "Target", "Verdict", "is_retryable",
+]

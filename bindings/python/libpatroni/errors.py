@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, cast, get_args
+
+from .kinds import ChangeErrorKind, Delivery, ErrorKind, OutcomeReason
 
 #: The exit code of patctl for wrong options or a wrong configuration.
 EXIT_USAGE = 2
@@ -17,11 +19,14 @@ class PatroniError(Exception):
     `delivery` is how far a request got: `not_sent` (not carried out), `may_have_been_sent` (check the cluster before you repeat it) or `answered`.
     """
 
+    kind: ErrorKind | ChangeErrorKind
+    delivery: Delivery
+
     def __init__(self, message: str, kind: str = "internal", delivery: str = "not_sent", http_status: int | None = None) -> None:
         super().__init__(message)
         self.message = message
-        self.kind = kind
-        self.delivery = delivery
+        self.kind = cast("ErrorKind | ChangeErrorKind", kind)
+        self.delivery = cast("Delivery", delivery)
         self.http_status = http_status
 
     @property
@@ -44,11 +49,11 @@ class ChangeError(PatroniError):
     - `rejected` or `unsupported`: it was not carried out.
     - `unknown`: it may have been carried out. Check the cluster before you repeat it.
     - `incomplete`: a part was carried out, or it had a bad effect such as lost WAL.
-
-    `reason` is a value from include/patroni/outcome.hpp, such as `candidate_unknown`, or None.
     """
 
-    reason: str | None = None
+    kind: ChangeErrorKind
+    #: Such as `candidate_unknown`, or None.
+    reason: OutcomeReason | None = None
 
 
 def error_from(fields: Mapping[str, Any]) -> PatroniError:
@@ -60,7 +65,7 @@ def error_from(fields: Mapping[str, Any]) -> PatroniError:
 
 def change_error_from(fields: Mapping[str, Any]) -> PatroniError:
     """Returns the exception for the `failure` of a change."""
-    if fields["kind"] not in ("rejected", "unsupported", "unknown", "incomplete"):
+    if fields["kind"] not in get_args(ChangeErrorKind):
         return error_from(fields)
     error = ChangeError(fields["message"], fields["kind"], fields["delivery"])
     error.reason = fields["reason"]

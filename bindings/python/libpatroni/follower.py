@@ -17,6 +17,7 @@ from .channel import FORMAT, SILENCE_LIMIT, Channel, Unresponsive
 from .errors import ConfigurationError, PatroniError, error_from
 from .fork import notice_fork, register, registered
 from .hung_reads import HungReads
+from .kinds import EventKind
 from .log import log
 from .model import Cluster, Event, Member, Selection, time_from
 from .request import Request
@@ -306,7 +307,7 @@ class Follower:
         if clear["cut_in_use"]:
             self._close_connections(lambda one: (*one.pool, one.host, one.port) == key and one.run == self.run and one.generation <= generation)
 
-    def _publish(self, kind: str, line: Mapping[str, Any]) -> None:
+    def _publish(self, kind: EventKind, line: Mapping[str, Any]) -> None:
         key = (line["scope"], line["group"])
         self._begin_run()
         with self._lock:

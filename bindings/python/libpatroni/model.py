@@ -9,6 +9,16 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, TypeVar
 
+from .kinds import (
+    ClusterKind,
+    EventKind,
+    MemberRole,
+    MemberState,
+    OutcomeKind,
+    OutcomeReason,
+)
+from .times import aware_time
+
 T = TypeVar("T")
 
 
@@ -35,9 +45,9 @@ class Member:
 
     name: str
     #: Last published. The lock holder is the leader even before its promotion is complete.
-    role: str = "unknown"
+    role: MemberRole = "unknown"
     #: Last published: `running`, `streaming`, `stopped` and so on.
-    state: str | None = None
+    state: MemberState | None = None
     postgres: HostPort | None = None
     #: The pooler in front of PostgreSQL.
     pooler: HostPort | None = None
@@ -68,9 +78,15 @@ class Member:
 class ScheduledSwitchover:
     """A scheduled switchover."""
 
+    #: ISO 8601, as the requester wrote it.
     at: str
     leader: str | None = None
     candidate: str | None = None
+
+    @property
+    def at_datetime(self) -> datetime | None:
+        """`at` as an aware datetime, or None if it is not a time with a known time zone."""
+        return aware_time(self.at)
 
     @classmethod
     def from_fields(cls, fields: Mapping[str, Any] | None) -> ScheduledSwitchover | None:
@@ -86,7 +102,7 @@ class Cluster:
     #: Of a Citus cluster.
     group: int | None = None
     #: `unknown`, `no_leader`, `with_leader` or `with_standby_leader`.
-    kind: str = "unknown"
+    kind: ClusterKind = "unknown"
     #: It replicates from another cluster and accepts no writes.
     standby_cluster: bool = False
     paused: bool = False
@@ -126,7 +142,7 @@ class Event:
     `kind` is `current` (the first event of each cluster), `writable`, `cut` and so on: see docs/library/follow.md. New kinds can be added.
     """
 
-    kind: str
+    kind: EventKind
     cluster: Cluster
     #: None for the whole cluster.
     member: str | None = None
@@ -174,9 +190,9 @@ class Outcome:
     """The result of a change."""
 
     #: `done`, `scheduled`, `rejected`, `unsupported` or `unknown`. An `unknown` change may have been carried out: check before you repeat it.
-    kind: str
-    #: For code: a value from include/patroni/outcome.hpp, such as `candidate_unknown`.
-    reason: str = "none"
+    kind: OutcomeKind
+    #: Compare this field in code, not `message`.
+    reason: OutcomeReason = "none"
     #: What happened and what to do next.
     message: str = ""
     #: The server's own text.

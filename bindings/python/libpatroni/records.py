@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any
 
+from .kinds import SynchronousModeSetting
 from .model import known_fields
+from .times import aware_time
 
 
 @dataclass(frozen=True)
@@ -22,6 +25,11 @@ class HistoryEntry:
     timestamp: str | None
     #: The promoted member. Patroni before 2.1.1 does not record it.
     new_leader: str | None
+
+    @property
+    def timestamp_datetime(self) -> datetime | None:
+        """`timestamp` as an aware datetime, or None if it is missing or its time zone is unknown."""
+        return aware_time(self.timestamp)
 
 
 @dataclass(frozen=True)
@@ -52,7 +60,7 @@ class Config:
     paused: bool
     failsafe_mode: bool
     #: `off`, `on` or `quorum`.
-    synchronous_mode: str
+    synchronous_mode: SynchronousModeSetting
     synchronous_mode_strict: bool
     #: `postgresql.parameters`. The local configuration of a member can override them.
     parameters: Mapping[str, str] = field(hash=False, repr=False)

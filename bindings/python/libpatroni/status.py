@@ -7,16 +7,31 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
+from .kinds import (
+    Delivery,
+    ErrorKind,
+    FactSource,
+    MemberRole,
+    MemberState,
+    ProblemKind,
+    ReplicationState,
+    Severity,
+    SourceKind,
+    SourceProblemKind,
+    SyncMode,
+    Verdict,
+)
 from .model import HostPort, ScheduledSwitchover, known_fields, time_from
+from .times import aware_time
 
 
 @dataclass(frozen=True)
 class MemberError:
     """Why a member did not respond. The fields are those of `PatroniError`."""
 
-    kind: str
+    kind: ErrorKind
     message: str
-    delivery: str
+    delivery: Delivery
     http_status: int | None = None
 
 
@@ -36,20 +51,20 @@ class MemberStatus:
     #: With registrator, the name of its container.
     name: str
     #: `primary`, `standby_leader`, `sync_standby`, `quorum_standby`, `replica`, `gone`, `unknown` and so on.
-    role: str = "unknown"
+    role: MemberRole = "unknown"
     #: Of its PostgreSQL: `running`, `stopped` and so on.
-    state: str | None = None
+    state: MemberState | None = None
     healthy: bool = False
     #: Why it is not healthy, such as `lagging`.
-    reasons: tuple[str, ...] = ()
+    reasons: tuple[ProblemKind, ...] = ()
     #: Behind the primary.
     lag_bytes: int | None = None
     receive_lag_bytes: int | None = None
     replay_lag_bytes: int | None = None
     #: `live`, `cluster` or `dcs`. Only `live` is the member's own response.
-    lag_source: str | None = None
+    lag_source: FactSource | None = None
     #: The same for role, state, timeline and tags.
-    role_source: str | None = None
+    role_source: FactSource | None = None
     #: Patroni's word, such as `master`.
     role_reported: str | None = None
     holds_lock: bool | None = None
@@ -74,7 +89,7 @@ class MemberStatus:
     #: RFC 3339, or as written if its time zone is unknown.
     replayed_at: str | None = None
     replay_paused: bool | None = None
-    replication_state: str | None = None
+    replication_state: ReplicationState | None = None
     pending_restart: bool | None = None
     pending_restart_reason: Mapping[str, Any] | None = field(default=None, hash=False)
     scheduled_restart: Mapping[str, Any] | None = field(default=None, hash=False)
@@ -94,6 +109,23 @@ class MemberStatus:
     named_by: str | None = None
     error: MemberError | None = None
 
+    @property
+    def replayed_at_datetime(self) -> datetime | None:
+        """`replayed_at` as an aware datetime, or None if it is missing or its time zone is unknown."""
+        return aware_time(self.replayed_at)
+
+    @property
+    def postmaster_start_datetime(self) -> datetime | None:
+        """`postmaster_start_time` as an aware datetime, or None if it is missing or its time zone is unknown."""
+        return aware_time(self.postmaster_start_time)
+
+    @property
+    def scheduled_restart_datetime(self) -> datetime | None:
+        """The time of `scheduled_restart` as an aware datetime, or None if no restart is scheduled."""
+        if not self.scheduled_restart:
+            return None
+        return aware_time(self.scheduled_restart.get("schedule"))
+
     @classmethod
     def from_fields(cls, fields: Mapping[str, Any]) -> MemberStatus:
         """Reads the output of patctl."""
@@ -108,12 +140,12 @@ class Problem:
     """A problem of a cluster or of a member."""
 
     #: See docs/reference/status.md.
-    kind: str
+    kind: ProblemKind | ErrorKind
     #: None for the whole cluster.
     member: str | None
     message: str
     #: `warning`, or `critical` if writes are impossible or can be lost.
-    severity: str
+    severity: Severity
     #: It may still recover on its own.
     pending: bool
     #: The alert delay in seconds.
@@ -125,7 +157,7 @@ class Synchronous:
     """The state of synchronous replication."""
 
     #: `sync` or `quorum`.
-    mode: str
+    mode: SyncMode
     leader: str | None
     standbys: tuple[str, ...]
     quorum: int | None
@@ -150,7 +182,7 @@ class ClusterStatus:
 
     scope: str | None = None
     #: `ok`, `degraded`, `no_leader`, `split` or `unknown`.
-    verdict: str = "unknown"
+    verdict: Verdict = "unknown"
     primary: str | None = None
     members: tuple[MemberStatus, ...] = ()
     problems: tuple[Problem, ...] = ()
@@ -189,7 +221,7 @@ class ClusterStatus:
 class SourceProblem:
     """A problem of the source, such as an invalid entry or a DCS that does not respond."""
 
-    kind: str
+    kind: SourceProblemKind | ProblemKind | ErrorKind
     #: The key or endpoint; can be empty.
     where: str
     message: str
@@ -202,7 +234,7 @@ class StatusReport:
     clusters: tuple[ClusterStatus, ...]
     problems: tuple[SourceProblem, ...]
     #: Its kind, such as `registrator` or `etcd3`.
-    source: str
+    source: SourceKind
     observed_at: datetime
     elapsed_ms: int
 

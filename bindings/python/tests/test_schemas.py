@@ -15,7 +15,8 @@ from libpatroni import Config, History, Monitor, Outcome, StatusReport
 
 sys.path.insert(0, str(REPOSITORY / "tests" / "docs"))
 
-NAMES = {str: "string", datetime.datetime: "string", int: "integer", bool: "boolean", tuple: "array", Mapping: "object", type(None): "null"}
+NAMES = {str: "string", typing.Literal: "string", datetime.datetime: "string",
+         int: "integer", bool: "boolean", tuple: "array", Mapping: "object", type(None): "null"}
 #: The released names of fields whose own name is a keyword.
 RENAMED = {("ScheduledSwitchover", "leader"): "from", ("ScheduledSwitchover", "candidate"): "to"}
 
@@ -27,7 +28,7 @@ def schema_of(name):
 def compare(hint, schema, root, where):
     if "$ref" in schema:
         schema = root["$defs"][schema["$ref"].rpartition("/")[2]]
-    hints = typing.get_args(hint) if isinstance(hint, types.UnionType) else [hint]
+    hints = typing.get_args(hint) if typing.get_origin(hint) in (types.UnionType, typing.Union) else [hint]
     expected = schema.get("type", "string")  # An enumeration has none.
     actual = {"object" if dataclasses.is_dataclass(one) else NAMES[typing.get_origin(one) or one] for one in hints}
     assert actual == ({expected} if isinstance(expected, str) else set(expected)), where

@@ -13,7 +13,7 @@ from libpatroni import ChangeOptions, Command, Monitor, SelectOptions
 
 PROGRAM = """\
 from sqlalchemy import Engine
-from libpatroni import AsyncMonitor, Monitor
+from libpatroni import AsyncMonitor, ChangeError, MemberRole, Monitor, PatroniError
 from libpatroni.asyncpg import create_pool
 from libpatroni.psycopg_pool import ConnectionPool
 from libpatroni.sqlalchemy import follow
@@ -37,6 +37,31 @@ async def use(monitor: Monitor, other: AsyncMonitor, engine: Engine) -> None:
     monitor.status_report().clusters[0].members[0].lag  # wrong
     follow(engine, monitor, target="sync", wait=1)
     follow(engine, monitor, targt="sync")  # wrong
+
+def compare(monitor: Monitor, error: PatroniError, change_error: ChangeError) -> list[bool]:
+    cluster = monitor.status_report().clusters[0]
+    role: MemberRole = cluster.members[0].role
+    return [
+        role == "primary",
+        role == "leader",  # wrong
+        monitor.select().member.role == "leader",  # wrong
+        monitor.select().member.state == "streaming",
+        monitor.select().member.state == "streamin",  # wrong
+        cluster.verdict == "healthy",  # wrong
+        cluster.problems[0].kind == "lagging",
+        cluster.problems[0].kind == "lag",  # wrong
+        cluster.problems[0].severity == "error",  # wrong
+        monitor.status_report().problems[0].kind in ("timeout", "stale_entry"),
+        monitor.clusters[0].kind == "ok",  # wrong
+        next(monitor.events()).kind == "failover",  # wrong
+        monitor.pause().kind == "ok",  # wrong
+        monitor.pause().reason == "nothing",  # wrong
+        error.kind == "rejected",
+        error.kind == "refused",  # wrong
+        error.delivery == "sent",  # wrong
+        change_error.kind == "timeout",  # wrong
+        change_error.reason == "unknown_candidate",  # wrong
+    ]
 """
 
 
