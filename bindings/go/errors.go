@@ -9,7 +9,7 @@ import (
 //
 //	if errors.Is(err, patroni.ErrTimeout) { ... }
 //
-// docs/reference/errors.md has the causes, next steps and more kinds, such as patroni.Kind("limit"). New kinds can be added.
+// docs/reference/errors.md has the causes and next steps. New kinds can be added.
 type Kind string
 
 const (
@@ -25,7 +25,20 @@ const (
 	ErrRejected   Kind = "rejected"   // A change was not carried out. Error.Reason says why.
 	ErrUnknown    Kind = "unknown"    // A change may have been carried out. Check the cluster before you repeat it.
 	ErrIncomplete Kind = "incomplete" // A part of a change was carried out, or it had a bad effect such as lost WAL.
+
+	ErrResolve        Kind = "resolve"         // A host name has no address.
+	ErrConnectRefused Kind = "connect_refused" // Nothing listens on the port.
+	ErrUnreachable    Kind = "unreachable"     // There is no route to the host.
+	ErrTLS            Kind = "tls"             // The handshake or the verification has failed.
+	ErrDecode         Kind = "decode"          // The response is not the requested document.
+	ErrHTTPStatus     Kind = "http_status"     // The server has responded with an error status.
+	ErrNotFound       Kind = "not_found"       // The key, directory or member does not exist.
+	ErrConflict       Kind = "conflict"        // The state of the cluster prevents the operation.
+	ErrLimit          Kind = "limit"           // A response was too large, or a resource has run out.
+	ErrInternal       Kind = "internal"        // A defect of patctl.
 )
+
+func (k Kind) Value() Kind { return k }
 
 func (k Kind) Error() string { return "patroni: " + string(k) }
 
@@ -37,6 +50,8 @@ const (
 	MayHaveBeenSent Delivery = "may_have_been_sent"
 	Answered        Delivery = "answered"
 )
+
+func (d Delivery) Value() Delivery { return d }
 
 // Error is the error of all functions in this package. Code should compare Kind, Delivery and Reason only.
 type Error struct {

@@ -43,7 +43,7 @@ const (
 )
 
 // lastingKinds are the errors for which waiting does not help.
-var lastingKinds = []Kind{ErrCancelled, ErrClosed, ErrConfig, ErrProtocol, ErrUnauthorized, ErrUnsupported, "internal", "not_found", "tls"}
+var lastingKinds = []Kind{ErrCancelled, ErrClosed, ErrConfig, ErrProtocol, ErrUnauthorized, ErrUnsupported, ErrInternal, ErrNotFound, ErrTLS}
 
 // classify ignores SafeToRetry of pgx and driver.ErrBadConn as signs of an unsent statement. The drivers also use them after they have sent it.
 func classify(err error, isLogin bool) errorClass {
