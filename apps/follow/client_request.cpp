@@ -177,7 +177,36 @@ Change parse_change(Fields& fields, bool execute) {
     return change;
 }
 
+std::optional<patctl::Credentials::Login> parse_login(Fields& fields, const std::string& prefix) {
+    patctl::Credentials::Login login{
+        .user = fields.text(prefix + "_user"),
+        .password = patroni::Secret(fields.text(prefix + "_password"))};
+    if (login.user.empty() && login.password.empty()) {
+        return std::nullopt;
+    }
+    fields.expect(!login.user.empty(), prefix + "_user", "the name that belongs to the password");
+    fields.expect(!login.password.empty(), prefix + "_password", "the password of the user");
+    return login;
+}
+
 }  // namespace
+
+Result<patctl::Credentials> parse_credentials(std::string_view line) {
+    auto document = patroni::codec::parse_json(line);
+    if (!document ||
+        document->if_object() == nullptr) {  // The parser's error could quote a secret.
+        return patctl::misuse(
+            R"(expected a JSON object, such as {"api_user": "admin", "api_password": "..."})");
+    }
+    Fields fields(std::move(*document->if_object()));
+    patctl::Credentials credentials{.api = parse_login(fields, "api"),
+                                    .dcs = parse_login(fields, "dcs"),
+                                    .consul_token = patroni::Secret(fields.text("consul_token"))};
+    if (std::string error = fields.error(); !error.empty()) {
+        return patctl::misuse(std::move(error));
+    }
+    return credentials;
+}
 
 Result<ClientRequest> parse_request(std::string_view line, Value& id) {
     auto document = patroni::codec::parse_json(line);

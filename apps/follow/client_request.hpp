@@ -1,5 +1,7 @@
 #pragma once
 
+#include "patctl/options/credentials.hpp"
+
 #include <patroni/result.hpp>
 #include <patroni/topology.hpp>
 #include <patroni/value.hpp>
@@ -57,5 +59,8 @@ using ClientRequest = std::variant<Select, Report, Cancel, Status, Record, Chang
 
 /// Sets `id` as soon as it is known, even if the rest is invalid.
 patroni::Result<ClientRequest> parse_request(std::string_view line, patroni::Value& id);
+
+/// Reads the line of `--credentials-on-stdin`. An error never quotes a value.
+patroni::Result<patctl::Credentials> parse_credentials(std::string_view line);
 
 }  // namespace follow

@@ -1,7 +1,9 @@
 #include "follow/follow_command.hpp"
 
+#include "base/named_file.hpp"
 #include "client/runtime_impl.hpp"
 #include "config/known_members.hpp"
+#include "follow/client_request.hpp"
 #include "follow/follower.hpp"
 #include "follow/input_reader.hpp"
 #include "follow/socket_clients.hpp"
@@ -19,6 +21,7 @@
 #include <optional>
 #include <string>
 #include <unistd.h>
+#include <utility>
 
 namespace follow {
 namespace {
@@ -47,6 +50,11 @@ patroni::Result<void> check_options(const Options& options) {
     if (options.listen && !options.listen->starts_with("unix:")) {
         return patctl::misuse("--listen: expected a Unix socket, such as unix:/run/patctl/follow");
     }
+    if (options.listen && options.has_credentials_on_stdin) {
+        return patctl::misuse(
+            "--credentials-on-stdin does not work with --listen. Use --password-file or "
+            "--token-file");
+    }
     for (const auto& file :
          {options.password_file, options.token_file, options.api_password_file}) {
         if (file == "-") {
@@ -61,7 +69,7 @@ patroni::Result<void> check_options(const Options& options) {
 /// stops its changes and withdraws their announcements.
 bool serve_standard_input(Followed& followed, const patroni::Descriptor& input,
                           const Options& options, Terminal& terminal) {
-    followed.environment = terminal.environment;
+    followed.change_context = {terminal.environment, options.credentials};
     followed.change_arguments = options.source_words;
     if (options.url) {
         followed.change_arguments->push_back(*options.url);
@@ -128,10 +136,20 @@ int follow(const Options& options, const patctl::ResolvedSource& source, Termina
     return patctl::exit_done;
 }
 
-int run_follow(const Options& options, Terminal& terminal) {
-    if (const auto checked = check_options(options); !checked) {
-        return patctl::report_failure(checked.error(), terminal);
+patroni::Result<Options> with_credentials(Options options) {
+    if (!options.has_credentials_on_stdin) {
+        return options;
     }
+    const auto line = patroni::read_first_line("-");
+    auto credentials = line ? parse_credentials(*line) : line.error();
+    if (!credentials) {
+        return patctl::misuse("--credentials-on-stdin: " + credentials.error().message);
+    }
+    options.credentials = *std::move(credentials);
+    return options;
+}
+
+int follow_source(const Options& options, Terminal& terminal) {
     auto source = patctl::resolve_source(options, terminal);
     if (!source) {
         return patctl::report_failure(source.error(), terminal);
@@ -144,6 +162,17 @@ int run_follow(const Options& options, Terminal& terminal) {
     } catch (const patroni::Failure& failure) {
         return patctl::report_failure(failure.error(), terminal, source->advice());
     }
+}
+
+int run_follow(const Options& options, Terminal& terminal) {
+    if (const auto checked = check_options(options); !checked) {
+        return patctl::report_failure(checked.error(), terminal);
+    }
+    const auto complete = with_credentials(options);
+    if (!complete) {
+        return patctl::report_failure(complete.error(), terminal);
+    }
+    return follow_source(*complete, terminal);
 }
 
 }  // namespace

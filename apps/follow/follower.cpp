@@ -209,7 +209,7 @@ void Follower::handle(const Value& id, const Change& change) {
         answer(id, change_answer(result, is_plan));
     };
     try {
-        running->thread.emplace(followed_.runtime, arguments_for(change), followed_.environment,
+        running->thread.emplace(followed_.runtime, arguments_for(change), followed_.change_context,
                                 patctl::BackgroundChange::Callbacks{nullptr, on_end});
     } catch (const patroni::Failure& failure) {
         changes_.erase(running);

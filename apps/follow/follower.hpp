@@ -37,7 +37,7 @@ struct Followed {
     RecordQueue records;
     /// The options of patctl for the same source; nullopt: changes are refused.
     std::optional<std::vector<std::string>> change_arguments;
-    patroni::config::Environment environment;  ///< For changes.
+    patctl::BackgroundChange::Context change_context;
 };
 
 /// Prints the events for one client and answers its requests, on the thread of the runtime.

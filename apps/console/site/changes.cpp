@@ -275,7 +275,7 @@ void Changes::plan(const Row& row, const ChangeKind& kind, std::string member, b
     };
     try {
         open->thread.emplace(runtime_, arguments_for(*change, {"--dry-run", k_plan_timeout}),
-                             settings_.environment,
+                             patctl::BackgroundChange::Context{settings_.environment},
                              patctl::BackgroundChange::Callbacks{nullptr, on_end});
     } catch (const patroni::Failure& failure) {
         open_plans_.erase(open);
@@ -379,7 +379,8 @@ void Changes::run(const std::shared_ptr<Change>& change) {
                        .message = "nothing was changed: it was stopped before its begin"});
     }
     try {
-        run.thread.emplace(runtime_, arguments_for(*change, {"--yes", "-v"}), settings_.environment,
+        run.thread.emplace(runtime_, arguments_for(*change, {"--yes", "-v"}),
+                           patctl::BackgroundChange::Context{settings_.environment},
                            patctl::BackgroundChange::Callbacks{on_text, on_end});
     } catch (const patroni::Failure& failure) {
         return on_end({.exit_code = patctl::exit_failed, .message = failure.error().message});

@@ -15,7 +15,8 @@
 namespace patctl {
 namespace {
 
-int parse_and_run(const std::vector<std::string>& arguments, Terminal& terminal) {
+int parse_and_run(const std::vector<std::string>& arguments, const Credentials& credentials,
+                  Terminal& terminal) {
     const std::string& command = arguments.front();
     auto options = parse_options(command, {arguments.begin() + 1, arguments.end()});
     if (!options) {
@@ -26,23 +27,24 @@ int parse_and_run(const std::vector<std::string>& arguments, Terminal& terminal)
                               terminal);
     }
     options->format = Format::json;  // Then warnings and refusals are part of the reports.
+    options->credentials = credentials;
     const auto rows = command_rows();
     return std::ranges::find(rows, command, &CommandRow::name)->run(*options, terminal);
 }
 
 CommandResult run_without_user(const std::vector<std::string>& arguments,
-                               const patroni::config::Environment& environment,
+                               const BackgroundChange::Context& context,
                                const std::stop_token& stop,
                                std::function<void(std::string_view)> on_text) {
     const Terminal unguarded{.out = [](std::string_view) {},
                              .err = std::move(on_text),
                              .ask_secret = [](std::string_view) { return std::nullopt; },
                              .stop = stop,
-                             .environment = environment};
+                             .environment = context.environment};
     Terminal terminal = unguarded.guarded();
     CommandResult result;
     try {
-        result.exit_code = parse_and_run(arguments, terminal);
+        result.exit_code = parse_and_run(arguments, context.credentials, terminal);
     } catch (const patroni::Failure& failure) {
         result.exit_code = report_failure(failure.error(), terminal);
     } catch (const std::exception& failure) {
@@ -68,7 +70,7 @@ bool is_change(std::string_view command) {
 }
 
 BackgroundChange::BackgroundChange(patroni::Runtime& runtime, std::vector<std::string> arguments,
-                                   patroni::config::Environment environment, Callbacks callbacks)
+                                   Context context, Callbacks callbacks)
     : callbacks_(std::make_shared<Callbacks>(std::move(callbacks))) {
     const std::weak_ptr<Callbacks> weak = callbacks_;
     const auto post_text = [&runtime, weak](std::string_view text) {
@@ -79,9 +81,8 @@ BackgroundChange::BackgroundChange(patroni::Runtime& runtime, std::vector<std::s
         });
     };
     thread_ = patroni::start_thread([&runtime, weak, post_text, arguments = std::move(arguments),
-                                     environment = std::move(environment),
-                                     stop = stop_.get_token()] {
-        runtime.post([weak, result = run_without_user(arguments, environment, stop, post_text)] {
+                                     context = std::move(context), stop = stop_.get_token()] {
+        runtime.post([weak, result = run_without_user(arguments, context, stop, post_text)] {
             if (const auto user = weak.lock()) {
                 user->on_end(result);
             }

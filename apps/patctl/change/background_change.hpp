@@ -3,6 +3,7 @@
 #include "codec/documents.hpp"
 #include "config/environment.hpp"
 #include "patctl/exit_code.hpp"
+#include "patctl/options/credentials.hpp"
 
 #include <patroni/runtime.hpp>
 
@@ -43,9 +44,15 @@ public:
         std::function<void(const CommandResult&)> on_end;
     };
 
+    /// What the command gets from the process that runs it.
+    struct Context {
+        patroni::config::Environment environment;
+        Credentials credentials = {};
+    };
+
     /// `arguments` begin with a command for which `is_change` is true. Throws Failure (limit).
-    BackgroundChange(patroni::Runtime& runtime, std::vector<std::string> arguments,
-                     patroni::config::Environment environment, Callbacks callbacks);
+    BackgroundChange(patroni::Runtime& runtime, std::vector<std::string> arguments, Context context,
+                     Callbacks callbacks);
     /// Stops the change, and waits for its end.
     ~BackgroundChange();
     BackgroundChange(const BackgroundChange&) = delete;

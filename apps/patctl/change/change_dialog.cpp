@@ -164,11 +164,14 @@ std::string ChangeDialog::advice_for(const patroni::ChangeReport& change) const 
         return "members require a password, but the Kubernetes API server removes it. Ask for the "
                "permission to create pods/exec, or run the change inside the Kubernetes cluster";
     }
-    return options_.api_user
-               ? "the members refused the user " + patroni::in_quotes(*options_.api_user) +
-                     ": check its name and password"
-               : "members require credentials: use --api-user NAME --api-password-file FILE, or "
-                 "-c FILE with restapi.authentication";
+    if (options_.api_user || options_.credentials.api) {
+        const std::string& user =
+            options_.api_user ? *options_.api_user : options_.credentials.api->user;
+        return "the members refused the user " + patroni::in_quotes(user) +
+               ": check its name and password";
+    }
+    return "members require credentials: use --api-user NAME --api-password-file FILE, or "
+           "-c FILE with restapi.authentication";
 }
 
 int exit_code(const patroni::ChangeReport& report) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "patctl/options/credentials.hpp"
 #include "patctl/options/grammar.hpp"
 
 #include <patroni/operation_plan.hpp>
@@ -62,6 +63,8 @@ struct ConnectionOptions {
     std::optional<std::string> token_file;
     std::optional<std::string> api_user;
     std::optional<std::string> api_password_file;
+    bool has_credentials_on_stdin = false;  ///< Of `follow`, which reads them into `credentials`.
+    Credentials credentials;
     std::chrono::milliseconds timeout{2500};
     bool has_timeout = false;
     bool ssh = false;

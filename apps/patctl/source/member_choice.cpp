@@ -8,7 +8,6 @@
 #include <patroni/client.hpp>
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 namespace patctl {
@@ -18,25 +17,22 @@ using patroni::Error;
 using patroni::ErrorKind;
 using patroni::Result;
 
-/// Replaces addresses by the names that `patctl status` shows.
+/// Sets the names that `patctl status` shows, and those that Patroni uses.
 void read_names(const ResolvedSource& source, std::chrono::milliseconds timeout,
                 std::vector<ChosenMember>& members) {
-    std::map<patroni::Origin, std::string> names;
+    patroni::StatusReport report;
     try {
-        patroni::Client client(source.seeds, source.client);
-        for (const auto& cluster : client.status(timeout).clusters) {
-            for (const auto& member : cluster.members) {
-                if (member.discovered.api) {
-                    names.emplace(*member.discovered.api, member.name);
-                }
-            }
-        }
+        report = patroni::Client(source.seeds, source.client).status(timeout);
     } catch (const patroni::Failure&) {
         return;
     }
-    for (ChosenMember& member : members) {
-        if (const auto known = names.find(member.api); known != names.end()) {
-            member.name = known->second;
+    for (const auto& cluster : report.clusters) {
+        for (const auto& row : cluster.members) {
+            const auto member = std::ranges::find(members, row.discovered.api, &ChosenMember::api);
+            if (member != members.end()) {
+                member->name = row.name;
+                member->own_name = row.patroni_name;
+            }
         }
     }
 }
@@ -95,11 +91,12 @@ Result<ChosenMember> choose_member(const ResolvedSource& source, const Options& 
         });
     };
     auto found = find();
-    if (found == members.end() && std::ranges::any_of(members, [](const ChosenMember& member) {
-            return member.name == member.api.address.text();
-        })) {
+    if (found == members.end() && std::ranges::count(members, "", &ChosenMember::own_name) > 0) {
         read_names(source, options.timeout / 2, members);
         found = find();
+    }
+    if (found == members.end() && !name.empty()) {
+        found = std::ranges::find(members, name, &ChosenMember::own_name);
     }
     if (found == members.end()) {
         return misuse("there is no member " + render::safe(name) +
@@ -117,7 +114,10 @@ Result<patroni::MemberOptions> member_options(const ResolvedSource& source, cons
         if (options.api_password_file) {
             return misuse("--api-password-file needs --api-user");
         }
-        if (const auto* auth = source.member_auth()) {
+        if (const auto& login = options.credentials.api) {
+            result.user = login->user;
+            result.password = login->password;
+        } else if (const auto* auth = source.member_auth()) {
             result.user = auth->user;
             result.password = auth->password;
         }

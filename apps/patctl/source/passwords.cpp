@@ -13,6 +13,36 @@ using patroni::Result;
 using patroni::Secret;
 using patroni::Seeds;
 
+namespace {
+
+bool has_users(const Seeds& seeds) {
+    using Kind = Seeds::Kind;
+    return seeds.kind != Kind::api && seeds.kind != Kind::members &&
+           seeds.kind != Kind::kubernetes && !is_consul(seeds);
+}
+
+/// Credentials without effect are refused, like options without effect.
+Result<void> apply_dcs_values(const Credentials& values, Seeds& seeds) {
+    if (values.dcs) {
+        if (!has_users(seeds)) {
+            return misuse(
+                "a user of the DCS is only for etcd or ZooKeeper as the source. Remove it, or pass "
+                "it as the user of the REST API");
+        }
+        seeds.user = values.dcs->user;
+        seeds.password = values.dcs->password;
+    }
+    if (!values.consul_token.empty()) {
+        if (!is_consul(seeds)) {
+            return misuse("there is a token for Consul, but the source is not Consul. Remove it");
+        }
+        seeds.token = values.consul_token;
+    }
+    return {};
+}
+
+}  // namespace
+
 Result<Secret> read_password(const PasswordOption& option, Terminal& terminal) {
     if (!option.file) {
         auto typed = terminal.ask_secret("Password for user " + option.user + ": ");
@@ -37,6 +67,9 @@ Result<Secret> read_password(const PasswordOption& option, Terminal& terminal) {
 }
 
 Result<void> read_dcs_credentials(const Options& options, Terminal& terminal, Seeds& seeds) {
+    if (auto applied = apply_dcs_values(options.credentials, seeds); !applied) {
+        return applied;
+    }
     if (options.user || options.password_file) {
         seeds.user = options.user.value_or(seeds.user);
         auto password = read_password(

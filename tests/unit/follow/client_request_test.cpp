@@ -18,6 +18,25 @@ patroni::Result<ClientRequest> parse(const std::string& line) {
     return parse_request(line, id);
 }
 
+TEST(FollowCredentials, AreReadFromOneObject) {
+    const auto all =
+        parse_credentials(R"({"api_user":"a","api_password":"b","consul_token":"c"})").value();
+    EXPECT_EQ(all.api.value().user, "a");
+    EXPECT_EQ(all.api.value().password.reveal(), "b");
+    EXPECT_EQ(all.consul_token.reveal(), "c");
+    EXPECT_FALSE(all.dcs);
+}
+
+TEST(FollowCredentials, AreNotQuotedInAnError) {
+    for (const char* line : {"s3cret", R"({"api_password":"s3cret"})", R"({"api_password":"s3cret)",
+                             R"({"dcs_user":"s3cret"})", R"({"password":"s3cret"})",
+                             R"({"consul_token":["s3cret"]})"}) {
+        const auto refused = parse_credentials(line);
+        ASSERT_FALSE(refused) << line;
+        EXPECT_THAT(to_line(refused.error()), testing::Not(HasSubstr("s3cret")));
+    }
+}
+
 TEST(FollowRequest, ParsesSelect) {
     const auto request = parse(
         R"({"id":7,"ask":"select","target":"replica","max_lag_bytes":16,"tags":{"zone":"a","n":1},)"
