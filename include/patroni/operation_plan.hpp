@@ -26,6 +26,10 @@ struct SwitchLeader {
     std::optional<std::string> leader = std::nullopt;     ///< The expected leader; nullopt: any.
     std::optional<std::string> candidate = std::nullopt;  ///< nullopt: Patroni chooses.
     std::optional<WallTime> at = std::nullopt;            ///< nullopt: now.
+    /// Without this, the switchover is refused if the leader does not respond to this host. With
+    /// it, the request is written to the DCS, and it is unknown whether commits are lost. A
+    /// candidate that is known to lack WAL is still refused. It needs the DCS as the source.
+    bool accept_data_loss = false;
 };
 
 /// Promotes a member, with or without a leader. Transactions that it has not received are lost.

@@ -44,11 +44,38 @@ bool are_pods_unreachable(const ClusterStatus& now) {
            std::ranges::none_of(now.members, advice::is_responding);
 }
 
+/// True if the leader may be running behind a firewall, and would read a request in the DCS. In a
+/// paused cluster, the request could promote a second primary beside one without its Patroni.
+bool is_only_leader_unseen(const ClusterStatus& now) {
+    const MemberHealth* holder = now.lock_holder ? now.find(*now.lock_holder) : nullptr;
+    return holder != nullptr && !advice::is_responding(*holder) &&
+           now.lock_source == FactSource::dcs && now.primaries_seen.empty() &&
+           now.failsafe != true && now.paused != true;
+}
+
 void check_running_leader(CheckedChange& change) {
     const auto leader = advice::check_leader(change.now);
-    if (!leader && is_immediate(change) && !are_pods_unreachable(change.now)) {
-        change.refuse(Finding::Kind::no_leader, "", leader.error().message);
+    if (leader || !is_immediate(change) || are_pods_unreachable(change.now)) {
+        return;
     }
+    if (!is_only_leader_unseen(change.now)) {
+        change.refuse(Finding::Kind::no_leader, "", leader.error().message);
+        return;
+    }
+    const std::string& holder = *change.now.lock_holder;
+    if (!std::get<SwitchLeader>(change.plan.action).accept_data_loss) {
+        change.refuse(Finding::Kind::no_leader, holder,
+                      leader.error().message +
+                          ". If only this host cannot reach it, --anyway (accept_data_loss in C++) "
+                          "switches over through the DCS, with an unknown loss");
+        return;
+    }
+    change
+        .doubt(Finding::Kind::no_leader, holder,
+               "the leader " + in_quotes(holder) +
+                   " does not respond to this host, so the request goes through the DCS. It is "
+                   "unknown whether commits are lost")
+        .loses_data = true;
 }
 
 void check_candidate_role(CheckedChange& change) {

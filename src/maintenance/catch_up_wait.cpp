@@ -59,6 +59,12 @@ private:
 
     bool is_scheduled() const { return plan_.leader_request->scheduled_at.has_value(); }
 
+    bool accepts_unseen_primary() const {
+        const auto* switchover = std::get_if<SwitchLeader>(&plan_.action);
+        return switchover != nullptr && switchover->accept_data_loss && requests_.has_dcs() &&
+               plan_.seen.paused != true;
+    }
+
     /// Returns false if there is no position to wait for.
     bool find_target() {
         const auto statuses =
@@ -76,7 +82,7 @@ private:
         }
         const auto published = std::max(primary_->position, plan_.seen.leader_lsn);
         if (has_responded || !published) {
-            report_unknown_primary();
+            report_unknown_primary(!has_responded && accepts_unseen_primary());
             return false;
         }
         target_ = {*published, primary_->timeline};
@@ -87,9 +93,10 @@ private:
         for (bool is_first = true; !requests_.loop().is_cancelled(); is_first = false) {
             const auto statuses = requests_.poll(plan_, candidates_behind(),
                                                  std::min(k_member_poll_timeout, timeout_));
-            // The published position of the primary counts only if this host reaches no member.
-            if (!statuses.empty() && !result_.primary) {
-                return report_unknown_primary();
+            // The published position of the primary counts only if this host reaches no member,
+            // or if the user has accepted that.
+            if (!statuses.empty() && !result_.primary && !accepts_unseen_primary()) {
+                return report_unknown_primary(false);
             }
             note_responses(statuses);
             if (!has_response_) {
@@ -184,7 +191,11 @@ private:
     }
 
     void report_caught_up(const Members& behind) {
-        if (!result_.primary) {
+        if (!result_.primary && has_response_) {
+            result_.warnings.push_back("the candidate has reached the position that " +
+                                       in_quotes(primary_->name) +
+                                       " last published, but may be missing later commits");
+        } else if (!result_.primary) {
             result_.warnings.push_back(
                 "no member responds, so only the positions in the DCS were compared. The candidate "
                 "may be missing later commits of " +
@@ -218,11 +229,11 @@ private:
                    lag + ". Check the replication connection, even if its state is streaming");
     }
 
-    void report_unknown_primary() {
+    void report_unknown_primary(bool is_accepted) {
         const std::string problem = in_quotes(primary_->name) +
                                     " does not report its WAL position, so it is unknown whether "
                                     "the candidate has received all commits";
-        if (is_scheduled()) {
+        if (is_accepted || is_scheduled()) {
             result_.warnings.push_back(problem);
             return;
         }

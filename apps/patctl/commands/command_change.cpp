@@ -13,11 +13,12 @@ int run_switchover(const Options& options, Terminal& terminal) {
     if (options.announced && options.scheduled) {
         return report_failure(misuse("use either --scheduled or --announce"), terminal);
     }
-    return run_change(
-        "switchover",
-        patroni::SwitchLeader{
-            .leader = options.leader, .candidate = options.candidate, .at = options.scheduled},
-        options, terminal);
+    return run_change("switchover",
+                      patroni::SwitchLeader{.leader = options.leader,
+                                            .candidate = options.candidate,
+                                            .at = options.scheduled,
+                                            .accept_data_loss = options.anyway},
+                      options, terminal);
 }
 
 int run_failover(const Options& options, Terminal& terminal) {

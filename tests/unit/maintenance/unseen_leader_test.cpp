@@ -1,0 +1,67 @@
+// A switchover while this host cannot reach the REST API of the leader.
+#include <patroni/maintenance.hpp>
+#include <patroni/simulator.hpp>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+
+namespace patroni::testing {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::Contains;
+using ::testing::HasSubstr;
+
+class UnseenLeader : public ::testing::Test {
+protected:
+    UnseenLeader() { sim_.add_cluster({.scope = "demo"}); }
+
+    ChangeReport switch_over(bool accepts_loss, const Seeds& seeds) {
+        sim_.fault("pg1", Fault::refuse());
+        return Maintenance(seeds).run(
+            Change{SwitchLeader{.candidate = "pg2", .accept_data_loss = accepts_loss}});
+    }
+    Seeds dcs() const { return Seeds::etcd3(sim_.etcd().text(), "demo").value(); }
+
+    Simulator sim_{{.time = SimulatedTime::real, .time_scale = 20}};
+};
+
+TEST_F(UnseenLeader, IsNotReplacedWithoutTheOverride) {
+    const ChangeReport report = switch_over(false, dcs());
+    ASSERT_TRUE(report.plan.refusal);
+    EXPECT_THAT(report.plan.refusal->message, HasSubstr("through the DCS"));
+    EXPECT_EQ(sim_.leader(), "pg1");
+}
+
+TEST_F(UnseenLeader, IsReplacedThroughTheDcsWithAWarning) {
+    const ChangeReport report = switch_over(true, dcs());
+    EXPECT_TRUE(report.succeeded()) << to_line(report.outcome.value());
+    EXPECT_THAT(report.plan.warnings, Contains(HasSubstr("unknown whether commits are lost")));
+    EXPECT_EQ(report.has_lost_data, std::nullopt);
+    EXPECT_EQ(sim_.leader(), "pg2");
+}
+
+TEST_F(UnseenLeader, IsNotReplacedByACandidateThatIsKnownToBeBehind) {
+    sim_.stall_replication("pg2");
+    sim_.write(4096);
+    sim_.advance(30s);
+    EXPECT_EQ(switch_over(true, dcs()).plan.refusal.value().reason, Reason::candidate_behind);
+    EXPECT_EQ(sim_.leader(), "pg1");
+}
+
+TEST_F(UnseenLeader, IsNotReplacedInAPausedCluster) {
+    sim_.maintenance();
+    sim_.advance(30s);
+    EXPECT_TRUE(switch_over(true, dcs()).plan.refusal);
+    EXPECT_EQ(sim_.leader(), "pg1");
+}
+
+TEST_F(UnseenLeader, IsNotReplacedWithoutADcs) {
+    EXPECT_TRUE(switch_over(true, Seeds::api(sim_.api("pg3").text()).value()).plan.refusal);
+    EXPECT_EQ(sim_.leader(), "pg1");
+}
+
+}  // namespace
+}  // namespace patroni::testing
