@@ -5,7 +5,10 @@
 #include "topology/lag.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
+#include <string_view>
+#include <utility>
 
 namespace patroni::maintenance {
 namespace {
@@ -74,6 +77,48 @@ private:
     std::map<std::string, WallTime> seen_;
 };
 
+/// The states that Patroni reports for PostgreSQL, and for its WAL receiver. Older versions
+/// misspell "initializing", and add the reason of a failed restart in brackets.
+constexpr std::array<std::string_view, 20> k_member_states{"running",
+                                                           "streaming",
+                                                           "in archive recovery",
+                                                           "starting",
+                                                           "stopping",
+                                                           "stopped",
+                                                           "restarting",
+                                                           "crashed",
+                                                           "waiting",
+                                                           "creating replica",
+                                                           "start failed",
+                                                           "stop failed",
+                                                           "restart failed",
+                                                           "initdb failed",
+                                                           "running custom bootstrap script",
+                                                           "starting after custom bootstrap",
+                                                           "custom bootstrap failed",
+                                                           "initializing new cluster",
+                                                           "initalizing new cluster",
+                                                           "unknown"};
+
+/// A misspelt state would otherwise fail only after the time limit.
+Result<void> check_member_state(const WaitFor& task) {
+    if (task.state != WaitFor::State::member_state) {
+        return {};
+    }
+    if (task.member.empty()) {
+        return Error{.kind = ErrorKind::config,
+                     .message = "the wait for a state has no member. Name one"};
+    }
+    if (std::ranges::count(k_member_states, task.member_state) > 0 ||
+        task.member_state.starts_with("restart failed (")) {
+        return {};
+    }
+    return Error{.kind = ErrorKind::config,
+                 .message = in_quotes(task.member_state) +
+                            " is not a state of a member. Use one that Patroni reports, such as "
+                            "running, streaming or stopped"};
+}
+
 std::optional<std::string> missing_state(const ClusterStatus& cluster, const std::string& name,
                                          const std::string& state) {
     const MemberHealth* member = cluster.find(name);
@@ -121,6 +166,9 @@ Missing condition_of(const WaitFor& task, Changer& changer) {
 }  // namespace
 
 Result<ClusterStatus> wait_for(Changer& changer, const WaitFor& task) {
+    if (auto checked = check_member_state(task); !checked) {
+        return std::move(checked).error();
+    }
     return changer.session().await(task.cluster, condition_of(task, changer));
 }
 

@@ -198,6 +198,15 @@ TEST_F(MaintainedCluster, IsNotAwaitedUnderAWrongName) {
                  Failure);
 }
 
+TEST_F(MaintainedCluster, IsNotAwaitedInAMisspeltState) {
+    const WaitFor task{
+        .state = WaitFor::State::member_state, .member = "pg2", .member_state = "streamin"};
+    const Error error = failure_of([&] { maintenance_.run(task); });
+    EXPECT_EQ(error.kind, ErrorKind::config);
+    EXPECT_THAT(error.message, HasSubstr("streamin\" is not a state"));
+    EXPECT_EQ(sim_.etcd_traffic().requests, 0U);
+}
+
 TEST_F(MaintainedCluster, IsDrainedOnlyWithTheApprovedPlan) {
     const auto preview = maintenance_.run(Drain{.host = "pg1"}, {.dry_run = true});
     ASSERT_TRUE(preview.succeeded());
