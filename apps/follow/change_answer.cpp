@@ -73,9 +73,11 @@ Value result_of(const CommandResult& command) {
     const std::vector<Step>& steps = command.steps;
     const Outcome last = last_outcome(command);
     std::string new_leader;
+    std::optional<std::string> new_leader_alias;
     for (const Step& step : steps) {
         if (step.outcome && step.outcome->new_leader) {
             new_leader = *step.outcome->new_leader;
+            new_leader_alias = step.outcome->new_leader_alias;
         }
     }
     return Value::object(
@@ -84,6 +86,7 @@ Value result_of(const CommandResult& command) {
          {"message", last.message.empty() ? "carried out" : last.message},
          {"server_text", or_null(last.server_text.raw())},
          {"new_leader", or_null(new_leader)},
+         {"new_leader_alias", or_null(new_leader_alias)},
          {"verified", !steps.empty() && std::ranges::all_of(steps, &Step::is_verified)},
          {"warnings", patroni::codec::array_of(warnings_of(command))}});
 }

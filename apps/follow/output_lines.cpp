@@ -32,6 +32,8 @@ Value line(std::string_view event, WallTime at) {
 Value member_value(const TopologyMember& member) {
     return Value::object(
         {{"name", member.name},
+         {"patroni_name", or_null(member.patroni_name)},
+         {"alias", or_null(member.alias)},
          {"role", to_string(member.role)},
          {"state", or_null(member.state)},
          {"postgres", or_null(member.postgres)},

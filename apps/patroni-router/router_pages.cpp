@@ -96,7 +96,8 @@ std::string why_text(const Port& port) {
     const auto topology = port.route().topology();
     for (const TopologyMember& member :
          topology ? topology->members : std::vector<TopologyMember>()) {
-        const std::string why_not = topology::mismatch_reason(member, port.settings().selector);
+        const std::string why_not =
+            topology::mismatch_reason(*topology, member, port.settings().selector);
         text += "  " + shown_word(member.name) + "  " +
                 (why_not.empty() ? std::string("matches") : why_not) + "\n";
     }

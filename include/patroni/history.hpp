@@ -21,6 +21,8 @@ struct HistoryEntry {
     /// ISO 8601 as written; nullopt if Patroni did not record it.
     std::optional<std::string> timestamp;
     std::optional<std::string> new_leader;  ///< The promoted member; Patroni >= 2.1.1.
+    /// The name that registrator has for `new_leader`. Only `patctl follow` sets it.
+    std::optional<std::string> new_leader_alias = {};
 
     friend bool operator==(const HistoryEntry&, const HistoryEntry&) = default;
 };

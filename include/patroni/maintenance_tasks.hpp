@@ -11,6 +11,7 @@
 
 #include <chrono>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -121,6 +122,9 @@ struct RollingRestartReport : StepsReport {
     /// True if a step has failed. `state` then describes where the cluster is.
     bool has_stopped = false;
     std::vector<Finding> state;  ///< The state of the cluster if `has_stopped`.
+    /// The names above are those of Patroni. This maps each to registrator's, if that is the
+    /// source.
+    std::map<std::string, std::string> aliases = {};
 };
 
 /// Restarts the replicas one after the other, and then replaces the leader by a switchover. Each
@@ -150,6 +154,7 @@ struct DrainedMember {
     std::optional<Error> error = {};
     bool was_replaced = false;     ///< It is no longer the leader.
     bool can_be_replaced = false;  ///< It is a leader, and its cluster has passed the checks.
+    std::string alias = {};        ///< The name that registrator has for `member`; otherwise empty.
 };
 
 /// The result of a Drain.
@@ -166,7 +171,7 @@ struct DrainReport : StepsReport {
 struct Drain {
     using Report = DrainReport;
 
-    std::string host = {};  ///< A host, a member name or a node of Kubernetes.
+    std::string host = {};  ///< A host, either name of a member, or a node of Kubernetes.
     /// Limits the task to one cluster. Empty: all clusters of the DCS, even with `Seeds::scope`.
     std::string cluster = {};
     std::optional<int> group = std::nullopt;  ///< Limits it to one group of Citus clusters.

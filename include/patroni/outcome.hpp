@@ -104,6 +104,8 @@ struct Outcome {
     Value config;
     /// The error of the request if there was no response.
     std::optional<Error> error;
+    /// The name that registrator has for `new_leader`; nullopt with any other source.
+    std::optional<std::string> new_leader_alias = {};
 
     /// True if the request was carried out or scheduled exactly as requested.
     bool as_asked() const noexcept {

@@ -131,6 +131,8 @@ struct MemberHealth {
     /// Its name in Patroni, which differs from `name` with registrator. Empty if it is unknown.
     std::string patroni_name = {};
 
+    /// True if this is one of its names: `name`, `patroni_name` or `discovered.alias`.
+    bool has_name(std::string_view other) const noexcept;
     /// True if `reasons` has this constant of `problem_kind`.
     bool has_reason(std::string_view reason) const noexcept;
     /// The received WAL that is not replayed yet. A promotion waits for it.
@@ -252,7 +254,7 @@ struct ClusterStatus {
     std::optional<std::chrono::seconds> promotion_within = {};
     std::vector<PartnerStatus> partners = {};  ///< Those that are known; see `PartnerOptions`.
 
-    /// nullptr if there is no such member.
+    /// Returns the member with this `name`, or else with this as its other name; or nullptr.
     const MemberHealth* find(std::string_view member) const noexcept;
     /// True if `problems` has this constant of `problem_kind`.
     bool has_problem(std::string_view kind) const noexcept;

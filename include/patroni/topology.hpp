@@ -46,6 +46,13 @@ struct TopologyMember {
     /// 2030-01-31T03:00:00Z". Running transactions can still write. Empty if no stop is imminent.
     /// See `MonitorOptions::planned_hold`.
     std::string draining = {};
+    /// Its name in Patroni, which differs from `name` with registrator. Empty if it is unknown.
+    std::string patroni_name = {};
+    /// The name that registrator has for it; empty with any other source.
+    std::string alias = {};
+
+    /// True if this is one of its names: `name`, `patroni_name` or `alias`.
+    bool has_name(std::string_view other) const noexcept;
 
     friend bool operator==(const TopologyMember&, const TopologyMember&) = default;
 };
@@ -75,7 +82,7 @@ struct Topology {
     std::optional<ScheduledSwitchover> scheduled_switchover;
     std::vector<TopologyMember> members;  ///< Sorted by name.
 
-    /// Returns nullptr if there is no such member.
+    /// Returns the member with this `name`, or else with this as its other name; or nullptr.
     const TopologyMember* find(std::string_view member) const noexcept;
     /// The holder of the leader lock; nullptr if there is none.
     const TopologyMember* lock_holder() const noexcept;
@@ -138,7 +145,7 @@ struct Selector {
     std::optional<std::uint64_t> max_lag_bytes = std::nullopt;
     /// The member must have all of these tags, compared as text.
     std::vector<std::pair<std::string, std::string>> tags = {};
-    /// Only these members; empty: all.
+    /// Only these members, by either of their names; empty: all.
     std::vector<std::string> names = {};
     /// Selects the primary if no replica is suitable. Only for `replica`.
     bool or_primary = true;

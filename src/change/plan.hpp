@@ -25,4 +25,7 @@ std::vector<const PublishedMember*> leader_first(const Cluster& seen);
 Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
                      std::optional<int> group);
 
+/// Makes `new_leader_alias` match `new_leader`.
+void set_new_leader_alias(Outcome& outcome, const Cluster& seen);
+
 }  // namespace patroni::change

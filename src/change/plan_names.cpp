@@ -1,5 +1,6 @@
 // Members whose source has other names than Patroni.
 #include "base/text.hpp"
+#include "change/plan.hpp"
 #include "change/plan_parts.hpp"
 
 #include <algorithm>
@@ -38,6 +39,14 @@ void resolve_aliases(OperationPlan& plan) {
             }
         },
         plan.action);
+}
+
+void set_new_leader_alias(Outcome& outcome, const Cluster& seen) {
+    const PublishedMember* leader = outcome.new_leader ? seen.find(*outcome.new_leader) : nullptr;
+    outcome.new_leader_alias.reset();
+    if (leader != nullptr && !leader->alias.empty()) {
+        outcome.new_leader_alias = leader->alias;
+    }
 }
 
 bool refuse_unknown_name(OperationPlan& plan, const std::optional<std::string>& member) {

@@ -7,9 +7,27 @@
 
 #include <patroni/member_queries.hpp>
 
+#include <algorithm>
+#include <type_traits>
 #include <utility>
 
 namespace patroni {
+namespace {
+
+void set_aliases(History& history, const ClusterStatus& cluster) {
+    for (HistoryEntry& entry : history.entries) {
+        if (!entry.new_leader) {
+            continue;
+        }
+        const auto member =
+            std::ranges::find(cluster.members, *entry.new_leader, &MemberHealth::patroni_name);
+        if (member != cluster.members.end() && !member->discovered.alias.empty()) {
+            entry.new_leader_alias = member->discovered.alias;
+        }
+    }
+}
+
+}  // namespace
 
 Result<Origin> member_with_dcs(const ClusterStatus& cluster) {
     const MemberHealth* chosen = nullptr;
@@ -110,25 +128,28 @@ void RecordReader::ask_member(const Name& name,
     if (std::exchange(scope_, name.scope) != name.scope) {  // Otherwise each name would use memory.
         reader_.forget_overview();
     }
-    reader_.status(
-        name.scope + group, k_status_timeout, nullptr,
-        [this, done = std::move(done)](Result<ClusterStatus> cluster) mutable {
-            auto origin = cluster ? member_with_dcs(*cluster) : Result<Origin>(cluster.error());
-            if (!origin) {
-                return done(std::move(origin).error());
-            }
-            if (!member_ || member_->origin() != *origin) {
-                member_.emplace(runtime_, *std::move(origin), member_options_);
-            }
-            member_->start(
-                Request(), {.timeout = k_status_timeout},
-                [done = std::move(done)](Result<Reply<typename Request::Data>> reply) mutable {
-                    if (!reply) {
-                        return done(std::move(reply).error());
-                    }
-                    done(std::move(reply->data));
-                });
-        });
+    reader_.status(name.scope + group, k_status_timeout, nullptr,
+                   [this, done = std::move(done)](Result<ClusterStatus> cluster) mutable {
+                       auto origin =
+                           cluster ? member_with_dcs(*cluster) : Result<Origin>(cluster.error());
+                       if (!origin) {
+                           return done(std::move(origin).error());
+                       }
+                       if (!member_ || member_->origin() != *origin) {
+                           member_.emplace(runtime_, *std::move(origin), member_options_);
+                       }
+                       member_->start(Request(), {.timeout = k_status_timeout},
+                                      [cluster = *std::move(cluster), done = std::move(done)](
+                                          Result<Reply<typename Request::Data>> reply) mutable {
+                                          if (!reply) {
+                                              return done(std::move(reply).error());
+                                          }
+                                          if constexpr (std::is_same_v<Request, GetHistory>) {
+                                              set_aliases(reply->data, cluster);
+                                          }
+                                          done(std::move(reply->data));
+                                      });
+                   });
 }
 
 }  // namespace patroni

@@ -64,6 +64,8 @@ Value member_of(const MemberHealth& member) {
     row.set("patroni_version", or_null(member.patroni_version));
     row.set("observed_at", member.observed_at ? Value(to_iso(*member.observed_at)) : Value());
     row.set("registrator", or_null(member.discovered.registrator));
+    row.set("patroni_name", or_null(member.patroni_name));
+    row.set("alias", or_null(member.discovered.alias));
     row.set("postgres_listens", or_null(member.postgres_listens));
     row.set("named_by", or_null(member.named_by));
     row.set("error", or_null(member.error));

@@ -19,6 +19,7 @@ Value or_null(const std::optional<Outcome>& outcome) {
          {"server_text",
           outcome->server_text.empty() ? Value() : Value(outcome->server_text.escaped(1024))},
          {"new_leader", outcome->new_leader ? server_text(*outcome->new_leader) : Value()},
+         {"new_leader_alias", or_null(outcome->new_leader_alias)},
          {"error", outcome->error ? Value(to_line(*outcome->error)) : Value()}});
 }
 

@@ -54,6 +54,13 @@ const Member* find_member(const std::vector<Member>& members, std::string_view n
     return find_by(members, name, &Member::name);
 }
 
+template <class Member>
+const Member* find_by_other_name(const std::vector<Member>& members, std::string_view name) {
+    const auto found =
+        std::ranges::find_if(members, [&](const Member& member) { return member.has_name(name); });
+    return found == members.end() ? nullptr : &*found;
+}
+
 }  // namespace
 
 // Only the lock holder has one of these roles.
@@ -78,8 +85,13 @@ std::optional<Lsn> MemberStatus::standby_position() const {
     return std::max(received_location, replayed_location);
 }
 
+bool MemberHealth::has_name(std::string_view other) const noexcept {
+    return !other.empty() && (other == name || other == patroni_name || other == discovered.alias);
+}
+
 const MemberHealth* ClusterStatus::find(std::string_view member) const noexcept {
-    return find_member(members, member);
+    const MemberHealth* found = find_member(members, member);
+    return found != nullptr ? found : find_by_other_name(members, member);
 }
 
 const MemberHealth* ClusterStatus::leader() const noexcept {
@@ -178,9 +190,14 @@ const MemberHealth* ClusterStatus::heir() const {
     return !all.empty() && *all.front()->can_take_over ? all.front() : nullptr;
 }
 
+bool TopologyMember::has_name(std::string_view other) const noexcept {
+    return !other.empty() && (other == name || other == patroni_name || other == alias);
+}
+
 const TopologyMember* Topology::find(std::string_view member) const noexcept {
     const auto found = std::ranges::lower_bound(members, member, {}, &TopologyMember::name);
-    return found == members.end() || found->name != member ? nullptr : &*found;
+    return found != members.end() && found->name == member ? &*found
+                                                           : find_by_other_name(members, member);
 }
 
 const TopologyMember* Topology::lock_holder() const noexcept {

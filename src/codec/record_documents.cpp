@@ -44,7 +44,8 @@ Value history_document(const History& history) {
                               {"lsn", entry.lsn.text()},
                               {"reason", entry.reason},
                               {"timestamp", or_null(entry.timestamp)},
-                              {"new_leader", or_null(entry.new_leader)}});
+                              {"new_leader", or_null(entry.new_leader)},
+                              {"new_leader_alias", or_null(entry.new_leader_alias)}});
     };
     return Value::object({{"format", "patroni.history/1"},
                           {"entries", array_of(history.entries, entry_value)},

@@ -5,6 +5,7 @@
 #include "base/text.hpp"
 #include "change/checks.hpp"
 #include "change/fingerprint.hpp"
+#include "change/plan.hpp"
 #include "change/plan_match.hpp"
 #include "maintenance/announced_change.hpp"
 #include "maintenance/catch_up_wait.hpp"
@@ -49,6 +50,15 @@ bool may_have_begun(const Outcome& outcome) {
 /// The source of a standby cluster keeps all commits.
 bool can_lose_commits_now(const OperationPlan& plan) {
     return plan.leader_request && !plan.leader_request->scheduled_at && !plan.seen.standby_cluster;
+}
+
+void set_aliases(OperationResult& result, const Cluster& seen) {
+    change::set_new_leader_alias(result.outcome, seen);
+    for (OperationResult::Step& step : result.steps) {
+        if (step.outcome) {
+            change::set_new_leader_alias(*step.outcome, seen);
+        }
+    }
 }
 
 }  // namespace
@@ -304,6 +314,7 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     if (!result) {
         return result;
     }
+    set_aliases(*result, plan.seen);
     report.steps = result->steps;
     report.outcome = result->outcome;
     session_.reader().forget_overview();
@@ -313,6 +324,7 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     if (options.announce && loop().is_stopped()) {
         withdraw_announced(report, session_);
     }
+    change::set_new_leader_alias(*report.outcome, plan.seen);
     report.elapsed = loop().change_duration();
     if (loss) {
         report_loss(report, *loss);

@@ -67,7 +67,7 @@ std::string DrainedHost::find_pods(Session& session) {
         const Discovery found = Client(seeds, options).discover(session.request_timeout());
         for (const auto& member : found.members) {
             if (member.api) {
-                pods_.insert(member.api->address);
+                apis_.insert(member.api->address);
             }
         }
         return {};
@@ -120,14 +120,21 @@ void DrainedHost::add_published_members(const Discovery& found) {
 /// Without a DCS, only the members of one cluster are known.
 void DrainedHost::add_reported_members(const StatusReport& report) {
     for (const auto& cluster : report.clusters) {
+        if (const MemberHealth* named = cluster.find(task_.host);
+            named != nullptr && named->discovered.api) {
+            apis_.insert(named->discovered.api->address);  // It can be registrator's name.
+        }
         for (const auto& member : cluster.members) {
             all_names_.insert(member.name);
             // A hung member can still hold the leader lock.
             const bool is_leader =
                 cluster.is_led_by(member.name) || cluster.lock_holder == member.name;
             if (has(cluster.scope, member)) {
-                add({cluster.scope, member.name, is_leader}, member.discovered.api,
-                    member.postgres);
+                add({.cluster = cluster.scope,
+                     .member = member.name,
+                     .is_leader = is_leader,
+                     .alias = member.discovered.alias},
+                    member.discovered.api, member.postgres);
             }
         }
     }

@@ -46,7 +46,7 @@ private:
         };
         return (member.name == task_.host && !is_other) ||
                (member.postgres && is_host(member.postgres->host)) ||
-               (api && (is_host(api->address.host) || pods_.contains(api->address)));
+               (api && (is_host(api->address.host) || apis_.contains(api->address)));
     }
     bool is_named(const std::string& cluster) const;
     bool is_selected(const std::string& cluster) const;
@@ -59,7 +59,8 @@ private:
     Drain task_;
     std::string named_;
     std::set<std::string> hosts_of_member_;  ///< Of the member `task_.host` in the named cluster.
-    std::set<HostPort> pods_;                ///< REST APIs of the members on the node `task_.host`.
+    /// REST APIs of the members on the node `task_.host`, or with that name in registrator.
+    std::set<HostPort> apis_;
     std::set<std::string> addresses_;
     std::set<std::string> managed_hosts_;  ///< Of the other members, unless they are paused.
     std::set<std::string> all_names_;

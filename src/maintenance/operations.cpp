@@ -86,7 +86,9 @@ Step<OperationResult> execute_step(const OperationPlan& plan) {
 Step<Outcome> verify_step(const OperationPlan& plan, const OperationResult& result,
                           milliseconds timeout) {
     return {[plan, result, timeout](Session& session) {
-        return maintenance::verify_plan(session.requests(), plan, result, timeout);
+        Outcome outcome = maintenance::verify_plan(session.requests(), plan, result, timeout);
+        change::set_new_leader_alias(outcome, plan.seen);
+        return outcome;
     }};
 }
 

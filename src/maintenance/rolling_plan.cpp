@@ -98,6 +98,11 @@ void RollingRestarter::read_cluster() {
     if (report_.cluster.empty()) {
         report_.cluster = before_.scope;
     }
+    for (const MemberHealth& member : before_.members) {
+        if (!member.discovered.alias.empty()) {
+            report_.aliases[member.name] = member.discovered.alias;
+        }
+    }
 }
 
 void RollingRestarter::check_responses() {
@@ -115,8 +120,11 @@ void RollingRestarter::check_responses() {
 void RollingRestarter::check_running() {
     const auto down = std::ranges::find_if(
         before_.members, [](const MemberHealth& member) { return member.state != "running"; });
-    if (down == before_.members.end() ||
-        task_.which.names == std::vector<std::string>{down->name}) {
+    if (down == before_.members.end()) {
+        return;
+    }
+    const auto& names = task_.which.names;
+    if (names.size() == 1 && before_.find(names.front()) == &*down) {
         return;
     }
     Finding refusal = make_refusal(Finding::Kind::not_running, down->name,

@@ -221,8 +221,7 @@ PoolEntry* PoolReads::find_primary(PoolCall& call, PoolQueue::Turn& turn) {
 
 bool PoolReads::may_read_from(const Primary& primary) const {
     using Target = Selector::Target;
-    const bool is_named =
-        selector_.names.empty() || std::ranges::count(selector_.names, primary.term.member) > 0;
+    const bool is_named = topology::is_requested(*cluster(), primary.term.member, selector_.names);
     return is_named && (selector_.or_primary || selector_.target == Target::primary ||
                         selector_.target == Target::any);
 }

@@ -179,12 +179,20 @@ void StatusRound::read_groups() {
 
 /// Patroni before 1.6.1 reports no names at all. Its keys are usually in the etcd of registrator.
 void StatusRound::find_names(const topology::Group& group) {
-    const bool lacks_name = std::ranges::any_of(responses_of(group.members), [&](const auto& one) {
-        return one.status != nullptr && !topology::has_cluster_route(*one.status) &&
-               !one.status->name && !memory_->poll.published.contains(one.api);
-    });
-    if (!uses_member_names_ || !lacks_name || seeds_.kind != Seeds::Kind::registrator ||
-        seeds_.registry != Seeds::Registry::etcd2 || group.scope.empty()) {
+    if (seeds_.kind != Seeds::Kind::registrator || seeds_.registry != Seeds::Registry::etcd2 ||
+        group.scope.empty()) {
+        return;
+    }
+    std::set<Origin> unnamed;
+    for (const auto& one : responses_of(group.members)) {
+        if (one.status != nullptr && !topology::has_cluster_route(*one.status) &&
+            !one.status->name && !memory_->poll.published.contains(one.api)) {
+            unnamed.insert(one.api);
+        }
+    }
+    // The keys can be elsewhere. Only a change needs the names enough to ask in every round.
+    const auto earlier = std::exchange(memory_->unnamed[group.scope], unnamed);
+    if (unnamed.empty() || (!uses_member_names_ && std::ranges::includes(earlier, unnamed))) {
         return;
     }
     discovery::Request request{seeds_, nullptr, part_of(deadline_, 90)};
@@ -401,6 +409,7 @@ Result<StatusReport> StatusRound::make_report() {
     const auto completed = complete_identities();
     StatusReport report = topology::assemble_report(completed ? *completed : members_.discovery(),
                                                     members_.observations(), overviews_);
+    topology::complete_patroni_names(report, memory_->poll.published);
     if (accepts_published_) {
         topology::set_verdicts_from_pods(members_.discovery(), wall_now(), report);
     }

@@ -14,6 +14,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,8 @@ struct RoundMemory {
     /// Of the last round, for one cluster: the requests to the seeds and for `GET /cluster`.
     std::size_t overview_requests = 0;
     PollMemory poll = {};
+    /// By scope: the members whose names were last looked for in the etcd of registrator.
+    std::map<std::string, std::set<Origin>> unnamed = {};
 
     /// The cost of the last round for a cluster of its report. A member costs nothing if it is
     /// unreachable, or if an earlier request is still awaited.

@@ -25,6 +25,7 @@ std::uint64_t revision_of(const Cluster& cluster, const std::string& key) {
 TopologyMember make_member(const PublishedMember& published) {
     TopologyMember member;
     member.name = published.name;
+    member.patroni_name = published.name;
     member.role = published.role;
     member.state = published.state;
     member.postgres = published.postgres;
@@ -39,6 +40,8 @@ TopologyMember make_member(const PublishedMember& published) {
 TopologyMember make_member(const MemberHealth& health) {
     TopologyMember member;
     member.name = health.name;
+    member.patroni_name = health.patroni_name;
+    member.alias = health.discovered.alias;
     member.role = health.role;
     member.state = health.replication_state.value_or(health.state);
     member.postgres = health.postgres;
@@ -209,6 +212,7 @@ void LiveCluster::find_failsafe_leader(const Cluster& cluster) {
     }
     leader_.emplace();
     leader_->name = found->name;
+    leader_->patroni_name = found->name;
     leader_->api = found->api;
     if (const auto known = known_addresses_.find(found->name); known != known_addresses_.end()) {
         leader_->postgres = known->second;

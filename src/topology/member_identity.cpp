@@ -58,4 +58,20 @@ Discovery with_identities(Discovery discovery, const std::vector<Observation>& o
     return discovery;
 }
 
+void complete_patroni_names(StatusReport& report,
+                            const std::map<Origin, DiscoveredMember>& published) {
+    for (ClusterStatus& cluster : report.clusters) {
+        for (MemberHealth& row : cluster.members) {
+            if (!row.patroni_name.empty()) {
+                continue;
+            }
+            const auto& api = row.discovered.api;
+            const auto record = api ? published.find(*api) : published.end();
+            row.patroni_name =
+                patroni_name(record != published.end() ? record->second : row.discovered)
+                    .value_or("");
+        }
+    }
+}
+
 }  // namespace patroni::topology

@@ -3,6 +3,7 @@
 #include "topology/grouping.hpp"
 
 #include <patroni/discovery.hpp>
+#include <patroni/status.hpp>
 
 #include <map>
 #include <optional>
@@ -25,5 +26,9 @@ void add_published(std::map<Origin, DiscoveredMember>& published, const Discover
 Discovery with_identities(Discovery discovery, const std::vector<Observation>& observations,
                           const std::map<Origin, DiscoveredMember>& published,
                           bool replaces_containers);
+
+/// Sets each `MemberHealth::patroni_name` that no response of this round has.
+void complete_patroni_names(StatusReport& report,
+                            const std::map<Origin, DiscoveredMember>& published);
 
 }  // namespace patroni::topology

@@ -78,8 +78,17 @@ std::string state_mismatch(const TopologyMember& member,
 
 }  // namespace
 
-std::string mismatch_reason(const TopologyMember& member, const Selector& selector) {
-    if (!selector.names.empty() && std::ranges::count(selector.names, member.name) == 0) {
+bool is_requested(const Topology& topology, const std::string& name,
+                  const std::vector<std::string>& names) {
+    return names.empty() || std::ranges::any_of(names, [&](const std::string& requested) {
+               const TopologyMember* found = topology.find(requested);
+               return (found != nullptr ? found->name : requested) == name;
+           });
+}
+
+std::string mismatch_reason(const Topology& topology, const TopologyMember& member,
+                            const Selector& selector) {
+    if (!is_requested(topology, member.name, selector.names)) {
         return "is not one of the requested members";
     }
     if (auto reason = role_mismatch(member, selector.target); !reason.empty()) {
@@ -111,7 +120,7 @@ std::vector<const TopologyMember*> matching_members(const Topology& topology,
                                                     const Selector& selector) {
     std::vector<const TopologyMember*> matching;
     for (const TopologyMember& member : topology.members) {
-        if (mismatch_reason(member, selector).empty()) {
+        if (mismatch_reason(topology, member, selector).empty()) {
             matching.push_back(&member);
         }
     }
@@ -143,7 +152,7 @@ std::string no_match_reason(const Topology& topology, const Selector& selector) 
     const bool lacks_primary = selector.target == Target::primary && !topology.writable;
     const TopologyMember* writable = topology.find(topology.writable.value_or(""));
     if (selector.target == Target::primary && writable != nullptr && !writable->draining.empty()) {
-        return shown_word(writable->name) + " " + mismatch_reason(*writable, selector);
+        return shown_word(writable->name) + " " + mismatch_reason(topology, *writable, selector);
     }
     if (selector.target == Target::primary && writable != nullptr && !writable->postgres) {
         return "the primary " + shown_word(writable->name) +
@@ -159,7 +168,7 @@ std::string no_match_reason(const Topology& topology, const Selector& selector) 
         if (lacks_primary && member.holds_lock) {
             continue;  // `why_not_writable` is about it, and newer than its published state.
         }
-        const std::string reason = mismatch_reason(member, selector);
+        const std::string reason = mismatch_reason(topology, member, selector);
         text += "\n  " + shown_word(member.name) + "  ";
         text += lacks_primary
                     ? std::string(to_string(member.role)) + ", " +

@@ -15,7 +15,12 @@ std::vector<const TopologyMember*> matching_members(const Topology& topology,
                                                     const Selector& selector);
 
 /// Returns why the member does not match: "is a replica", "is 20 MB behind". Empty: it matches.
-std::string mismatch_reason(const TopologyMember& member, const Selector& selector);
+std::string mismatch_reason(const Topology& topology, const TopologyMember& member,
+                            const Selector& selector);
+
+/// True if `names` is empty, or has one of the names of the member with this `name`.
+bool is_requested(const Topology& topology, const std::string& name,
+                  const std::vector<std::string>& names);
 
 /// Returns the member with the shortest round trip, or one that is about as near, by `random`.
 /// `members` must not be empty, and all must have a round trip.

@@ -2,6 +2,7 @@
 #include "support/version_name.hpp"
 
 #include <patroni/client.hpp>
+#include <patroni/maintenance.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/operations.hpp>
 #include <patroni/pool_guard.hpp>
@@ -64,6 +65,77 @@ TEST_P(ThroughRegistrator, ASwitchoverHasTheNamesOfPatroni) {
     const OperationResult result = operations.execute(plan);
     EXPECT_TRUE(result.outcome.as_asked()) << to_line(result.outcome);
     EXPECT_EQ(sim_.leader(), "pg2");
+}
+
+TEST_P(ThroughRegistrator, AStatusHasBothNames) {
+    const ClusterStatus cluster = Client(seeds_).status(30s).clusters.at(0);
+    const MemberHealth& member = cluster.members.at(1);
+    EXPECT_EQ(member.name, "container-pg2");
+    EXPECT_EQ(member.patroni_name, "pg2");
+    EXPECT_EQ(member.discovered.alias, "container-pg2");
+    EXPECT_EQ(cluster.find("pg2"), &member);
+    EXPECT_EQ(cluster.find(""), nullptr);
+}
+
+TEST_P(ThroughRegistrator, ASelectionAcceptsEitherName) {
+    Monitor monitor{seeds_};
+    for (const char* name : {"pg3", "container-pg3"}) {
+        const Selection found = monitor.select({.target = Selector::Target::any, .names = {name}});
+        EXPECT_EQ(found.member.name, "container-pg3");
+        EXPECT_EQ(found.member.patroni_name, "pg3");
+        EXPECT_EQ(found.member.alias, "container-pg3");
+    }
+}
+
+TEST_P(ThroughRegistrator, EachTaskAcceptsEitherName) {
+    Maintenance maintenance{seeds_};
+    for (const char* name : {"pg1", "container-pg1"}) {
+        const auto drain = maintenance.run(Drain{.host = name}, {.dry_run = true});
+        ASSERT_EQ(drain.members.size(), 1U) << name;
+        EXPECT_EQ(drain.members[0].member, "pg1");
+        EXPECT_EQ(drain.members[0].alias, "container-pg1");
+
+        const auto restart = maintenance.run(RollingRestart{.which = {{name}}}, {.dry_run = true});
+        EXPECT_THAT(restart.members, ::testing::ElementsAre("pg1"));
+        EXPECT_EQ(restart.aliases.at("pg1"), "container-pg1");
+
+        const WaitFor running{
+            .state = WaitFor::State::member_state, .member = name, .member_state = "running"};
+        EXPECT_EQ(maintenance.run(running, {.timeout = 60s}).find(name)->name, "container-pg1");
+    }
+}
+
+TEST_P(ThroughRegistrator, ANewLeaderHasBothNames) {
+    const auto report = Maintenance(seeds_).run(Change{SwitchLeader{.candidate = "container-pg2"}});
+    ASSERT_TRUE(report.succeeded());
+    EXPECT_EQ(report.outcome->new_leader, "pg2");
+    EXPECT_EQ(report.outcome->new_leader_alias, "container-pg2");
+}
+
+TEST(SwappedNames, TheNameOfTheSourceSelectsOnlyItsOwnMember) {
+    Simulator sim{{.time = SimulatedTime::real, .time_scale = 10}};
+    sim.add_cluster({});
+    sim.put(SimulatedStore::etcd2, "/other/pg2", sim.api("pg1").text());
+    sim.put(SimulatedStore::etcd2, "/other/pg3", sim.api("pg2").text());
+    Monitor monitor{Seeds::registrator("etcd://" + sim.etcd().text() + "/other").value()};
+    for (int turn = 0; turn < 20; ++turn) {
+        const Selection found = monitor.select({.target = Selector::Target::any, .names = {"pg2"}});
+        EXPECT_EQ(found.member.patroni_name, "pg1");
+    }
+}
+
+TEST(WithoutMemberNames, AStatusLooksForThemOnlyOnce) {
+    Simulator sim;
+    sim.add_cluster({.patroni_version = "0.90", .name_space = "elsewhere"});
+    sim.register_in_etcd("pg");
+    Client client(Seeds::registrator("etcd://" + sim.etcd().text() + "/pg-8008").value());
+    const auto requests_of_status = [&] {
+        const std::size_t before = sim.etcd_traffic().requests;
+        EXPECT_EQ(client.status(30s).clusters.at(0).members.at(0).patroni_name, "");
+        return sim.etcd_traffic().requests - before;
+    };
+    const std::size_t first = requests_of_status();
+    EXPECT_LT(requests_of_status(), first);
 }
 
 TEST_P(ThroughRegistrator, AKeyWithAServiceIdIsNoMemberName) {
