@@ -33,6 +33,8 @@ type process struct {
 	ended      chan struct{} // Closed when there are no more responses.
 	isSilent   atomic.Bool   // There was no output since this was set.
 
+	credentials credentials // If they are given, they are written before the first request.
+
 	mu      sync.Mutex
 	waiting map[uint64]chan line
 	changes map[uint64]bool // The changes without an answer, even if their callers have left.
@@ -189,6 +191,11 @@ func (p *process) endIfHung(ctx context.Context, end context.CancelCauseFunc) {
 
 // write runs in a separate goroutine, so that a program that does not read cannot block the callers.
 func (p *process) write(ctx context.Context, input *json.Encoder) {
+	if p.credentials.areGiven() {
+		if input.Encode(p.credentials) != nil {
+			return
+		}
+	}
 	for {
 		select {
 		case next := <-p.requests:

@@ -53,17 +53,19 @@ func keyOf(scope string, group *int) clusterKey {
 	return clusterKey{scope, *group}
 }
 
-// WatchOption is an option of Watch: Scope, Logger, Program or Arguments.
+// WatchOption is an option of Watch: Scope, APICredentials, DCSCredentials, ConsulToken, Logger,
+// Program or Arguments.
 type WatchOption interface{ watch(*watchSettings) }
 
 type watchSettings struct {
-	program    string
-	arguments  []string
-	socket     string   // The path of a shared patctl follow, or empty for a child process.
-	server     *Address // Of the source postgres://, or nil.
-	scope      string
-	logger     *slog.Logger
-	maxSilence time.Duration
+	program     string
+	arguments   []string
+	credentials credentials
+	socket      string   // The path of a shared patctl follow, or empty for a child process.
+	server      *Address // Of the source postgres://, or nil.
+	scope       string
+	logger      *slog.Logger
+	maxSilence  time.Duration
 }
 
 type watchOption func(*watchSettings)
@@ -91,11 +93,11 @@ func (s Scope) choose(r *request)             { r.Scope = string(s) }
 // The source is a URL ("etcd3://10.0.0.1", "http://10.0.0.1:8008", "registrator+etcd://10.0.0.1/DIRECTORY"), the path of a Patroni configuration
 // file, or "" for the file that patctl finds by default.
 //
-// The source "unix:/PATH" connects to a shared `patctl follow SOURCE --listen unix:/PATH` instead of starting patctl. Program and Arguments are then
-// an error, and changes return ErrUnsupported. A lost connection counts as a restart of patctl.
+// The source "unix:/PATH" connects to a shared `patctl follow SOURCE --listen unix:/PATH` instead of starting patctl. Program, Arguments and
+// credentials are then an error, and changes return ErrUnsupported. A lost connection counts as a restart of patctl.
 //
 // The source "postgres://HOST:PORT" is one server without Patroni, for development. It needs no patctl. Every selection returns that server, and its
-// status is "unknown". Program and Arguments are ignored.
+// status is "unknown". Program, Arguments and credentials are ignored.
 func Watch(ctx context.Context, source string, options ...WatchOption) (*Watcher, error) {
 	settings := watchSettings{maxSilence: defaultSilence}
 	for _, option := range options {
@@ -133,7 +135,14 @@ func commandFor(source string, settings watchSettings) (command, variables []str
 	if settings.program == "" {
 		settings.program = "patctl"
 	}
-	command = append([]string{settings.program, "follow"}, settings.arguments...)
+	command = []string{settings.program, "follow"}
+	if settings.credentials.areGiven() { // An older patctl does not know the option.
+		if err := settings.credentials.checkEncoding(); err != nil {
+			return nil, nil, err
+		}
+		command = append(command, "--credentials-on-stdin")
+	}
+	command = append(command, settings.arguments...)
 	var positional []string
 	switch {
 	case source == "":
@@ -192,6 +201,7 @@ func (w *Watcher) keepRunning() {
 		case w.settings.server != nil:
 			err = p.serveSingleServer(w.life, *w.settings.server, w.settings.scope, handle)
 		default:
+			p.credentials = w.settings.credentials
 			err = p.run(w.life, w.command, w.variables, w.settings.log, handle)
 		}
 		w.mu.Lock()
