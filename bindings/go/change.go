@@ -15,6 +15,8 @@ type ChangeResult struct {
 	NewLeader  string   `json:"new_leader"` // After a leader change.
 	Verified   bool     `json:"verified"`   // The cluster shows the result. Otherwise only a member has reported it.
 	Warnings   []string `json:"warnings"`   // Side effects and risks. Read them after Drain, before you stop the host.
+
+	NewLeaderAlias string `json:"new_leader_alias"` // The name of NewLeader in registrator. Empty with any other source.
 }
 
 // changeAnswer is the answer to "prepare" and "execute".

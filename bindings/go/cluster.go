@@ -27,6 +27,9 @@ type Member struct {
 
 	// The last connection attempt to its PostgreSQL failed.
 	Unreachable bool `json:"unreachable"`
+
+	PatroniName string `json:"patroni_name"` // Its name in Patroni, or empty if that is unknown.
+	Alias       string `json:"alias"`        // Its name in registrator. Empty with any other source.
 }
 
 // Cluster is the state of a cluster at one moment. It never changes, so any goroutine can keep it.

@@ -27,6 +27,8 @@ type Result struct {
 	Reason    string `json:"reason"`     // For programs.
 	Message   string `json:"message"`    // For display.
 	NewLeader string `json:"new_leader"` // After a switchover or failover.
+
+	NewLeaderAlias string `json:"new_leader_alias"` // The name of NewLeader in registrator. Empty with any other source.
 }
 
 // Plan is a change that has not been carried out.

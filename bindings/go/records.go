@@ -15,6 +15,8 @@ type HistoryEntry struct {
 	Reason    string `json:"reason"`     // From PostgreSQL's history file.
 	Timestamp string `json:"timestamp"`  // ISO 8601, as Patroni wrote it, or empty.
 	NewLeader string `json:"new_leader"` // The promoted member. Patroni before 2.1.1 does not record it.
+
+	NewLeaderAlias string `json:"new_leader_alias"` // The name of NewLeader in registrator. Empty with any other source.
 }
 
 // Config is the dynamic configuration. A missing or invalid setting has the default of Patroni 4.1.

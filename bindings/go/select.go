@@ -49,7 +49,7 @@ func Tag(name, value string) SelectOption {
 	})
 }
 
-// Names excludes all other members.
+// Names excludes all other members. With registrator, both names of a member are accepted.
 func Names(members ...string) SelectOption {
 	return selectOption(func(r *request) { r.Names = append(r.Names, members...) })
 }

@@ -19,6 +19,9 @@ func TestSingleServerNeedsNoProgram(t *testing.T) {
 	if status, err := w.Status(ctx); err != nil || status.Clusters[0].Verdict != "unknown" || status.Clusters[0].Members[0].Healthy {
 		t.Error(status, err)
 	}
+	if member := w.Cluster("").Member("[::1]:5433"); member == nil || member.PatroniName != "" || member.Alias != "" {
+		t.Error("a server without Patroni has one name: ", member)
+	}
 	if _, err := w.Pause(ctx); !errors.Is(err, ErrUnsupported) {
 		t.Error(err)
 	}

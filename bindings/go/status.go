@@ -126,6 +126,9 @@ type MemberStatus struct {
 	StoreSeenAt         *time.Time `json:"store_seen_at"`         // When it last reached the DCS.
 	CertificateExpires  *time.Time `json:"certificate_expires"`
 	ObservedAt          *time.Time `json:"observed_at"` // nil if it did not respond.
+
+	PatroniName string `json:"patroni_name"` // Its name in Patroni, or empty if that is unknown.
+	Alias       string `json:"alias"`        // Its name in registrator. Empty with any other source.
 }
 
 // Container has the parts of registrator's key for a member.

@@ -5,7 +5,7 @@
 //	cluster.FailOver()
 //
 // The cluster has the name "demo", the primary pg1, and the asynchronous replicas pg2 and pg3. Select returns the first matching member by name.
-// Members have no tags, and Prepare returns ErrUnsupported. A method returns when all Watchers from Cluster.Watch have seen the change, and have
+// Members have no tags and no Alias, and Prepare returns ErrUnsupported. A method returns when all Watchers from Cluster.Watch have seen the change, and have
 // closed their stale connections. Call the methods from the goroutine of the test.
 package patronitest
 
@@ -250,7 +250,10 @@ func (c *Cluster) state() patroni.Cluster {
 	timeline := c.timeline
 	for _, m := range c.members {
 		address, lag := m.address, m.lagBytes
-		one := patroni.Member{Name: m.name, Role: "replica", State: "streaming", Postgres: &address, Timeline: &timeline, LagBytes: &lag, Generation: m.generation}
+		one := patroni.Member{
+			Name: m.name, PatroniName: m.name, Role: "replica", State: "streaming",
+			Postgres: &address, Timeline: &timeline, LagBytes: &lag, Generation: m.generation,
+		}
 		if m == c.leader {
 			one.Role, one.State, one.LagBytes, one.HoldsLock, one.Writable = "primary", "running", nil, true, c.writable
 		}

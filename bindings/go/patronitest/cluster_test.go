@@ -160,3 +160,18 @@ func TestMisuseFailsTheTest(t *testing.T) {
 		}
 	}
 }
+
+// The fake stands for a cluster with a DCS as its source.
+func TestMembersHaveTheirPatroniName(t *testing.T) {
+	watcher := New(t).Watch()
+	if member := watcher.Cluster("").Member("pg2"); member.PatroniName != "pg2" || member.Alias != "" {
+		t.Error(member)
+	}
+	status, err := watcher.Status(context.Background())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if member := status.Clusters[0].Member("pg2"); member.PatroniName != "pg2" || member.Alias != "" {
+		t.Error(member)
+	}
+}

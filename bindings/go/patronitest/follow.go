@@ -125,7 +125,8 @@ func (c *Cluster) answer(ctx context.Context, to *client, q question) {
 		status := patroni.ClusterStatus{Scope: scope, Verdict: "ok", Primary: state.Writable}
 		for _, m := range state.Members {
 			status.Members = append(status.Members, patroni.MemberStatus{
-				Name: m.Name, Role: m.Role, State: "running", Healthy: true, LagBytes: m.LagBytes, Postgres: m.Postgres, Timeline: m.Timeline,
+				Name: m.Name, PatroniName: m.PatroniName, Role: m.Role, State: "running", Healthy: true,
+				LagBytes: m.LagBytes, Postgres: m.Postgres, Timeline: m.Timeline,
 			})
 		}
 		if state.Writable == "" {

@@ -1,0 +1,68 @@
+package patroni
+
+import (
+	"testing"
+	"time"
+)
+
+func TestBothNamesWithRegistrator(t *testing.T) {
+	s := startSimulator(t)
+	s.do("register postgres")
+	w := watch(t, "registrator+etcd://"+s.address+"/postgres-8008")
+	ctx := within(t, time.Minute)
+	cluster := onlyCluster(t, w)
+	for _, name := range []string{"pg2", "container-pg2"} {
+		member := cluster.Member(name)
+		if member == nil || member.Name != "container-pg2" || member.PatroniName != "pg2" || member.Alias != "container-pg2" {
+			t.Error(name, member)
+		}
+		selection, err := w.Select(ctx, Replica, Names(name), NoPrimary())
+		if err != nil || selection.Member.PatroniName != "pg2" || selection.Member.Alias != "container-pg2" {
+			t.Fatal(name, selection, err)
+		}
+		if member := w.Cluster("").Member(name); member == nil || member.Name != selection.Member.Name {
+			t.Error(name, member)
+		}
+	}
+	result, err := w.Switchover(ctx, Switchover{Candidate: "container-pg2"})
+	if err != nil || result.NewLeader != "pg2" || result.NewLeaderAlias != "container-pg2" {
+		t.Fatal(result, err)
+	}
+	history, err := w.History(ctx)
+	if err != nil || len(history.Entries) != 1 || history.Entries[0].NewLeaderAlias != "container-pg2" {
+		t.Error(history, err)
+	}
+	plan, err := w.Plan(ctx, Drain{Host: "container-pg2", Anyway: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	outcome, err := plan.Execute(ctx)
+	if err != nil || outcome.ExitCode != 0 {
+		t.Fatal(outcome, err)
+	}
+	if result := outcome.Steps[0].Result; result.NewLeaderAlias != "container-"+result.NewLeader {
+		t.Error(result)
+	}
+}
+
+func TestNoAliasWithADCS(t *testing.T) {
+	member := onlyCluster(t, startSimulator(t).watch()).Member("pg2")
+	if member == nil || member.PatroniName != "pg2" || member.Alias != "" {
+		t.Error(member)
+	}
+}
+
+func TestLookupPrefersTheName(t *testing.T) {
+	cluster := Cluster{Members: []Member{{Name: "a", PatroniName: "b", Alias: "c"}, {Name: "b"}}}
+	status := ClusterStatus{Members: []MemberStatus{{Name: "a", PatroniName: "b", Alias: "c"}, {Name: "b"}}}
+	for name, index := range map[string]int{"a": 0, "b": 1, "c": 0} {
+		if cluster.Member(name) != &cluster.Members[index] || status.Member(name) != &status.Members[index] {
+			t.Error(name)
+		}
+	}
+	for _, name := range []string{"", "d"} {
+		if cluster.Member(name) != nil || status.Member(name) != nil {
+			t.Errorf("%q is a member", name)
+		}
+	}
+}
