@@ -39,7 +39,8 @@ func CitusGroup(group int) ChangeOption {
 	return changeOption(Group(group).choose)
 }
 
-// Login has the credentials for the REST API. The default is in the configuration file.
+// Login sets the credentials for the REST API for one change. It takes precedence over
+// APICredentials and the configuration file.
 func Login(user, passwordFile string) ChangeOption {
 	return changeOption(func(r *request) {
 		r.Command = arguments(r.Command).text("api-user", user).text("api-password-file", passwordFile)
@@ -68,6 +69,12 @@ func (w *Watcher) Switchover(ctx context.Context, change Switchover, options ...
 	return w.carryOut(ctx, change, options)
 }
 
+// CancelSwitchover cancels the scheduled switchover. If there is none, it succeeds with
+// ReasonNothingToDo.
+func (w *Watcher) CancelSwitchover(ctx context.Context, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, CancelSwitchover{}, options)
+}
+
 // Failover promotes a member, even without a leader. Commits that it has not received are lost.
 func (w *Watcher) Failover(ctx context.Context, change Failover, options ...ChangeOption) (*ChangeResult, error) {
 	return w.carryOut(ctx, change, options)
@@ -75,6 +82,11 @@ func (w *Watcher) Failover(ctx context.Context, change Failover, options ...Chan
 
 // Restart restarts PostgreSQL, on the leader last.
 func (w *Watcher) Restart(ctx context.Context, change Restart, options ...ChangeOption) (*ChangeResult, error) {
+	return w.carryOut(ctx, change, options)
+}
+
+// CancelRestart cancels scheduled restarts. If there are none, it succeeds with ReasonNothingToDo.
+func (w *Watcher) CancelRestart(ctx context.Context, change CancelRestart, options ...ChangeOption) (*ChangeResult, error) {
 	return w.carryOut(ctx, change, options)
 }
 

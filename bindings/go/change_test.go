@@ -136,3 +136,81 @@ func TestDurationsKeepTheirUnit(t *testing.T) {
 		t.Error(command, err)
 	}
 }
+
+func TestCancelScheduledSwitchover(t *testing.T) {
+	w := startSimulator(t).watch()
+	ctx := within(t, time.Minute)
+	at := time.Now().Add(time.Hour).Truncate(time.Second)
+	if _, err := w.Switchover(ctx, Switchover{Candidate: "pg2", At: at}); err != nil {
+		t.Fatal(err)
+	}
+	if scheduled, _ := onlyCluster(t, w).ScheduledSwitchover.TypedAt(); !scheduled.Equal(at) {
+		t.Error(scheduled)
+	}
+	result, err := w.CancelSwitchover(ctx, Scope("demo"))
+	if err != nil || result.TypedKind() != OutcomeDone || result.TypedReason() != ReasonNone {
+		t.Fatal(result, err)
+	}
+	if scheduled := onlyCluster(t, w).ScheduledSwitchover; scheduled != nil {
+		t.Error(scheduled)
+	}
+	if result, err := w.CancelSwitchover(ctx); err != nil || result.TypedReason() != ReasonNothingToDo {
+		t.Error(result, err)
+	}
+}
+
+func TestCancelScheduledRestart(t *testing.T) {
+	w := startSimulator(t).watch()
+	ctx := within(t, time.Minute)
+	expectScheduled := func(expected ...string) {
+		t.Helper()
+		var names []string
+		for _, member := range onlyCluster(t, w).Members {
+			if _, isScheduled := member.TypedScheduledRestart(); isScheduled {
+				names = append(names, member.Name)
+			}
+		}
+		if !slices.Equal(names, expected) {
+			t.Fatal(names)
+		}
+	}
+	if _, err := w.Restart(ctx, Restart{At: time.Now().Add(time.Hour), Anyway: true}); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := w.CancelRestart(ctx, CancelRestart{Members: []string{}}); !errors.Is(err, ErrConfig) {
+		t.Error("an empty list must not stand for all members: ", err)
+	}
+	expectScheduled("pg1", "pg2", "pg3")
+
+	if _, err := w.CancelRestart(ctx, CancelRestart{Members: []string{"pg2"}}); err != nil {
+		t.Fatal(err)
+	}
+	expectScheduled("pg1", "pg3")
+
+	if _, err := w.CancelRestart(ctx, CancelRestart{Role: RoleReplica}); err != nil {
+		t.Fatal(err)
+	}
+	expectScheduled("pg1")
+
+	plan, err := w.Plan(ctx, CancelRestart{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := plan.Apply(ctx); err != nil {
+		t.Fatal(err)
+	}
+	expectScheduled()
+
+	if result, err := w.CancelRestart(ctx, CancelRestart{}); err != nil || result.TypedReason() != ReasonNothingToDo {
+		t.Error(result, err)
+	}
+}
+
+func onlyCluster(t *testing.T, w *Watcher) ClusterStatus {
+	t.Helper()
+	status, err := w.Status(within(t, time.Minute))
+	if err != nil || len(status.Clusters) != 1 {
+		t.Fatal(status, err)
+	}
+	return status.Clusters[0]
+}

@@ -10,13 +10,17 @@ import (
 	"time"
 )
 
-// Change is one of Switchover, Failover, Restart, RollingRestart, Drain, Reinit, Reload, Pause, Resume and EditConfig. Pass it to the method of
-// that name, or to Watcher.Plan.
+// Change is one of Switchover, CancelSwitchover, Failover, Restart, CancelRestart, RollingRestart,
+// Drain, Reinit, Reload, Pause, Resume and EditConfig. Pass it to the method of that name, or to
+// Watcher.Plan.
 //
-// Announce informs all pools that much earlier, so that no statement fails. Anyway overrides the checks of patctl, and can lose commits.
+// Announce informs the pools that much earlier, so that their new transactions wait instead of
+// failing. That works only for pools with a DCS as their source. Anyway overrides the checks of
+// patctl, and can lose commits.
 type Change interface{ command() (arguments, error) }
 
-// Role selects the members of a Restart or Reload.
+// Role selects the members of a Restart, CancelRestart or Reload. The role that a member reports
+// is a MemberRole.
 type Role string
 
 const (
@@ -36,6 +40,11 @@ type Switchover struct {
 func (c Switchover) command() (arguments, error) {
 	return arguments{"switchover"}.text("candidate", c.Candidate).text("leader", c.Leader).scheduled(c.At).seconds("announce", c.Announce).flag("anyway", c.Anyway), nil
 }
+
+// CancelSwitchover is the Change of Watcher.CancelSwitchover.
+type CancelSwitchover struct{}
+
+func (CancelSwitchover) command() (arguments, error) { return arguments{"flush", "switchover"}, nil }
 
 // Failover is the argument of Watcher.Failover.
 type Failover struct {
@@ -60,6 +69,16 @@ type Restart struct {
 func (c Restart) command() (arguments, error) {
 	return arguments{"restart"}.text("role", string(c.Role)).flag("pending", c.Pending).scheduled(c.At).seconds("announce", c.Announce).
 		flag("anyway", c.Anyway).members(c.Members)
+}
+
+// CancelRestart is the argument of Watcher.CancelRestart.
+type CancelRestart struct {
+	Members []string // As in Restart.
+	Role    Role
+}
+
+func (c CancelRestart) command() (arguments, error) {
+	return arguments{"flush", "restart"}.text("role", string(c.Role)).members(c.Members)
 }
 
 // RollingRestart is the argument of Watcher.RollingRestart.
