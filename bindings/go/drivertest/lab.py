@@ -5,8 +5,9 @@
     kill      kill -9 of the primary and its Patroni
     hang      suspends Patroni and PostgreSQL on every replica
     resume    resumes them
+    register  writes the entries of registrator, and prints their URL
 
-Prints the name of the primary after each command. Without the lab, it prints "missing: REASON".
+Prints the name of the primary after each other command. Without the lab, it prints "missing: REASON".
 """
 
 import contextlib
@@ -18,7 +19,7 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tests/integration"))
 sys.dont_write_bytecode = True
 
-from lab import cluster, etcd, parts, processes, waiting, workspace
+from lab import cluster, etcd, parts, processes, registrator, waiting, workspace
 
 
 def primary_with_standby(members):
@@ -55,6 +56,10 @@ def main():
             for member in hung:
                 signal_host(member, signal.SIGCONT)
         primary = primary_with_standby(members)
+        if command == "register":
+            registrator.register(store, [primary, *members.replicas()])
+            print("registrator+" + registrator.url(store), flush=True)
+            continue
         if command == "freeze":
             primary.signal(signal.SIGSTOP)
             frozen = primary

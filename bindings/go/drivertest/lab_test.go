@@ -54,7 +54,7 @@ func startLab(t testing.TB) *lab {
 	return l
 }
 
-// do executes a command, and returns the name of the primary before it.
+// do executes a command, and returns its output: usually the name of the primary before it.
 func (l *lab) do(command string) string {
 	l.t.Helper()
 	fmt.Fprintln(l.input, command)
