@@ -47,6 +47,15 @@ class Changes(abc.ABC, Generic[R]):
         """Restarts one replica at a time, then switches over. `resume` skips members that were restarted within the last hour."""
         return self._change("restart", options, rolling=True, pending=pending, resume=resume, announce=announce, anyway=anyway)
 
+    def cancel_switchover(self, **options: Unpack[CallOptions]) -> R:
+        """Cancels the scheduled switchover. If there is none, the `reason` of the result is `nothing_to_do`."""
+        return self._change("flush", options, scheduled_change="switchover")
+
+    def cancel_restart(self, members: Sequence[str] | None = None, *, role: Role | None = None,
+                       **options: Unpack[CallOptions]) -> R:
+        """Cancels the scheduled restarts of members. If there is none, the `reason` of the result is `nothing_to_do`."""
+        return self._change("flush", options, scheduled_change="restart", member=_names(members), role=role)
+
     def drain(self, host: str, *, announce: float | None = None, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
         """Moves the leader off a host, a member or a Kubernetes node. Without a `scope`, it does so in each cluster that the Monitor follows."""
         return self._change("drain", options, host=host, announce=announce, anyway=anyway)

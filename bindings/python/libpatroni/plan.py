@@ -22,6 +22,8 @@ P = TypeVar("P")
 
 #: Seconds to wait for the result of a stopped change. A withdrawal takes up to 5 s.
 STOP_LIMIT = 10.0
+#: By command: the value that patctl takes as an argument, not as an option.
+POSITIONAL = {"drain": "host", "flush": "scheduled_change"}
 
 
 @dataclass(frozen=True)
@@ -37,7 +39,7 @@ class Change:
     def of(cls, command: str, scope: str | None, options: Mapping[str, Any]) -> Change:
         """`candidate="pg2"` becomes `--candidate=pg2`, `pending=True` becomes `--pending`, and a list repeats the option."""
         arguments, options = [command], dict(options)
-        host = options.pop("host", None) if command == "drain" else None
+        positional = options.pop(POSITIONAL[command], None) if command in POSITIONAL else None
         for name, value in options.items():
             option = "--" + name.replace("_", "-")
             for one in value if isinstance(value, (list, tuple)) else [value]:
@@ -45,7 +47,9 @@ class Change:
                     arguments.append(option)
                 elif one is not None and one is not False:
                     arguments.append(f"{option}={one}")
-        return cls((*arguments, *(() if host is None else ("--", host))), scope)
+        if positional is not None:
+            arguments += ["--", positional]
+        return cls(tuple(arguments), scope)
 
     def prepare(self, make_plan: Callable[..., P]) -> Request[P]:
         """Requests a plan. `make_plan` gets the fields of BasePlan, and `notes`."""

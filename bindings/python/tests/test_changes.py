@@ -46,6 +46,49 @@ def test_each_change(monitor):
     assert not monitor.config().paused
 
 
+def in_an_hour() -> datetime:
+    return datetime.now(timezone.utc).replace(microsecond=0) + timedelta(hours=1)
+
+
+def test_a_scheduled_switchover_is_cancelled(monitor: Monitor) -> None:
+    at = in_an_hour()
+    monitor.switchover("pg2", at=at)
+    assert monitor.status_report().clusters[0].scheduled_switchover.at_datetime == at
+    assert monitor.cancel_switchover().kind == "done"
+    assert monitor.status_report().clusters[0].scheduled_switchover is None
+    assert monitor.cancel_switchover().reason == "nothing_to_do"
+
+
+def test_scheduled_restarts_are_cancelled(monitor: Monitor) -> None:
+    def scheduled() -> list:
+        return [member.scheduled_restart_datetime for member in monitor.status_report().clusters[0].members]
+
+    at = in_an_hour()
+    monitor.restart(at=at)
+    assert monitor.cancel_restart(["pg2"]).kind == "done"
+    assert scheduled() == [at, None, at]
+    monitor.cancel_restart(role="replica")
+    assert scheduled() == [at, None, None]
+    with pytest.raises(ConfigurationError):
+        monitor.cancel_restart([])
+    monitor.cancel_restart()
+    assert scheduled() == [None, None, None]
+    assert monitor.cancel_restart().reason == "nothing_to_do"
+
+
+def test_asyncio_cancels_scheduled_changes(simulator, patctl: str) -> None:
+    async def use() -> None:
+        async with AsyncMonitor(simulator.source, program=patctl) as monitor:
+            await monitor.switchover("pg2", at=in_an_hour())
+            await monitor.cancel_switchover(scope="demo")
+            await monitor.restart(["pg3"], at=in_an_hour())
+            await monitor.cancel_restart(["pg3"])
+            [cluster] = (await monitor.status_report()).clusters
+            assert (cluster.scheduled_switchover, cluster.members[2].scheduled_restart) == (None, None)
+
+    asyncio.run(use())
+
+
 def is_announced(monitor):
     return monitor.status()["clusters"][0]["scheduled_switchover"] is not None
 
