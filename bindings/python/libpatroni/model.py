@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import dataclasses
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from .kinds import (
     ClusterKind,
@@ -19,7 +19,11 @@ from .kinds import (
 )
 from .times import aware_time
 
+if TYPE_CHECKING:
+    from .status import MemberStatus
+
 T = TypeVar("T")
+M = TypeVar("M", "Member", "MemberStatus")
 
 
 def known_fields(kind: type[T], fields: Mapping[str, Any], **others: Any) -> T:
@@ -67,6 +71,10 @@ class Member:
     generation: int = 1
     #: Why it will stop soon: start no new work there.
     draining: str | None = None
+    #: Its name in Patroni, or None if that is unknown.
+    patroni_name: str | None = None
+    #: Its name in registrator, or None with any other source.
+    alias: str | None = None
 
     @classmethod
     def from_fields(cls, fields: Mapping[str, Any]) -> Member:
@@ -119,8 +127,8 @@ class Cluster:
     members: tuple[Member, ...] = ()
 
     def find(self, member: str | None) -> Member | None:
-        """The member with this name, or None."""
-        return next((one for one in self.members if one.name == member), None)
+        """The member with this `name`, otherwise the member with this `patroni_name` or `alias`, or None."""
+        return find_member(self.members, member)
 
     @property
     def lock_holder(self) -> Member | None:
@@ -197,12 +205,27 @@ class Outcome:
     message: str = ""
     #: The server's own text.
     server_text: str | None = None
-    #: After a completed switchover or failover.
+    #: Its name in Patroni, after a completed switchover or failover.
     new_leader: str | None = None
     #: The cluster shows the result. Otherwise only a member has reported it.
     verified: bool = False
     #: Side effects and risks. Read them after a `drain`, before you stop the host.
     warnings: tuple[str, ...] = ()
+    #: The name of `new_leader` in registrator, or None with any other source.
+    new_leader_alias: str | None = None
+
+
+def find_member(members: Sequence[M], name: str | None) -> M | None:
+    """`name` takes precedence, because one member's alias can be the name of another member."""
+    if name is None:
+        return None
+    for member in members:
+        if member.name == name:
+            return member
+    for member in members:
+        if name in (member.patroni_name, member.alias):
+            return member
+    return None
 
 
 def time_from(text: str | None) -> datetime | None:

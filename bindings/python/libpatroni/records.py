@@ -25,6 +25,8 @@ class HistoryEntry:
     timestamp: str | None
     #: The promoted member. Patroni before 2.1.1 does not record it.
     new_leader: str | None
+    #: The name of `new_leader` in registrator, or None with any other source.
+    new_leader_alias: str | None = None
 
     @property
     def timestamp_datetime(self) -> datetime | None:

@@ -21,7 +21,7 @@ from .kinds import (
     SyncMode,
     Verdict,
 )
-from .model import HostPort, ScheduledSwitchover, known_fields, time_from
+from .model import HostPort, ScheduledSwitchover, find_member, known_fields, time_from
 from .times import aware_time
 
 
@@ -108,6 +108,10 @@ class MemberStatus:
     #: For the role `gone`: the key that names it.
     named_by: str | None = None
     error: MemberError | None = None
+    #: Its name in Patroni, or None if that is unknown.
+    patroni_name: str | None = None
+    #: Its name in registrator, or None with any other source.
+    alias: str | None = None
 
     @property
     def replayed_at_datetime(self) -> datetime | None:
@@ -203,6 +207,10 @@ class ClusterStatus:
     next_commands: tuple[str, ...] = ()
     #: Those that are known.
     partners: tuple[Partner, ...] = ()
+
+    def find(self, member: str | None) -> MemberStatus | None:
+        """The member with this `name`, otherwise the member with this `patroni_name` or `alias`, or None."""
+        return find_member(self.members, member)
 
     @classmethod
     def from_fields(cls, fields: Mapping[str, Any]) -> ClusterStatus:

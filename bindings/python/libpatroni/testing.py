@@ -86,7 +86,8 @@ class FakeCluster:
         self._scope = scope
         self._members = {
             name: Member(name, "sync_standby" if name in synchronous else "replica", "streaming",
-                         HostPort(*(addresses.get(name) or ("127.0.0.1", number))), timeline=1, lag_bytes=0, tags=(tags or {}).get(name))
+                         HostPort(*(addresses.get(name) or ("127.0.0.1", number))), timeline=1, lag_bytes=0, tags=(tags or {}).get(name),
+                         patroni_name=name)
             for number, name in enumerate(members, 1)}
         self._update(members[0], role="primary", state="running", holds_lock=True, writable=True, lag_bytes=None)
         self._frozen: set[str] = set()
