@@ -12,6 +12,7 @@ from functools import partial
 from typing import Any, Callable, TypeVar
 
 from .channel import UNIX, SharedSocket, socket_path
+from .credentials import Credentials
 from .errors import ConfigurationError, PatroniTimeout
 from .follower import LONGEST_SOCKET_DELAY, Follower
 from .fork import is_before_fork_of_uwsgi
@@ -38,11 +39,15 @@ class BaseMonitor:
     `Monitor(None, options=["-c", "/etc/patroni/patroni.yml"])`. `program` is the path of patctl. The default is $PATCTL, then the one in this
     package, then the one in PATH.
 
-    The source `unix:/PATH` is the socket of a shared `patctl follow --listen unix:/PATH`. The Monitor then starts no process, and accepts neither
-    `options` nor `program`. It connects again if the socket is missing or closed. Changes are not supported there.
+    `api_user` and `api_password` are the credentials for Patroni's REST API, and are used for every change. `dcs_user` and `dcs_password` are
+    those for etcd or ZooKeeper, and `consul_token` is for Consul. The Monitor passes them to patctl through a pipe, so they do not appear in
+    its arguments or its environment. `api_user` and `api_password_file` in a single call take precedence.
+
+    The source `unix:/PATH` is the socket of a shared `patctl follow --listen unix:/PATH`. The Monitor then starts no process, and refuses
+    `options`, `program` and credentials. It connects again if the socket is missing or closed. Changes are not supported there.
 
     The source `postgres://HOST:PORT` is one server without Patroni, for development. It needs no patctl. Every selection returns that server,
-    and its status is `unknown`. `options` and `program` are ignored.
+    and its status is `unknown`. `options`, `program` and credentials are ignored.
 
     Read connections are closed when patctl finds that their server is hung. `hung_read_limit` closes them as soon as the server has not responded
     for this many seconds. Long statements on a healthy server continue. A read connection has any target but `primary`.
@@ -55,7 +60,11 @@ class BaseMonitor:
     _is_async = False
 
     def __init__(self, source: str | os.PathLike[str] | None, scope: str | None = None, *, options: Iterable[str] = (),
-                 program: str | None = None, hung_read_limit: float | None = None) -> None:
+                 program: str | None = None, hung_read_limit: float | None = None,
+                 api_user: str | None = None, api_password: str | None = None,
+                 dcs_user: str | None = None, dcs_password: str | None = None, consul_token: str | None = None) -> None:
+        credentials = Credentials(api_user=api_user, api_password=api_password,
+                                  dcs_user=dcs_user, dcs_password=dcs_password, consul_token=consul_token)
         if hung_read_limit is not None and not 0 < hung_read_limit < math.inf:
             raise ConfigurationError(f"hung_read_limit is {hung_read_limit}. Use a positive number of seconds, or None", "config")
         if hung_read_limit is not None and sys.platform != "linux":
@@ -68,14 +77,19 @@ class BaseMonitor:
             socket_path(source)
             if list(options) or program:
                 raise ConfigurationError(f"options and program have no effect with {source}. Pass them to the shared `patctl follow`", "config")
+            if credentials:
+                raise ConfigurationError(f"credentials have no effect with {source}. Pass them to the shared `patctl follow`", "config")
             self._follower = Follower(source, partial(SharedSocket, source), scope=scope, hung_read_limit=hung_read_limit,
                                       longest_delay=LONGEST_SOCKET_DELAY)
         elif source and source.startswith(SCHEMES):
             self._follower = Follower(source, partial(SingleServer, server_address(source), scope), hung_read_limit=hung_read_limit)
         else:
             arguments, variables = _arguments(source, scope, options)
+            if credentials:  # An older patctl does not have this option.
+                credentials.check_types()
+                arguments.insert(0, "--credentials-on-stdin")
             path = find_program(program)
-            self._follower = Follower(path, partial(Process, [path, "follow", *arguments], variables), hung_read_limit=hung_read_limit)
+            self._follower = Follower(path, partial(Process, [path, "follow", *arguments], variables, credentials), hung_read_limit=hung_read_limit)
         self._end = weakref.finalize(self, self._follower.close)  # also runs at the end of the interpreter
         if is_before_fork_of_uwsgi():
             return

@@ -38,7 +38,7 @@ class CallOptions(TypedDict, total=False):
     scope: str | None
     #: Of a Citus cluster.
     group: int | None
-    #: For the REST API. The default is in the configuration file.
+    #: For the REST API. The default is the credentials of the Monitor, then those in the configuration file.
     api_user: str | None
     api_password_file: str | PathLike[str] | None
     #: The limit in seconds. The default is five minutes for each step.

@@ -10,6 +10,7 @@ import subprocess
 from collections.abc import Mapping, Sequence
 
 from .channel import Stream
+from .credentials import Credentials
 from .errors import EXIT_USAGE, ConfigurationError, PatroniError
 from .log import log
 from .program import loader_error, start_error
@@ -22,7 +23,7 @@ WARNING = b"patctl: warning: "
 class Process(Stream):
     """Raises PatroniError if the program cannot be started. `variables` are added to its environment."""
 
-    def __init__(self, command: Sequence[str], variables: Mapping[str, str]) -> None:
+    def __init__(self, command: Sequence[str], variables: Mapping[str, str], credentials: Credentials) -> None:
         self._program = command[0]
         try:
             with contextlib.ExitStack() as on_error:
@@ -41,6 +42,8 @@ class Process(Stream):
         os.set_blocking(self._input, False)
         self._errors = b""
         self._unfinished_line = b""  # of standard error
+        if credentials:
+            self.send(credentials.line())
 
     def end(self, *, is_hung: bool) -> PatroniError:
         if is_hung:  # It ignores other signals.

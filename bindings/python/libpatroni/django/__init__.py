@@ -2,6 +2,6 @@
 
     DATABASES = {"default": {"ENGINE": "libpatroni.django", "NAME": "app", "USER": "app", "PATRONI": {"source": "etcd3://10.0.0.1"}}}
 
-`PATRONI` has the arguments of `Monitor`, and `select` for those of `Monitor.select`, such as `{"target": "replica"}`. Databases with the same
-arguments share one Monitor, which starts at the first connection. `HOST` and `PORT` are ignored.
+`PATRONI` has the arguments of `Monitor`, including its credentials, and `select` for those of `Monitor.select`, such as `{"target": "replica"}`.
+Databases with the same arguments share one Monitor, which starts at the first connection. `HOST` and `PORT` are ignored.
 """

@@ -1,19 +1,20 @@
 """Django loads `DatabaseWrapper` from this module."""
 
 # Django has no type annotations, and the linters may run where it is not installed.
-# mypy: disable-error-code="import-not-found,import-untyped,misc,unused-ignore"
+# mypy: disable-error-code="import-not-found,import-untyped,misc,untyped-decorator,unused-ignore"
 
 from __future__ import annotations
 
 import inspect
 from collections.abc import Sequence
-from functools import cached_property
 from types import TracebackType
 from typing import Any
 
 from django.core.exceptions import ImproperlyConfigured
 from django.db.backends.postgresql import base, client
 from django.db.utils import DatabaseErrorWrapper
+from django.utils.functional import cached_property
+from django.views.decorators.debug import sensitive_variables
 
 from ..errors import ConfigurationError
 from ..guard import CONNECT_TIMEOUT, WAIT, Guard, check_arguments, connect_to_member
@@ -69,7 +70,9 @@ class DatabaseWrapper(base.DatabaseWrapper):
     client_class = DatabaseClient
     guard: Guard | None = None
 
+    # Django's error reports show local variables. Those of functools.cached_property would include all settings.
     @cached_property
+    @sensitive_variables()
     def monitor(self) -> Monitor:
         """The Monitor of this database."""
         arguments = dict(self.settings_dict.get("PATRONI") or {})
@@ -91,7 +94,8 @@ class DatabaseWrapper(base.DatabaseWrapper):
 
     def select_member(self, wait: float = WAIT) -> Selection:
         """Returns the member for a new connection."""
-        return self.monitor.select(**{**self._selector, "wait": wait})
+        monitor: Monitor = self.monitor
+        return monitor.select(**{**self._selector, "wait": wait})
 
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
         connect = super().get_new_connection
