@@ -374,7 +374,8 @@ TEST_F(MaintainedCluster, HasACandidateAndAState) {
               "pg1");
 }
 
-const WaitFor k_never{.state = WaitFor::State::member_state, .member = "x", .member_state = "y"};
+const WaitFor k_never{
+    .state = WaitFor::State::member_state, .member = "x", .member_state = "running"};
 
 TEST_F(MaintainedCluster, EndsAWaitWhenItIsStopped) {
     std::stop_source stop;

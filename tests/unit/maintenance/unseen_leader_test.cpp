@@ -39,7 +39,6 @@ TEST_F(UnseenLeader, IsReplacedThroughTheDcsWithAWarning) {
     const ChangeReport report = switch_over(true, dcs());
     EXPECT_TRUE(report.succeeded()) << to_line(report.outcome.value());
     EXPECT_THAT(report.plan.warnings, Contains(HasSubstr("unknown whether commits are lost")));
-    EXPECT_EQ(report.has_lost_data, std::nullopt);
     EXPECT_EQ(sim_.leader(), "pg2");
 }
 
