@@ -109,6 +109,7 @@ void serve_socket(Followed& followed, const std::string& address, Terminal& term
 int follow(const Options& options, const patctl::ResolvedSource& source, Terminal& terminal) {
     const patroni::Descriptor input = patroni::serve::take_standard_input();
     patroni::Runtime runtime;
+    runtime.impl().awaits_logins = true;
     const patctl::StopSignals signals(
         runtime, [&] { runtime.stop(); }, patctl::k_grace_of_change,
         patctl::StopSignals::Hangup::stops);

@@ -1,6 +1,7 @@
 // The program patroni-router; see docs/operations/router.md.
 #include "base/build_version.hpp"
 #include "base/text.hpp"
+#include "client/runtime_impl.hpp"
 #include "patroni-router/control.hpp"
 #include "patroni-router/router.hpp"
 #include "serve/process.hpp"
@@ -248,6 +249,7 @@ int check(const Options& options) {
 int serve(const Options& options) {
     patroni::serve::prepare_process();
     patroni::Runtime runtime;
+    runtime.impl().awaits_logins = true;
     patroni::route::Router router(
         runtime, [&options] { return read_settings(options); },
         [](const std::string& line) { patroni::serve::log_line(timestamp() + line); },

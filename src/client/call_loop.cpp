@@ -24,6 +24,9 @@ CallLoop::CallLoop(Runtime* runtime, transport::HttpClient::Options options) try
       runtime_(runtime == nullptr ? *own_ : *runtime),
       options_(std::move(options)) {
     refuse_if_inherited(runtime_.impl().owner());
+    if (own_) {
+        own_->impl().awaits_logins = true;
+    }
     options_.log.write = user_callback(runtime_, std::move(options_.log.write));
     // Asio opens its file descriptors with the first timer. Fail here, not within a call.
     const boost::asio::steady_timer first(context());

@@ -36,6 +36,8 @@ public:
     boost::asio::io_context context{1};
     /// See `open_store`.
     std::vector<std::weak_ptr<SharedStore>> stores;
+    /// If true, `open_store` blocks during a login. Never for the loop of a user of the library.
+    bool awaits_logins = false;
     /// For a loop without a caller that could catch exceptions of callbacks. If set, it is called
     /// instead of keeping one, and the loop continues.
     Callback<void()> on_discarded_exception;

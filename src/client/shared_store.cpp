@@ -82,6 +82,7 @@ public:
         });
     }
 
+    Result<void> await_login() override { return backend().await_login(); }
     void find_nodes() override { backend().find_nodes(); }
     void choose_random_endpoint() override { backend().choose_random_endpoint(); }
     KnownStore known() const override { return backend().known(); }
@@ -182,6 +183,10 @@ Result<std::unique_ptr<dcs::Backend>> open_store(CallLoop& loop, const Seeds& se
             return std::move(made).error();
         }
         store->backend = *std::move(made);
+        if (auto login = runtime.awaits_logins ? store->backend->await_login() : Result<void>();
+            !login) {
+            return std::move(login).error();
+        }
         if (!loop.log().write) {
             runtime.stores.push_back(store);
         }

@@ -45,6 +45,10 @@ public:
     /// WatchSnapshot, then changes.
     virtual Operation start_watch(WatchRequest request, Callback<void(WatchEvent)> on_event) = 0;
 
+    /// Blocks while a user logs in, so that this time does not count towards the limit of a call.
+    /// Otherwise each call waits for the login, without blocking. Error `config`: it has failed.
+    virtual Result<void> await_login() { return {}; }
+
     /// Asks the DCS for the addresses of its servers, unless that was done recently. They are used
     /// when the configured endpoints fail. A watch does this on its own.
     virtual void find_nodes() {}

@@ -2,6 +2,7 @@
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "change/plan.hpp"
+#include "client/runtime_impl.hpp"
 #include "maintenance/change_leader.hpp"
 #include "maintenance/changer.hpp"
 #include "maintenance/task_threads.hpp"
@@ -49,6 +50,7 @@ public:
         }
         auto connection = std::make_unique<Connection>();
         if (is_store(seeds.kind)) {
+            connection->runtime->impl().awaits_logins = true;
             connection->store.emplace(*connection->runtime, seeds);
         }
         return connection;

@@ -27,6 +27,7 @@ StepLoop::Waiting::Waiting(StepLoop& loop, std::string what) : loop_(loop) {
 StepLoop::StepLoop(RunOptions options, std::shared_ptr<Runtime> runtime)
     : options_(std::move(options)),
       runtime_(runtime ? std::move(runtime) : std::make_shared<Runtime>()) {
+    runtime_->impl().awaits_logins = true;
     if (options_.timeout == milliseconds(0)) {
         options_.timeout.reset();
     }

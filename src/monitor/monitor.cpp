@@ -40,6 +40,9 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
       own_(runtime == nullptr ? std::make_unique<Runtime>() : nullptr),
       runtime_(runtime == nullptr ? *own_ : *runtime),
       loop_(&runtime_, {.log = log_of(options)}) {
+    if (own_) {
+        own_->impl().awaits_logins = true;
+    }
     store_ = store_of(loop_, seeds);
     watcher_ = std::make_shared<ClusterWatcher>(
         loop_.http(), std::move(seeds), store_.get(),

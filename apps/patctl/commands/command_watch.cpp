@@ -1,4 +1,5 @@
 #include "base/wall_now.hpp"
+#include "client/runtime_impl.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
@@ -57,6 +58,7 @@ private:
 std::optional<patroni::Error> watch(ResolvedSource& source, const std::string& scope,
                                     const Options& options, Terminal& terminal) {
     patroni::Runtime runtime;
+    runtime.impl().awaits_logins = true;
     patroni::Store store(runtime, std::move(source.seeds), {.trace = source.client.trace});
     EventPrinter printer(options, terminal, scope);
     std::optional<patroni::Error> end;

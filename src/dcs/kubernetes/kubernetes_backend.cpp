@@ -5,6 +5,7 @@
 #include "dcs/kubernetes/joined_read.hpp"
 #include "dcs/kubernetes/joined_watch.hpp"
 #include "dcs/kubernetes/kubernetes_dialogues.hpp"
+#include "dcs/kubernetes/login_gate.hpp"
 
 #include <utility>
 
@@ -53,6 +54,7 @@ public:
     Operation start_write(StoreWrite write, transport::SteadyTime deadline,
                           Callback<void(Result<StoreOutcome>)> done) override;
     Operation start_watch(WatchRequest request, Callback<void(WatchEvent)> on_event) override;
+    Result<void> await_login() override { return access_.server()->tokens->await_token(); }
 
 private:
     transport::HttpClient& http_;
@@ -151,9 +153,10 @@ Result<std::shared_ptr<Backend>> make_backend(transport::HttpClient& http, const
         return std::move(tokens).error();
     }
     Seeds known = seeds;
-    if (const std::string file = (*tokens)->certificate_file(); !file.empty()) {
-        known.tls.certificate_file = file;
-        known.tls.key_file.clear();
+    if (!seeds.kubernetes.token_command.empty()) {
+        for (Origin& endpoint : known.endpoints) {
+            endpoint.proxy = make_login_gate(*tokens);
+        }
     }
     const Access access(known, *std::move(tokens), *std::move(selector));
     return std::shared_ptr<Backend>(

@@ -13,6 +13,7 @@
 #include <chrono>
 #include <filesystem>
 #include <map>
+#include <thread>
 #include <unistd.h>
 #include <utility>
 
@@ -90,23 +91,23 @@ Result<std::shared_ptr<TokenSource>> TokenSource::shared(const Seeds& seeds) {
 Result<std::shared_ptr<TokenSource>> TokenSource::create(const Seeds& seeds,
                                                          std::chrono::milliseconds login_limit,
                                                          std::chrono::milliseconds limit) {
-    const std::shared_ptr<TokenSource> source(new TokenSource(seeds, limit));
+    const std::shared_ptr<TokenSource> source(new TokenSource(seeds, login_limit, limit));
     if (!source->file_.empty()) {
         if (auto token = read_token(source->file_); !token) {
             return std::move(token).error();
         }
     }
-    if (!source->program_.words.empty() && seeds.token.empty()) {
-        TokenProgram login = source->program_;
-        login.limit = login_limit;
-        auto token = run(login);
-        if (!token) {
-            return std::move(token).error();
-        }
-        source->set_token(*std::move(token));
-    }
+    source->update();
     return source;
 }
+
+TokenSource::TokenSource(const Seeds& seeds, std::chrono::milliseconds login_limit,
+                         std::chrono::milliseconds limit)
+    : token_{seeds.token, {}, std::nullopt},
+      file_(seeds.kubernetes.token_file),
+      program_{seeds.kubernetes.token_command, seeds.kubernetes.token_environment, limit},
+      login_limit_(login_limit),
+      needs_login_(!program_.words.empty() && seeds.token.empty()) {}
 
 Result<TokenSource::Token> TokenSource::run(const TokenProgram& program) {
     const auto refused = [](const std::string& why) {
@@ -160,6 +161,45 @@ void TokenSource::set_token(Token token) {
         static_cast<void>(is_written);
     }
     token_ = std::move(token);
+    needs_login_ = false;
+    login_error_.reset();
+}
+
+/// Takes the result of a finished run, and starts one that is due.
+void TokenSource::update() {
+    if (next_.valid() && next_.wait_for(std::chrono::seconds(0)) == std::future_status::ready) {
+        if (auto token = next_.get()) {
+            set_token(*std::move(token));
+        } else if (needs_login_) {
+            login_error_ = std::move(token).error();
+        }
+        ended_at_ = std::chrono::steady_clock::now();
+    }
+    if (needs_login_ || (token_.valid_until && wall_now() > *token_.valid_until - k_reserve)) {
+        run_again();
+    }
+}
+
+Result<bool> TokenSource::is_ready() {
+    const std::lock_guard lock(mutex_);
+    update();
+    const bool has_expired = token_.valid_until && wall_now() > *token_.valid_until;
+    if (next_.valid() && (needs_login_ || has_expired)) {
+        return false;
+    }
+    if (login_error_) {
+        return *login_error_;
+    }
+    return true;
+}
+
+Result<void> TokenSource::await_token() {
+    auto ready = is_ready();
+    while (ready && !*ready) {
+        std::this_thread::sleep_for(k_poll_interval);
+        ready = is_ready();
+    }
+    return ready ? Result<void>() : std::move(ready).error();
 }
 
 Secret TokenSource::get() {
@@ -168,17 +208,7 @@ Secret TokenSource::get() {
         return token ? *std::move(token) : Secret();
     }
     const std::lock_guard lock(mutex_);
-    const auto now = wall_now();
-    if (token_.valid_until && now > *token_.valid_until - k_reserve) {
-        run_again();
-    }
-    const bool is_over = token_.valid_until && now > *token_.valid_until;
-    if (next_.valid() && next_.wait_for(is_over ? program_.limit : std::chrono::milliseconds(0)) ==
-                             std::future_status::ready) {
-        if (auto token = next_.get()) {
-            set_token(*std::move(token));
-        }
-    }
+    update();
     return token_.text;
 }
 
@@ -189,11 +219,14 @@ void TokenSource::renew() {
 
 /// A program that fails, or whose token is refused, does not run for each request.
 void TokenSource::run_again() {
-    const auto now = std::chrono::steady_clock::now();
-    if (!program_.words.empty() && !next_.valid() && now - started_at_ >= program_.limit) {
-        started_at_ = now;
-        next_ = start_task(run, program_);
+    const bool is_too_early =
+        ended_at_ && std::chrono::steady_clock::now() - *ended_at_ < program_.limit;
+    if (program_.words.empty() || next_.valid() || is_too_early) {
+        return;
     }
+    TokenProgram program = program_;
+    program.limit = needs_login_ ? login_limit_ : program_.limit;
+    next_ = start_task(run, std::move(program));
 }
 
 }  // namespace patroni::dcs::kubernetes

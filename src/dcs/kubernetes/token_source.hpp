@@ -32,12 +32,16 @@ struct TokenProgram {
 /// accounts), or the output of a program (cloud providers).
 class TokenSource {
 public:
+    /// How often to call `is_ready` while it is false.
+    static constexpr std::chrono::milliseconds k_poll_interval{10};
+
     ~TokenSource();
     TokenSource(const TokenSource&) = delete;
     TokenSource& operator=(const TokenSource&) = delete;
 
-    /// Without a token, runs the program and waits for it, because its user may have to log in.
-    /// Later runs have `limit`. Error `config`: it prints no token.
+    /// Without a token, starts the program on another thread. That run has `login_limit`, because
+    /// its user may have to log in. Later runs have `limit`. Error `config`: the file is
+    /// unreadable.
     static Result<std::shared_ptr<TokenSource>> create(
         const Seeds& seeds, std::chrono::milliseconds login_limit = std::chrono::minutes(5),
         std::chrono::milliseconds limit = std::chrono::seconds(10));
@@ -46,8 +50,14 @@ public:
     /// the user logs in once.
     static Result<std::shared_ptr<TokenSource>> shared(const Seeds& seeds);
 
-    /// Empty if no token is needed, or the file is unreadable. The program runs on another thread
-    /// before its token expires; only after that does this call wait for it. Thread-safe.
+    /// False while a request must wait for the program, because there is no valid token. Error
+    /// `config`: the login has failed. Thread-safe, and never waits, like `get`.
+    Result<bool> is_ready();
+    /// Blocks until `is_ready` is no longer false.
+    Result<void> await_token();
+
+    /// Empty if no token is needed, or the file is unreadable. The program runs again before its
+    /// token expires.
     Secret get();
     /// A file in memory with the program's current certificate and key; empty without one.
     std::string certificate_file() const;
@@ -61,22 +71,24 @@ private:
         std::optional<WallTime> valid_until;
     };
 
-    TokenSource(const Seeds& seeds, std::chrono::milliseconds limit)
-        : token_{seeds.token, {}, std::nullopt},
-          file_(seeds.kubernetes.token_file),
-          program_{seeds.kubernetes.token_command, seeds.kubernetes.token_environment, limit} {}
+    TokenSource(const Seeds& seeds, std::chrono::milliseconds login_limit,
+                std::chrono::milliseconds limit);
     void set_token(Token token);
+    void update();
     void run_again();
     static Result<Token> run(const TokenProgram& program);
 
     OwningProcess owner_;
-    mutable std::mutex mutex_;  ///< For `token_`, `certificate_` and `next_`.
+    mutable std::mutex mutex_;  ///< For all members that change.
     Token token_;
     Descriptor certificate_;
     std::string file_;
     TokenProgram program_;
+    std::chrono::milliseconds login_limit_;
+    bool needs_login_;                  ///< The program has not printed a token yet.
+    std::optional<Error> login_error_;  ///< Of its last run, while `needs_login_`.
     std::future<Result<Token>> next_;
-    std::chrono::steady_clock::time_point started_at_ = std::chrono::steady_clock::now();
+    std::optional<std::chrono::steady_clock::time_point> ended_at_;  ///< Of the last run.
 };
 
 }  // namespace patroni::dcs::kubernetes

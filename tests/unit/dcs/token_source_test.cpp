@@ -26,18 +26,22 @@ Seeds with_program(const std::string& script) {
     return seeds;
 }
 
+std::shared_ptr<TokenSource> logged_in(Result<std::shared_ptr<TokenSource>> source) {
+    source.value()->await_token().value();
+    return *source;
+}
+
 TEST(KubernetesToken, AProgramPrintsIt) {
     ::setenv("PATRONI_TEST_WORD", "of the process", 1);
     Seeds seeds = with_program(R"(echo "{'status':{'token':'$PATRONI_TEST_WORD'}}" | tr "'" '"')");
     seeds.kubernetes.token_environment = {"PATRONI_TEST_WORD=abc"};
-    EXPECT_EQ(TokenSource::create(seeds).value()->get().reveal(), "abc");
+    EXPECT_EQ(logged_in(TokenSource::create(seeds))->get().reveal(), "abc");
 }
 
 TEST(KubernetesToken, AProgramCanPrintACertificate) {
-    const auto source =
+    const auto source = logged_in(
         TokenSource::create(with_program(R"(echo '{"status":{"clientCertificateData":"cert",)"
-                                         R"("clientKeyData":"key"}}')"))
-            .value();
+                                         R"("clientKeyData":"key"}}')")));
     EXPECT_TRUE(source->get().empty());
     std::stringstream held;
     held << std::ifstream(source->certificate_file()).rdbuf();
@@ -52,7 +56,8 @@ TEST(KubernetesToken, AProgramThatGivesNoneIsAnError) {
           std::tuple{"echo x", k_ample, "printed no ExecCredential"},
           std::tuple{"exec >&-; sleep 60", k_short, "did not finish"},
           std::tuple{"sleep 60", k_short, "did not finish"}}) {
-        const auto refused = TokenSource::create(with_program(script), limit);
+        const auto refused =
+            TokenSource::create(with_program(script), limit).value()->await_token();
         ASSERT_FALSE(refused);
         EXPECT_EQ(refused.error().kind, ErrorKind::config);
         EXPECT_THAT(refused.error().message, HasSubstr(why));
@@ -65,16 +70,16 @@ TEST(KubernetesToken, ANewOneReplacesAnExpiredOrRefusedOne) {
     const auto counting = [&](const std::string& name, const std::string& more) {
         const std::string file = own_file(name);
         std::ofstream(file) << "";
-        return TokenSource::create(
-                   with_program("echo x >>" + file + "; n=$(wc -l <" + file +
-                                R"(); echo "{\"status\":{\"token\":\"$n\")" + more + R"(}}")"),
-                   k_limit, k_limit)
-            .value();
+        return logged_in(TokenSource::create(
+            with_program("echo x >>" + file + "; n=$(wc -l <" + file +
+                         R"(); echo "{\"status\":{\"token\":\"$n\")" + more + R"(}}")"),
+            k_limit, k_limit));
     };
     const auto ended = counting("ended", R"(,\"expirationTimestamp\":\"2020-01-01T00:00:00Z\")");
     const auto refused = counting("refused", "");
     EXPECT_EQ(refused->get().reveal(), "1");
     std::this_thread::sleep_for(k_limit);
+    ended->await_token().value();
     EXPECT_EQ(ended->get().reveal(), "2") << "the old one is of no use, so the request waits";
     EXPECT_EQ(refused->get().reveal(), "1");
     refused->renew();
@@ -101,16 +106,16 @@ TEST(KubernetesToken, AFileIsReadAgain) {
 
 TEST(TokenSource, IsSharedWhileItIsInUse) {
     const Seeds seeds = with_program(R"(echo "{\"status\":{\"token\":\"$$\"}}")");
-    auto first = TokenSource::shared(seeds).value();
+    auto first = logged_in(TokenSource::shared(seeds));
     const std::string token = first->get().reveal();
-    EXPECT_EQ(TokenSource::shared(seeds).value()->get().reveal(), token);
+    EXPECT_EQ(logged_in(TokenSource::shared(seeds))->get().reveal(), token);
 
     Seeds other_user = seeds;
     other_user.kubernetes.token_environment.emplace_back("PROFILE=other");
-    EXPECT_NE(TokenSource::shared(other_user).value()->get().reveal(), token);
+    EXPECT_NE(logged_in(TokenSource::shared(other_user))->get().reveal(), token);
 
     first.reset();
-    EXPECT_NE(TokenSource::shared(seeds).value()->get().reveal(), token);
+    EXPECT_NE(logged_in(TokenSource::shared(seeds))->get().reveal(), token);
 }
 
 }  // namespace
