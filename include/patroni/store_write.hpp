@@ -60,7 +60,7 @@ std::string_view to_string(StoreWrite::Kind kind) noexcept;
 struct StoreOutcome : Outcome {
     /// The revision of this change if it is done; 0 if the DCS does not report one.
     std::uint64_t revision = 0;
-    /// The number of removed keys, if the DCS reports it (etcd v3).
+    /// The number of removed keys, if the DCS reports it (etcd).
     std::optional<std::uint64_t> removed;
     /// True if `current` is known, as in almost every conflict.
     bool current_known = false;

@@ -17,6 +17,9 @@ constexpr std::string_view k_sources =
 constexpr std::string_view k_default_codes =
     "0 success, 2 wrong options or configuration,\n"
     "3 some members did not respond, 5 nothing could be read.";
+constexpr std::string_view k_request_codes =
+    "0 success, 1 another HTTP status, 2 wrong options or configuration,\n"
+    "3 some members did not respond, 4 unknown result of a write, 5 nothing could be read.";
 constexpr std::string_view k_wait_codes =
     "0 success, 1 no such state or member in time,\n"
     "2 wrong options or configuration, 5 nothing could be read.";
@@ -26,6 +29,16 @@ constexpr std::string_view k_change_codes =
 
 bool changes(std::string_view command) {
     return has_option(command, *find_option(option_rows(), "--dry-run"));
+}
+
+std::string_view exit_codes(std::string_view command) {
+    if (changes(command)) {
+        return k_change_codes;
+    }
+    if (command == "wait" || command == "dsn") {
+        return k_wait_codes;
+    }
+    return command == "api" || command == "health" ? k_request_codes : k_default_codes;
 }
 
 std::string padded(std::string text, std::size_t width) {
@@ -41,7 +54,10 @@ std::string_view option_help(std::string_view command, const OptionSpec& option)
     constexpr Special k_specials[] = {
         {"api", "member", "name of the member, or HOST:PORT"},
         {"api", "timeout", "limit for the request (default: 2.5; longer for writes)"},
-        {"doctor", "timeout", "limit for each of three steps (default: 2.5)"},
+        {"doctor", "timeout", "limit for each of two steps (default: 2.5; Kubernetes: 10)"},
+        {"follow", "timeout", "limit for each change (default: 5min)"},
+        {"postmortem", "timeout", "limit for a request (default: 2.5); a host gets 24 times that"},
+        {"restart", "announce", "announce it this long before, at least loop_wait + 1 s"},
         {"wait", "timeout", "limit for the whole command (default: 5min)"},
     };
     for (const Special& special : k_specials) {
@@ -119,16 +135,12 @@ std::string overview(const FurtherCommands& further) {
 }
 
 std::string command_help(const CommandRow& command) {
-    const bool waits = command.name == "wait" || command.name == "dsn";
     const bool asks_clusters = has_option(command.name, *find_option(option_rows(), "--etcd3"));
     std::string text = "usage: patctl " + std::string(command.name) + " " +
                        std::string(command.arguments) + "\n\n" + std::string(command.description) +
                        "\n" + option_lines(command.name);
     if (asks_clusters) {
-        text += std::string(k_sources) + "\nExit codes: " +
-                std::string(changes(command.name) ? k_change_codes
-                            : waits               ? k_wait_codes
-                                                  : k_default_codes) +
+        text += std::string(k_sources) + "\nExit codes: " + std::string(exit_codes(command.name)) +
                 "\n";
     }
     text += "\nExamples:\n";
