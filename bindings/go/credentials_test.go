@@ -17,24 +17,29 @@ var allCredentials = []WatchOption{
 	APICredentials("admin", "secret \"1\"\n"), DCSCredentials("app", "secret-2"), ConsulToken("secret-3"),
 }
 
-// script returns a patctl that runs these shell commands. $0 is its path.
-func script(t *testing.T, commands string) string {
+// recordingProgram returns a patctl that appends its arguments and its first line of input to the
+// file PATH.log. It exits when it receives a request.
+func recordingProgram(t *testing.T) string {
 	t.Helper()
+	const script = `#!/bin/sh
+echo '` + alive + `'
+read -r line
+printf '%s %s\n' "$*" "$line" >>"$0.log"
+read -r request
+`
 	path := filepath.Join(t.TempDir(), "patctl")
-	if err := os.WriteFile(path, []byte("#!/bin/sh\n"+commands+"\n"), 0o700); err != nil {
+	if err := os.WriteFile(path, []byte(script), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	return path
 }
 
 func TestEachStartGetsTheCredentialsFirst(t *testing.T) {
-	program := script(t, `echo '`+alive+`'; read -r line; printf '%s %s\n' "$*" "$line" >>"$0.log"`)
+	program := recordingProgram(t)
 	w := watch(t, "", append(allCredentials, Program(program))...)
-	if _, err := w.Status(within(t, 500*time.Millisecond)); !errors.Is(err, ErrTimeout) {
-		t.Error(err)
-	}
 	var starts []string
 	eventually(t, "patctl has started three times", func() bool {
+		_, _ = w.Pause(within(t, 10*time.Second)) // Ends the program.
 		text, _ := os.ReadFile(program + ".log")
 		starts = strings.Split(string(text), "\n")
 		return len(starts) > 3
@@ -62,7 +67,7 @@ func TestNoOptionWithoutCredentials(t *testing.T) {
 func TestCredentialsAreNeverPrinted(t *testing.T) {
 	var printed bytes.Buffer
 	logger := slog.New(slog.NewTextHandler(&printed, nil))
-	w := watch(t, "", append(allCredentials, Program(script(t, "echo '"+alive+"'")), Logger(logger))...)
+	w := watch(t, "", append(allCredentials, Program(recordingProgram(t)), Logger(logger))...)
 	_, err := w.Status(within(t, 300*time.Millisecond))
 	w.Close()
 	for _, verb := range []string{"%v", "%+v", "%#v", "%s", "%q"} {
