@@ -240,8 +240,7 @@ std::vector<std::string> Follower::arguments_for(const Change& change) const {
     if (group) {
         arguments.push_back("--group=" + std::to_string(*group));
     }
-    // Only these two have an argument before the SCOPE.
-    const bool is_scope_last = command == "drain" || command == "flush";
+    const bool is_scope_last = command == "drain";  // Its HOST comes first.
     if (!is_scope_last && !scope.empty()) {
         arguments.push_back(scope);
     }

@@ -109,6 +109,23 @@ TEST_F(FollowerTest, AnswersInvalidRequestsWithAnError) {
     EXPECT_EQ(text_field(status, "format"), "patroni.status/1");
 }
 
+TEST_F(FollowerTest, CancelsAScheduledChangeWithItsCredentials) {
+    sim_.add_cluster(
+        {.scope = "other", .members = {"a", "b"}, .rest_user = "admin", .rest_password = "s3cret"});
+    followed_->change_arguments = {"--etcd3=" + sim_.etcd().text()};
+    followed_->change_context.credentials.api = {"admin", patroni::Secret("s3cret")};
+    const auto result_of = [&](const std::string& command) {
+        const Value line =
+            answer(R"({"id":1,"ask":"execute","scope":"other","command":)" + command + "}");
+        return object_field(object_field(line, "answer"), "result");
+    };
+    EXPECT_EQ(text_field(result_of(R"(["switchover","--scheduled=2099-01-01T00:00:00Z"])"), "kind"),
+              "scheduled");
+    const Value cancelled = result_of(R"(["flush","switchover"])");
+    EXPECT_EQ(text_field(cancelled, "kind"), "done");
+    EXPECT_EQ(text_field(cancelled, "reason"), "none");
+}
+
 TEST_F(FollowerTest, AnswersManyQuestionsAboutRecords) {
     next("current");
     for (int id = 0; id < 50; ++id) {
