@@ -191,7 +191,8 @@ struct WaitFor {
     };
     State state = State::primary;
     std::string member = {};  ///< Only for `State::member_state`.
-    /// The state of its PostgreSQL or of its replication: "running", "streaming".
+    /// The state of its PostgreSQL or of its replication: "running", "streaming". A state that
+    /// Patroni never reports is an Error of kind `config`.
     std::string member_state = {};
     std::string cluster = {};
     bool accepts_published = false;  ///< See `ClientOptions::accepts_published`.

@@ -40,7 +40,9 @@ struct OperationsOptions {
 /// deprecated.
 ///
 /// - `prepare` reads the cluster, plans the action, and checks it against the members' reports;
-/// - `execute` sends the requests to the members, or writes to the DCS if no member responds;
+/// - `execute` sends the requests to the members, or writes to the DCS if no member responds. If
+/// the
+///   leader does not respond, a switchover needs `SwitchLeader::accept_data_loss`;
 /// - `verify` waits until the cluster has the expected state.
 ///
 /// A request that may have been carried out is never repeated. A switchover or failover without a

@@ -106,7 +106,8 @@ constexpr std::array k_commands = {
     CommandRow{"switchover", "[SOURCE] [SCOPE]", "switch the leader role to another member",
                "Promotes another member while the old leader is running. It is refused unless\n"
                "the candidate receives the leader's WAL within a few seconds. Without\n"
-               "--candidate, Patroni chooses the healthiest member.",
+               "--candidate, Patroni chooses the healthiest member. If the leader does not\n"
+               "respond, --anyway sends the request through the DCS, with an unknown loss.",
                "patctl switchover batman --candidate pg2\n"
                "patctl switchover http://10.0.0.1:8008 --dry-run",
                run_switchover},
