@@ -97,6 +97,11 @@ void enable_keepalive(int socket, const Keepalive& times) {
     set(IPPROTO_TCP, TCP_USER_TIMEOUT, times.unacknowledged.count());
 }
 
+void hold_until_shutdown(int socket) {
+    constexpr int k_on = 1;
+    static_cast<void>(::setsockopt(socket, IPPROTO_TCP, TCP_CORK, &k_on, sizeof k_on));
+}
+
 std::optional<std::uint64_t> received_bytes(int socket) {
     tcp_info traffic{};
     socklen_t size = sizeof traffic;
@@ -182,6 +187,8 @@ void enable_keepalive(int socket, const Keepalive& /*times*/) {
     constexpr int k_on = 1;
     static_cast<void>(::setsockopt(socket, SOL_SOCKET, SO_KEEPALIVE, &k_on, sizeof k_on));
 }
+
+void hold_until_shutdown(int /*socket*/) {}
 
 std::optional<std::uint64_t> received_bytes(int /*socket*/) {
     return std::nullopt;

@@ -45,6 +45,10 @@ struct Keepalive {
 /// Without Linux, the times are those of the system.
 void enable_keepalive(int socket, const Keepalive& times);
 
+/// Keeps the next few bytes until `shutdown`, so that one segment has them and the end of the
+/// stream. No effect without Linux.
+void hold_until_shutdown(int socket);
+
 /// Returns how much a TCP connection has received, or nullopt if that is unknown.
 std::optional<std::uint64_t> received_bytes(int socket);
 

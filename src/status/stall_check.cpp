@@ -14,6 +14,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 
 namespace patroni {
@@ -26,12 +27,24 @@ constexpr milliseconds k_stall_time{1000};
 /// Few records are larger.
 constexpr std::uint64_t k_max_record_bytes = std::uint64_t{1024} * 1024;
 
-bool waits_for(const MemberStatus& primary, const std::string& standby) {
-    return std::ranges::any_of(primary.replication, [&](const ReplicationConnection& connection) {
-        return (connection.sync_state == "sync" || connection.sync_state == "quorum") &&
-               equals_ignoring_case(connection.application_name, standby);
-    });
-}
+/// A primary, and the standbys that its commits wait for.
+struct Primary {
+    const MemberStatus* status = nullptr;
+    std::vector<std::string_view> standbys;
+
+    explicit Primary(const MemberStatus& response) : status(&response) {
+        for (const ReplicationConnection& connection : response.replication) {
+            if (connection.sync_state == "sync" || connection.sync_state == "quorum") {
+                standbys.push_back(connection.application_name);
+            }
+        }
+    }
+
+    bool waits_for(std::string_view standby) const {
+        return std::ranges::any_of(
+            standbys, [&](std::string_view name) { return equals_ignoring_case(name, standby); });
+    }
+};
 
 bool reports_no_stream(const MemberStatus& standby) {
     return topology::knows_replication(standby.patroni_version) &&
@@ -170,10 +183,10 @@ std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& 
     const auto cluster_of = [](const MemberStatus& status) {
         return std::pair(status.scope, status.system_identifier);
     };
-    std::map<std::pair<std::string, std::optional<std::string>>, const MemberStatus*> primaries;
+    std::map<std::pair<std::string, std::optional<std::string>>, Primary> primaries;
     for (const Observation& seen : observations) {
         if (seen.answer && seen.answer->location && !seen.answer->replication.empty()) {
-            primaries.emplace(cluster_of(*seen.answer), &*seen.answer);
+            primaries.try_emplace(cluster_of(*seen.answer), *seen.answer);
         }
     }
     std::vector<StandbyBehind> behind;
@@ -184,14 +197,14 @@ std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& 
         }
         const auto primary = primaries.find(cluster_of(*standby));
         if (primary == primaries.end() ||
-            !waits_for(*primary->second, standby->name.value_or(members[index].display_name()))) {
+            !primary->second.waits_for(standby->name.value_or(members[index].display_name()))) {
             continue;
         }
         const StandbyBehind found{
             .index = index,
             .lacks_wal = !has_caught_up(topology::position_of(standby->received_location),
-                                        {*primary->second->location}),
-            .lacks_replay = lacks_replay(observations[index], *primary->second)};
+                                        {*primary->second.status->location}),
+            .lacks_replay = lacks_replay(observations[index], *primary->second.status)};
         if (found.lacks_wal || found.lacks_replay) {
             behind.push_back(found);
         }

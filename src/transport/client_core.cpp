@@ -77,11 +77,16 @@ Operation ClientCore::wait(std::chrono::milliseconds time, Callback<void()> done
         Callback<void()> done;
     };
     const auto pause = std::make_shared<Pause>(context_, time, std::move(done));
-    pause->timer.async_wait([pause](const boost::system::error_code&) {
+    const auto end = [pause](const boost::system::error_code& = {}) {
         if (auto over = std::exchange(pause->done, nullptr)) {
             over();
         }
-    });
+    };
+    if (time.count() > 0) {
+        pause->timer.async_wait(end);
+    } else {  // Even a timer that is due would put the thread to sleep.
+        boost::asio::post(context_, end);
+    }
     add(pause);
     return operation_of(pause);
 }
@@ -185,7 +190,10 @@ void ClientCore::on_call_ended(HttpCall& call, std::unique_ptr<Stream> reusable)
 }
 
 void ClientCore::add(std::weak_ptr<HttpClient::Companion> companion) {
-    std::erase_if(companions_, [](const auto& other) { return other.expired(); });
+    // Only before the list would grow: a status adds one for each member.
+    if (companions_.size() == companions_.capacity()) {
+        std::erase_if(companions_, [](const auto& other) { return other.expired(); });
+    }
     companions_.push_back(std::move(companion));
 }
 

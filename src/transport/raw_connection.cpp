@@ -1,5 +1,6 @@
 #include "transport/raw_connection.hpp"
 
+#include "base/system.hpp"
 #include "transport/client_core.hpp"
 #include "transport/connector.hpp"
 #include "transport/tls_error.hpp"
@@ -57,7 +58,9 @@ public:
         }
     }
 
-    void end_sending() {
+    void send_last(std::string_view bytes) {
+        hold_until_shutdown(stream_->socket().native_handle());
+        send(bytes);
         boost::system::error_code ignored;
         stream_->socket().shutdown(boost::asio::socket_base::shutdown_send, ignored);
     }
@@ -242,8 +245,7 @@ void RawConnection::send(std::string_view bytes) {
 }
 
 void RawConnection::send_last(std::string_view bytes) {
-    state_->send(bytes);
-    state_->end_sending();
+    state_->send_last(bytes);
 }
 
 void RawConnection::keep_unanswered() {
