@@ -1,22 +1,28 @@
-// bench_by_hand ADDRESSES ROUNDS
+// bench_by_hand first|repeated ADDRESSES POSTGRES_ADDRESSES ROUNDS
 //
 // What a program without libpatroni would do instead of bench_status: GET /patroni of all members
 // with libcurl's multi interface, and six fields of each response with simdjson.
+//
+// first: each round has new handles. repeated: the handles are kept, and each request waits until
+// PostgreSQL has responded to the same probe that the library sends.
 #include "bench/report.hpp"
 
 #include <cstdint>
 #include <cstdio>
 #include <curl/curl.h>
 #include <list>
+#include <optional>
 #include <simdjson.h>
 #include <sstream>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace {
 
 struct Member {
     CURL* easy = nullptr;
+    CURL* probe = nullptr;  ///< nullptr: PostgreSQL is not probed.
     std::string body;
     std::string name;
     std::string scope;
@@ -62,61 +68,135 @@ bool is_running(simdjson::ondemand::parser& parser, Member& member) {
     return member.state == "running";
 }
 
-std::list<Member> make_members(const std::string& addresses) {
-    std::list<Member> members;
-    std::istringstream list(addresses);
-    for (std::string address; std::getline(list, address, ',');) {
-        Member& member = members.emplace_back();
-        member.easy = curl_easy_init();
-        curl_easy_setopt(member.easy, CURLOPT_URL, (address + "/patroni").c_str());
-        curl_easy_setopt(member.easy, CURLOPT_WRITEFUNCTION, on_body);
-        curl_easy_setopt(member.easy, CURLOPT_WRITEDATA, &member);
-        curl_easy_setopt(member.easy, CURLOPT_PRIVATE, &member);
-        curl_easy_setopt(member.easy, CURLOPT_TIMEOUT_MS, 10000L);
-        curl_easy_setopt(member.easy, CURLOPT_NOSIGNAL, 1L);
-    }
-    return members;
+CURL* make_handle(const std::string& url, Member& member) {
+    CURL* easy = curl_easy_init();
+    curl_easy_setopt(easy, CURLOPT_URL, url.c_str());
+    curl_easy_setopt(easy, CURLOPT_PRIVATE, &member);
+    curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, 10000L);
+    curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
+    return easy;
 }
 
-/// Returns the number of members that are running.
-long query(CURLM* multi, simdjson::ondemand::parser& parser, std::list<Member>& members) {
-    for (Member& member : members) {
-        member.body.clear();
-        curl_multi_add_handle(multi, member.easy);
-    }
-    long running = 0;
-    for (int pending = 1; pending != 0;) {
-        curl_multi_perform(multi, &pending);
-        int queued = 0;
-        while (const CURLMsg* message = curl_multi_info_read(multi, &queued)) {
-            Member* member = nullptr;
-            curl_easy_getinfo(message->easy_handle, CURLINFO_PRIVATE, &member);
-            running += message->data.result == CURLE_OK && is_running(parser, *member) ? 1 : 0;
-            curl_multi_remove_handle(multi, member->easy);
-        }
-        if (pending != 0) {
-            curl_multi_poll(multi, nullptr, 0, 1000, nullptr);
+class Poller {
+public:
+    /// Without `servers`, there are no probes.
+    Poller(const std::string& addresses, const std::string& servers) {
+        std::istringstream apis(addresses);
+        std::istringstream ports(servers);
+        for (std::string address; std::getline(apis, address, ',');) {
+            Member& member = members_.emplace_back();
+            member.easy = make_handle(address + "/patroni", member);
+            curl_easy_setopt(member.easy, CURLOPT_WRITEFUNCTION, on_body);
+            curl_easy_setopt(member.easy, CURLOPT_WRITEDATA, &member);
+            if (std::getline(ports, address, ',')) {
+                member.probe = make_handle(address, member);
+                curl_easy_setopt(member.probe, CURLOPT_CONNECT_ONLY, 1L);
+            }
         }
     }
-    return running;
-}
+    ~Poller() {
+        for (const Member& member : members_) {
+            curl_easy_cleanup(member.easy);
+            curl_easy_cleanup(member.probe);
+        }
+        curl_multi_cleanup(multi_);
+    }
+    Poller(const Poller&) = delete;
+    Poller& operator=(const Poller&) = delete;
+
+    long size() const { return static_cast<long>(members_.size()); }
+
+    /// Returns the number of members that are running.
+    long query() {
+        for (Member& member : members_) {
+            member.body.clear();
+            curl_multi_add_handle(multi_, member.probe != nullptr ? member.probe : member.easy);
+        }
+        finished_ = 0;
+        running_ = 0;
+        while (true) {
+            int active = 0;
+            curl_multi_perform(multi_, &active);
+            while (const CURLMsg* message = curl_multi_info_read(multi_, &active)) {
+                on_done(message->easy_handle, message->data.result == CURLE_OK);
+            }
+            if (finished_ == size()) {
+                return running_;
+            }
+            curl_multi_poll(multi_, sockets_.data(), static_cast<unsigned>(sockets_.size()), 1000,
+                            nullptr);
+            read_probes();
+        }
+    }
+
+private:
+    void on_done(CURL* easy, bool has_succeeded) {
+        Member* member = nullptr;
+        curl_easy_getinfo(easy, CURLINFO_PRIVATE, &member);
+        if (easy == member->probe && has_succeeded) {
+            return send_probe(*member);
+        }
+        ++finished_;
+        running_ += has_succeeded && is_running(parser_, *member) ? 1 : 0;
+        curl_multi_remove_handle(multi_, easy);
+    }
+
+    void send_probe(Member& member) {
+        using namespace std::string_view_literals;
+        constexpr std::string_view k_gss_request = "\0\0\0\x08\x04\xd2\x16\x30"sv;
+        std::size_t sent = 0;
+        curl_easy_send(member.probe, k_gss_request.data(), k_gss_request.size(), &sent);
+        curl_socket_t socket = CURL_SOCKET_BAD;
+        curl_easy_getinfo(member.probe, CURLINFO_ACTIVESOCKET, &socket);
+        sockets_.push_back({socket, CURL_WAIT_POLLIN, 0});
+        probed_.push_back(&member);
+    }
+
+    void read_probes() {
+        for (std::size_t index = sockets_.size(); index-- > 0;) {
+            if (sockets_[index].revents == 0) {
+                continue;
+            }
+            const Member& member = *probed_[index];
+            char reply = 0;
+            std::size_t received = 0;
+            curl_easy_recv(member.probe, &reply, 1, &received);
+            curl_multi_remove_handle(multi_, member.probe);  // That closes its connection.
+            curl_multi_add_handle(multi_, member.easy);
+            sockets_[index] = sockets_.back();
+            sockets_.pop_back();
+            probed_[index] = probed_.back();
+            probed_.pop_back();
+        }
+    }
+
+    CURLM* multi_ = curl_multi_init();
+    simdjson::ondemand::parser parser_;
+    std::list<Member> members_;
+    std::vector<curl_waitfd> sockets_;  ///< Of the probes that wait for a response.
+    std::vector<Member*> probed_;       ///< In the same order.
+    long finished_ = 0;
+    long running_ = 0;
+};
 
 }  // namespace
 
 int main(int argc, char** argv) {
-    if (argc != 3) {
-        std::fputs("bench_by_hand ADDRESSES ROUNDS\n", stderr);
+    if (argc != 5) {
+        std::fputs("bench_by_hand first|repeated ADDRESSES POSTGRES_ADDRESSES ROUNDS\n", stderr);
         return 2;
     }
     curl_global_init(CURL_GLOBAL_DEFAULT);
-    auto members = make_members(argv[1]);
-    CURLM* multi = curl_multi_init();
-    simdjson::ondemand::parser parser;
+    const bool is_repeated = std::string_view(argv[1]) == "repeated";
+    std::optional<Poller> poller;
     long requests = 0;
     long running = 0;
-    for (int rounds = std::stoi(argv[2]); rounds > 0; --rounds) {
-        requests += static_cast<long>(members.size());
-        running += query(multi, parser, members);
+    for (int rounds = std::stoi(argv[4]); rounds > 0; --rounds) {
+        if (!poller || !is_repeated) {
+            poller.emplace(argv[2], is_repeated ? argv[3] : "");
+        }
+        requests += poller->size();
+        running += poller->query();
     }
     patroni::bench::print_report(requests, requests - running);
 }

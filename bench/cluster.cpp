@@ -1,7 +1,7 @@
 // bench_cluster MEMBERS
 //
-// Serves a simulated cluster until it is terminated. Prints "ready", the address of its etcd, and
-// the addresses of its members.
+// Serves a simulated cluster until it is terminated. Prints "ready", the address of its etcd, the
+// addresses of its REST APIs, and those of its PostgreSQL servers.
 #include <patroni/simulator.hpp>
 
 #include <iostream>
@@ -21,9 +21,14 @@ int main(int argc, char** argv) {
     patroni::Simulator simulator{{.time = patroni::SimulatedTime::real, .time_scale = 1}};
     simulator.add_cluster(cluster);
     std::string members;
+    std::string servers;
     for (const auto& member : cluster.members) {
         members += (members.empty() ? "" : ",") + simulator.api(member.name).text();
+        servers += (servers.empty() ? "" : ",") + simulator.postgres(member.name).text();
     }
-    std::cout << "ready\n" << simulator.etcd().text() << '\n' << members << std::endl;
+    std::cout << "ready\n"
+              << simulator.etcd().text() << '\n'
+              << members << '\n'
+              << servers << std::endl;
     ::pause();
 }
