@@ -73,6 +73,15 @@ bool StoreAccess::is_configured(std::size_t index) const {
     return !nodes || std::ranges::count(nodes->configured(), endpoints[index]) > 0;
 }
 
+bool StoreAccess::has_only_one_server() const {
+    if (endpoints.size() != 1 || has_alternatives || search) {
+        return false;
+    }
+    return !nodes || std::ranges::all_of(nodes->all(), [this](const Origin& node) {
+        return node == endpoints.front();
+    });
+}
+
 StoreAccess StoreAccess::only(std::size_t index) const {
     StoreAccess access = *this;
     access.endpoints = {endpoints[index]};
@@ -210,8 +219,7 @@ std::optional<Refusal> EndpointTurns::check_identity(const Snapshot& now,
 transport::Call EndpointTurns::call(protocol::Request request) const {
     transport::Call call = access_.call(index_, std::move(request));
     call.deadlines.total = call.request.is_login ? deadline_ : end_of_turn_;
-    if (access_.endpoints.size() == 1 && !access_.has_alternatives && !access_.nodes &&
-        !access_.search) {
+    if (access_.has_only_one_server()) {
         transport::extend_connect_limit(call.deadlines);
     }
     return call;

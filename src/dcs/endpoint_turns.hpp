@@ -37,6 +37,8 @@ struct StoreAccess {
 
     /// True if the endpoint is configured, false if the DCS reported it.
     bool is_configured(std::size_t index) const;
+    /// True if no other server is known that could be tried.
+    bool has_only_one_server() const;
     /// The same DCS through a single endpoint.
     StoreAccess only(std::size_t index) const;
     transport::Call call(std::size_t index, protocol::Request request) const;

@@ -95,6 +95,12 @@ TEST_F(SlowServers, ATimeoutSuggestsALongerOne) {
     }
 }
 
+TEST_F(SlowServers, ALongerTimeoutAlsoAppliesToTheHandshakeWithEtcd) {
+    const IdleClock idle_clock;
+    const auto printed = ask({"discover", "--timeout", "10"}, "https://" + silent_.text());
+    EXPECT_THAT(printed.err, ::testing::ContainsRegex("no TLS handshake in [23][0-9]{3} ms"));
+}
+
 TEST_F(SlowServers, AWaitEndsAtErrorsThatDoNotGoAway) {
     ScriptedServer strict(
         [](const SeenRequest&) { return http_answer(401, R"({"error":"invalid auth token"})"); });
