@@ -440,7 +440,7 @@ constexpr std::array k_rows = {
         {"raw", "--raw", k_switch, "print raw DCS keys", "", "", k_output, "watch"}},
     Row{&put<&Options::all_changes>,
         {"all-changes", "--all-changes", k_switch,
-         "also print changes of WAL position, time and tags only", "", "", k_output, "watch"}},
+         "also print keys in which only a WAL position has changed", "", "", k_output, "watch"}},
     Row{&put<&Options::repeat>,
         {"watch", "--watch,-w", k_switch, "refresh every few seconds", "", "", k_output, "status"}},
     Row{&put<&Options::quiet>,
