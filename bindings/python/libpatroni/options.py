@@ -78,6 +78,8 @@ class ChangeOptions(TypedDict, total=False):
     role: Literal["leader", "primary", "standby-leader", "replica", "any"]
     rolling: bool
     scheduled: str | None
+    #: For `flush`: what to cancel.
+    scheduled_change: Literal["restart", "switchover"]
     server: str | None
     set: str | list[str] | tuple[str, ...] | None
     store: str | None
