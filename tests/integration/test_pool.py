@@ -171,9 +171,9 @@ class Drivers(PoolTestCase):
             expected = usual | own | {"port": self.cluster.primary().postgres_port}
             self.each(INSTALLED, lambda tour, expected=expected: self.assert_has(tour("settings"), **expected), login=login, environment=environment)
 
-    def test_an_address_in_the_options_or_the_environment_is_ignored(self):
+    def test_an_address_in_the_environment_is_ignored(self):
         self.each(INSTALLED, lambda tour: self.assert_has(tour("settings"), port=self.cluster.primary().postgres_port),
-                  login=f"{LOGIN} host=127.0.0.9 port=1", environment={"PGHOSTADDR": "127.0.0.9"})
+                  environment={"PGHOSTADDR": "127.0.0.9", "PGPORT": "1"})
 
 
 class OwnWrites(PoolTestCase):

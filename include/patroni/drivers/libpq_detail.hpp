@@ -100,12 +100,12 @@ inline std::string missing_limits(const std::string& keywords) {
     return text;
 }
 
-/// libpq uses the last value of a keyword. The empty `hostaddr` overrides that of the environment
-/// or a service file, with which every connection would go to one server.
+/// libpq uses the last value of a keyword, so `options` take precedence. The empty `hostaddr`
+/// overrides that of the environment or a service file, which would replace the host unnoticed.
 inline std::string connection_text(const HostPort& server, const std::string& options) {
-    const std::string keywords = as_keywords(options) + setting("host", server.host) +
+    const std::string keywords = setting("host", server.host) +
                                  setting("port", std::to_string(server.port)) +
-                                 setting("hostaddr", "");
+                                 setting("hostaddr", "") + as_keywords(options);
     return missing_limits(keywords) + keywords;
 }
 
