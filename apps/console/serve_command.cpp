@@ -280,6 +280,7 @@ void serve(const Options& options, Terminal& terminal) {
     patroni::serve::prepare_process();
     patroni::serve::take_standard_input();
     patroni::Runtime runtime;
+    runtime.impl().awaits_logins = true;
     const patctl::StopSignals signals(runtime, [&] { runtime.stop(); }, k_grace);
     Site* pages = nullptr;
     FleetMonitor fleet(runtime, [&](const WatchedStore& store, const WatchedCluster* cluster) {

@@ -93,6 +93,7 @@ int show_fleet(const patctl::Options& options, patctl::Terminal& terminal) {
     }
     try {
         patroni::Runtime runtime;
+        runtime.impl().awaits_logins = true;
         FleetMonitor fleet(runtime, [](const WatchedStore&, const WatchedCluster*) {});
         const std::string name(to_string(source->seeds.kind));
         fleet.add(name, std::move(source->seeds), std::move(source->client), source->described);

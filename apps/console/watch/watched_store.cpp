@@ -77,7 +77,11 @@ WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni:
       poll_timer_(runtime.impl().context),
       retry_timer_(runtime.impl().context),
       outage_timer_(runtime.impl().context),
-      certificate_timer_(runtime.impl().context) {}
+      certificate_timer_(runtime.impl().context) {
+    if (runtime.impl().awaits_logins) {
+        backend_->await_login().value();
+    }
+}
 
 void WatchedStore::start() {
     watch();

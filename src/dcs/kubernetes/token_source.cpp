@@ -168,12 +168,13 @@ void TokenSource::set_token(Token token) {
 /// Takes the result of a finished run, and starts one that is due.
 void TokenSource::update() {
     if (next_.valid() && next_.wait_for(std::chrono::seconds(0)) == std::future_status::ready) {
-        if (auto token = next_.get()) {
-            set_token(*std::move(token));
+        Run last = next_.get();
+        ended_at_ = last.ended_at;
+        if (last.token) {
+            set_token(*std::move(last.token));
         } else if (needs_login_) {
-            login_error_ = std::move(token).error();
+            login_error_ = std::move(last.token).error();
         }
-        ended_at_ = std::chrono::steady_clock::now();
     }
     if (needs_login_ || (token_.valid_until && wall_now() > *token_.valid_until - k_reserve)) {
         run_again();
@@ -226,7 +227,10 @@ void TokenSource::run_again() {
     }
     TokenProgram program = program_;
     program.limit = needs_login_ ? login_limit_ : program_.limit;
-    next_ = start_task(run, std::move(program));
+    next_ = start_task([program = std::move(program)] {
+        auto token = run(program);
+        return Run{std::move(token), std::chrono::steady_clock::now()};
+    });
 }
 
 }  // namespace patroni::dcs::kubernetes

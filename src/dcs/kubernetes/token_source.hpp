@@ -71,6 +71,11 @@ private:
         std::optional<WallTime> valid_until;
     };
 
+    struct Run {
+        Result<Token> token;
+        std::chrono::steady_clock::time_point ended_at;
+    };
+
     TokenSource(const Seeds& seeds, std::chrono::milliseconds login_limit,
                 std::chrono::milliseconds limit);
     void set_token(Token token);
@@ -87,7 +92,7 @@ private:
     std::chrono::milliseconds login_limit_;
     bool needs_login_;                  ///< The program has not printed a token yet.
     std::optional<Error> login_error_;  ///< Of its last run, while `needs_login_`.
-    std::future<Result<Token>> next_;
+    std::future<Run> next_;
     std::optional<std::chrono::steady_clock::time_point> ended_at_;  ///< Of the last run.
 };
 

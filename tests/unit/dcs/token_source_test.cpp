@@ -89,6 +89,25 @@ TEST(KubernetesToken, ANewOneReplacesAnExpiredOrRefusedOne) {
     EXPECT_EQ(refused->get().reveal(), "2");
 }
 
+TEST(KubernetesToken, OneThatHasExpiredUnusedIsReplacedAtOnce) {
+    constexpr milliseconds k_limit{3000};
+    const std::string file = own_file("runs");
+    std::ofstream(file) << "";
+    const auto source =
+        TokenSource::create(
+            with_program(
+                R"(echo '{"status":{"token":"a","expirationTimestamp":"2020-01-01T00:00:00Z"}}'; echo x >>)" +
+                file),
+            std::chrono::minutes(1), k_limit)
+            .value();
+    while (std::filesystem::file_size(file) == 0) {
+        std::this_thread::sleep_for(milliseconds(20));
+    }
+    std::this_thread::sleep_for(2 * k_limit);
+    source->await_token().value();
+    EXPECT_EQ(std::filesystem::file_size(file), 4U) << "two runs";
+}
+
 TEST(KubernetesToken, AFileIsReadAgain) {
     Seeds seeds;
     seeds.kubernetes.token_file = own_file("token");
