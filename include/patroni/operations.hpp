@@ -40,13 +40,12 @@ struct OperationsOptions {
 /// deprecated.
 ///
 /// - `prepare` reads the cluster, plans the action, and checks it against the members' reports;
-/// - `execute` sends the requests to the members, or writes to the DCS if no member responds. If
-/// the
-///   leader does not respond, a switchover needs `SwitchLeader::accept_data_loss`;
+/// - `execute` sends the requests to the members, or writes to the DCS if no member responds;
 /// - `verify` waits until the cluster has the expected state.
 ///
 /// A request that may have been carried out is never repeated. A switchover or failover without a
-/// response is written to the DCS only if nothing has changed since, with compare-and-set.
+/// response is written to the DCS only if nothing has changed since, with compare-and-set. If the
+/// leader does not respond before the request, that needs `SwitchLeader::accept_data_loss`.
 ///
 /// Blocking functions run their own event loop on the calling thread. The `start_` functions need
 /// an object on a Runtime, and must be called on its thread. Their steps run on

@@ -73,7 +73,7 @@ void check_running_leader(CheckedChange& change) {
     change
         .doubt(Finding::Kind::no_leader, holder,
                "the leader " + in_quotes(holder) +
-                   " does not respond to this host, so the request goes through the DCS. It is "
+                   " does not respond to this host, so the request may go through the DCS. It is "
                    "unknown whether commits are lost")
         .loses_data = true;
 }

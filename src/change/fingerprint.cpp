@@ -36,7 +36,8 @@ public:
 
     /// The expected leader is only a condition. The real one is a fact of the cluster.
     Value::Array operator()(const SwitchLeader& action) const {
-        return {"switchover", or_null(action.candidate), or_null(action.at)};
+        return {"switchover", or_null(action.candidate), or_null(action.at),
+                action.accept_data_loss};
     }
     Value::Array operator()(const FailOver& action) const {
         return {"failover", action.candidate, action.accept_asynchronous, action.accept_data_loss,
