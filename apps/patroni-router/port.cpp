@@ -205,7 +205,10 @@ void Port::terminate_stalled_sessions() {
         "silent", "the server does not acknowledge data");
 }
 
-std::size_t Port::terminate_sessions(const std::string& member) {
+std::size_t Port::terminate_sessions(const std::string& name) {
+    const auto topology = monitor().topology();
+    const TopologyMember* found = topology ? topology->find(name) : nullptr;
+    const std::string& member = found != nullptr ? found->name : name;  // It can be its other name.
     for (const auto& driver : drivers_) {
         driver->cut(member);
     }

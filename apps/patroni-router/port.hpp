@@ -39,7 +39,7 @@ public:
     void update();
     /// See PortRoute::hold.
     void hold(bool on);
-    std::size_t terminate_sessions(const std::string& member);
+    std::size_t terminate_sessions(const std::string& name);
     void set_drivers(std::vector<std::shared_ptr<Driver>> drivers);
 
     const PortSetup& setup() const noexcept { return setup_; }

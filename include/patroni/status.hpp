@@ -131,8 +131,6 @@ struct MemberHealth {
     /// Its name in Patroni, which differs from `name` with registrator. Empty if it is unknown.
     std::string patroni_name = {};
 
-    /// True if this is one of its names: `name`, `patroni_name` or `discovered.alias`.
-    bool has_name(std::string_view other) const noexcept;
     /// True if `reasons` has this constant of `problem_kind`.
     bool has_reason(std::string_view reason) const noexcept;
     /// The received WAL that is not replayed yet. A promotion waits for it.

@@ -51,9 +51,6 @@ struct TopologyMember {
     /// The name that registrator has for it; empty with any other source.
     std::string alias = {};
 
-    /// True if this is one of its names: `name`, `patroni_name` or `alias`.
-    bool has_name(std::string_view other) const noexcept;
-
     friend bool operator==(const TopologyMember&, const TopologyMember&) = default;
 };
 

@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
+#include "base/own_name.hpp"
 #include "base/refused.hpp"
 #include "base/text.hpp"
 #include "codec/pod_text.hpp"
@@ -50,7 +51,7 @@ Result<void> check_leader(const ClusterStatus& cluster) {
         return refused("split brain: several members are running as primary: " +
                        escape_untrusted(joined(cluster.primaries_seen)));
     }
-    if (cluster.lock_holder && cluster.find(*cluster.lock_holder) == nullptr) {
+    if (cluster.lock_holder && find_by_own_name(cluster, *cluster.lock_holder) == nullptr) {
         return refused("the source does not list the leader " +
                        escape_untrusted(*cluster.lock_holder));
     }

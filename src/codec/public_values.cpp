@@ -54,11 +54,20 @@ const Member* find_member(const std::vector<Member>& members, std::string_view n
     return find_by(members, name, &Member::name);
 }
 
+const std::string& alias_of(const MemberHealth& member) {
+    return member.discovered.alias;
+}
+
+const std::string& alias_of(const TopologyMember& member) {
+    return member.alias;
+}
+
 template <class Member>
 const Member* find_by_other_name(const std::vector<Member>& members, std::string_view name) {
-    const auto found =
-        std::ranges::find_if(members, [&](const Member& member) { return member.has_name(name); });
-    return found == members.end() ? nullptr : &*found;
+    const auto found = std::ranges::find_if(members, [&](const Member& member) {
+        return member.patroni_name == name || alias_of(member) == name;
+    });
+    return name.empty() || found == members.end() ? nullptr : &*found;
 }
 
 }  // namespace
@@ -83,10 +92,6 @@ const PublishedMember* Cluster::find(std::string_view member) const {
 
 std::optional<Lsn> MemberStatus::standby_position() const {
     return std::max(received_location, replayed_location);
-}
-
-bool MemberHealth::has_name(std::string_view other) const noexcept {
-    return !other.empty() && (other == name || other == patroni_name || other == discovered.alias);
 }
 
 const MemberHealth* ClusterStatus::find(std::string_view member) const noexcept {
@@ -188,10 +193,6 @@ std::vector<const MemberHealth*> ClusterStatus::successors() const {
 const MemberHealth* ClusterStatus::heir() const {
     const auto all = successors();
     return !all.empty() && *all.front()->can_take_over ? all.front() : nullptr;
-}
-
-bool TopologyMember::has_name(std::string_view other) const noexcept {
-    return !other.empty() && (other == name || other == patroni_name || other == alias);
 }
 
 const TopologyMember* Topology::find(std::string_view member) const noexcept {

@@ -1,5 +1,6 @@
 #include "doctor/cluster_reader.hpp"
 
+#include "base/own_name.hpp"
 #include "base/proxy.hpp"
 #include "base/start_task.hpp"
 #include "base/text.hpp"
@@ -249,7 +250,7 @@ ClusterResult read_cluster(const ClusterStatus& status, const Read<Cluster>& pub
 std::vector<MemberHealth> members_with_own(const ClusterStatus& status, const Request& request) {
     std::vector<MemberHealth> members = status.members;
     if (const std::string name = own_name(request, status.scope);
-        !name.empty() && status.find(name) == nullptr) {
+        !name.empty() && find_by_own_name(status, name) == nullptr) {
         members.emplace_back().name = name;
     }
     return members;

@@ -1,4 +1,5 @@
 #include "base/byte_size.hpp"
+#include "base/own_name.hpp"
 #include "base/text.hpp"
 #include "config/settings.hpp"
 #include "doctor/findings.hpp"
@@ -81,7 +82,7 @@ Found taken_name(const ClusterFacts& cluster, const HostFacts& host) {
         return std::nullopt;
     }
     const std::string name = config->text("name");
-    const MemberHealth* other = cluster.status.find(name);
+    const MemberHealth* other = find_by_own_name(cluster.status, name);
     const auto address = config->api_address();
     if (other == nullptr || !other->observed_at || !other->discovered.api || !address ||
         other->discovered.api->address == *address) {
@@ -419,7 +420,7 @@ Found changed_file(const ClusterFacts& cluster, const HostFacts& host) {
         return std::nullopt;
     }
     const std::string name = config->text("name");
-    const bool is_taken = name != host.member && cluster.status.find(name) != nullptr;
+    const bool is_taken = name != host.member && find_by_own_name(cluster.status, name) != nullptr;
     const bool lacks_data = config->data_directory().empty() ||
                             (host.data.whole() != nullptr && host.data.whole()->version.empty());
     if (!is_taken && !lacks_data) {

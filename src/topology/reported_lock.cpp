@@ -1,5 +1,7 @@
 #include "topology/reported_lock.hpp"
 
+#include "base/own_name.hpp"
+
 #include <utility>
 
 namespace patroni::topology {
@@ -21,7 +23,7 @@ const MemberHealth* newest_primary(const ClusterStatus& status) {
 std::optional<RouteRules::Lock> lock_in(const ClusterStatus& status) {
     const MemberHealth* primary = newest_primary(status);
     const auto& holder = status.lock_holder ? status.lock_holder : status.standby_leader;
-    const MemberHealth* leader = holder ? status.find(*holder) : nullptr;
+    const MemberHealth* leader = holder ? find_by_own_name(status, *holder) : nullptr;
     // A member that has lost the DCS still names the last leader in `GET /cluster`.
     const bool is_outdated = primary != nullptr && leader != nullptr && leader->timeline &&
                              primary->timeline > leader->timeline;
@@ -40,7 +42,7 @@ std::optional<RouteRules::Lock> ReportedLock::find(const ClusterStatus& status,
     if (!lock || lock->holder != status.lock_holder || leader == nullptr) {
         return lock;
     }
-    if (status.find(lock->holder) != nullptr) {
+    if (find_by_own_name(status, lock->holder) != nullptr) {
         on_leader_named(leader->name, lock->holder);
         return lock;
     }

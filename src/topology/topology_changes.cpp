@@ -1,3 +1,4 @@
+#include "base/own_name.hpp"
 #include "base/text.hpp"
 #include "topology/live_cluster.hpp"
 
@@ -20,7 +21,7 @@ public:
             add(Kind::split, "", now_->why_not_writable);
         }
         for (const TopologyMember& member : now_->members) {
-            const TopologyMember* before = before_->find(member.name);
+            const TopologyMember* before = find_by_own_name(*before_, member.name);
             if (before != nullptr && before->generation < member.generation) {
                 add(Kind::cut, member.name, now_->why_not_writable);
             }

@@ -24,6 +24,7 @@ protected:
             MemberHealth& row = status.members.emplace_back();
             row.name = primary.name;
             row.timeline = primary.timeline;
+            row.patroni_name = patroni_name_;
             status.primaries_seen = {primary.name};
         }
         PublishedMember published;
@@ -33,7 +34,13 @@ protected:
     }
 
     topology::ReportedLock lock_;
+    std::string patroni_name_;  ///< Of the primary.
 };
+
+TEST_F(LockOfContainers, HasTheNameOfTheContainerIfItsOtherNameIsKnown) {
+    patroni_name_ = "pg1";
+    EXPECT_EQ(holder({"pg1", 1}, {"c1", 1}), "c1");
+}
 
 TEST_F(LockOfContainers, StaysWithALeaderThatStopsResponding) {
     EXPECT_EQ(holder({"pg1", 1}, {"c1", 1}), "c1");
