@@ -66,8 +66,8 @@ void check_running_leader(CheckedChange& change) {
     if (!std::get<SwitchLeader>(change.plan.action).accept_data_loss) {
         change.refuse(Finding::Kind::no_leader, holder,
                       leader.error().message +
-                          ". If only this host cannot reach it, --anyway (accept_data_loss in C++) "
-                          "switches over through the DCS, with an unknown loss");
+                          ". If only this host cannot reach it, an override can send the "
+                          "switchover through the DCS, with an unknown loss");
         return;
     }
     change

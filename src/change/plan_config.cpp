@@ -191,6 +191,11 @@ void plan_action(OperationPlan& plan, const SetPause& action) {
                        action.on ? "pause automatic failover" : "resume automatic failover");
     if (action.on) {
         warn(plan, "there is no automatic failover while the cluster is paused");
+        if (plan.seen.waiting_switchover) {
+            warn(plan,
+                 "a leader change is pending in the DCS. Even during the pause it can promote a "
+                 "member, and then a second primary. Cancel it first with flush switchover");
+        }
         if (plan.seen.managed_by == k_postgres_cluster) {
             warn_of_operator(plan, {"pause"});
         }

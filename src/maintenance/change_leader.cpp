@@ -64,9 +64,7 @@ void set_written(LeaderResult& result, const LeaderRequest& request, Result<Stor
     if (store.kind == OutcomeKind::done) {
         result.through_store = true;
         result.kind = request.scheduled_at ? OutcomeKind::scheduled : OutcomeKind::done;
-        result.message =
-            "no response from the member, so the request is in the DCS. Patroni will run it in "
-            "its next HA loop";
+        result.message = "no response from the member, so the request was written to the DCS";
     } else if (store.kind == OutcomeKind::unknown) {
         result.kind = OutcomeKind::unknown;
         result.reason = store.reason;

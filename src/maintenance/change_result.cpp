@@ -10,6 +10,15 @@
 #include <utility>
 
 namespace patroni::maintenance {
+namespace {
+
+bool is_unfenced(const ClusterStatus& cluster, const std::string& member) {
+    return std::ranges::any_of(cluster.problems, [&](const ClusterProblem& problem) {
+        return problem.kind == problem_kind::unfenced_leader && problem.member == member;
+    });
+}
+
+}  // namespace
 
 /// A loss makes a switchover fail. The user of a failover has accepted it.
 void Changer::report_loss(ChangeReport& report, LossCheck& check) {
@@ -100,7 +109,15 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
         return;
     }
     const MemberHealth* member = former ? now->find(*former) : nullptr;
-    if (former && (member == nullptr || !advice::is_responding(*member))) {
+    const bool is_switchover = std::holds_alternative<SwitchLeader>(report.plan.action);
+    // Only the shutdown of the former leader proves that nothing was lost.
+    const bool has_shut_down = report.has_lost_data == false;
+    if (former && is_switchover && is_unfenced(*now, *former)) {
+        report.problem = {.kind = Finding::Kind::old_primary,
+                          .member = *former,
+                          .message = "this was a failover, because the leader did not hand over. " +
+                                     advice::fencing_line(*former)};
+    } else if (former && !has_shut_down && (member == nullptr || !advice::is_responding(*member))) {
         report.warnings.push_back({.kind = Finding::Kind::old_primary,
                                    .member = *former,
                                    .message = advice::fencing_line(*former)});

@@ -39,7 +39,23 @@ TEST_F(UnseenLeader, IsReplacedThroughTheDcsWithAWarning) {
     const ChangeReport report = switch_over(true, dcs());
     EXPECT_TRUE(report.succeeded()) << to_line(report.outcome.value());
     EXPECT_THAT(report.plan.warnings, Contains(HasSubstr("unknown whether commits are lost")));
+    EXPECT_THAT(report.warnings, ::testing::IsEmpty())
+        << "it has shut down, so it needs no fencing";
     EXPECT_EQ(sim_.leader(), "pg2");
+}
+
+TEST_F(UnseenLeader, IsReportedIfItGoesOnWithoutItsPatroni) {
+    sim_.hang("pg1");
+    const ChangeReport report = switch_over(true, dcs());
+    EXPECT_FALSE(report.succeeded());
+    EXPECT_THAT(report.problem.value().message, HasSubstr("this was a failover"));
+}
+
+TEST_F(UnseenLeader, HasARequestThatAPauseWarnsOf) {
+    sim_.hang("pg1");
+    sim_.put(SimulatedStore::etcd3, "/service/demo/failover", R"({"leader":"pg1","member":"pg2"})");
+    EXPECT_THAT(Maintenance(dcs()).run(Change{SetPause{}}, {.dry_run = true}).plan.warnings,
+                Contains(HasSubstr("flush switchover")));
 }
 
 TEST_F(UnseenLeader, IsNotReplacedByACandidateThatIsKnownToBeBehind) {
