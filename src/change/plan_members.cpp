@@ -164,7 +164,10 @@ void plan_action(OperationPlan& plan, const RestartMembers& action) {
 void plan_action(OperationPlan& plan, const CancelRestarts& action) {
     request_each_member(
         plan, action.which, "DELETE /restart", "cancel the scheduled restart of",
-        [](const PublishedMember& member) { return !member.scheduled_restart.is_null(); },
+        [](const PublishedMember& member) {
+            // Without a state, nothing is known about its schedule either.
+            return !member.scheduled_restart.is_null() || member.state_reported.empty();
+        },
         "no restart is scheduled");
 }
 

@@ -112,6 +112,17 @@ TEST_P(ThroughRegistrator, ANewLeaderHasBothNames) {
     EXPECT_EQ(report.outcome->new_leader_alias, "container-pg2");
 }
 
+TEST(UnreachableContainer, MayHaveAScheduledRestart) {
+    Simulator sim;
+    sim.add_cluster({});
+    sim.register_in_etcd("pg");
+    sim.fault("pg3", Fault::refuse());
+    Maintenance maintenance{Seeds::registrator("etcd://" + sim.etcd().text() + "/pg-8008").value()};
+    const auto report = maintenance.run(Change{CancelRestarts{}}, {.dry_run = true});
+    ASSERT_EQ(report.plan.requests.size(), 1U);
+    EXPECT_EQ(report.plan.requests[0].member, "pg3");
+}
+
 TEST(SwappedNames, TheNameOfTheSourceSelectsOnlyItsOwnMember) {
     Simulator sim{{.time = SimulatedTime::real, .time_scale = 10}};
     sim.add_cluster({});
