@@ -126,12 +126,20 @@ private:
         }
     }
 
+    static bool has_unknown_leader(const DrainedMember& member) {
+        return std::ranges::count(member.findings, patroni::Finding::Kind::no_leader,
+                                  &patroni::Finding::kind) > 0;
+    }
+
     void print_members(const DrainReport& report) const {
         std::set<std::string> clusters;
         for (const DrainedMember& member : report.members) {
             clusters.insert(member.cluster);
         }
         const auto leaders = count_of(report, &DrainedMember::is_leader);
+        if (leaders == 0 && std::ranges::any_of(report.members, has_unknown_leader)) {
+            return;  // It may be on this host. The refusal follows.
+        }
         std::string text =
             leaders == 0 ? " has no leader" : " has the leader of " + count_text(leaders);
         if (std::ssize(clusters) > leaders) {

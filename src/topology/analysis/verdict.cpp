@@ -164,8 +164,8 @@ Verdict with_unresponsive_holder(ClusterStatus& cluster, const MemberHealth* hol
     const bool listens = holder != nullptr && holder->postgres_listens == true;
     if (has_key && (listens || streams) && holder->silent_for >= cluster.ttl + k_max_expiry_delay) {
         return add(
-            "and keeps renewing it, so its Patroni is alive; its REST API cannot be reached from "
-            "this host");
+            "and has renewed it within the last " + std::to_string(cluster.ttl.count()) +
+            " s, so its Patroni was running then; its REST API cannot be reached from this host");
     }
     add("but " + std::string(has_key ? "is not responding" : "has no member key") +
         (listens   ? "; its PostgreSQL accepts connections"

@@ -375,7 +375,8 @@ TEST(WatchedCluster, TrustsALeaderThatRenewsItsLock) {
     for (int i = 0; i < 8; ++i) {
         script.advance();
     }
-    EXPECT_THAT(script.cluster.problems().front().what.message, HasSubstr("its Patroni is alive"));
+    EXPECT_THAT(script.cluster.problems().front().what.message,
+                HasSubstr("its Patroni was running then"));
 }
 
 TEST(WatchedCluster, IgnoresAMomentWithoutALock) {
