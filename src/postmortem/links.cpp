@@ -126,6 +126,14 @@ bool is_watched(Span span, const std::string& leader, const Evidence& evidence) 
     });
 }
 
+bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& evidence) {
+    const std::string holder(sighting.holder());
+    const Span possible{since, sighting.time + k_usual_ttl};
+    return evidence.covers(holder, Program::patroni, {since, sighting.time + k_slack}) &&
+           evidence.first(k_promotions, possible, of(holder)) == nullptr &&
+           evidence.first({Kind::leads}, possible, of(holder)) == nullptr;
+}
+
 bool stops_postgres_too(const Event& event, const Evidence& evidence) {
     if (event.kind != Kind::patroni_stop) {
         return false;

@@ -197,7 +197,8 @@ private:
             k_sightings, {last_end_ - k_usual_ttl, sighting.time - std::chrono::microseconds(1)},
             of(sighting.member));
         if (earlier != nullptr && earlier->holder() == leader_) {
-            return false;  // It has already seen the new leader.
+            // It has already seen the new leader. A DCS node that was cut off can lag behind.
+            return is_echo(sighting) && is_denied_by_holder(sighting, last_end_, evidence_);
         }
         const Event* next =
             evidence_.first({Kind::sees_lock, Kind::leads, Kind::follows, Kind::in_standby_cluster},

@@ -74,6 +74,9 @@ std::vector<Outage> find_outages(const Evidence& evidence);
 /// True if no leader can have gone unnoticed in this time. `leader` had the lock before it.
 bool is_watched(Span span, const std::string& leader, const Evidence& evidence);
 
+/// True if the log of the member that is seen with the lock shows no takeover after `since`.
+bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& evidence);
+
 /// True if systemd stops a Patroni with this event, and no pause keeps PostgreSQL running.
 bool stops_postgres_too(const Event& event, const Evidence& evidence);
 

@@ -88,6 +88,8 @@ class morning_after_a_failover(Hazard):
             found = [({one["cause"], *one["other_causes"]}, one["old_leader"], one["wal_discarded"]) for one in json.loads(output.text)["incidents"]]
             causes = {"leader_isolated"} if more else {"leader_isolated", "dcs_unreachable_from_leader", "dcs_down"}
             # The repair of the network can make etcd hold an election, in which the new leader is demoted and promoted again.
-            promotions = int(self.lab.sql(self.lab.primary(), "SELECT timeline_id FROM pg_control_checkpoint()")) - 1
-            if found[:1] != [(causes, "db1", True)] or len(found) > promotions:
+            promotions = int(self.lab.sql(self.lab.primary(), "SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)"), 16) - 1
+            # A rewind after the second promotion does not show which of the two has lost the WAL.
+            discarded = (True,) if promotions == 1 else (True, None)
+            if not any(found[:1] == [(causes, "db1", one)] for one in discarded) or len(found) > promotions:
                 yield f"postmortem on {host}: {output.text}"

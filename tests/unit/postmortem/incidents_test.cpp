@@ -42,6 +42,25 @@ TEST_F(Chain, TheLineWithTheLockOwnerNamesTheNewLeader) {
     EXPECT_TRUE(incident.is_estimate);
 }
 
+TEST_F(Chain, AnOldLockFromALaggingDcsNodeIsNoChange) {
+    leads("a", 0, 20);
+    patroni("a", 28, "demoting self because DCS is not accessible and I was a leader");
+    postgres("a", 28.1, k_shutdown);
+    follows("b", "a", 0, 30);
+    promote("b", 42);
+    patroni("b", 43, "Lock owner: b; I am b");
+    patroni("b", 46, "Lock owner: a; I am b");
+    patroni("b", 46.01, "demoting self because I do not have the lock and I was a leader");
+    postgres("b", 46.1, k_shutdown);
+    promote("b", 53);
+    leads("b", 60, 90);
+    follows("a", "b", 57, 90);
+    const auto incidents = report().incidents;
+    ASSERT_EQ(incidents.size(), 2U);
+    EXPECT_EQ(incidents[0].summary, "failover from a to b");
+    EXPECT_EQ(incidents[1].summary, "outage of b");
+}
+
 TEST_F(Chain, AnOldHeartbeatOfAStalledLeaderIsNoChange) {
     leads("a", 0, 20);
     follows("b", "a", 0, 40);
