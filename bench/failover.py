@@ -349,10 +349,14 @@ def hang(lab):
     hung = lab.cluster.primary()
     postgres = processes.postmaster(hung.data)
     family = [postgres, *processes.descendants(postgres)]
+    senders = [pid for pid in family if "walsender" in processes.command_line(pid)]
     hung.signal(signal.SIGSTOP)
-    for pid in family:
-        os.kill(pid, signal.SIGSTOP)
     try:
+        for pid in set(family) - set(senders):
+            os.kill(pid, signal.SIGSTOP)
+        time.sleep(0.1)  # A commit that has not been sent yet would be lost as in `kill`, whatever the client does.
+        for pid in senders:
+            os.kill(pid, signal.SIGSTOP)
         time.sleep(60)
     finally:
         for pid in reversed(family):
