@@ -101,7 +101,7 @@ class patroni_hangs(Breakdown):
 class patroni_killed(Breakdown):
     """Patroni on db3 was killed, and its PostgreSQL is running without it"""
 
-    cause = ("{db3}", "patroni", r"not running|stopped|down|refused|not respond|ended")
+    cause = ("{db3}", "patroni", r"not running|no running|stopped|down|refused|not respond|ended")
     action = ("{db3}", "patroni", r"\b(re)?start")
     message = "Patroni on db3 is not running. Start it."
 
