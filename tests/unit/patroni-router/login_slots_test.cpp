@@ -34,17 +34,19 @@ protected:
     /// Returns the next connection that begins with these bytes. Health checks send none.
     std::future<BlockingSocket> next_server(const std::string& greeting) {
         const auto promise = std::make_shared<std::promise<BlockingSocket>>();
-        postgres_.set_scripts({hand_over(greeting, promise)});
+        postgres_.set_scripts({hand_over(postgres_, greeting, promise)});
         return promise->get_future();
     }
 
-    ScriptedPostgres::Script hand_over(const std::string& greeting,
-                                       const std::shared_ptr<std::promise<BlockingSocket>>& to) {
-        return [this, greeting, to](BlockingSocket& socket) {
+    /// The script can still run while this fixture is destroyed.
+    static ScriptedPostgres::Script hand_over(
+        ScriptedPostgres& postgres, const std::string& greeting,
+        const std::shared_ptr<std::promise<BlockingSocket>>& to) {
+        return [&postgres, greeting, to](BlockingSocket& socket) {
             if (socket.receive(greeting.size()) == greeting) {
                 to->set_value(std::move(socket));
             } else {
-                postgres_.set_scripts({hand_over(greeting, to)});
+                postgres.set_scripts({hand_over(postgres, greeting, to)});
             }
         };
     }
