@@ -89,4 +89,5 @@ def test_the_commands_and_options_are_those_of_patctl(patctl):
     changes = {command: options(text) for command, text in helps.items() if "dry_run" in options(text)}
     assert set(changes) == set(typing.get_args(Command))
     of_the_monitor = options(helps["follow"]) - {"timeout"} | {"dry_run", "yes", "quiet", "explain", "if_plan"}
-    assert set().union(*changes.values()) - of_the_monitor == set(ChangeOptions.__annotations__)
+    arguments = {"scheduled_change"}  # flush takes it without an option
+    assert set().union(*changes.values(), arguments) - of_the_monitor == set(ChangeOptions.__annotations__)
