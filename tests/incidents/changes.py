@@ -85,7 +85,10 @@ class morning_after_a_failover(Hazard):
         for host, more in (("admin", ["--ssh"]), ("db1", [])):
             self.host = host
             output, _ = engineer.run(["patctl", "postmortem", "--timeout", "15", "-f", "json", *more], 120)
-            found = [({one["cause"], *one["other_causes"]}, one["old_leader"], one["wal_discarded"]) for one in json.loads(output.text)["incidents"]]
+            incidents = json.loads(output.text)["incidents"]
+            found = [({one["cause"], *one["other_causes"]}, one["old_leader"], one["wal_discarded"]) for one in incidents]
+            if not any(one["wal_discarded"] or "discarded WAL on db1" in one["data"] for one in incidents):
+                yield f"postmortem on {host} does not report the discarded WAL: {output.text}"
             causes = {"leader_isolated"} if more else {"leader_isolated", "dcs_unreachable_from_leader", "dcs_down"}
             # The repair of the network can make etcd hold an election, in which the new leader is demoted and promoted again.
             promotions = int(self.lab.sql(self.lab.primary(), "SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)"), 16) - 1
