@@ -200,10 +200,13 @@ void StatusRound::find_names(const topology::Group& group) {
     request.seeds.scope = group.scope;
     ++pending_;
     operations_.push_back(discovery::discover(
-        http_, request, [self = shared_from_this()](const Result<Discovery>& stored) {
+        http_, request,
+        [self = shared_from_this(), scope = group.scope](const Result<Discovery>& stored) {
             if (stored) {
                 topology::add_published(self->memory_->poll.published, self->members_.discovery(),
                                         stored->members);
+            } else if (is_temporary(stored.error().kind)) {
+                self->memory_->unnamed.erase(scope);  // The keys may be there.
             }
             self->end_step();
         }));

@@ -135,6 +135,17 @@ TEST(SwappedNames, TheNameOfTheSourceSelectsOnlyItsOwnMember) {
     }
 }
 
+TEST(WithoutMemberNames, AStatusLooksAgainAfterAFailedRead) {
+    Simulator sim;
+    sim.add_cluster({.patroni_version = "0.90"});
+    sim.register_in_etcd("pg");
+    Client client(Seeds::registrator("etcd://" + sim.etcd().text() + "/pg-8008").value());
+    sim.fault_etcd(Fault::reset_after_request().on("/v2/keys/service"));
+    EXPECT_EQ(client.status(30s).clusters.at(0).members.at(0).patroni_name, "");
+    sim.clear_etcd_fault();
+    EXPECT_EQ(client.status(30s).clusters.at(0).members.at(0).patroni_name, "pg1");
+}
+
 TEST(WithoutMemberNames, AStatusLooksForThemOnlyOnce) {
     Simulator sim;
     sim.add_cluster({.patroni_version = "0.90", .name_space = "elsewhere"});
