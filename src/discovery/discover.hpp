@@ -34,6 +34,8 @@ struct Request {
     /// Members from registrator get the names that Patroni uses, not those of their containers.
     bool uses_member_names = false;
     bool accepts_published = false;  ///< See ClientOptions.
+    /// For the requests to seeds that are members, or nullptr.
+    std::shared_ptr<transport::Budget> member_budget = nullptr;
 };
 
 /// Finds the members of one or more clusters in a DCS, in registrator, through a member, or in a

@@ -62,6 +62,7 @@ private:
         return {.origin = request_.seeds.endpoints[seed],
                 .tls = request_.member_tls,
                 .deadlines = {.total = deadline},
+                .budget = request_.member_budget,
                 .by_our_clock = true,
                 .is_polling = true};
     }

@@ -102,7 +102,10 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
         }
         return;
     }
-    source_budget_.spend(std::max<std::size_t>(poll_memory_->overview_requests, 1), *polled_at_);
+    // The budget of a cluster pays for the requests to its members.
+    const bool is_paid = report && !clusters_.empty();
+    source_budget_.spend(is_paid ? 1 : std::max<std::size_t>(poll_memory_->api_requests, 1),
+                         *polled_at_);
     if (report) {
         on_report(*report, started_at);
     } else {

@@ -67,8 +67,6 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
     owner_ = std::move(owner);
     done_ = std::move(done);
     started_at_ = steady_clock::now();
-    memory_.stall_requests = 0;
-    memory_.responses = 0;
     if (request_.known && wall_now() - request_.known->found_at > k_max_leaderless_gap) {
         request_.known->promotions_due.clear();
     }
@@ -85,6 +83,7 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
     }
     auto source = request_;
     source.deadline = part_of(request_.deadline, k_source_percent);
+    source.member_budget = budget_;
     operations_.push_back(
         discovery::discover(http_, source, [this, owner = owner_.lock()](Result<Discovery> result) {
             on_discovery(std::move(result));
@@ -362,9 +361,6 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
                             .after_failure = member.postgres.has_value(),
                             .depth = port_depth_for(member)},
                            [this, owner = owner_.lock(), index](topology::Observation&& seen) {
-                               if (seen.answer && request_.seeds.kind == Seeds::Kind::api) {
-                                   ++memory_.responses;
-                               }
                                on_observation(index, std::move(seen));
                            }));
     }
@@ -432,10 +428,7 @@ void MemberPoll::check_stalls() {
     operations_.push_back(check_for_stalls(
         http_, access(behind.front().index, part_of(request_.deadline, k_members_percent)),
         discovery_.members, observations_, behind,
-        [this, owner = owner_.lock()](std::size_t requests) {
-            memory_.stall_requests += requests;
-            end(std::nullopt);
-        }));
+        [this, owner = owner_.lock()] { end(std::nullopt); }));
 }
 
 void MemberPoll::end(std::optional<Error> error) {
@@ -443,7 +436,6 @@ void MemberPoll::end(std::optional<Error> error) {
         if (request_.store != nullptr) {
             discovery_.store = request_.store->known();
         }
-        memory_.late_members = budget_->late_hosts();
         remember_members();
         done(std::move(error));
     }

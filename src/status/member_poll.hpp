@@ -34,12 +34,6 @@ struct PollMemory {
     /// What Patroni has published about the members of a list or of registrator.
     std::map<Origin, DiscoveredMember> published = {};
     bool checks_stalls = false;  ///< For a report about the health of the cluster.
-    /// Of the last poll: the requests of the check for stalled standbys.
-    std::size_t stall_requests = 0;
-    /// Of the last poll with member URLs. A server that has two addresses responds twice.
-    std::size_t responses = 0;
-    /// Of the last poll: the members that got a request, but responded too late or never.
-    std::set<HostPort> late_members = {};
 };
 
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time
@@ -71,6 +65,8 @@ public:
     rest::MemberAccess access(std::size_t index, transport::SteadyTime deadline) const;
     /// Returns the members without a response, or the source while it is being read.
     std::vector<std::string> waiting_for() const;
+    /// The requests to seeds and members so far, including those that were sent with `access`.
+    const transport::RequestCounts& requests() const noexcept { return budget_->requests(); }
 
 private:
     void on_discovery(Result<Discovery> result);

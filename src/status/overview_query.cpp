@@ -26,7 +26,6 @@ OverviewQuery::OverviewQuery(transport::HttpClient& http, std::vector<Candidate>
 void OverviewQuery::start() {
     rest::MemberAccess access = candidates_[index_].access;
     access.deadlines.total = deadline_for(k_overview_percent);
-    ++requests_;
     step_ = rest::get_cluster(http_, access,
                               [self = shared_from_this()](Result<rest::ClusterResponse> response) {
                                   self->on_overview(rest::overview_of(std::move(response)));
@@ -48,7 +47,7 @@ void OverviewQuery::on_overview(Result<ClusterOverview> overview) {
         return start();
     }
     error.endpoint = candidates_[index_].access.origin.text();
-    done_(std::move(error), requests_);
+    done_(std::move(error));
 }
 
 void OverviewQuery::start_details(ClusterOverview overview) {
@@ -58,7 +57,7 @@ void OverviewQuery::start_details(ClusterOverview overview) {
         read_.history = std::move(earlier_->history);
     }
     if (earlier_ || is_cancelled_) {
-        return done_(std::move(read_), requests_);
+        return done_(std::move(read_));
     }
     send<GetConfig>([this](Result<Value> config) {
         if (config) {
@@ -76,13 +75,13 @@ void OverviewQuery::read_history() {
     const auto* leader = read_.overview.leader();
     const bool is_hung = read_.config_error && read_.config_error->kind == ErrorKind::timeout;
     if (is_cancelled_ || is_hung || leader == nullptr || leader->timeline.value_or(1) <= 1) {
-        return done_(std::move(read_), requests_);
+        return done_(std::move(read_));
     }
     send<GetHistory>([this](Result<History> history) {
         if (history) {
             read_.history = std::move(history->entries);
         }
-        done_(std::move(read_), requests_);
+        done_(std::move(read_));
     });
 }
 
@@ -97,7 +96,6 @@ transport::SteadyTime OverviewQuery::deadline_for(int percent) const {
 
 template <class Request>
 void OverviewQuery::send(Callback<void(Result<typename Request::Data>)> done) {
-    ++requests_;
     rest::MemberCaller caller(http_, candidates_[index_].access);
     step_ = caller.start(Request{}, deadline_for(k_detail_percent),
                          [self = shared_from_this(), done = std::move(done)](

@@ -33,7 +33,7 @@ public:
         rest::MemberAccess access;             ///< With the deadline of the whole query.
         std::chrono::microseconds round_trip;  ///< Of its `GET /patroni`.
     };
-    using Done = Callback<void(Result<OverviewRead>, std::size_t requests)>;
+    using Done = Callback<void(Result<OverviewRead>)>;
 
     /// `earlier`: a read whose configuration and history are used instead of new ones.
     OverviewQuery(transport::HttpClient& http, std::vector<Candidate> candidates,
@@ -57,7 +57,6 @@ private:
     std::optional<OverviewRead> earlier_;
     Done done_;
     std::size_t index_ = 0;
-    std::size_t requests_ = 0;
     bool is_cancelled_ = false;
     OverviewRead read_;
     Operation step_;

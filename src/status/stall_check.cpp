@@ -84,7 +84,7 @@ class StallCheck : public std::enable_shared_from_this<StallCheck> {
 public:
     StallCheck(transport::HttpClient& http, rest::MemberAccess access,
                const std::vector<DiscoveredMember>& members, std::vector<Observation>& observations,
-               Callback<void(std::size_t)> done)
+               Callback<void()> done)
         : http_(http),
           access_(std::move(access)),
           members_(members),
@@ -117,7 +117,6 @@ public:
 private:
     void query_undecided() {
         pending_ = undecided_.size();
-        requests_ += undecided_.size();
         for (const std::size_t index : std::exchange(undecided_, {})) {
             access_.origin = *members_[index].api;
             operations_.push_back(rest::get_status(
@@ -152,11 +151,11 @@ private:
         const auto left = access_.deadlines.total - std::chrono::steady_clock::now();
         const auto delay = std::min(k_stall_time, std::chrono::floor<milliseconds>(left * 3 / 4));
         if (undecided_.empty() || waited_.count() > 0 || is_cancelled_ || delay.count() <= 0) {
-            return done_(requests_);
+            return done_();
         }
         operations_.push_back(http_.wait(delay, [self = shared_from_this(), delay] {
             if (self->is_cancelled_) {
-                return self->done_(self->requests_);
+                return self->done_();
             }
             self->waited_ = delay;
             self->query_undecided();
@@ -167,11 +166,10 @@ private:
     rest::MemberAccess access_;
     const std::vector<DiscoveredMember>& members_;
     std::vector<Observation>& observations_;
-    Callback<void(std::size_t)> done_;
+    Callback<void()> done_;
     std::vector<Operation> operations_;
     std::vector<std::size_t> undecided_;
     std::size_t pending_ = 0;
-    std::size_t requests_ = 0;
     milliseconds waited_{0};
     bool is_cancelled_ = false;
 };
@@ -215,8 +213,7 @@ std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& 
 Operation check_for_stalls(transport::HttpClient& http, rest::MemberAccess access,
                            const std::vector<DiscoveredMember>& members,
                            std::vector<Observation>& observations,
-                           const std::vector<StandbyBehind>& behind,
-                           Callback<void(std::size_t)> done) {
+                           const std::vector<StandbyBehind>& behind, Callback<void()> done) {
     const auto check = std::make_shared<StallCheck>(http, std::move(access), members, observations,
                                                     std::move(done));
     check->start(behind);

@@ -28,13 +28,12 @@ std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& 
 /// and commits wait for them. Also finds those whose replay has stopped.
 ///
 /// Queries each of `behind`, which is not empty, again, and once more a second later if it has
-/// made no progress. Then sets `Observation::is_stalled` and `is_replay_stalled`, and calls `done`
-/// with the number of requests. The deadline of `access` can leave the result unknown. `members`
+/// made no progress. Then sets `Observation::is_stalled` and `is_replay_stalled`, and calls `done`.
+/// The deadline of `access` can leave the result unknown. `members`
 /// and `observations` must live until then.
 Operation check_for_stalls(transport::HttpClient& http, rest::MemberAccess access,
                            const std::vector<DiscoveredMember>& members,
                            std::vector<topology::Observation>& observations,
-                           const std::vector<StandbyBehind>& behind,
-                           Callback<void(std::size_t)> done);
+                           const std::vector<StandbyBehind>& behind, Callback<void()> done);
 
 }  // namespace patroni

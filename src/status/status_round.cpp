@@ -21,9 +21,6 @@ using std::chrono::microseconds;
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
-/// `GET /patroni` and `GET /cluster`.
-constexpr std::size_t k_seed_requests = 2;
-
 bool has_new_member(const ClusterOverview& overview, const Discovery& discovery) {
     return std::ranges::any_of(overview.members, [&](const PublishedMember& member) {
         return member.api &&
@@ -39,20 +36,15 @@ bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster)
 }
 
 std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
-    const auto reached = std::ranges::count_if(cluster.members, [&](const MemberHealth& member) {
-        if (member.error && member.error->kind == ErrorKind::timeout) {
-            const auto& api = member.discovered.api;
-            return api && poll.late_members.contains(api->address);
+    std::size_t to_members = 0;
+    for (const MemberHealth& member : cluster.members) {
+        const auto& api = member.discovered.api;
+        if (const auto sent = api ? requests.find(api->address) : requests.end();
+            sent != requests.end()) {
+            to_members += sent->second;
         }
-        return member.observed_at || (member.error && member.error->delivery != Delivery::not_sent);
-    });
-    const auto rows = static_cast<std::size_t>(std::ranges::count_if(
-        cluster.members,
-        [](const MemberHealth& member) { return member.observed_at.has_value(); }));
-    const std::size_t duplicates = poll.responses - std::min(rows, poll.responses);
-    return std::max<std::size_t>(
-        static_cast<std::size_t>(reached) + duplicates + overview_requests + poll.stall_requests,
-        1);
+    }
+    return std::max<std::size_t>({to_members, api_requests, 1});
 }
 
 OverviewSchedule* RoundMemory::schedule_of(const std::string& scope) {
@@ -86,11 +78,10 @@ discovery::Request StatusRound::with_memory(discovery::Request request) const {
 }
 
 void StatusRound::start() {
-    memory_->overview_requests = asks_seeds() ? k_seed_requests : 0;
     members_.start(weak_from_this(), [this](std::optional<Error> error) {
         if (error) {
             memory_->listed.reset();
-            return std::exchange(done_, nullptr)(*std::move(error));
+            return finish(*std::move(error));
         }
         pending_ = 1;
         read_clusters();
@@ -260,10 +251,7 @@ std::shared_ptr<OverviewQuery> StatusRound::make_query(const std::string& key,
     ++pending_;
     auto query = std::make_shared<OverviewQuery>(
         http_, std::move(chosen), std::move(earlier),
-        [self = shared_from_this(), key, members](Result<OverviewRead> read, std::size_t requests) {
-            const std::size_t of_seeds = self->asks_seeds() ? k_seed_requests : 0;
-            auto& counted = self->memory_->overview_requests;
-            counted = std::max(counted, of_seeds + requests);
+        [self = shared_from_this(), key, members](Result<OverviewRead> read) {
             if (!self->is_cancelled_) {
                 self->on_read(key, members, std::move(read));
             }
@@ -372,8 +360,19 @@ void StatusRound::check_former_leaders(std::size_t overview) {
 
 void StatusRound::end_step() {
     if (--pending_ == 0) {
-        std::exchange(done_, nullptr)(make_report());
+        finish(make_report());
     }
+}
+
+void StatusRound::finish(Result<StatusReport> report) {
+    memory_->requests = members_.requests();
+    memory_->api_requests = 0;
+    if (seeds_.kind == Seeds::Kind::api) {
+        for (const auto& [address, count] : memory_->requests) {
+            memory_->api_requests += count;
+        }
+    }
+    std::exchange(done_, nullptr)(std::move(report));
 }
 
 /// A list or registrator lacks what only `GET /cluster` has: the names that Patroni uses, and

@@ -30,11 +30,13 @@ struct RoundMemory {
     /// For `api`: the members that a seed has listed, or why a seed that responds cannot list them.
     /// nullopt: the seeds must be asked.
     std::optional<Result<Discovery>> listed = {};
-    /// Of the last round, for one cluster: the requests to the seeds and for `GET /cluster`.
-    std::size_t overview_requests = 0;
     PollMemory poll = {};
     /// By scope: the members whose names were last looked for in the etcd of registrator.
     std::map<std::string, std::set<Origin>> unnamed = {};
+    /// What the last round has sent to each address.
+    transport::RequestCounts requests = {};
+    /// For `api`, their sum: a seed can be another address of a member. Otherwise 0.
+    std::size_t api_requests = 0;
 
     /// The cost of the last round for a cluster of its report. A member costs nothing if it is
     /// unreachable, or if an earlier request is still awaited.
@@ -68,7 +70,6 @@ private:
     using Indices = std::vector<std::size_t>;  ///< Of members.
 
     discovery::Request with_memory(discovery::Request request) const;
-    bool asks_seeds() const { return seeds_.kind == Seeds::Kind::api && !skips_seeds_; }
     OverviewSchedule& schedule(const std::string& key);
     OverviewSchedule::Responses responses_of(const Indices& members) const;
     Indices all_members() const;
@@ -89,6 +90,7 @@ private:
     void add_overview(const OverviewRead& read, const Indices& members);
     void check_former_leaders(std::size_t overview);
     void end_step();
+    void finish(Result<StatusReport> report);
     Result<StatusReport> make_report();
     std::optional<Discovery> complete_identities();
 

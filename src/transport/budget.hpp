@@ -5,19 +5,20 @@
 
 #include <chrono>
 #include <cstddef>
+#include <map>
 #include <optional>
-#include <set>
 
 namespace patroni::transport {
 
 using SteadyTime = std::chrono::steady_clock::time_point;
+using RequestCounts = std::map<HostPort, std::size_t>;
 
 /// Limits one operation of a user, however many requests it takes: time, received bytes and stored
 /// entries. With a limit for each response alone, a server could send pages until the memory is
 /// exhausted.
 ///
-/// All parts of the operation share one Budget. HttpClient counts the bytes (Call::budget), and
-/// decoders count the entries.
+/// All parts of the operation share one Budget. HttpClient counts the requests and the bytes
+/// (Call::budget), and decoders count the entries.
 class Budget {
 public:
     /// 10,000 clusters with 12 keys each take 32 MB. A decoded entry can take 2 kB.
@@ -38,17 +39,17 @@ public:
     /// Returns why the operation must end (kind `limit` or `timeout`), or nullopt.
     std::optional<Error> refusal(SteadyTime now) const;
 
-    /// The hosts that were sent a new request, and did not respond to it in time. A call that only
-    /// waited for an earlier request does not count.
-    const std::set<HostPort>& late_hosts() const noexcept { return late_hosts_; }
-    void add_late_host(const HostPort& host) { late_hosts_.insert(host); }
+    /// How many requests each host was sent. A call that only waited for the response to an earlier
+    /// request does not count.
+    const RequestCounts& requests() const noexcept { return requests_; }
+    void add_request(const HostPort& host) { ++requests_[host]; }
 
 private:
     SteadyTime deadline_;
     Limits limits_;
     std::size_t bytes_ = 0;
     std::size_t entries_ = 0;
-    std::set<HostPort> late_hosts_;
+    RequestCounts requests_;
 };
 
 }  // namespace patroni::transport

@@ -102,6 +102,9 @@ void HttpCall::connect() {
 
 void HttpCall::use(std::unique_ptr<Stream> stream) {
     phase_ = Phase::exchanging;
+    if (call_.budget && !awaits_earlier_) {
+        call_.budget->add_request(call_.host());
+    }
     ExchangeRunner::Environment environment{
         core_.context(), *deadline_, call_.deadlines.first_byte, core_.read_buffer(),
         nullptr,         nullptr,    call_.deadlines.next_byte};
@@ -242,9 +245,6 @@ void HttpCall::on_deadline() {
         const auto connector = connector_;
         connector->on_deadline();
     } else if (phase_ == Phase::exchanging) {
-        if (call_.budget && !awaits_earlier_) {
-            call_.budget->add_late_host(call_.host());
-        }
         finish(runner_->timeout_failure());
     }
 }

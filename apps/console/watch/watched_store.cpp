@@ -447,8 +447,7 @@ void WatchedStore::check_stalls(const std::shared_ptr<Poll>& poll) {
     patroni::check_for_stalls(
         loop_.http(),
         {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + k_response_timeout}},
-        poll->targets.members, poll->responses, behind,
-        [weak = weak_from_this(), poll](std::size_t /*requests*/) {
+        poll->targets.members, poll->responses, behind, [weak = weak_from_this(), poll] {
             if (const auto self = weak.lock()) {
                 self->finish_poll(*poll);
             }

@@ -179,12 +179,16 @@ TEST(LoadOfMemberUrls, AMemberWithTwoAddressesGetsOneRequest) {
     EXPECT_EQ(sim.traffic("pg2").requests, before + 1);
 }
 
+std::size_t requests_to(const Simulator& sim) {
+    return sim.traffic("pg1").requests + sim.traffic("pg2").requests + sim.traffic("pg3").requests;
+}
+
 /// Runs rounds with one memory, as a Monitor does.
 class CostOfARound {
 public:
     explicit CostOfARound(Seeds seeds) : seeds_(std::move(seeds)) {}
 
-    /// Returns its cost without `GET /cluster`. With `source_error`, the known members are queried.
+    /// Returns its cost. With `source_error`, the known members are queried.
     std::size_t next(std::chrono::milliseconds timeout, std::optional<Error> source_error = {}) {
         discovery::Request request{seeds_, nullptr, std::chrono::steady_clock::now() + timeout};
         request.known = known_;
@@ -194,14 +198,12 @@ public:
         }
         std::size_t cost = 0;
         std::make_shared<StatusRound>(http_, request, memory_, [&](Result<StatusReport> report) {
-            cost =
-                memory_->requests_for(report.value().clusters.at(0)) - memory_->overview_requests;
+            cost = memory_->requests_for(report.value().clusters.at(0));
         })->start();
         context_.restart();
         context_.run();
         return cost;
     }
-    std::size_t overview_requests() const { return memory_->overview_requests; }
 
 private:
     IdleClock idle_clock_;
@@ -219,8 +221,12 @@ TEST(LoadOfMemberUrls, ARequestWithoutAResponseCountsWhenItIsSent) {
     CostOfARound cost(Seeds::api("http://" + sim.api("pg1").text()).value());
     cost.next(60s);
     sim.fault("pg3", Fault::silent());
-    EXPECT_EQ(cost.next(500ms), 3U);
-    EXPECT_EQ(cost.next(500ms), 2U) << "the same request is still awaited";
+    const auto answered = [&] { return sim.traffic("pg1").requests + sim.traffic("pg2").requests; };
+    const auto before = answered();
+    const std::size_t first = cost.next(500ms);
+    EXPECT_EQ(first, answered() - before + 1);
+    const std::size_t second = cost.next(500ms);
+    EXPECT_EQ(first + second, answered() - before + 1) << "the same request is still awaited";
 }
 
 TEST(LoadOfMemberUrls, BothAddressesOfAKnownMemberCount) {
@@ -229,30 +235,34 @@ TEST(LoadOfMemberUrls, BothAddressesOfAKnownMemberCount) {
     const std::string alias = "http://localhost:" + std::to_string(sim.api("pg2").port);
     CostOfARound cost(Seeds::api("http://" + sim.api("pg1").text() + "," + alias).value());
     cost.next(60s);
-    const auto before = sim.traffic("pg2").requests;
+    const auto before = requests_to(sim);
+    const auto before_at_pg2 = sim.traffic("pg2").requests;
     const std::size_t counted = cost.next(60s, Error{.kind = ErrorKind::timeout});
-    ASSERT_GE(sim.traffic("pg2").requests - before, 2U);
-    EXPECT_EQ(counted, 4U);
+    ASSERT_GE(sim.traffic("pg2").requests - before_at_pg2, 2U);
+    EXPECT_EQ(counted, requests_to(sim) - before);
 }
 
-TEST(LoadOfMemberUrls, EachResponseCountsWhileTheDcsIsDown) {
+// Found by tests/chaos, seed 7602.
+TEST(LoadOfMemberUrls, EachRequestToASeedCountsWhileTheDcsIsDown) {
     Simulator sim;
     sim.add_cluster({});
     const auto alias = [&](const char* name) {
         return "http://localhost:" + std::to_string(sim.api(name).port);
     };
-    const auto requests = [&] { return sim.traffic("pg2").requests + sim.traffic("pg3").requests; };
     CostOfARound cost(Seeds::api(alias("pg1") + "," + alias("pg2") + "," + alias("pg3")).value());
-    cost.next(60s);
-    cost.next(60s);
+    const auto expect_true_cost = [&](int rounds) {
+        for (int round = 0; round < rounds; ++round) {
+            const auto before = requests_to(sim);
+            const std::size_t counted = cost.next(60s);
+            EXPECT_EQ(counted, requests_to(sim) - before) << "round " << round;
+        }
+    };
+    expect_true_cost(2);
     sim.etcd_quorum(false);
-    sim.kill("pg1");
     sim.advance(60s);
-    for (int round = 0; round < 5; ++round) {
-        const auto before = requests();
-        const std::size_t counted = cost.next(5s);
-        EXPECT_GE(counted + cost.overview_requests(), requests() - before) << "round " << round;
-    }
+    expect_true_cost(3);
+    sim.kill("pg1");
+    expect_true_cost(3);
 }
 
 TEST(LoadOfMemberUrls, AMonitorDoesNotTakeASlowSeedForAHungOne) {
@@ -292,10 +302,6 @@ TEST(LoadWithALostDcs, MembersGetOnlyStatusRequests) {
     EXPECT_EQ(Client(seeds, options).status(30s).clusters.at(0).primary, "pg1");
     EXPECT_EQ(Monitor(seeds, {.known = known}).select().member.name, "pg1");
     EXPECT_THAT(member.targets(), Each("/patroni"));
-}
-
-std::size_t requests_to(const Simulator& sim) {
-    return sim.traffic("pg1").requests + sim.traffic("pg2").requests + sim.traffic("pg3").requests;
 }
 
 TEST(LoadOfAMonitor, IsWithinTheBudgetWithoutAPrimary) {

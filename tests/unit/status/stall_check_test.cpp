@@ -90,7 +90,7 @@ TEST(StallCheck, LeavesTheHandshakeOfAStandbyAllOfItsTime) {
     const auto deadline = std::chrono::steady_clock::now() + 500ms;
 
     check_for_stalls(http, {.deadlines = {.total = deadline, .connect = 100ms}}, members,
-                     observations, {{.index = 0, .lacks_wal = true}}, [](std::size_t) {});
+                     observations, {{.index = 0, .lacks_wal = true}}, [] {});
     context.run();
 
     EXPECT_GE(std::chrono::steady_clock::now(), deadline - 10ms);
