@@ -289,7 +289,13 @@ bool WriteMeter::shows_outage(const ClusterStatus& status, bool have_commits_sto
     const bool is_new_doubt =
         doubt_ == Doubt::none || *primary->observed_at - in_doubt_since_ < k_max_doubt;
     return have_commits_stopped || !has_connected_standby(*primary) ||
-           (is_new_doubt && has_dead_connection(status));
+           (is_new_doubt && (has_dead_connection(status) || has_lost_only_witness(status)));
+}
+
+/// With two members, no other standby can show that the commits of a busy primary have stopped.
+bool WriteMeter::has_lost_only_witness(const ClusterStatus& status) const {
+    return state_.is_busy && status.has_problem(patroni::problem_kind::standby_unseen) &&
+           !latest_commit(status, state_.clock_lag);
 }
 
 void WriteMeter::note_outage(const ClusterStatus& status, WallTime seen_until) {

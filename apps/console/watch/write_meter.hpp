@@ -102,6 +102,7 @@ private:
     bool commits_without_patroni(const patroni::ClusterStatus& status,
                                  std::optional<patroni::WallTime> commit) const;
     bool shows_outage(const patroni::ClusterStatus& status, bool have_commits_stopped) const;
+    bool has_lost_only_witness(const patroni::ClusterStatus& status) const;
     void note_outage(const patroni::ClusterStatus& status, patroni::WallTime seen_until);
 
     // The steps of `on_writer`.

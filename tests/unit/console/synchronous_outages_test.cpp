@@ -301,6 +301,21 @@ TEST_F(Outages, IncludeAHungSynchronousStandbyUnlessCommitsArrive) {
     }
 }
 
+// Found by tests/chaos, seed 7601.
+TEST_F(Outages, IncludeAHungStandbyThatIsTheOnlyOne) {
+    script.remove("members/pg3");
+    script.respond("pg3", "stopped");
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "hung");
+    poll_each_second(11);
+    script.respond("pg2", "replica");
+    script.commit(script.now() + seconds(1));
+    poll_each_second(1);
+    const Outage outage = only_outage();
+    EXPECT_EQ(outage.limits.at_least, seconds(0));
+    EXPECT_EQ(outage.limits.at_most, seconds(12) + WriteMeter::k_margin);
+}
+
 TEST_F(Outages, DoNotBeginIfCommitsArriveWhileThePrimaryRespondsLate) {
     begin_busy_synchronous_mode();
     script.respond("pg2", "hung");
