@@ -37,7 +37,8 @@ done 2>/dev/null
 true)sh"};
 
 /// Runs a command, and numbers its lines with a message. Of the lines that repeat in each HA loop,
-/// the first and the last six are enough. A failure of the command becomes a line too.
+/// the first and the last six are enough. A long line loses its middle, as in LogScanner. A failure
+/// of the command becomes a line too.
 constexpr Script k_filter{"filter", R"sh(
 messages=$1 size=$2 repeated=$3 failed=$4; shift 4
 case $1 in
@@ -52,12 +53,13 @@ syslog)
   set -- sh -c 'grep -aF -e " $2[" -e "$3.service" "$1" || [ $? = 1 ]' sh "$2" "$3" "$4" ;;
 esac
 { "$@" 2>/dev/null || printf '\n%s\n' "$failed"; } | grep -anF -e "$messages" -e "$failed" |
-  cut -b 1-4000 | awk -v repeated="$repeated" '
+  awk -v repeated="$repeated" '
   function flush(i) {
     if (held > 6) print repeated
     for (i = held > 6 ? held - 6 : 0; i < held; i++) print line[i % 6]
     held = 0
   }
+  length($0) > 4000 { $0 = substr($0, 1, 3500) substr($0, length($0) - 499) }
   match($0, /no action\. |Lock owner: |Local timeline=/) {
     type = substr($0, RSTART, RLENGTH); key = substr($0, RSTART); sub(/ lsn=.*|".*/, "", key)
     if (last[type] == key) { line[held++ % 6] = $0; next }

@@ -10,7 +10,9 @@
 namespace patroni::postmortem {
 namespace {
 
+/// A longer line loses its middle. In JSON, the time and the level can follow the message.
 constexpr std::size_t k_read_of_line = 4096;
+constexpr std::size_t k_read_of_line_end = 512;
 constexpr std::size_t k_max_logs_in_file = 1000;
 /// The limit of a line, of the zeros before a stream, and of text without any time stamp.
 constexpr std::uint64_t k_max_useless_bytes = std::uint64_t{64} << 20U;
@@ -24,6 +26,13 @@ bool is_omission(std::string_view line) {
     }
     return line.size() <= k_max_size &&
            (contains(line, "...") || contains(line, "…") || contains(line, "snip"));
+}
+
+void append_shortened(std::string& line, std::string_view more) {
+    line += more;
+    if (line.size() > k_read_of_line) {
+        line.erase(k_read_of_line - k_read_of_line_end, line.size() - k_read_of_line);
+    }
 }
 
 }  // namespace
@@ -67,10 +76,10 @@ void LogScanner::check_beginning(std::string_view& part) {
 void LogScanner::split_lines(std::string_view part) {
     while (!failure_ && !part.empty()) {
         const std::size_t end = part.find('\n');
-        if (end != std::string_view::npos && line_bytes_ == 0) {
-            scan_line(part.substr(0, std::min(end, k_read_of_line)));
+        if (end <= k_read_of_line && line_bytes_ == 0) {
+            scan_line(part.substr(0, end));
         } else {
-            line_ += part.substr(0, std::min(end, k_read_of_line - line_.size()));
+            append_shortened(line_, part.substr(0, end));
             line_bytes_ += std::min(end, part.size());
             if (line_bytes_ > k_max_useless_bytes) {
                 failure_ =
@@ -126,7 +135,7 @@ bool LogScanner::continues_csv_field(std::string_view line) {
     }
     const bool was_in_field = csv_ == Csv::in_field;
     const bool has_odd_quotes = std::ranges::count(line, '"') % 2 == 1;
-    // The end of a long line was not read. It usually closes its field.
+    // A long line was not read completely. It usually closes its field.
     const bool is_in_field = line.size() < k_read_of_line && was_in_field != has_odd_quotes;
     csv_ = is_in_field ? Csv::in_field : Csv::between_records;
     return was_in_field;

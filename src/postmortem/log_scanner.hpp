@@ -89,7 +89,7 @@ private:
     std::size_t events_ = 0;
     std::uint64_t bytes_ = 0;
 
-    std::string line_;  ///< The beginning of an unfinished line.
+    std::string line_;  ///< An unfinished or long line.
     std::uint64_t line_bytes_ = 0;
     std::uint64_t line_number_ = 0;
     std::string_view last_line_;  ///< The last one that was no event, and no continuation.

@@ -160,6 +160,23 @@ TEST(LogScanner, BadInputHasAClearMessage) {
 }
 
 // A power failure can leave zeros in a file.
+// Found by tests/chaos, seed 7601.
+TEST(LogScanner, FindsTheTimeAtTheEndOfALongLine) {
+    const std::string line = R"({"message": "Error communicating with DCS\n)" +
+                             std::string(9000, 'x') +
+                             R"(", "@timestamp": "2030-01-01 03:04:05,000", "level": "ERROR"})"
+                             "\n";
+    for (const std::size_t part : {line.size(), std::size_t{1000}}) {
+        LogScanner scanner({.file = "a.log"});
+        for (std::size_t begin = 0; begin < line.size(); begin += part) {
+            scanner.add(std::string_view(line).substr(begin, part));
+        }
+        const auto read = scanner.finish();
+        ASSERT_NE(read.whole(), nullptr) << read.failure().reason;
+        EXPECT_EQ(read.whole()->at(0).events.at(0).kind, Kind::dcs_lost);
+    }
+}
+
 TEST(LogScanner, ALongLineAndZerosAreSkipped) {
     const std::string beat = "2030-01-01 03:04:05" + k_beat + "\n";
     EXPECT_THAT(scanned(std::string(5000, '\0') + beat + std::string(100'000, 'x') +
