@@ -56,6 +56,10 @@ const Event* first_stop(const Course& course) {
     if (stop == nullptr) {
         return nullptr;
     }
+    const Event* demoted = course.own({Kind::demoted_without_dcs});
+    if (demoted != nullptr && demoted->latest_time() < stop->time) {
+        return nullptr;
+    }
     return course.evidence.first(k_new_starts, {course.span.begin, stop->time - 1us},
                                  of(course.outage.leader)) == nullptr
                ? stop

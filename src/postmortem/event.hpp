@@ -33,7 +33,7 @@ enum class Kind : std::uint8_t {
     api_unreachable,
     api_refused,
     api_silent,
-    promoted,
+    promoted,  ///< `subject` is "lock" if it had the lock already.
 
     // Patroni, about a requested change.
     switchover_request,

@@ -103,7 +103,10 @@ bool is_another_member(const Takeover& takeover, const Course& course) {
     if (takeover.is_dated) {
         const Event* lock = course.evidence.last(
             {Kind::sees_lock}, {course.span.begin, takeover.first_sign->time}, of(takeover.member));
-        if (lock != nullptr && lock->holder() == takeover.member) {
+        const Event* promoted =
+            course.evidence.first({Kind::promoted}, course.span, of(takeover.member));
+        if ((lock != nullptr && lock->holder() == takeover.member) ||
+            (promoted != nullptr && !promoted->subject.empty())) {
             return false;
         }
         return course.evidence.first({Kind::without_redo}, course.span, of(takeover.member)) ==

@@ -94,6 +94,15 @@ bool has_restart(const std::string& member, Span span, const Evidence& evidence)
                           of(member)) != nullptr;
 }
 
+/// True if the log of its PostgreSQL shows that the member was in recovery until this stop.
+bool stops_standby(const Event& stop, const Evidence& evidence) {
+    const Event* role = evidence.last({Kind::standby, Kind::streaming, Kind::new_timeline,
+                                       Kind::promoting, Kind::promoted, Kind::ready, Kind::leads},
+                                      {.end = stop.time}, of(stop.member));
+    return role != nullptr && role->is({Kind::standby, Kind::streaming, Kind::new_timeline}) &&
+           evidence.covers(stop.member, Program::postgres, {role->time, stop.time});
+}
+
 }  // namespace
 
 Takeover takeover_at(const Event& sign, std::string member, const Evidence& evidence) {
@@ -164,7 +173,8 @@ bool stops_primary(const Event& stop, const Evidence& evidence) {
         stop.kind != Kind::postgres_down) {
         return true;
     }
-    return stop.is(k_stops) &&
+    // A standby can be restarted just before the primary stops.
+    return stop.is(k_stops) && !stops_standby(stop, evidence) &&
            evidence.first({Kind::stream_ended, Kind::stream_broken}, around(stop.time),
                           besides(stop.member)) != nullptr &&
            evidence.first({Kind::promoted, Kind::promoting, Kind::new_timeline},

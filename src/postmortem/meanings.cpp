@@ -168,6 +168,8 @@ std::optional<Meaning> meaning_of(const Message& message, std::string_view rest)
             return lock_owner(rest);
         case Kind::follows:
             return heartbeat(rest);
+        case Kind::promoted:
+            return Meaning{.kind = kind, .subject = contains(rest, "because I had") ? "lock" : ""};
         case Kind::api_responds:
             return response(rest);
         case Kind::api_unreachable:

@@ -182,6 +182,34 @@ TEST_F(Chain, TheHistoryAloneNamesTheLeaders) {
     EXPECT_EQ(incidents[1].writes_down, std::nullopt);
 }
 
+// Found by tests/chaos, seed 7602.
+TEST_F(Chain, AStandbyThatRestartsBeforeASwitchoverIsNotTheOldLeader) {
+    for (const char* standby : {"b", "c"}) {
+        postgres(standby, 0, "started streaming WAL from primary at 0/3000000 on timeline 1");
+    }
+    postgres("c", 20, k_shutdown);
+    postgres("c", 21, "entering standby mode");
+    postgres("b", 21.5, "replication terminated by primary server");
+    postgres("b", 24, "received promote request");
+    postgres("b", 24.1, k_ready);
+    const Incident incident = only_incident();
+    EXPECT_EQ(incident.old_leader, std::nullopt);
+    EXPECT_EQ(incident.new_leader, "b");
+}
+
+TEST_F(Chain, AStopAfterTheEndOfADemotionDoesNotBeginTheOutage) {
+    patroni("a", 0, "demoted self because DCS is not accessible and I was a leader");
+    postgres("a", 0.7, k_shutdown);
+    leads("b", 2, 22);
+    EXPECT_EQ(only_incident().writes_down, std::nullopt);
+}
+
+TEST_F(Chain, AMemberThatHasKeptItsLockIsNoNewLeader) {
+    patroni("a", 0, "promoted self to leader because I had the session lock");
+    leads("a", 1, 21);
+    EXPECT_EQ(only_incident().new_leader, std::nullopt);
+}
+
 TEST_F(Chain, ASilenceInsideALogIsMissingTime) {
     leads("a", 0, 100);
     leads("a", 7000, 7100);
