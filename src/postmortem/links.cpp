@@ -99,8 +99,16 @@ bool stops_standby(const Event& stop, const Evidence& evidence) {
     const Event* role = evidence.last({Kind::standby, Kind::streaming, Kind::new_timeline,
                                        Kind::promoting, Kind::promoted, Kind::ready, Kind::leads},
                                       {.end = stop.time}, of(stop.member));
-    return role != nullptr && role->is({Kind::standby, Kind::streaming, Kind::new_timeline}) &&
-           evidence.covers(stop.member, Program::postgres, {role->time, stop.time});
+    if (role != nullptr && role->is({Kind::standby, Kind::streaming, Kind::new_timeline}) &&
+        evidence.covers(stop.member, Program::postgres, {role->time, stop.time})) {
+        return true;
+    }
+    // Before it enters standby mode, a former primary logs how it has stopped.
+    const Event* start = evidence.first(
+        {Kind::standby, Kind::was_shut_down, Kind::interrupted, Kind::unclean, Kind::restored},
+        {stop.time, stop.time + k_lead_time}, of(stop.member));
+    return start != nullptr && start->kind == Kind::standby &&
+           evidence.covers(stop.member, Program::postgres, {stop.time, start->time});
 }
 
 }  // namespace
@@ -206,19 +214,17 @@ std::string former_primary(const Outage& outage, const Evidence& evidence) {
 }
 
 std::optional<bool> Outage::has_leader_changed(const Evidence& evidence) const {
-    const std::optional<Takeover>& next = takeover ? takeover : after_gap;
-    if (!next || leader.empty()) {
+    // In a gap of the logs, the old leader can have come back first.
+    if (!takeover || leader.empty()) {
         return std::nullopt;
     }
-    if (next->member.empty()) {  // A member does not switch to its own timeline.
-        const bool follows = evidence.first({Kind::new_timeline, Kind::diverged},
-                                            around(next->time(), k_echo), of(leader)) != nullptr;
+    if (takeover->member.empty()) {  // A member does not switch to its own timeline.
+        const bool follows =
+            evidence.first({Kind::new_timeline, Kind::diverged}, around(takeover->time(), k_echo),
+                           of(leader)) != nullptr;
         return follows ? std::optional(true) : std::nullopt;
     }
-    if (next->member != leader) {
-        return true;
-    }
-    return takeover ? std::optional(false) : std::nullopt;
+    return takeover->member != leader;
 }
 
 }  // namespace patroni::postmortem

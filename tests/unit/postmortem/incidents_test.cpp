@@ -197,6 +197,23 @@ TEST_F(Chain, AStandbyThatRestartsBeforeASwitchoverIsNotTheOldLeader) {
     EXPECT_EQ(incident.new_leader, "b");
 }
 
+TEST_F(Chain, TheNextStartShowsThatAStoppedMemberWasAStandby) {
+    postgres("c", 20, k_shutdown);
+    postgres("c", 21, "database system was shut down in recovery at 2030-01-31 03:00:20 UTC");
+    postgres("c", 21, "entering standby mode");
+    postgres("b", 21.5, "replication terminated by primary server");
+    postgres("b", 24, "received promote request");
+    postgres("b", 24.1, k_ready);
+    EXPECT_EQ(only_incident().old_leader, std::nullopt);
+}
+
+TEST_F(Chain, AnotherLeaderAfterAGapProvesNoFailover) {
+    leads("a", 0, 20);
+    patroni("a", 30, "demoting self because DCS is not accessible and I was a leader");
+    leads("b", 600, 620);
+    EXPECT_EQ(report().incidents.at(0).has_leader_changed, std::nullopt);
+}
+
 TEST_F(Chain, AStopAfterTheEndOfADemotionDoesNotBeginTheOutage) {
     patroni("a", 0, "demoted self because DCS is not accessible and I was a leader");
     postgres("a", 0.7, k_shutdown);
