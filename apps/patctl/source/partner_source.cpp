@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "config/kubernetes_login.hpp"
+#include "patctl/reporter.hpp"
 
 #include <utility>
 
@@ -11,7 +12,7 @@ using patroni::Result;
 using patroni::Seeds;
 
 Result<std::optional<Seeds>> partner_source(const Options& options, const ResolvedSource& own,
-                                            const Terminal& terminal) {
+                                            Terminal& terminal) {
     if (!options.partner) {
         return std::optional<Seeds>();
     }
@@ -23,6 +24,11 @@ Result<std::optional<Seeds>> partner_source(const Options& options, const Resolv
     auto other = patroni::config::seeds_from_url(*options.partner, terminal.environment);
     if (!other) {
         return std::move(other).error();
+    }
+    if (other->kind != Seeds::Kind::kubernetes && !other->password.empty()) {
+        print_warning(terminal,
+                      "a password in an argument can be read by every user of this host; give "
+                      "--partner the URL of a member instead");
     }
     return std::optional(*std::move(other));
 }

@@ -9,6 +9,6 @@ namespace patctl {
 /// The source of `--partner`; nullopt without that option.
 patroni::Result<std::optional<patroni::Seeds>> partner_source(const Options& options,
                                                               const ResolvedSource& own,
-                                                              const Terminal& terminal);
+                                                              Terminal& terminal);
 
 }  // namespace patctl

@@ -212,6 +212,12 @@ TEST(WrongServers, DoNotRevealSecrets) {
     }
 }
 
+TEST(WrongServers, APasswordForThePartnerCausesAWarning) {
+    const std::string dead = closed_port().text();
+    const auto printed = patctl({"status", "--api", dead, "--partner", "etcd3://u:pa55@" + dead});
+    EXPECT_THAT(printed.err, AllOf(HasSubstr("a password in an argument"), Not(HasSubstr("pa55"))));
+}
+
 TEST(WrongServers, APasswordInAVariableCausesNoWarning) {
     Surroundings around;
     around.variables["PATCTL_SOURCE"] = "etcd3://u:pa55@" + closed_port().text();
