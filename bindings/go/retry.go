@@ -110,7 +110,7 @@ func classOfState(state string, lost errorClass) errorClass {
 	switch state {
 	case "40001", "40P01", "25006", "57P03", "53300", "08001", "08004": // The last four reject a login.
 		return notCommitted
-	case "57P01", "57P02", "40003": // A shutdown can end the session after the commit, while it waits for a synchronous standby.
+	case "57P01", "57P02", "57P05", "40003": // A shutdown can end the session after the commit, while it waits for a synchronous standby.
 		return lost
 	}
 	if strings.HasPrefix(state, "08") {

@@ -23,7 +23,7 @@ func TestErrorClasses(t *testing.T) {
 		},
 		mayBeCommitted: {
 			CutError(Selection{}), driver.ErrBadConn, io.ErrUnexpectedEOF, context.DeadlineExceeded, context.Canceled, sqlError("57P01"),
-			sqlError("08006"), sqlError("40003"), &net.OpError{Op: "read", Err: io.EOF}, errors.Join(sqlError("40001"), io.EOF),
+			sqlError("57P05"), sqlError("08006"), sqlError("40003"), &net.OpError{Op: "read", Err: io.EOF}, errors.Join(sqlError("40001"), io.EOF),
 		},
 	} {
 		for _, one := range all {
