@@ -102,10 +102,7 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
         }
         return;
     }
-    // The budget of a cluster pays for the requests to its members.
-    const bool is_paid = report && !clusters_.empty();
-    source_budget_.spend(is_paid ? 1 : std::max<std::size_t>(poll_memory_->api_requests, 1),
-                         *polled_at_);
+    const bool has_report = report.has_value();
     if (report) {
         on_report(*report, started_at);
     } else {
@@ -114,6 +111,10 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
         }
         on_silent_poll({}, started_at);
     }
+    // The budget of a cluster has paid for the requests to its members.
+    const std::size_t unpaid = has_report && !clusters_.empty() ? 0 : poll_memory_->all_requests();
+    source_budget_.spend(std::max<std::size_t>(unpaid, 1), *polled_at_);
+    source_budget_.limit_debt();
     if (!seeds_.scope.empty() && clusters_.empty()) {
         is_complete_ = true;
         publish_initial_state();

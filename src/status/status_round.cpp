@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <numeric>
 #include <set>
+#include <span>
 #include <utility>
 
 namespace patroni {
@@ -28,6 +29,23 @@ bool has_new_member(const ClusterOverview& overview, const Discovery& discovery)
     });
 }
 
+/// Members can share an address.
+std::size_t requests_to(std::span<const ClusterStatus> clusters,
+                        const transport::RequestCounts& requests) {
+    std::set<const HostPort*> counted;
+    std::size_t sum = 0;
+    for (const ClusterStatus& cluster : clusters) {
+        for (const MemberHealth& member : cluster.members) {
+            const auto& api = member.discovered.api;
+            const auto sent = api ? requests.find(api->address) : requests.end();
+            if (sent != requests.end() && counted.insert(&sent->first).second) {
+                sum += sent->second;
+            }
+        }
+    }
+    return sum;
+}
+
 }  // namespace
 
 bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster) {
@@ -35,16 +53,16 @@ bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster)
                                cluster.has_problem(problem_kind::cluster_unread));
 }
 
-std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
-    std::size_t to_members = 0;
-    for (const MemberHealth& member : cluster.members) {
-        const auto& api = member.discovered.api;
-        if (const auto sent = api ? requests.find(api->address) : requests.end();
-            sent != requests.end()) {
-            to_members += sent->second;
-        }
+std::size_t RoundMemory::all_requests() const {
+    std::size_t sum = 0;
+    for (const auto& [address, count] : requests) {
+        sum += count;
     }
-    return std::max<std::size_t>({to_members, api_requests, 1});
+    return sum;
+}
+
+std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
+    return std::max<std::size_t>(requests_to({&cluster, 1}, requests) + other_requests, 1);
 }
 
 OverviewSchedule* RoundMemory::schedule_of(const std::string& scope) {
@@ -366,12 +384,8 @@ void StatusRound::end_step() {
 
 void StatusRound::finish(Result<StatusReport> report) {
     memory_->requests = members_.requests();
-    memory_->api_requests = 0;
-    if (seeds_.kind == Seeds::Kind::api) {
-        for (const auto& [address, count] : memory_->requests) {
-            memory_->api_requests += count;
-        }
-    }
+    memory_->other_requests =
+        memory_->all_requests() - (report ? requests_to(report->clusters, memory_->requests) : 0);
     std::exchange(done_, nullptr)(std::move(report));
 }
 

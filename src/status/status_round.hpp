@@ -35,9 +35,10 @@ struct RoundMemory {
     std::map<std::string, std::set<Origin>> unnamed = {};
     /// What the last round has sent to each address.
     transport::RequestCounts requests = {};
-    /// For `api`, their sum: a seed can be another address of a member. Otherwise 0.
-    std::size_t api_requests = 0;
+    /// Of those, the ones to no member of its report, such as a seed that is a second address.
+    std::size_t other_requests = 0;
 
+    std::size_t all_requests() const;
     /// The cost of the last round for a cluster of its report. A member costs nothing if it is
     /// unreachable, or if an earlier request is still awaited.
     std::size_t requests_for(const ClusterStatus& cluster) const;

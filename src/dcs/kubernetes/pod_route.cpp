@@ -157,6 +157,9 @@ private:
         Pod pod;
         pod.container = pod_.container;
         const codec::PodAccess access(seeds, "", pod_.name, pod);
+        if (call_.budget) {
+            call_.budget->add_request(call_.host());
+        }
         step_ = transport::call_program(
             http_, access.exec(exec_command(call_)), access.variables(), end,
             [place, next = bound(&RoutedCall::on_exec)](Result<std::string> output) mutable {

@@ -265,6 +265,28 @@ TEST(LoadOfMemberUrls, EachRequestToASeedCountsWhileTheDcsIsDown) {
     expect_true_cost(3);
 }
 
+TEST(CostOfAReport, CountsASharedAddressOnce) {
+    const Origin shared{false, {"127.0.0.1", 8008}};
+    RoundMemory memory;
+    memory.requests = {{shared.address, 3}, {{"127.0.0.2", 8008}, 5}};
+    ClusterStatus cluster;
+    for (int member = 0; member < 3; ++member) {
+        cluster.members.emplace_back().discovered.api = shared;
+    }
+    EXPECT_EQ(memory.requests_for(cluster), 3U);
+}
+
+TEST(LoadOfAList, BothAddressesOfAMemberCount) {
+    Simulator sim;
+    sim.add_cluster({});
+    const std::string alias = "localhost:" + std::to_string(sim.api("pg2").port);
+    CostOfARound cost(
+        Seeds::members(sim.api("pg1").text() + "," + sim.api("pg2").text() + "," + alias).value());
+    const auto before = requests_to(sim);
+    const std::size_t counted = cost.next(60s);
+    EXPECT_EQ(counted, requests_to(sim) - before);
+}
+
 TEST(LoadOfMemberUrls, AMonitorDoesNotTakeASlowSeedForAHungOne) {
     LonePrimary member;
     member.is_hung = true;
