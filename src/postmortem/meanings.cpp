@@ -169,7 +169,8 @@ std::optional<Meaning> meaning_of(const Message& message, std::string_view rest)
         case Kind::follows:
             return heartbeat(rest);
         case Kind::promoted:
-            return Meaning{.kind = kind, .subject = contains(rest, "because I had") ? "lock" : ""};
+            return Meaning{.kind = kind,
+                           .subject = contains(rest, "had the session lock") ? "lock" : ""};
         case Kind::api_responds:
             return response(rest);
         case Kind::api_unreachable:

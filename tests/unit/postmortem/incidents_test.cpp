@@ -222,9 +222,12 @@ TEST_F(Chain, AStopAfterTheEndOfADemotionDoesNotBeginTheOutage) {
 }
 
 TEST_F(Chain, AMemberThatHasKeptItsLockIsNoNewLeader) {
-    patroni("a", 0, "promoted self to leader because I had the session lock");
-    leads("a", 1, 21);
-    EXPECT_EQ(only_incident().new_leader, std::nullopt);
+    for (const std::string i : {"I", "i"}) {  // Patroni 2.0 has the second one.
+        lines_.clear();
+        patroni("a", 0, "promoted self to leader because " + i + " had the session lock");
+        leads("a", 1, 21);
+        EXPECT_EQ(only_incident().new_leader, std::nullopt);
+    }
 }
 
 TEST_F(Chain, ASilenceInsideALogIsMissingTime) {
