@@ -357,6 +357,24 @@ def the_lower_limit_begins_after_a_failed_start_that_patroni_has_reported(calm):
     calm.record.requests[calm.primary].append(Request(calm.at + 9.7, calm.at + 9.8, calm.record.console.address, "/patroni"))
 
 
+def stop_writes_while_patroni_is_down(calm, hosts):
+    calm.record.mode = "asynchronous"
+    calm.stop_writes(4)
+    calm.add_outage_entry(1, 9)
+    for host in hosts:
+        remove(calm.record.liveness_responses[host], calm.at - 1, calm.at + 20)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+def the_limits_are_far_apart_while_no_standby_has_a_patroni(calm):
+    stop_writes_while_patroni_is_down(calm, (calm.replica, calm.other_replica))
+
+
+@violates(outages.outages_are_recorded)
+def the_limits_are_far_apart_while_one_standby_has_a_patroni(calm):
+    stop_writes_while_patroni_is_down(calm, (calm.replica,))
+
+
 def cut_console_during_short_outage(calm, target, what, mode="asynchronous"):
     calm.lose_synchronous_standby(seconds_later=60, is_named=True)
     calm.record.mode = mode

@@ -292,7 +292,7 @@ bool WriteMeter::shows_outage(const ClusterStatus& status, bool have_commits_sto
            (is_new_doubt && (has_dead_connection(status) || has_lost_only_witness(status)));
 }
 
-/// With two members, no other standby can show that the commits of a busy primary have stopped.
+/// Without another standby, nothing can show that the commits of a busy primary have stopped.
 bool WriteMeter::has_lost_only_witness(const ClusterStatus& status) const {
     return state_.is_busy && status.has_problem(patroni::problem_kind::standby_unseen) &&
            !latest_commit(status, state_.clock_lag);
