@@ -43,6 +43,8 @@ def _false_statements_about(incident, true, is_utc):
     named = [incident["cause"], *incident["other_causes"]]
     if incident["cause"] != "unknown" and true.causes and not true.causes.intersection(named):
         yield f"the cause is {' or '.join(named)}, but it was {' or '.join(sorted(true.causes))}"
+    if incident["cause"] == "unknown" and "cluster_demoted" in true.causes:  # The primary of the other site looks like a member.
+        true = true._replace(facts={field: value for field, value in true.facts.items() if field == "old_leader"}, writes_down=[truth.ANY_LENGTH])
     for field, value in true.facts.items():
         if incident.get(field) not in (None, value):
             yield f"{field} is {json.dumps(incident[field])}, but the truth is {json.dumps(value)}"
