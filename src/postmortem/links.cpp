@@ -151,6 +151,12 @@ bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& 
            evidence.first({Kind::leads}, possible, of(holder)) == nullptr;
 }
 
+bool is_of_other_site(const Event& new_timeline, const Evidence& evidence) {
+    const Event* next = evidence.first({Kind::leads, Kind::follows, Kind::in_standby_cluster},
+                                       {new_timeline.time, new_timeline.time + k_usual_ttl});
+    return next != nullptr && next->kind == Kind::in_standby_cluster;
+}
+
 bool stops_postgres_too(const Event& event, const Evidence& evidence) {
     if (event.kind != Kind::patroni_stop) {
         return false;

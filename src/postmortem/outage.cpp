@@ -250,7 +250,8 @@ private:
 
     /// A standby that was stopped or cut off also switches to timelines that are long known.
     bool is_new_promotion(const Event& event) const {
-        if (event.timeline <= std::max(highest_timeline_, own_timeline_)) {
+        if (event.timeline <= std::max(highest_timeline_, own_timeline_) ||
+            is_of_other_site(event, evidence_)) {
             return false;
         }
         if (state_ == State::failed || own_timeline_ > 0) {

@@ -77,6 +77,9 @@ bool is_watched(Span span, const std::string& leader, const Evidence& evidence);
 /// True if the log of the member that is seen with the lock shows no takeover after `since`.
 bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& evidence);
 
+/// True if the next heartbeat after this switch to a new timeline is that of a standby cluster.
+bool is_of_other_site(const Event& new_timeline, const Evidence& evidence);
+
 /// True if systemd stops a Patroni with this event, and no pause keeps PostgreSQL running.
 bool stops_postgres_too(const Event& event, const Evidence& evidence);
 

@@ -39,12 +39,18 @@ def _distance(incident, true):
     return max(true.began - latest, earliest - true.began - max(lengths), 0)
 
 
+def _part_of_demotion(true):
+    """A reader that misses the demotion of a cluster sees only its promotion, or takes the primary of the other site for a member."""
+    facts = {field: value for field, value in true.facts.items() if field == "old_leader"}
+    return true._replace(causes={"cluster_promoted"}, facts=facts, writes_down=[truth.ANY_LENGTH])
+
+
 def _false_statements_about(incident, true, is_utc):
+    if "cluster_demoted" in true.causes and incident["cause"] in ("unknown", "cluster_promoted"):
+        true = _part_of_demotion(true)
     named = [incident["cause"], *incident["other_causes"]]
     if incident["cause"] != "unknown" and true.causes and not true.causes.intersection(named):
         yield f"the cause is {' or '.join(named)}, but it was {' or '.join(sorted(true.causes))}"
-    if incident["cause"] == "unknown" and "cluster_demoted" in true.causes:  # The primary of the other site looks like a member.
-        true = true._replace(facts={field: value for field, value in true.facts.items() if field == "old_leader"}, writes_down=[truth.ANY_LENGTH])
     for field, value in true.facts.items():
         if incident.get(field) not in (None, value):
             yield f"{field} is {json.dumps(incident[field])}, but the truth is {json.dumps(value)}"

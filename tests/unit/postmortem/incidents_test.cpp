@@ -238,6 +238,19 @@ TEST_F(Chain, ASilenceInsideALogIsMissingTime) {
                 ::testing::ElementsAre(HasSubstr("no heartbeat from 2030-01-31 03:01:40")));
 }
 
+TEST_F(Chain, TheTimelineOfTheOtherSiteDoesNotEndTheOutageOfADemotedCluster) {
+    postgres("a", 0, k_ready);
+    postgres("a", 20, k_shutdown);
+    postgres("a", 21, "database system was shut down at 2030-01-31 03:00:20 UTC");
+    postgres("a", 22, "new target timeline is 2");
+    beat("a", 25, 115, "the standby leader with the lock");
+    promote("a", 120);
+    const Incident incident = only_incident();
+    EXPECT_EQ(incident.cause, "cluster_demoted");
+    EXPECT_EQ(incident.has_leader_changed, false);
+    EXPECT_GE(incident.writes_down, 100s);
+}
+
 TEST_F(Chain, ADemotionInAStandbyClusterIsAnIncident) {
     beat("a", 0, 20, "the standby leader with the lock");
     patroni("a", 30, "Demoting self (immediate)");
