@@ -57,9 +57,10 @@ Reading::Result check_postgres(std::string_view text, std::string_view before,
                                const Message& message) {
     const auto records = records_in(text, before);
     if (records.empty()) {
-        // Patroni quotes errors of PostgreSQL.
-        return writer_of({text}) || continues_record(before) ? Reading::Result::irrelevant
-                                                             : Reading::Result::not_understood;
+        // Patroni quotes errors of PostgreSQL. In JSON, one text has all lines of a traceback.
+        const bool is_quoted = writer_of({text}) || continues_record(before) ||
+                               contains(before, "\n") || contains(before, "\\n");
+        return is_quoted ? Reading::Result::irrelevant : Reading::Result::not_understood;
     }
     const doctor::LogRecord& record = records.front();
     const bool is_of_server = record.severity == "PANIC" ||

@@ -177,6 +177,13 @@ TEST(LogScanner, FindsTheTimeAtTheEndOfALongLine) {
     }
 }
 
+TEST(LogScanner, PatroniCanQuotePostgresInJson) {
+    const std::string line =
+        R"({"asctime": "2030-01-01 03:04:05,000", "levelname": "ERROR", )"
+        R"("message": "It failed\nDiskFull: could not write to file: No space left"})";
+    EXPECT_THAT(scanned("2030-01-01 03:04:04" + k_beat + "\n" + line + "\n"), SizeIs(1));
+}
+
 TEST(LogScanner, ALongLineAndZerosAreSkipped) {
     const std::string beat = "2030-01-01 03:04:05" + k_beat + "\n";
     EXPECT_THAT(scanned(std::string(5000, '\0') + beat + std::string(100'000, 'x') +
