@@ -60,10 +60,9 @@ const Event* first_stop(const Course& course) {
     if (demoted != nullptr && demoted->latest_time() < stop->time) {
         return nullptr;
     }
-    return course.evidence.first(k_new_starts, {course.span.begin, stop->time - 1us},
-                                 of(course.outage.leader)) == nullptr
-               ? stop
-               : nullptr;
+    const Event* start = course.evidence.first(k_new_starts, {course.span.begin, stop->time},
+                                               of(course.outage.leader));
+    return start != nullptr && is_earlier(*start, *stop) ? nullptr : stop;
 }
 
 /// A leader that stops by itself does so while its lock is still valid.

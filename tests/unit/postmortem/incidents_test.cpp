@@ -221,6 +221,15 @@ TEST_F(Chain, AStopAfterTheEndOfADemotionDoesNotBeginTheOutage) {
     EXPECT_EQ(only_incident().writes_down, std::nullopt);
 }
 
+TEST_F(Chain, AStopInTheSecondOfAStartIsOfThatStart) {
+    leads("a", 0, 0);
+    postgres("a", 40, "database system was shut down at 2030-01-31 03:00:39 UTC");
+    postgres("a", 40, "entering standby mode");
+    postgres("a", 40, k_shutdown);
+    follows("a", "b", 43, 63);
+    EXPECT_GE(only_incident().writes_down.value_or(43s), 43s);
+}
+
 TEST_F(Chain, AMemberThatHasKeptItsLockIsNoNewLeader) {
     for (const std::string i : {"I", "i"}) {  // Patroni 2.0 has the second one.
         lines_.clear();
