@@ -1,5 +1,6 @@
 """What really happened in an incident. It comes from truth.json, or from the answer for the complete logs."""
 
+import itertools
 import math
 from typing import NamedTuple
 
@@ -7,6 +8,7 @@ import zones
 
 TOLERANCE = 2  # seconds. The writer that measured the outages paused between its attempts, and some logs have whole seconds.
 ANY_LENGTH = (0, math.inf)
+OWN_ERROR = 1  # second, of an answer that serves as the truth. Its logs can have whole seconds.
 
 
 class Truth(NamedTuple):
@@ -61,4 +63,16 @@ def reported(incident):
                  causes=set() if names_no_failure else {incident["cause"], *incident["other_causes"]},
                  facts=facts,
                  writes_down=[_reported_length(incident)],
-                 two_primaries=ANY_LENGTH if two_primaries is None else (two_primaries, two_primaries))
+                 two_primaries=ANY_LENGTH if two_primaries is None else (two_primaries, two_primaries),
+                 tolerance=TOLERANCE + OWN_ERROR)
+
+
+def joined(truths, loop_wait):
+    """Returns one Truth for each two outages between which the leader had no time for a heartbeat."""
+    found = []
+    for first, second in itertools.pairwise(truths):
+        between = second.began - first.began
+        if first.facts.get("leader_changed") is False and between - first.writes_down[0][0] < loop_wait:
+            lengths = [(between + low, between + high) for low, high in second.writes_down]
+            found.append(second._replace(began=first.began, causes=set(), writes_down=lengths))
+    return found
