@@ -256,17 +256,25 @@ private:
     }
 
     /// Rotated files of one server follow each other. Those of two servers cover the same time.
+    /// But PostgreSQL also writes to the output of its Patroni, for example if its disk is full.
     static bool has_several_servers(const std::vector<const Log*>& logs) {
         constexpr std::size_t k_max_servers = 64;
         constexpr std::chrono::days k_week_of_one_name{6};  // "postgresql-Mon.log" is used again.
         if (logs.size() > k_max_servers) {
             return false;
         }
+        Names of_patroni;
+        for (const Log* log : logs) {
+            if (log->program == Program::patroni) {
+                of_patroni.insert(log->file);
+            }
+        }
         for (const Log* one : logs) {
             const Span span{one->events.front().time + k_slack, one->events.back().time - k_slack};
             const auto is_simultaneous = [&](const Log* other) {
                 return one->program == Program::postgres && other->program == Program::postgres &&
                        Path(other->file).stem() != Path(one->file).stem() &&
+                       of_patroni.contains(one->file) == of_patroni.contains(other->file) &&
                        std::ranges::any_of(other->events, [&](const Event& event) {
                            return span.contains(event.time);
                        });

@@ -230,6 +230,14 @@ TEST_F(Chain, AStopInTheSecondOfAStartIsOfThatStart) {
     EXPECT_GE(only_incident().writes_down.value_or(43s), 43s);
 }
 
+TEST_F(Chain, ALineOfPostgresInTheOutputOfPatroniIsNoSecondServer) {
+    postgres("a", 0, k_ready);
+    postgres("a", 60, k_shutdown);
+    patroni("a", 65, k_not_running);
+    lines_["a/patroni.log"].emplace(30, stamp(30) + " UTC [7] LOG:  " + k_ready);
+    EXPECT_THAT(report().logs, ::testing::Each(::testing::Field(&LogCoverage::member, "a")));
+}
+
 TEST_F(Chain, AMemberThatHasKeptItsLockIsNoNewLeader) {
     for (const std::string i : {"I", "i"}) {  // Patroni 2.0 has the second one.
         lines_.clear();
