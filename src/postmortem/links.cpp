@@ -100,6 +100,7 @@ bool stops_standby(const Event& stop, const Evidence& evidence) {
                                        Kind::promoting, Kind::promoted, Kind::ready, Kind::leads},
                                       {.end = stop.time}, of(stop.member));
     if (role != nullptr && role->is({Kind::standby, Kind::streaming, Kind::new_timeline}) &&
+        is_earlier(*role, stop) &&
         evidence.covers(stop.member, Program::postgres, {role->time, stop.time})) {
         return true;
     }
@@ -180,6 +181,9 @@ bool stops_primary(const Event& stop, const Evidence& evidence) {
     if (stop.kind == Kind::postgres_down && lock != nullptr && lock->holder() == stop.member) {
         return true;
     }
+    if (stop.is(k_stops) && stops_standby(stop, evidence)) {
+        return false;
+    }
     const Event* next = evidence.first({Kind::ready, Kind::was_shut_down, Kind::unclean,
                                         Kind::standby, Kind::promoting, Kind::streaming},
                                        {stop.time, stop.time + k_lead_time}, of(stop.member));
@@ -187,8 +191,7 @@ bool stops_primary(const Event& stop, const Evidence& evidence) {
         stop.kind != Kind::postgres_down) {
         return true;
     }
-    // A standby can be restarted just before the primary stops.
-    return stop.is(k_stops) && !stops_standby(stop, evidence) &&
+    return stop.is(k_stops) &&
            evidence.first({Kind::stream_ended, Kind::stream_broken}, around(stop.time),
                           besides(stop.member)) != nullptr &&
            evidence.first({Kind::promoted, Kind::promoting, Kind::new_timeline},

@@ -230,6 +230,16 @@ TEST_F(Chain, AStopInTheSecondOfAStartIsOfThatStart) {
     EXPECT_GE(only_incident().writes_down.value_or(43s), 43s);
 }
 
+TEST_F(Chain, AStandbyThatStopsInTheSecondOfItsStartIsNoOldLeader) {
+    postgres("a", 0, "database system was shut down at 2030-01-31 02:59:59 UTC");
+    postgres("a", 0, "entering standby mode");
+    postgres("a", 0, k_shutdown);
+    postgres("a", 3, "started streaming WAL from primary at 0/5000000 on timeline 4");
+    postgres("a", 50, "received promote request");
+    postgres("a", 50.1, k_ready);
+    EXPECT_EQ(only_incident().old_leader, std::nullopt);
+}
+
 TEST_F(Chain, ALineOfPostgresInTheOutputOfPatroniIsNoSecondServer) {
     postgres("a", 0, k_ready);
     postgres("a", 60, k_shutdown);
