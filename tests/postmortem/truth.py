@@ -8,7 +8,6 @@ import zones
 
 TOLERANCE = 2  # seconds. The writer that measured the outages paused between its attempts, and some logs have whole seconds.
 ANY_LENGTH = (0, math.inf)
-OWN_ERROR = 1  # second, of an answer that serves as the truth. Its logs can have whole seconds.
 
 
 class Truth(NamedTuple):
@@ -63,8 +62,7 @@ def reported(incident):
                  causes=set() if names_no_failure else {incident["cause"], *incident["other_causes"]},
                  facts=facts,
                  writes_down=[_reported_length(incident)],
-                 two_primaries=ANY_LENGTH if two_primaries is None else (two_primaries, two_primaries),
-                 tolerance=TOLERANCE + OWN_ERROR)
+                 two_primaries=ANY_LENGTH if two_primaries is None else (two_primaries, two_primaries))
 
 
 def joined(truths, loop_wait):

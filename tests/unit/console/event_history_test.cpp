@@ -1,5 +1,6 @@
 #include "console/history/event_history.hpp"
 
+#include "support/idle_clock.hpp"
 #include "support/own_file.hpp"
 
 #include <gmock/gmock.h>
@@ -8,7 +9,6 @@
 #include <csignal>
 #include <filesystem>
 #include <sys/resource.h>
-#include <thread>
 #include <unistd.h>
 
 namespace console {
@@ -148,24 +148,28 @@ TEST_F(HistoryFile, BelongsToOneProcess) {
     EXPECT_THAT(to_line(second.error()), HasSubstr("process " + std::to_string(getpid())));
 }
 
-TEST_F(HistoryFile, AnEventSurvivesAKillWithoutAFlush) {
-    const auto history = open();
-    history->write(event(1));
-    std::size_t surviving = 0;
-    for (int attempt = 0; attempt < 60 && surviving == 0; ++attempt) {  // A busy disk delays it.
-        std::this_thread::sleep_for(std::chrono::milliseconds(500));
-        if (!std::filesystem::exists(file_ + "-wal")) {
+// A busy disk can delay one attempt. A longer interval fails all, because each has a new timer.
+TEST_F(HistoryFile, LosesAtMostTheLastSecond) {
+    const patroni::testing::IdleClock idle_clock;
+    bool has_survived = false;
+    for (int attempt = 1; attempt <= 5 && !has_survived; ++attempt) {
+        const std::string file = folder_ + "/history" + std::to_string(attempt) + ".db";
+        const auto history = EventHistory::open(file, [](const std::string&) {});
+        ASSERT_TRUE(history);
+        (*history)->write(event(1));
+        patroni::testing::IdleClock::sleep_for(std::chrono::milliseconds(1500));
+        if (!std::filesystem::exists(file + "-wal")) {
             continue;
         }
         // The files of a killed process.
-        const std::string copy = folder_ + "/copy" + std::to_string(attempt) + ".db";
-        std::filesystem::copy_file(file_, copy);
-        std::filesystem::copy_file(file_ + "-wal", copy + "-wal");
+        const std::string copy = file + ".copy";
+        std::filesystem::copy_file(file, copy);
+        std::filesystem::copy_file(file + "-wal", copy + "-wal");
         const auto left = EventHistory::open(copy, [](const std::string&) {});
         ASSERT_TRUE(left);
-        surviving = (*left)->read(10).size();
+        has_survived = (*left)->read(10).size() == 1;
     }
-    EXPECT_EQ(surviving, 1U);
+    EXPECT_TRUE(has_survived);
 }
 
 }  // namespace
