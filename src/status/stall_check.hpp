@@ -29,8 +29,8 @@ std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& 
 ///
 /// Queries each of `behind`, which is not empty, again, and once more a second later if it has
 /// made no progress. Then sets `Observation::is_stalled` and `is_replay_stalled`, and calls `done`.
-/// The deadline of `access` can leave the result unknown. `members`
-/// and `observations` must live until then.
+/// The deadline of `access` can leave the result unknown. `members` and `observations` must live
+/// until then.
 Operation check_for_stalls(transport::HttpClient& http, rest::MemberAccess access,
                            const std::vector<DiscoveredMember>& members,
                            std::vector<topology::Observation>& observations,
