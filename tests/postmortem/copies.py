@@ -57,13 +57,12 @@ def destroys_records(copy, logs):
 def added(copy, logs, complete):
     """Returns the logs with the copy, or None if a removal has changed the log that would get it.
 
-    A reader needs a way to recognize the copy. If Patroni's report of it was removed, it only has records that the source still has.
+    A copy comes from a running server, so it is complete even if the log of its source was cut later.
     """
     targets = _postgres_logs(logs, copy.member)
     if not targets or targets != _postgres_logs(complete, copy.member):
         return None
-    is_reported = any(copy.proof in log.records for log in logs if log.member == copy.member)
-    sources = _postgres_logs(complete if is_reported else logs, copy.source)
+    sources = _postgres_logs(complete, copy.source)
     copied = [record for log in sources for record in log.records if record.time < copy.proof.time]
     if not copied or len(sources) > 1:
         return None
