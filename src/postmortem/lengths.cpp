@@ -119,6 +119,14 @@ void measure_outage(const Course& course, const Diagnosis& diagnosis, Draft& dra
         takeover && (begin != course.stop || end->kind != Kind::ready || !has_stayed_down);
 }
 
+/// Patroni notices the end of a promotion only with its next check, a second later.
+WallTime promotion_time(const Takeover& takeover) {
+    if (takeover.writable == nullptr || takeover.writable->is(k_promotions)) {
+        return takeover.time();
+    }
+    return std::max(takeover.first_sign->time, takeover.time() - k_slack);
+}
+
 void measure_two_primaries(const Course& course, const Diagnosis& diagnosis, Draft& draft) {
     const auto& takeover = course.outage.takeover;
     const bool has_died = diagnosis.causes.size() == 1 &&
@@ -128,7 +136,8 @@ void measure_two_primaries(const Course& course, const Diagnosis& diagnosis, Dra
     }
     if (course.late_stop != nullptr) {
         if (takeover->is_dated) {
-            draft.incident.two_primaries = between(takeover->time(), course.late_stop->time);
+            draft.incident.two_primaries =
+                between(promotion_time(*takeover), course.late_stop->time);
         }
         draft.cited.push_back(course.late_stop);
     } else if (course.has_leader_changed == false || course.stop != nullptr ||

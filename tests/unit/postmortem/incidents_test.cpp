@@ -73,6 +73,16 @@ TEST_F(Chain, AnOldHeartbeatOfAStalledLeaderIsNoChange) {
     EXPECT_EQ(only_incident().new_leader, "b");
 }
 
+TEST_F(Chain, TwoPrimariesBeginBeforeTheFirstHeartbeat) {
+    leads("a", 0, 20);
+    follows("b", "a", 0, 40);
+    patroni("b", 50, "promoted self to leader by acquiring session lock");
+    leads("b", 52, 92);
+    patroni("a", 70, "Lock owner: b; I am a");
+    patroni("a", 70, "Demoting self (immediate-nolock)");
+    EXPECT_EQ(only_incident().two_primaries, 20s);
+}
+
 TEST_F(Chain, AStalledLeaderCanGetItsLockBack) {
     leads("a", 0, 20);
     follows("b", "a", 0, 40);
