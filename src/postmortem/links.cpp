@@ -81,7 +81,9 @@ std::int64_t timeline_of(const Takeover& takeover, const Evidence& evidence) {
     if (takeover.first_sign->kind == Kind::ready) {
         return 0;
     }
-    const Event* next = evidence.first(k_promotions, {.begin = own.end});
+    const Event* rival =
+        evidence.first(k_promotions, {takeover.time(), own.end}, besides(takeover.member));
+    const Event* next = rival != nullptr ? rival : evidence.first(k_promotions, {.begin = own.end});
     const WallTime until =
         std::min(own.end + k_lead_time, next != nullptr ? next->time - k_slack : WallTime::max());
     const Event* seen = evidence.first({Kind::new_timeline, Kind::diverged, Kind::leader_timeline},

@@ -38,6 +38,7 @@ constexpr auto k_messages = std::to_array<Message>({
     {"bootstrap a new cluster", k_info, Kind::bootstraps},
     {"waiting for leader to bootstrap", k_info, Kind::bootstraps},
     {"initialized a new cluster", k_info, Kind::bootstraps},
+    {"failed to acquire initialize lock", k_info, Kind::bootstraps},
     {"Got response from ", k_info, Kind::api_responds},
     {"Request failed to ", k_warning, Kind::api_unreachable},
     {"promoted self to leader", k_info, Kind::promoted},

@@ -33,6 +33,28 @@ TEST_F(Chain, ConsecutiveTimelinesCloseAGap) {
     EXPECT_EQ(only_incident().summary, "failover from a to c");
 }
 
+TEST_F(Chain, ATimelineBelongsToNoLeaderBeforeTheLastPromotion) {
+    postgres("a", 0, k_ready);
+    lines_["a/patroni.log"].emplace(60, stamp(60) + " UTC WARNING: " + k_not_running);
+    postgres("b", 161, "received promote request");
+    postgres("b", 161, "last completed transaction was at log time 2030-01-31 03:02:40+00");
+    postgres("b", 161, "selected new timeline ID: 2");
+    postgres("b", 161, k_ready);
+    postgres("b", 230, k_shutdown);
+    postgres("b", 234, "new target timeline is 3");
+    postgres("b", 260, "received promote request");
+    postgres("b", 260, k_ready);
+    for (const Incident& incident : report().incidents) {
+        EXPECT_NE(incident.summary, "outage of b");
+    }
+}
+
+TEST_F(Chain, AMemberThatLosesTheRaceForTheBootstrapSeesNoOutage) {
+    patroni("b", 0, "Lock owner: None; I am b");
+    patroni("b", 0.1, "failed to acquire initialize lock");
+    EXPECT_THAT(report().incidents, IsEmpty());
+}
+
 TEST_F(Chain, TheLineWithTheLockOwnerNamesTheNewLeader) {
     leads("a", 0, 20);
     patroni("a", 25, "manual failover: demoting myself");
