@@ -1,3 +1,4 @@
+#!/usr/bin/env python3
 """Measures the latency of `patctl follow`:  bench/follow.py PATCTL SIMULATED_ETCD
 
 Sends 5,000 requests that need no other server. A reported change takes half of the round trip. The limit is 1 ms.

@@ -1,8 +1,8 @@
 // bench_poll members|report PORT MEMBERS SECONDS
 //
 // Polls every member once a second. "members": GET /patroni and its decoding, spread over the
-// second. "report": StatusRound for all members at the same time, with GET /cluster of each cluster
-// and the analysis.
+// second. "report": StatusRound for all members at the same time, with GET /cluster and GET /config
+// of each cluster, and the analysis.
 #include "bench/report.hpp"
 #include "rest/member_api.hpp"
 #include "status/status_round.hpp"
@@ -14,6 +14,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <functional>
+#include <memory>
 #include <string_view>
 #include <vector>
 
@@ -104,18 +105,18 @@ private:
         request.seeds.kind = Seeds::Kind::members;
         request.seeds.endpoints = plan_.members;
         request.deadline = Clock::now() + seconds(5);
-        std::make_shared<StatusRound>(http_, std::move(request), nullptr, [this](auto report) {
+        memory_ = std::make_shared<RoundMemory>();  // Each round is a first one.
+        std::make_shared<StatusRound>(http_, std::move(request), memory_, [this](auto report) {
             count(report);
             next();
         })->start();
     }
     void count(const Result<StatusReport>& report) {
-        const long asked = static_cast<long>(plan_.members.size());
         if (!report) {
-            tally_.failed += asked;
+            tally_.failed += static_cast<long>(plan_.members.size());
             return;
         }
-        tally_.requests += asked + static_cast<long>(report->clusters.size());
+        tally_.requests += static_cast<long>(memory_->all_requests());
         for (const auto& cluster : report->clusters) {
             for (const auto& member : cluster.members) {
                 tally_.failed += member.observed_at ? 0 : 1;
@@ -128,6 +129,7 @@ private:
     Plan plan_;
     Clock::time_point begin_;
     int round_ = 0;
+    std::shared_ptr<RoundMemory> memory_;
     Tally tally_;
 };
 
