@@ -128,13 +128,15 @@ def _steps(response: Mapping[str, Any]) -> list[Mapping[str, Any]]:
 
 
 def _outcome(response: Mapping[str, Any]) -> Outcome:
-    """Returns the outcome of the last step. patctl stops after a failed step."""
+    """Returns the outcome of the last step, unless its success would hide a failure. patctl stops after a failed step."""
     steps = _steps(response)
     if not steps:
         return _result(response)
     step = steps[-1]
     if not step["outcome"]:
         return Outcome("unknown", message=response["message"] or "")
+    if response.get("failure") and step["outcome"]["kind"] in ("done", "scheduled"):
+        raise change_error_from(response["failure"])
     return known_fields(Outcome, step["outcome"], verified=step["verified"], warnings=tuple(step["notices"]))
 
 

@@ -120,6 +120,16 @@ def test_a_stopped_plan_is_not_reported_by_its_last_step():
     assert report_stop(request).kind == "incomplete"
 
 
+def test_a_plan_that_has_lost_wal_is_not_done():
+    done = {"error": None, "outcome": {"kind": "done", "reason": "none", "message": ""}, "verified": True, "notices": []}
+    failure = {"kind": "incomplete", "reason": None, "delivery": "answered", "message": "pg1 has lost WAL"}
+    request = Change(("switchover",)).execute()
+    request.finish({"exit_code": 1, "message": "", "steps": [done], "failure": failure}, None)
+    with pytest.raises(ChangeError, match="lost WAL") as caught:
+        request.future.result()
+    assert caught.value.kind == "incomplete"
+
+
 def test_ctrl_c_withdraws_a_change(monitor, caplog):
     def press_ctrl_c():
         wait_for(lambda: is_announced(monitor), 30)
