@@ -144,7 +144,7 @@ patroni::Result<Options> with_credentials(Options options) {
     const auto line = patroni::read_first_line("-");
     auto credentials = line ? parse_credentials(*line) : line.error();
     if (!credentials) {
-        return patctl::misuse("--credentials-on-stdin: " + credentials.error().message);
+        return patctl::misuse("credentials: " + credentials.error().message);
     }
     options.credentials = *std::move(credentials);
     return options;

@@ -8,10 +8,10 @@ from .errors import ConfigurationError
 
 
 class Credentials:
-    """Holds the values that are not None. Its `repr` does not show them."""
+    """Holds the values that are neither None nor empty. Its `repr` does not show them."""
 
     def __init__(self, **values: str | None) -> None:
-        self._values = {name: value for name, value in values.items() if value is not None}
+        self._values = {name: value for name, value in values.items() if value not in (None, "")}
 
     def __bool__(self) -> bool:
         return bool(self._values)

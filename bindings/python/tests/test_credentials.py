@@ -77,7 +77,7 @@ def test_each_process_gets_the_credentials_first(recorder: str) -> None:
 
 
 def test_without_credentials_an_older_patctl_gets_nothing_new(recorder: str) -> None:
-    with Monitor("etcd3://127.0.0.1:1", program=recorder, api_password=None) as monitor:
+    with Monitor("etcd3://127.0.0.1:1", program=recorder, api_password=None, consul_token="") as monitor:
         monitor._follower.send(monitor._status(dict))
         start = start_of(recorder, 1)
         assert OPTION not in start["arguments"]
@@ -97,6 +97,7 @@ def test_a_single_server_ignores_credentials() -> None:
 
 @pytest.mark.parametrize("credentials", [
     {"api_password": "s3cret"},
+    {"api_user": "admin", "api_password": ""},
     {"api_user": "admin", "api_password": b"s3cret"},
     {"consul_token": "s3cret"},
 ])
@@ -105,6 +106,7 @@ def test_wrong_credentials_are_reported_without_the_secret(simulator: Any, patct
     with pytest.raises(ConfigurationError, match="api_user|api_password|Consul") as caught:
         Monitor(simulator.source, program=patctl, **credentials)
     assert "s3cret" not in repr(caught.value) + caplog.text
+    assert "--credentials" not in str(caught.value)
 
 
 DJANGO_PROGRAM = """\
