@@ -120,6 +120,8 @@ class AsyncPlan(BasePlan):
     monitor: AsyncMonitor = field(repr=False)
     #: Facts that are no warning, such as a check that could not run.
     notes: tuple[str, ...] = ()
+    #: The change is possible, but may fail or do harm: read the warnings. `patctl --dry-run` fails then.
+    is_doubtful: bool = False
 
     async def execute(self) -> Outcome:
         """Like `Plan.execute`."""

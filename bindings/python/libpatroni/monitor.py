@@ -119,6 +119,8 @@ class Plan(BasePlan):
     monitor: Monitor = field(repr=False)
     #: Facts that are no warning, such as a check that could not run.
     notes: tuple[str, ...] = ()
+    #: The change is possible, but may fail or do harm: read the warnings. `patctl --dry-run` fails then.
+    is_doubtful: bool = False
 
     def execute(self) -> Outcome:
         """Carries out the change once, and waits until the cluster shows it. The `delivery` of a PatroniError says whether it was sent."""

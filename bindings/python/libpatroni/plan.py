@@ -52,7 +52,7 @@ class Change:
         return cls(tuple(arguments), scope)
 
     def prepare(self, make_plan: Callable[..., P]) -> Request[P]:
-        """Requests a plan. `make_plan` gets the fields of BasePlan, and `notes`."""
+        """Requests a plan. `make_plan` gets the fields of BasePlan, `notes` and `is_doubtful`."""
 
         def read(response: Mapping[str, Any]) -> P:
             # A failed check is a refusal like any other.
@@ -68,7 +68,8 @@ class Change:
             # A change without an effect has no summary, but a message.
             return make_plan(planned, "; ".join([step["summary"] for step in steps if step["summary"]] or [message for is_done, message in results if is_done]),
                         tuple(warning for step in steps for warning in (*step.get("notices", ()), *step["warnings"])), "; ".join(refusals) or None,
-                        notes=tuple(note for step in steps for note in step.get("notes", ())))
+                        notes=tuple(note for step in steps for note in step.get("notes", ())),
+                        is_doubtful=response["exit_code"] != 0 and not refusals)
 
         return Request("prepare", read, scope=self.scope, command=self.arguments)
 

@@ -130,6 +130,14 @@ def test_a_plan_that_has_lost_wal_is_not_done():
     assert caught.value.kind == "incomplete"
 
 
+def test_a_plan_with_a_silent_member_is_doubtful(simulator, monitor):
+    assert not monitor.prepare("switchover", candidate="pg2").is_doubtful
+    assert not monitor.prepare("switchover", candidate="nosuch").is_doubtful
+    simulator.run("run 0.01", "kill pg2")  # Its key must not expire.
+    plan = monitor.prepare("restart")
+    assert (plan.refusal, plan.is_doubtful) == (None, True)
+
+
 def test_ctrl_c_withdraws_a_change(monitor, caplog):
     def press_ctrl_c():
         wait_for(lambda: is_announced(monitor), 30)
