@@ -256,17 +256,19 @@ func (p *process) send(ctx context.Context, r request) (line, bool, error) {
 	case <-ctx.Done():
 	}
 	cancel := request{ID: r.ID, Ask: "cancel"}
+	delivery := NotSent // Only "execute" can change anything.
 	if r.Ask == "execute" {
 		if received, ok := p.stopChange(cancel, answer); ok {
 			return received, true, stoppedError(ctx, received)
 		}
+		delivery = MayHaveBeenSent
 	} else if r.Ask == "select" || r.Ask == "prepare" {
 		select {
 		case p.requests <- cancel:
 		default: // It ends with its own timeout.
 		}
 	}
-	return line{}, true, contextError(ctx, MayHaveBeenSent, "patctl follow has not responded to "+r.Ask+" yet")
+	return line{}, true, contextError(ctx, delivery, "patctl follow has not responded to "+r.Ask+" yet")
 }
 
 // stopLimit is the wait for the result of a stopped change. A withdrawal takes up to 5 s.

@@ -89,6 +89,15 @@ func TestStartFails(t *testing.T) {
 	}
 }
 
+func TestALateReadCanBeRepeated(t *testing.T) {
+	t.Setenv("FAKE", "works")
+	w := watch(t, "", Program(os.Args[0]))
+	_, err := w.Prepare(within(t, 100*time.Millisecond), "switchover")
+	if !errors.Is(err, ErrTimeout) || OutcomeIsUnknown(err) || !ErrorIsRetryable(err) {
+		t.Error(err)
+	}
+}
+
 func TestRestart(t *testing.T) {
 	for _, how := range []string{"exits", "hangs"} {
 		t.Run(how, func(t *testing.T) {

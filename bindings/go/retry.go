@@ -17,6 +17,7 @@ import (
 //
 //   - No member matched in time, the DCS was unreachable, or the server accepted no connection.
 //   - The server rolled back after a serialization failure or a deadlock, or it is read-only (SQLSTATE 40001, 40P01, 25006).
+//     That includes a transaction that you have made read-only yourself, although repeating it does not help.
 //
 // Repeat the whole transaction, and limit the attempts. A script or procedure with its own COMMIT may have committed earlier transactions.
 // Write only through a pool for Primary: in other pools, database/sql itself can repeat a statement after a lost connection.
