@@ -190,7 +190,7 @@ private:
     std::shared_ptr<RoundMemory> poll_memory_ = std::make_shared<RoundMemory>(
         RoundMemory{.reader = OverviewSchedule::Reader::monitor, .is_repeated = true});
     std::optional<Time> polled_at_;  ///< The end of the last poll.
-    RequestBudget source_budget_;    ///< For polls that find no cluster.
+    RequestBudget source_budget_;    ///< For requests that no cluster pays for.
     std::string source_problem_;  ///< Why the members could not be listed by a source without DCS.
 
     std::map<Name, std::unique_ptr<ClusterEntry>> clusters_;
