@@ -198,14 +198,14 @@ struct Partnership {
     struct Site {
         std::string scope;
         std::string source;  ///< An opaque name. Empty if the source is a list of members.
-        std::vector<Origin> apis;
+        std::vector<Origin> apis;  ///< The REST APIs of its members.
 
         friend bool operator==(const Site&, const Site&) = default;
     };
 
     std::string system_identifier;
-    Site upstream;
-    Site follower;
+    Site upstream;  ///< The cluster from which the other one replicates.
+    Site follower;  ///< Its standby cluster.
 
     friend bool operator==(const Partnership&, const Partnership&) = default;
 };
