@@ -170,7 +170,7 @@ struct ClusterProblem {
 struct SyncSummary {
     bool quorum_mode = false;            ///< Any of several standbys can confirm a commit.
     std::optional<std::string> leader;   ///< The leader that has chosen the standbys.
-    std::vector<std::string> standbys;   ///< The names of the synchronous standbys.
+    std::vector<std::string> standbys;   ///< The `name`s of the synchronous standbys.
     std::optional<std::int64_t> quorum;  ///< See `SyncState::quorum`.
     /// Commits are blocked without a synchronous standby. False if the configuration is unknown.
     bool strict = false;
@@ -197,7 +197,7 @@ struct Partnership {
     /// A cluster is recognized by its scope, and by its source or the address of a member.
     struct Site {
         std::string scope;
-        std::string source;  ///< An opaque name. Empty if the source is a list of members.
+        std::string source;        ///< An opaque name. Empty if the source is a list of members.
         std::vector<Origin> apis;  ///< The REST APIs of its members.
 
         friend bool operator==(const Site&, const Site&) = default;

@@ -5,6 +5,7 @@
 #include "base/wal_page.hpp"
 #include "rest/member_api.hpp"
 #include "topology/lag.hpp"
+#include "topology/member_identity.hpp"
 #include "topology/wal_position.hpp"
 #include "transport/connect_limit.hpp"
 
@@ -45,6 +46,13 @@ struct Primary {
             standbys, [&](std::string_view name) { return equals_ignoring_case(name, standby); });
     }
 };
+
+/// Patroni before 3.2 does not report its name, and only a DCS as the source supplies it.
+bool may_wait_for(const Primary& primary, const MemberStatus& standby,
+                  const DiscoveredMember& member) {
+    const auto name = standby.name ? standby.name : topology::patroni_name(member);
+    return name ? primary.waits_for(*name) : !primary.standbys.empty();
+}
 
 bool reports_no_stream(const MemberStatus& standby) {
     return topology::knows_replication(standby.patroni_version) &&
@@ -195,7 +203,7 @@ std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& 
         }
         const auto primary = primaries.find(cluster_of(*standby));
         if (primary == primaries.end() ||
-            !primary->second.waits_for(standby->name.value_or(members[index].display_name()))) {
+            !may_wait_for(primary->second, *standby, members[index])) {
             continue;
         }
         const StandbyBehind found{

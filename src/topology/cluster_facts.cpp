@@ -1,10 +1,10 @@
 #include "topology/cluster_facts.hpp"
 
-#include "base/text.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
 #include "settings/upstream.hpp"
 #include "topology/member_health.hpp"
+#include "topology/member_identity.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -82,15 +82,25 @@ SyncSummary sync_from_primary(const ClusterStatus& cluster) {
     for (const MemberHealth& primary : cluster.members) {
         for (const ReplicationConnection& standby : primary.replication) {
             const bool is_quorum = standby.sync_state == "quorum";
-            const bool is_member =
-                std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
-                    return equals_ignoring_case(member.name, standby.application_name);
-                });
-            if (is_live_primary(primary) && is_member &&
+            const auto member = std::ranges::find_if(cluster.members, [&](const MemberHealth& one) {
+                return has_name_of(standby, one);
+            });
+            if (is_live_primary(primary) && member != cluster.members.end() &&
                 (is_quorum || standby.sync_state == "sync")) {
-                sync.standbys.push_back(standby.application_name);
+                sync.standbys.push_back(member->name);
                 sync.quorum_mode = is_quorum;
             }
+        }
+    }
+    return sync;
+}
+
+/// Like the other names of a report, these are the ones of the source.
+SyncSummary sync_from_published(const ClusterStatus& cluster, const PublishedView& published) {
+    SyncSummary sync = sync_from_roles(published.members());
+    for (std::string& name : sync.standbys) {
+        if (const MemberHealth* member = find_by_name_in_patroni(cluster, name)) {
+            name = member->name;
         }
     }
     return sync;
@@ -106,7 +116,7 @@ std::optional<SyncSummary> find_sync(const ClusterStatus& cluster, const Publish
                                         ? is_store_silent
                                         : settings::is_synchronous(published.config());
     if (sync.standbys.empty() && published.cluster() == nullptr && may_be_synchronous) {
-        sync = published.lock_known() ? sync_from_roles(published.members())
+        sync = published.lock_known() ? sync_from_published(cluster, published)
                                       : sync_from_primary(cluster);
     }
     return sync.standbys.empty() ? std::nullopt : std::optional(std::move(sync));

@@ -1,7 +1,7 @@
 #include "topology/lag.hpp"
 
-#include "base/text.hpp"
 #include "settings/member_tags.hpp"
+#include "topology/member_identity.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -71,9 +71,8 @@ void set_published_lag(MemberHealth& member, const PublishedMember& published,
 }
 
 bool has_connection_of(const MemberHealth& upstream, const MemberHealth& standby) {
-    const std::string& name = standby.patroni_name.empty() ? standby.name : standby.patroni_name;
     return std::ranges::any_of(upstream.replication, [&](const ReplicationConnection& connection) {
-        return equals_ignoring_case(connection.application_name, name) &&
+        return has_name_of(connection, standby) &&
                (connection.state == "streaming" || connection.state == "catchup");
     });
 }

@@ -343,8 +343,12 @@ void LiveCluster::set_announced_stops(const Members& members, const Value& confi
         add(member.name, codec::text_field(member.scheduled_restart, "schedule"), true);
     }
     const std::string leader = rules_.lock() ? rules_.lock()->holder : "";
-    if (scheduled_switchover_ && scheduled_switchover_->from.value_or(leader) == leader) {
-        add(leader, scheduled_switchover_->at, false);
+    if (scheduled_switchover_) {
+        const std::string from = scheduled_switchover_->from.value_or(leader);
+        const TopologyMember* member = find(leader);
+        if (from == leader || (member != nullptr && from == member->patroni_name)) {
+            add(leader, scheduled_switchover_->at, false);
+        }
     }
     stops_.set_plans(plans, settings::loop_wait(config), now);
 }

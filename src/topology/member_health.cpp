@@ -1,7 +1,7 @@
 #include "topology/member_health.hpp"
 
 #include "base/host.hpp"
-#include "base/text.hpp"
+#include "topology/member_identity.hpp"
 
 #include <set>
 #include <string>
@@ -155,7 +155,7 @@ MemberHealth describe_gone(const GoneMember& gone, const std::string& scope,
 std::optional<bool> is_connection_of(const MemberHealth& member,
                                      const ReplicationConnection& standby,
                                      const MemberHealth& upstream) {
-    if (!equals_ignoring_case(standby.application_name, member.name)) {
+    if (!has_name_of(standby, member)) {
         return false;
     }
     if (!standby.client_address) {  // A Unix-domain socket: both run on the same host.

@@ -1,5 +1,8 @@
 #include "topology/member_identity.hpp"
 
+#include "base/text.hpp"
+
+#include <algorithm>
 #include <utility>
 
 namespace patroni::topology {
@@ -58,20 +61,28 @@ Discovery with_identities(Discovery discovery, const std::vector<Observation>& o
     return discovery;
 }
 
-void complete_patroni_names(StatusReport& report,
-                            const std::map<Origin, DiscoveredMember>& published) {
-    for (ClusterStatus& cluster : report.clusters) {
-        for (MemberHealth& row : cluster.members) {
-            if (!row.patroni_name.empty()) {
-                continue;
-            }
-            const auto& api = row.discovered.api;
-            const auto record = api ? published.find(*api) : published.end();
-            row.patroni_name =
-                patroni_name(record != published.end() ? record->second : row.discovered)
-                    .value_or("");
-        }
+void complete_patroni_name(MemberHealth& member,
+                           const std::map<Origin, DiscoveredMember>& published) {
+    if (!member.patroni_name.empty()) {
+        return;
     }
+    const auto& api = member.discovered.api;
+    const auto record = api ? published.find(*api) : published.end();
+    member.patroni_name =
+        patroni_name(record != published.end() ? record->second : member.discovered).value_or("");
+}
+
+const std::string& name_in_patroni(const MemberHealth& member) {
+    return member.patroni_name.empty() ? member.name : member.patroni_name;
+}
+
+const MemberHealth* find_by_name_in_patroni(const ClusterStatus& cluster, std::string_view name) {
+    const auto found = std::ranges::find(cluster.members, name, name_in_patroni);
+    return found != cluster.members.end() ? &*found : nullptr;
+}
+
+bool has_name_of(const ReplicationConnection& standby, const MemberHealth& member) {
+    return equals_ignoring_case(standby.application_name, name_in_patroni(member));
 }
 
 }  // namespace patroni::topology

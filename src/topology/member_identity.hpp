@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace patroni::topology {
@@ -27,8 +28,18 @@ Discovery with_identities(Discovery discovery, const std::vector<Observation>& o
                           const std::map<Origin, DiscoveredMember>& published,
                           bool replaces_containers);
 
-/// Sets each `MemberHealth::patroni_name` that no response of this round has.
-void complete_patroni_names(StatusReport& report,
-                            const std::map<Origin, DiscoveredMember>& published);
+/// Sets `MemberHealth::patroni_name` if no response of this round has it.
+void complete_patroni_name(MemberHealth& member,
+                           const std::map<Origin, DiscoveredMember>& published);
+
+/// The name to compare with one from Patroni or PostgreSQL. It is a guess if `patroni_name` is
+/// empty.
+const std::string& name_in_patroni(const MemberHealth& member);
+
+/// Returns the member whose `name_in_patroni` this is, or nullptr.
+const MemberHealth* find_by_name_in_patroni(const ClusterStatus& cluster, std::string_view name);
+
+/// True if the connection has the `application_name` of the member.
+bool has_name_of(const ReplicationConnection& standby, const MemberHealth& member);
 
 }  // namespace patroni::topology

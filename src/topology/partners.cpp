@@ -2,6 +2,7 @@
 
 #include "codec/partnerships.hpp"
 #include "settings/upstream.hpp"
+#include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -64,8 +65,9 @@ bool has_server(const ClusterStatus& cluster, std::string_view upstream) {
 }
 
 bool follows(const ClusterStatus& standby, const ClusterStatus& source) {
+    const MemberHealth* leader = standby.find(standby.standby_leader.value_or(""));
     return has_server(source, standby.upstream) ||
-           (standby.standby_leader && streams_to(source, *standby.standby_leader));
+           (leader != nullptr && streams_to(source, name_in_patroni(*leader)));
 }
 
 std::vector<Partner> find_partners(const SeenCluster& own, std::string_view upstream,

@@ -11,6 +11,7 @@
 #include "topology/cluster_facts.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
+#include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -84,8 +85,9 @@ const Cluster* stored_cluster(const Group& group, const Discovery& discovery) {
 class ClusterReport {
 public:
     ClusterReport(const Group& group, const Discovery& discovery,
-                  const std::vector<Observation>& observations, const Overviews& overviews)
-        : group_(group), discovery_(discovery), observations_(observations) {
+                  const std::vector<Observation>& observations, const Overviews& overviews,
+                  const std::map<Origin, DiscoveredMember>& published)
+        : group_(group), discovery_(discovery), observations_(observations), published_(published) {
         if (const Cluster* cluster = stored_cluster(group, discovery)) {
             view_ = PublishedView(*cluster);
             return;
@@ -155,7 +157,7 @@ private:
                      "is listed twice: the same server also responds at " + other.api->text()});
                 continue;
             }
-            status_.members.push_back(describe_member(member, observation, view_));
+            add_member(describe_member(member, observation, view_));
             const PublishedMember* record = view_.find(member, observation);
             records_.try_emplace(status_.members.back().name, record);
             listed_.insert(record);
@@ -163,6 +165,11 @@ private:
         add_gone_members(gone);
         sort_by(status_.members,
                 [](const MemberHealth& row) { return std::tie(row.name, row.discovered.api); });
+    }
+
+    void add_member(MemberHealth member) {
+        complete_patroni_name(member, published_);
+        status_.members.push_back(std::move(member));
     }
 
     /// Returns the member with the lowest address for each server: one server can be listed under
@@ -198,12 +205,14 @@ private:
 
     void add_gone_members(const std::vector<GoneMember>& all) {
         for (const auto& gone : all) {
-            const auto member = std::ranges::find(status_.members, gone.name, &MemberHealth::name);
+            const auto member = std::ranges::find_if(status_.members, [&](const MemberHealth& one) {
+                return one.name == gone.name || one.patroni_name == gone.name;
+            });
             if (member != status_.members.end()) {
                 // The source can list addresses that are not those of members.
                 member->may_have_led = gone.may_have_led && member->error.has_value();
             } else {
-                status_.members.push_back(describe_gone(gone, group_.scope, view_));
+                add_member(describe_gone(gone, group_.scope, view_));
             }
         }
     }
@@ -336,6 +345,7 @@ private:
     const Group& group_;
     const Discovery& discovery_;
     const std::vector<Observation>& observations_;
+    const std::map<Origin, DiscoveredMember>& published_;
     PublishedView view_;
     const OverviewAnswer* failed_overview_ = nullptr;
     std::map<std::string, const PublishedMember*> records_;  ///< By the name in `status_`.
@@ -348,7 +358,8 @@ private:
 
 StatusReport assemble_report(const Discovery& discovery,
                              const std::vector<Observation>& observations,
-                             const std::vector<OverviewAnswer>& overviews) {
+                             const std::vector<OverviewAnswer>& overviews,
+                             const std::map<Origin, DiscoveredMember>& published) {
     StatusReport report;
     report.source = discovery.source;
     report.is_remembered = discovery.is_remembered;
@@ -360,7 +371,7 @@ StatusReport assemble_report(const Discovery& discovery,
     const auto by_member = index_by_member(overviews);
     std::string contested;
     for (const auto& group : group_members(members, responses)) {
-        ClusterReport cluster(group, members, responses, by_member);
+        ClusterReport cluster(group, members, responses, by_member, published);
         report.clusters.push_back(cluster.build());
         std::ranges::move(cluster.take_list_problems(), std::back_inserter(report.problems));
         if (group.contested && contested != group.scope) {

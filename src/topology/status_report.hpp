@@ -6,6 +6,7 @@
 #include <patroni/status.hpp>
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -18,9 +19,10 @@ struct OverviewAnswer {
 };
 
 /// Makes the report of `Client::status`, without I/O or a clock. `observations` has one element for
-/// each member of `discovery`.
+/// each member of `discovery`. `published` is the result of `add_published`.
 StatusReport assemble_report(const Discovery& discovery,
                              const std::vector<Observation>& observations,
-                             const std::vector<OverviewAnswer>& overviews);
+                             const std::vector<OverviewAnswer>& overviews,
+                             const std::map<Origin, DiscoveredMember>& published = {});
 
 }  // namespace patroni::topology

@@ -1,5 +1,6 @@
 """The first use case on real clusters: the library and patctl change a cluster that only registrator's keys list."""
 
+import json
 import subprocess
 
 from lab import cluster, parts, registrator
@@ -48,3 +49,14 @@ class Registrator090(ThroughRegistrator, LabTestCase):
 
 class Registrator41(ThroughRegistrator, LabTestCase):
     make_cluster = staticmethod(cluster.modern_cluster)
+
+    def test_3_status_finds_the_synchronous_standby(self):
+        status, text = self.cluster.primary().request("PATCH", "/config", json.dumps({"synchronous_mode": True}))
+        self.assertEqual(status, 200, text)
+
+        def is_synchronous(result):
+            return caught_up(result) and result.cluster()["sync"] is not None
+
+        result = status_until(self.patctl, self.source, is_synchronous, "verdict ok with a synchronous standby")
+        name = self.cluster.primary().sql("SELECT application_name FROM pg_stat_replication WHERE sync_state = 'sync'")
+        self.assertEqual(result.cluster()["sync"]["standbys"], [self.containers[name]])

@@ -3,9 +3,11 @@
 #include "base/byte_size.hpp"
 #include "base/certificate_expiry.hpp"
 #include "base/host.hpp"
+#include "base/own_name.hpp"
 #include "base/text.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
+#include "topology/member_identity.hpp"
 #include "topology/published_health.hpp"
 
 #include <algorithm>
@@ -50,9 +52,10 @@ std::vector<std::string> chosen_standbys(const SyncSummary& sync, const std::str
     return names;
 }
 
-bool is_listed(const MemberHealth& primary, const std::string& name) {
+bool is_listed(const MemberHealth& primary, const std::string& application_name) {
     return std::ranges::any_of(primary.replication, [&](const ReplicationConnection& standby) {
-        return confirms_commits(standby) && equals_ignoring_case(name, standby.application_name);
+        return confirms_commits(standby) &&
+               equals_ignoring_case(application_name, standby.application_name);
     });
 }
 
@@ -92,13 +95,18 @@ Standbys find_standbys(const ClusterStatus& cluster, const MemberHealth& primary
         const auto is_member = [&](const std::string& name) {
             return equals_ignoring_case(name, member.name);
         };
-        if (is_listed(primary, member.name) && std::ranges::none_of(chosen, is_member)) {
+        if (is_listed(primary, name_in_patroni(member)) &&
+            std::ranges::none_of(chosen, is_member)) {
             add_listed(found, cluster, config, member.name, found.unnamed);
         }
     }
     for (const std::string& name : chosen) {
-        if (is_listed(primary, name)) {
+        const MemberHealth* member = find_by_own_name(cluster, name);
+        if (is_listed(primary, member != nullptr ? name_in_patroni(*member) : name)) {
             add_listed(found, cluster, config, name, found.working);
+        } else if (member != nullptr && member->patroni_name.empty() &&
+                   std::ranges::any_of(primary.replication, confirms_commits)) {
+            found.unconfirmed.push_back(name);  // Any of these connections can be its own.
         } else if (cluster.sync->leader == primary.name || cluster.sync->quorum_mode) {
             found.disconnected.push_back(name);
         }

@@ -8,6 +8,7 @@
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/promotion_rules.hpp"
 #include "topology/member_health.hpp"
+#include "topology/member_identity.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -65,8 +66,7 @@ bool is_synchronous_on_primary(const ClusterStatus& cluster, const MemberHealth&
     const MemberHealth* primary = cluster.leader();
     return primary != nullptr &&
            std::ranges::any_of(primary->replication, [&](const ReplicationConnection& standby) {
-               return standby.sync_state == "sync" &&
-                      equals_ignoring_case(standby.application_name, member.name);
+               return standby.sync_state == "sync" && has_name_of(standby, member);
            });
 }
 

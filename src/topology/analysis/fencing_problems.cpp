@@ -1,6 +1,6 @@
-#include "base/text.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/member_health.hpp"
+#include "topology/member_identity.hpp"
 
 #include <algorithm>
 
@@ -19,7 +19,7 @@ NamedConnections find_connections(const MemberHealth& member, const ClusterStatu
         for (const ReplicationConnection& standby : upstream.replication) {
             if (is_connection_of(member, standby, upstream) == true) {
                 found.is_member = true;
-            } else if (equals_ignoring_case(standby.application_name, member.name)) {
+            } else if (has_name_of(standby, member)) {
                 found.other_server = "a standby of that name at " +
                                      standby.client_address.value_or("an unknown address") +
                                      " streams from " + upstream.name;

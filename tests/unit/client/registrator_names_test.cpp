@@ -1,4 +1,5 @@
 // Registrator's keys have the names of containers, and Patroni needs those of its members.
+#include "base/wall_now.hpp"
 #include "support/version_name.hpp"
 
 #include <patroni/client.hpp>
@@ -11,6 +12,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <string>
@@ -121,6 +123,20 @@ TEST(UnreachableContainer, MayHaveAScheduledRestart) {
     const auto report = maintenance.run(Change{CancelRestarts{}}, {.dry_run = true});
     ASSERT_EQ(report.plan.requests.size(), 1U);
     EXPECT_EQ(report.plan.requests[0].member, "pg3");
+}
+
+TEST(AnnouncedSwitchover, HoldsTheWritesToAContainer) {
+    Simulator sim;
+    sim.add_cluster({});
+    sim.register_in_etcd("pg");
+    const Seeds seeds = Seeds::registrator("etcd://" + sim.etcd().text() + "/pg-8008").value();
+    Operations operations{seeds};
+    const WallTime at = std::max(sim.now(), wall_now()) + 30min;
+    operations.execute(operations.prepare("", SwitchLeader{.at = at}));
+    Monitor monitor{seeds, {.planned_hold = 1h}};
+    monitor.select({.target = Selector::Target::replica}, 30s);
+    EXPECT_THAT([&] { monitor.select({}, 1s); },
+                ::testing::ThrowsMessage<Failure>(::testing::HasSubstr("is about to stop")));
 }
 
 TEST(SwappedNames, TheNameOfTheSourceSelectsOnlyItsOwnMember) {
