@@ -4,6 +4,7 @@
 #include "doctor/doctor.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
+#include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -63,7 +64,7 @@ Finding inactive_slot(const ClusterFacts& cluster, const ServerFacts& leader, co
 /// The problems of a missing member are reported with that member.
 bool is_slot_of_member(const ClusterFacts& cluster, const Slot& slot) {
     return std::ranges::any_of(cluster.status.members, [&](const MemberHealth& member) {
-        return codec::slot_name_from_member_name(member.name) == slot.name;
+        return codec::slot_name_from_member_name(topology::name_in_patroni(member)) == slot.name;
     });
 }
 

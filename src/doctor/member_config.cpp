@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "config/load.hpp"
 #include "settings/setting_value.hpp"
+#include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -167,7 +168,7 @@ Read<std::vector<Start>> possible_starts(HostShell& shell, const Read<Processes>
 int similarity(const MemberConfig& config, const MemberHealth& member) {
     const auto& api = member.discovered.api;
     return (api && config.api_address() == api->address ? 2 : 0) +
-           (config.text("name") == member.name ? 1 : 0);
+           (config.text("name") == topology::name_in_patroni(member) ? 1 : 0);
 }
 
 }  // namespace

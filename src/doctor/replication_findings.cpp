@@ -3,6 +3,7 @@
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
 #include "settings/member_tags.hpp"
+#include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <array>
@@ -87,9 +88,8 @@ std::optional<LogError> cause_for(const MemberHealth& member, const ClusterFacts
 bool names_other_member(const LogError& error, const MemberHealth& member,
                         const ClusterFacts& cluster) {
     return std::ranges::any_of(cluster.status.members, [&](const MemberHealth& other) {
-        return &other != &member &&
-               contains(error.text,
-                        "slot \"" + codec::slot_name_from_member_name(other.name) + '"');
+        const auto slot = codec::slot_name_from_member_name(topology::name_in_patroni(other));
+        return &other != &member && contains(error.text, "slot \"" + slot + '"');
     });
 }
 

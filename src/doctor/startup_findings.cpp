@@ -1,10 +1,10 @@
 #include "base/byte_size.hpp"
-#include "base/own_name.hpp"
 #include "base/text.hpp"
 #include "config/settings.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/host_commands.hpp"
 #include "doctor/log_errors.hpp"
+#include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -82,7 +82,7 @@ Found taken_name(const ClusterFacts& cluster, const HostFacts& host) {
         return std::nullopt;
     }
     const std::string name = config->text("name");
-    const MemberHealth* other = find_by_own_name(cluster.status, name);
+    const MemberHealth* other = topology::find_by_name_in_patroni(cluster.status, name);
     const auto address = config->api_address();
     if (other == nullptr || !other->observed_at || !other->discovered.api || !address ||
         other->discovered.api->address == *address) {
@@ -420,7 +420,8 @@ Found changed_file(const ClusterFacts& cluster, const HostFacts& host) {
         return std::nullopt;
     }
     const std::string name = config->text("name");
-    const bool is_taken = name != host.member && find_by_own_name(cluster.status, name) != nullptr;
+    const MemberHealth* named = topology::find_by_name_in_patroni(cluster.status, name);
+    const bool is_taken = named != nullptr && named->name != host.member;
     const bool lacks_data = config->data_directory().empty() ||
                             (host.data.whole() != nullptr && host.data.whole()->version.empty());
     if (!is_taken && !lacks_data) {

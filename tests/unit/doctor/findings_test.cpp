@@ -120,6 +120,13 @@ TEST_F(Findings, AnInactiveSlotIsAProblemWhenItRetainsMuch) {
     EXPECT_EQ(capacity_findings(cluster).at(0).severity, patroni::Severity::warning);
 }
 
+TEST_F(Findings, TheSlotOfAContainerHasItsNameInPatroni) {
+    status.members[1].name = "container-pg2";
+    status.members[1].patroni_name = "pg2";
+    primary().slots = std::vector<Slot>{{.name = "pg2", .retained_bytes = 900 * k_mb}};
+    EXPECT_THAT(capacity_findings(cluster), IsEmpty());
+}
+
 TEST_F(Findings, TheArgumentsOfArchiveCommandStaySecret) {
     primary().archiver = Archiver{.is_failing = true, .command = "s3cp --key=tiger %p"};
     const auto findings = capacity_findings(cluster);
