@@ -104,22 +104,8 @@ void put_timeout(const Values& values, Options& options) {
 void put_all_namespaces(const Values&, Options& options) {
     options.name_space = "*";
 }
-/// Also accepts NAMESPACE/NAME, as kubectl does. A number after the slash is the group of a Citus
-/// cluster.
 void put_scope(const Values& values, Options& options) {
-    std::string scope = values.back();
-    if (scope.starts_with("pod/") && is_pod_name(scope)) {  // As `kubectl get -o name` prints it.
-        scope.erase(0, scope.find('/') + 1);
-    }
-    const std::size_t slash = scope.find('/');
-    const std::string_view rest =
-        slash == std::string::npos ? "" : std::string_view(scope).substr(slash + 1);
-    if (!rest.empty() && !patroni::is_digit(rest.front())) {
-        const std::string name(rest.substr(0, rest.find('/')));
-        const std::string group(rest.substr(name.size()));
-        scope = name + "@" + scope.substr(0, slash) + group;
-    }
-    options.scope = std::move(scope);
+    options.scope = scope_of_argument(values.back());
 }
 void put_parameters(const Values& values, Options& options) {
     for (const std::string& parameter : values) {

@@ -222,6 +222,22 @@ bool is_pod_name(std::string_view name) {
            patroni::parse_integer<unsigned>(name.substr(dash + 1));
 }
 
+std::string scope_of_argument(const std::string& argument) {
+    const auto parts = patroni::split(argument, '/');
+    if (parts.size() == 2 && parts[0] == "pod" && is_pod_name(parts[1])) {
+        return std::string(parts[1]);  // As `kubectl get -o name` prints it.
+    }
+    const auto is_group = [](std::string_view part) {
+        return !part.empty() && patroni::is_digit(part.front());
+    };
+    const bool has_group = parts.size() == 3 && is_group(parts[2]);
+    if ((parts.size() != 2 && !has_group) || parts[1].empty() || is_group(parts[1])) {
+        return argument;
+    }
+    const std::string scope = std::string(parts[1]) + "@" + std::string(parts[0]);
+    return has_group ? scope + "/" + std::string(parts[2]) : scope;
+}
+
 std::size_t command_index(const std::vector<std::string>& arguments) {
     std::size_t i = 0;
     while (i < arguments.size() && arguments[i].size() > 1 && arguments[i][0] == '-') {

@@ -196,6 +196,10 @@ bool is_wanted(const std::string& scope, const Options& options);
 /// True if the name ends with a number, as that of a pod of a StatefulSet does.
 bool is_pod_name(std::string_view name);
 
+/// Also accepts NAMESPACE/NAME, as kubectl does. A number after a slash is the group of a Citus
+/// cluster. Any other text stays as it is.
+std::string scope_of_argument(const std::string& argument);
+
 /// Reads the arguments after the command word. An Error of kind `config` says what is wrong, and
 /// what was probably meant.
 patroni::Result<Options> parse_options(std::string_view command,
