@@ -67,7 +67,7 @@ func TestNoOptionWithoutCredentials(t *testing.T) {
 func TestCredentialsAreNeverPrinted(t *testing.T) {
 	var printed bytes.Buffer
 	logger := slog.New(slog.NewTextHandler(&printed, nil))
-	w := watch(t, "", append(allCredentials, Program(recordingProgram(t)), Logger(logger))...)
+	w := watch(t, "http://admin:secret-4@127.0.0.1:1", append(allCredentials, Program(recordingProgram(t)), Logger(logger))...)
 	_, err := w.Status(within(t, 300*time.Millisecond))
 	w.Close()
 	for _, verb := range []string{"%v", "%+v", "%#v", "%s", "%q"} {

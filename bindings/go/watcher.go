@@ -22,7 +22,7 @@ const (
 // Watcher follows one cluster, or all clusters in a DCS, for any number of pools and goroutines.
 type Watcher struct {
 	command   []string
-	variables []string // Added to the environment of patctl.
+	variables func() []string // Added to the environment of patctl. A function, so that package fmt cannot print a password in them.
 	settings  watchSettings
 	life      context.Context
 	end       context.CancelFunc
@@ -170,7 +170,7 @@ func commandFor(source string, settings watchSettings) (command, variables []str
 func newWatcher(command, variables []string, settings watchSettings) *Watcher {
 	life, end := context.WithCancel(context.Background())
 	return &Watcher{
-		command: command, variables: variables, settings: settings, life: life, end: end, changed: make(chan struct{}),
+		command: command, variables: func() []string { return variables }, settings: settings, life: life, end: end, changed: make(chan struct{}),
 		clusters: map[clusterKey]*Cluster{}, cleared: map[poolKey]cleared{}, sessions: map[*session]struct{}{}, readers: map[*reader]struct{}{},
 	}
 }
@@ -202,7 +202,7 @@ func (w *Watcher) keepRunning() {
 			err = p.serveSingleServer(w.life, *w.settings.server, w.settings.scope, handle)
 		default:
 			p.credentials = w.settings.credentials
-			err = p.run(w.life, w.command, w.variables, w.settings.log, handle)
+			err = p.run(w.life, w.command, w.variables(), w.settings.log, handle)
 		}
 		w.mu.Lock()
 		isNew := w.lastErr == nil || w.lastErr.Error() != err.Error()
