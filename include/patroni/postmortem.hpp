@@ -65,7 +65,7 @@ struct PostmortemReport {
     bool is_utc = true;  ///< False if the zone of a time is unknown. Then it is that of a log.
     std::vector<std::string> notes = {};   ///< Clocks that were corrected, and copied logs.
     std::vector<std::string> unread = {};  ///< Logs and hosts that were left out, with the reason.
-    std::vector<LogCoverage> logs = {};  ///< The times that the logs of each member cover.
+    std::vector<LogCoverage> logs = {};    ///< The times that the logs of each member cover.
     /// Logs and times that are missing. Only without any is an empty `incidents` a proof.
     std::vector<std::string> missing = {};
 };
