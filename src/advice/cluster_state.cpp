@@ -118,7 +118,8 @@ bool accepts_writes(const ClusterStatus& cluster) {
 bool has_writable_primary(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
     if (primary == nullptr || primary->has_reason(problem_kind::without_lock) ||
-        cluster.has_problem(problem_kind::writes_wait)) {
+        cluster.has_problem(problem_kind::writes_wait) ||
+        cluster.has_problem(problem_kind::standby_unseen)) {
         return false;
     }
     const bool is_standby_unreachable =

@@ -1,3 +1,4 @@
+#include "advice/cluster_state.hpp"
 #include "codec/json.hpp"
 #include "settings/setting_value.hpp"
 #include "unit/topology/analysis/two_members.hpp"
@@ -102,8 +103,10 @@ TEST(SyncProblems, AListedStandbyWithoutASignOfLifeIsCritical) {
     topology::Observation& standby = picture.observations.back();
     standby.answer = Error{.kind = ErrorKind::timeout, .message = "no response"};
     EXPECT_FALSE(picture.only().has_problem("standby_unseen")) << "only this host may be cut off";
+    EXPECT_TRUE(advice::has_writable_primary(picture.only()));
     standby.is_postgres_hung = true;
     EXPECT_TRUE(picture.only().has_problem("standby_unseen"));
+    EXPECT_FALSE(advice::has_writable_primary(picture.only()));
 
     standby.is_postgres_hung = false;
     picture.discovery.members.back().seen_at = WallTime();
