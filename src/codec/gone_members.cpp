@@ -18,6 +18,11 @@ bool is_named_by(const GoneMember& member, std::string_view key) {
     return member.named_by.ends_with('/' + std::string(key));
 }
 
+bool has_recent_change(const std::vector<HistoryEntry>& history, WallTime now) {
+    const auto changed = history.empty() ? std::nullopt : time_of(history.back());
+    return changed && now - *changed <= k_lately;
+}
+
 }  // namespace
 
 std::optional<WallTime> time_of(const HistoryEntry& entry) {
@@ -49,9 +54,13 @@ FormerLeaders former_leaders(const std::vector<HistoryEntry>& history,
 
 std::set<std::string> recent_leaders(const std::vector<HistoryEntry>& history,
                                      const std::optional<std::string>& leader, WallTime now) {
-    const auto changed = history.empty() ? std::nullopt : time_of(history.back());
-    return changed && now - *changed <= k_lately ? former_leaders(history, leader, now).names
-                                                 : std::set<std::string>();
+    return has_recent_change(history, now) ? former_leaders(history, leader, now).names
+                                           : std::set<std::string>();
+}
+
+bool has_unknown_recent_leader(const std::vector<HistoryEntry>& history,
+                               const std::optional<std::string>& leader, WallTime now) {
+    return has_recent_change(history, now) && former_leaders(history, leader, now).has_unknown;
 }
 
 void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntry>& history,

@@ -36,6 +36,10 @@ FormerLeaders former_leaders(const std::vector<HistoryEntry>& history,
 std::set<std::string> recent_leaders(const std::vector<HistoryEntry>& history,
                                      const std::optional<std::string>& leader, WallTime now);
 
+/// True if the history does not name all recent leaders.
+bool has_unknown_recent_leader(const std::vector<HistoryEntry>& history,
+                               const std::optional<std::string>& leader, WallTime now);
+
 /// Adds the recent leaders that `GET /cluster` no longer lists, except for `known` members that
 /// followed the present leader or were forgotten.
 void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntry>& history,

@@ -348,8 +348,12 @@ void StatusRound::add_overview(const OverviewRead& read, const Indices& members)
         overview.gone = listed->gone;
     }
     codec::add_former_leaders(overview, read.history, wall_now(), members_.known());
-    overviews_.push_back(
-        {index_of(read.member.text(), members), std::move(overview), read.config_error});
+    const PublishedMember* leader = overview.leader();
+    const bool has_unknown_leader =
+        leader != nullptr &&
+        codec::has_unknown_recent_leader(read.history, leader->name, wall_now());
+    overviews_.push_back({index_of(read.member.text(), members), std::move(overview),
+                          read.config_error, has_unknown_leader});
     if (!read.history.empty()) {
         check_former_leaders(overviews_.size() - 1);
     }

@@ -82,6 +82,17 @@ const Cluster* stored_cluster(const Group& group, const Discovery& discovery) {
     return is_same ? &found->second : nullptr;
 }
 
+bool has_connection_without_member(const ClusterStatus& cluster) {
+    const auto is_of_member = [&](const ReplicationConnection& standby) {
+        return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+            return member.role != Role::gone && has_name_of(standby, member);
+        });
+    };
+    return !std::ranges::all_of(cluster.members, [&](const MemberHealth& upstream) {
+        return std::ranges::all_of(upstream.replication, is_of_member);
+    });
+}
+
 class ClusterReport {
 public:
     ClusterReport(const Group& group, const Discovery& discovery,
@@ -95,6 +106,7 @@ public:
         const OverviewAnswer* answer = overview_of(group, overviews);
         if (answer != nullptr && answer->overview) {
             view_ = PublishedView(*answer->overview);
+            has_unknown_recent_leader_ = answer->has_unknown_recent_leader;
             add_config_problem(*answer);
             return;
         }
@@ -163,6 +175,7 @@ private:
             listed_.insert(record);
         }
         add_gone_members(gone);
+        mark_possible_former_leaders();
         sort_by(status_.members,
                 [](const MemberHealth& row) { return std::tie(row.name, row.discovered.api); });
     }
@@ -213,6 +226,32 @@ private:
                 member->may_have_led = gone.may_have_led && member->error.has_value();
             } else {
                 add_member(describe_gone(gone, group_.scope, view_));
+            }
+        }
+    }
+
+    /// A list or registrator keeps the address of a member whose key has expired, but not its name
+    /// in Patroni. So it can be any former leader that is not accounted for.
+    void mark_possible_former_leaders() {
+        const bool lists_all = std::ranges::all_of(
+            view_.members(), [&](const PublishedMember& one) { return listed_.contains(&one); });
+        if (view_.source() != FactSource::cluster || !lists_all) {
+            return;
+        }
+        const bool has_leader_without_address =
+            std::ranges::any_of(status_.members, [](const MemberHealth& one) {
+                return one.role == Role::gone && one.may_have_led && !one.postgres;
+            });
+        // Such a connection can show that the member is a standby.
+        const bool may_be_streaming = has_connection_without_member(status_);
+        for (MemberHealth& member : status_.members) {
+            if (!member.error || member.role_source != FactSource::none) {
+                continue;
+            }
+            const bool is_unnamed = member.patroni_name.empty();
+            if (!(is_unnamed && may_be_streaming) &&
+                (has_unknown_recent_leader_ || (is_unnamed && has_leader_without_address))) {
+                member.may_have_led = true;
             }
         }
     }
@@ -348,6 +387,7 @@ private:
     const std::map<Origin, DiscoveredMember>& published_;
     PublishedView view_;
     const OverviewAnswer* failed_overview_ = nullptr;
+    bool has_unknown_recent_leader_ = false;
     std::map<std::string, const PublishedMember*> records_;  ///< By the name in `status_`.
     std::set<const PublishedMember*> listed_;  ///< By the source; nullptr: without a record.
     ClusterStatus status_;

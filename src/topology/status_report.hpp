@@ -16,6 +16,7 @@ struct OverviewAnswer {
     std::size_t member = 0;  ///< Index into Discovery::members.
     Result<ClusterOverview> overview;
     std::optional<Error> config_error = {};  ///< Of `GET /config`.
+    bool has_unknown_recent_leader = false;  ///< By `GET /history`.
 };
 
 /// Makes the report of `Client::status`, without I/O or a clock. `observations` has one element for
