@@ -5,14 +5,11 @@
 #include <algorithm>
 
 namespace patroni::change {
-namespace {
 
 bool accepts_candidate_behind(const OperationPlan& plan) {
     const auto* failover = std::get_if<FailOver>(&plan.action);
     return failover != nullptr && failover->accept_data_loss && !failover->requires_catch_up;
 }
-
-}  // namespace
 
 const PublishedMember* replaced_primary(const Cluster& seen) {
     if (seen.leader) {

@@ -21,6 +21,9 @@ struct CatchUp {
     std::vector<std::string> warnings;
 };
 
+/// True for a failover that goes on even if its candidate lacks WAL of a running primary.
+bool accepts_candidate_behind(const OperationPlan& plan);
+
 /// The member that a leader change replaces: the leader, or else a primary without the leader lock.
 /// nullptr if there is none.
 const PublishedMember* replaced_primary(const Cluster& seen);

@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
+#include "change/catch_up.hpp"
 #include "change/check_parts.hpp"
 #include "codec/pod_text.hpp"
 
@@ -171,6 +172,24 @@ void check_for_switchover(CheckedChange& change) {
     }
 }
 
+/// A leader that was not queried may well be running, but `await_catch_up` cannot compare with it.
+void check_unlisted_leader(CheckedChange& change) {
+    const auto& holder = change.now.lock_holder;
+    if (!holder || change.now.find(*holder) != nullptr) {
+        return;
+    }
+    const std::string problem = "the source does not list the leader " + in_quotes(*holder) +
+                                ", so it is unknown whether the candidate has received its commits";
+    if (accepts_candidate_behind(change.plan)) {
+        change.doubt(Finding::Kind::old_primary, *holder, problem).loses_data = true;
+        return;
+    }
+    change.refuse(
+        Finding::Kind::old_primary, *holder,
+        problem +
+            ". Use the DCS or the URL of a member as the source, or wait until its lock expires");
+}
+
 void check_old_primaries(CheckedChange& change) {
     const ClusterStatus& now = change.now;
     if (std::string line = advice::starting_line(now); !line.empty()) {
@@ -255,6 +274,7 @@ void check_failover(CheckedChange& change) {
     check_end_of_failsafe(change);
     check_timing(change);
     check_for_switchover(change);
+    check_unlisted_leader(change);
     check_old_primaries(change);
     check_candidate_lag(change);
 }

@@ -1,0 +1,82 @@
+// Registrator lists containers, not members: it can lack the leader, and keep a former one.
+#include <patroni/client.hpp>
+#include <patroni/maintenance.hpp>
+#include <patroni/simulator.hpp>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <string>
+
+namespace patroni::testing {
+namespace {
+
+using namespace std::chrono_literals;
+
+class ListedContainers : public ::testing::Test {
+protected:
+    ListedContainers() { sim_.add_cluster({}); }
+
+    void list(const std::string& member) {
+        const std::string key = "/host:container-" + member;
+        sim_.put(SimulatedStore::etcd2, "/pg-8008" + key + ":8008", sim_.api(member).text());
+        sim_.put(SimulatedStore::etcd2, "/pg-5432" + key + ":5432", sim_.postgres(member).text());
+    }
+    /// Its PostgreSQL keeps running.
+    void lose_patroni_of(const std::string& member) {
+        sim_.hang(member);
+        sim_.fault(member, Fault::refuse());
+        sim_.advance(40s);
+    }
+    ClusterStatus status() const { return Client(seeds_).status(30s).clusters.at(0); }
+
+    Simulator sim_;
+    Seeds seeds_ = Seeds::registrator("etcd://" + sim_.etcd().text() + "/pg-8008").value();
+};
+
+TEST_F(ListedContainers, AFailoverNeedsTheListedLeaderOrTheOverride) {
+    list("pg2");
+    list("pg3");
+    const auto plan_with = [&](bool requires_catch_up) {
+        const FailOver action{
+            .candidate = "pg2", .accept_data_loss = true, .requires_catch_up = requires_catch_up};
+        return Maintenance(seeds_).run(Change{action}, {.dry_run = true}).plan;
+    };
+    const auto names_the_leader = ::testing::HasSubstr("does not list the leader \"pg1\"");
+    EXPECT_THAT(plan_with(true).refusal.value().message, names_the_leader);
+    const OperationPlan overridden = plan_with(false);
+    EXPECT_FALSE(overridden.refusal);
+    EXPECT_THAT(overridden.warnings, ::testing::Contains(names_the_leader));
+}
+
+TEST_F(ListedContainers, TheFirstLeaderMayStillAcceptWrites) {
+    sim_.register_in_etcd("pg");
+    lose_patroni_of("pg1");
+    sim_.promote("pg2");
+    EXPECT_TRUE(status().has_problem(problem_kind::unfenced_leader));
+}
+
+TEST_F(ListedContainers, ALaterLeaderMayStillAcceptWrites) {
+    sim_.register_in_etcd("pg");
+    sim_.promote("pg2");
+    sim_.advance(2h);
+    lose_patroni_of("pg2");
+    sim_.promote("pg3");
+    EXPECT_THAT(
+        status().problems,
+        ::testing::Contains(AllOf(::testing::Field(&ClusterProblem::kind, "unfenced_leader"),
+                                  ::testing::Field(&ClusterProblem::member, "container-pg2"))));
+}
+
+TEST_F(ListedContainers, AStandbyWithoutItsPatroniIsNoFormerLeader) {
+    sim_.register_in_etcd("pg");
+    sim_.promote("pg2");
+    lose_patroni_of("pg3");
+    const ClusterStatus now = status();
+    EXPECT_FALSE(now.has_problem(problem_kind::unfenced_leader));
+    EXPECT_FALSE(now.has_problem(problem_kind::former_leader_unseen));
+}
+
+}  // namespace
+}  // namespace patroni::testing
