@@ -40,6 +40,11 @@ const Event* restart_of(const Course& course) {
     if (loaded == nullptr || is_not_after(start, loaded)) {
         return start;
     }
+    // A Patroni that wakes up also loads the changes that it has missed, after its first HA loop.
+    if (course.evidence.first(k_demotions, {loaded->time - k_slack, loaded->time}, leader) !=
+        nullptr) {
+        return start;
+    }
     const Event* next = course.evidence.first(
         {Kind::leads, Kind::follows, Kind::postgres_down, Kind::demotes_without_lock},
         {loaded->time, loaded->time + k_usual_loop}, leader);

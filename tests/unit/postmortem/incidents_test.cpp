@@ -105,6 +105,17 @@ TEST_F(Chain, TwoPrimariesBeginBeforeTheFirstHeartbeat) {
     EXPECT_EQ(only_incident().two_primaries, 20s);
 }
 
+TEST_F(Chain, AStalledLeaderThatLoadsAChangedConfigurationWasNotKilled) {
+    leads("a", 0, 20);
+    follows("b", "a", 0, 40);
+    promote("b", 50);
+    patroni("a", 80, "Lock owner: b; I am a");
+    patroni("a", 80, "Demoting self (immediate-nolock)");
+    patroni("a", 80.1, "No PostgreSQL configuration items changed, nothing to reload.");
+    patroni("a", 83, k_not_running);
+    EXPECT_EQ(only_incident().cause, "patroni_stalled");
+}
+
 TEST_F(Chain, AStalledLeaderCanGetItsLockBack) {
     leads("a", 0, 20);
     follows("b", "a", 0, 40);
