@@ -200,6 +200,13 @@ bool stops_primary(const Event& stop, const Evidence& evidence) {
                           {stop.time, stop.time + k_lead_time}) != nullptr;
 }
 
+bool has_followed_another(const Outage& outage, const Takeover& takeover,
+                          const Evidence& evidence) {
+    const Span between{outage.first_sign->time + k_slack, takeover.first_sign->time - k_slack};
+    const Event* stream = evidence.last({Kind::streaming}, between, of(outage.leader));
+    return stream != nullptr && stream->timeline > outage.timeline;
+}
+
 std::string former_primary(const Outage& outage, const Evidence& evidence) {
     constexpr auto k_late_demotion = 10min;
     const Takeover& takeover = *outage.takeover;

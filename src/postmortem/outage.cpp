@@ -409,7 +409,8 @@ private:
             link == Link::proven ||
             (!(link == Link::broken && is_own_sign) &&
              is_watched({sign.time, takeover.first_sign->time}, leader_, evidence_));
-        if (!is_end_known || !is_one_failure()) {
+        if (!is_end_known || !is_one_failure() ||
+            has_followed_another(*open_, takeover, evidence_)) {
             return end_after_gap(takeover);
         }
         open_->takeover = takeover;

@@ -86,6 +86,9 @@ bool stops_postgres_too(const Event& event, const Evidence& evidence);
 /// True if the logs prove that this stop was one of a primary.
 bool stops_primary(const Event& stop, const Evidence& evidence);
 
+/// True if the old leader has streamed from a primary that no log shows, before this takeover.
+bool has_followed_another(const Outage& outage, const Takeover& takeover, const Evidence& evidence);
+
 /// Returns the member that shows around this takeover that it was the primary; else it is empty.
 std::string former_primary(const Outage& outage, const Evidence& evidence);
 

@@ -116,6 +116,18 @@ TEST_F(Chain, AStalledLeaderThatLoadsAChangedConfigurationWasNotKilled) {
     EXPECT_EQ(only_incident().cause, "patroni_stalled");
 }
 
+TEST_F(Chain, AnOldLeaderThatStreamsHasASuccessor) {
+    postgres("a", 0, k_ready);
+    postgres("a", 60, "received immediate shutdown request");
+    postgres("a", 65, "entering standby mode");
+    postgres("a", 65, "started streaming WAL from primary at 0/5000000 on timeline 2");
+    postgres("a", 150, "received promote request");
+    postgres("a", 150.1, k_ready);
+    for (const Incident& incident : report().incidents) {
+        EXPECT_EQ(incident.writes_down, std::nullopt);
+    }
+}
+
 TEST_F(Chain, AStalledLeaderCanGetItsLockBack) {
     leads("a", 0, 20);
     follows("b", "a", 0, 40);
