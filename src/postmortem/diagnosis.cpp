@@ -54,7 +54,7 @@ const std::vector<Rule>& indications() {
          {stopped, switchover, manual_failover, restarted, stopped_by_hand, dcs_unreachable,
           isolated, dcs_down, cluster_demoted}},
         {clue::api_silent_before_stop, {stalled, stopped, dcs_unreachable, dcs_down}},
-        {clue::api_unreachable, {host_lost, isolated, stalled, stopped}},
+        {clue::api_unreachable, {host_lost, isolated, stalled, stopped, dcs_down}},
         {clue::api_refused, {killed, stopped, host_lost, isolated}},
         {clue::election_on_request, {switchover, manual_failover}},
         // A host can take a node of the DCS along.
