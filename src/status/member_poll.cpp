@@ -3,6 +3,7 @@
 #include "base/wall_now.hpp"
 #include "codec/gone_members.hpp"
 #include "dcs/find_endpoints.hpp"
+#include "status/port_probe.hpp"
 #include "status/stall_check.hpp"
 #include "transport/connect_limit.hpp"
 
@@ -413,7 +414,27 @@ void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen)
         if (is_silent) {
             return end(seed_error_);
         }
-        check_stalls();
+        check_gone_standbys();
+    }
+}
+
+/// Only its port shows whether a standby without Patroni can still confirm commits.
+void MemberPoll::check_gone_standbys() {
+    const auto standbys = is_cancelled_ ? std::vector<GoneMember*>()
+                                        : awaited_gone_members(discovery_, observations_);
+    if (standbys.empty()) {
+        return check_stalls();
+    }
+    pending_ = standbys.size();
+    for (GoneMember* standby : standbys) {
+        operations_.push_back(check_postgres_port(
+            http_, *standby->postgres, PortDepth::listener, port_timeout_until(request_.deadline),
+            [this, owner = owner_.lock(), standby](const PostgresPort& port) {
+                standby->postgres_listens = port.listens;
+                if (--pending_ == 0) {
+                    check_stalls();
+                }
+            }));
     }
 }
 

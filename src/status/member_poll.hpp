@@ -86,6 +86,7 @@ private:
     std::optional<HostPort> postgres_of(const DiscoveredMember& member) const;
     bool needs_hang_check(const DiscoveredMember& member) const;
     void on_observation(std::size_t index, topology::Observation&& seen);
+    void check_gone_standbys();
     void check_stalls();
     void end(std::optional<Error> error);
 

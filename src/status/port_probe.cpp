@@ -137,6 +137,11 @@ Operation probe_once(transport::HttpClient& http, const HostPort& address, PortR
 
 }  // namespace
 
+milliseconds port_timeout_until(transport::SteadyTime deadline) {
+    const auto left = std::chrono::ceil<milliseconds>(deadline - std::chrono::steady_clock::now());
+    return std::clamp(left / 2, milliseconds(1), k_port_timeout);
+}
+
 PortDepth port_depth_for(const DiscoveredMember& member) {
     const bool may_have_led = member.led_by.empty() || member.led_by == member.name;
     return member.seen_at && may_have_led ? PortDepth::login : PortDepth::listener;

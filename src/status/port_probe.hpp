@@ -41,6 +41,9 @@ enum class PortDepth {
     login,  ///< A server that listens gets a second connection, with `PortRequest::login`.
 };
 
+/// `k_port_timeout`, or less if the deadline is near.
+std::chrono::milliseconds port_timeout_until(transport::SteadyTime deadline);
+
 /// A listening port is not a writable server. That matters for a former leader.
 PortDepth port_depth_for(const DiscoveredMember& member);
 

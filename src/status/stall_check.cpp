@@ -218,6 +218,29 @@ std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& 
     return behind;
 }
 
+std::vector<GoneMember*> awaited_gone_members(Discovery& discovery,
+                                              const std::vector<Observation>& observations) {
+    std::vector<GoneMember*> awaited;
+    const auto add_from = [&](std::vector<GoneMember>& all) {
+        for (GoneMember& gone : all) {
+            const auto waits_for_it = [&](const Observation& seen) {
+                return seen.answer && Primary(*seen.answer).waits_for(gone.name);
+            };
+            if (gone.postgres && !gone.may_have_led &&
+                std::ranges::any_of(observations, waits_for_it)) {
+                awaited.push_back(&gone);
+            }
+        }
+    };
+    for (auto& [scope, cluster] : discovery.clusters) {
+        add_from(cluster.gone);
+    }
+    if (discovery.seed_overview) {
+        add_from(discovery.seed_overview->gone);
+    }
+    return awaited;
+}
+
 Operation check_for_stalls(transport::HttpClient& http, rest::MemberAccess access,
                            const std::vector<DiscoveredMember>& members,
                            std::vector<Observation>& observations,

@@ -24,6 +24,11 @@ struct StandbyBehind {
 std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& members,
                                            const std::vector<topology::Observation>& observations);
 
+/// Returns the members without a member key that a primary still lists as synchronous standbys, and
+/// whose port was not checked. The pointers are into `discovery`.
+std::vector<GoneMember*> awaited_gone_members(
+    Discovery& discovery, const std::vector<topology::Observation>& observations);
+
 /// Finds standbys behind a broken connection. They report `streaming` until `wal_receiver_timeout`,
 /// and commits wait for them. Also finds those whose replay has stopped.
 ///

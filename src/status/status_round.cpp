@@ -366,10 +366,8 @@ void StatusRound::check_former_leaders(std::size_t overview) {
             continue;
         }
         ++pending_;
-        const auto left = std::chrono::ceil<milliseconds>(deadline_ - steady_clock::now()) / 2;
         operations_.push_back(check_postgres_port(
-            http_, *gone[index].postgres, PortDepth::login,
-            std::clamp(left, milliseconds(1), k_port_timeout),
+            http_, *gone[index].postgres, PortDepth::login, port_timeout_until(deadline_),
             [self = shared_from_this(), overview, index](PostgresPort port) {
                 GoneMember& member = self->overviews_[overview].overview->gone[index];
                 member.postgres_listens = port.listens;

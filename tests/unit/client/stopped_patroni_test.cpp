@@ -4,6 +4,7 @@
 #include "topology/live_cluster.hpp"
 #include "unit/client/listed.hpp"
 
+#include <patroni/client.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/pool_guard.hpp>
 #include <patroni/simulator.hpp>
@@ -127,6 +128,22 @@ INSTANTIATE_TEST_SUITE_P(Of, PatroniOfAHungPostgres,
                          ::testing::Values(std::tuple("api", "4.1"),
                                            std::tuple("registrator", "4.1")),
                          [](const auto& tested) { return std::get<0>(tested.param); });
+
+// Found by tests/chaos, seed 1075743.
+TEST(StandbyWithoutPatroni, IsNotReportedAsDownWhileItsPortResponds) {
+    Simulator sim;
+    sim.add_cluster({.members = {"pg1", "pg2"}});
+    sim.sync_mode(SimulatedSync::sync);
+    sim.advance(20s);
+    Client client(Seeds::etcd3(sim.etcd().text()).value());
+    ASSERT_EQ(client.status(30s).clusters.at(0).verdict, Verdict::ok);
+    sim.fault("pg2", Fault::refuse());
+    sim.remove(SimulatedStore::etcd3, "/service/batman/members/pg2");
+    const ClusterStatus status = client.status(30s).clusters.at(0);
+    EXPECT_EQ(status.find("pg2")->role, Role::gone);
+    EXPECT_EQ(status.find("pg2")->postgres_listens, true);
+    EXPECT_FALSE(status.has_problem(problem_kind::standby_unseen));
+}
 
 TEST(MembersOfASeed, AreKnownAlthoughItsFirstResponseFailed) {
     const IdleClock idle_clock;
