@@ -1,5 +1,6 @@
 #include "console/watch/proven_downtime.hpp"
 
+#include "settings/member_tags.hpp"
 #include "topology/lag.hpp"
 
 #include <algorithm>
@@ -43,6 +44,12 @@ WallTime first_request(const ClusterStatus& status, WallTime now) {
 bool may_be_streaming(const MemberHealth& member) {
     return member.observed_at && (!patroni::topology::tells_replication(member) ||
                                   member.replication_state == "streaming");
+}
+
+/// True if it replays each commit at once.
+bool is_witness(const MemberHealth& member) {
+    return may_be_streaming(member) && member.replayed_at &&
+           !patroni::settings::may_be_delayed(member.tags);
 }
 
 /// True if a commit needs a standby, and all synchronous standbys report their last commit.
@@ -189,7 +196,9 @@ bool ProvenDowntime::may_accept_writes(const ClusterStatus& status, const Member
 bool ProvenDowntime::do_standbys_see_all_commits(const ClusterStatus& status) const {
     const MemberHealth& primary = *status.find(primary_.name);
     if (primary.observed_at) {
-        return primary.state == "unknown" || (status.sync && status.sync->may_block_commits);
+        const bool may_be_blocked = status.sync && status.sync->may_block_commits;
+        return primary.state == "unknown" ||
+               (may_be_blocked && std::ranges::any_of(status.members, is_witness));
     }
     // After a restart of the primary, its standbys reconnect up to 5 s later.
     const bool has_witness = std::ranges::any_of(status.members, may_be_streaming);

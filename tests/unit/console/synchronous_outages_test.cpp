@@ -316,6 +316,19 @@ TEST_F(Outages, IncludeAHungStandbyThatIsTheOnlyOne) {
     EXPECT_EQ(outage.limits.at_most, seconds(12) + WriteMeter::k_margin);
 }
 
+// Found by tests/chaos, seed 1075743.
+TEST_F(Outages, AreNotProvenByAStandbyThatDoesNotStream) {
+    script.stop_streaming();
+    begin_busy_synchronous_mode();
+    script.respond("pg2", "hung");
+    poll_each_second(11);
+    script.respond("pg2", "replica");
+    script.remove("sync");
+    script.key("config", "{}");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, seconds(0));
+}
+
 TEST_F(Outages, DoNotBeginIfCommitsArriveWhileThePrimaryRespondsLate) {
     begin_busy_synchronous_mode();
     script.respond("pg2", "hung");
