@@ -111,12 +111,12 @@ def gap_of(record, entry, entries, gaps):
     return max((gap for gap in gaps if overlap(gap) >= -SPREAD), key=overlap, default=None)
 
 
-def joined(gaps, entries):
-    """Joins the gaps that one entry covers, if the writes between them fit between two polls."""
+def joined(record, gaps, entries):
+    """Joins the gaps that one entry covers, if the writes between them fit between two polls, or if the console was cut off then."""
     found = []
     for gap in gaps:
         last = found[-1] if found else None
-        is_close = last and gap.begin - last.end < BUSY_POLL
+        is_close = last and (gap.begin - last.end < BUSY_POLL or is_console_cut_off(record, last.end))
         near = [entry for entry in entries if is_close and entry.begin < gap.end and last.begin < entry.end]
         if len(near) == 1 and near[0].begin < last.end and gap.begin < near[0].end:
             longest_part = max(last.longest_part or last.seconds, gap.seconds)
@@ -393,7 +393,7 @@ def describe(record, gap):
 def pairs_of(record):
     """Returns each (gap, entries). An entry without an outage has the gap None."""
     recorded = recorded_entries(record)
-    gaps = [part for gap in joined(true_gaps(record), recorded) for part in split_at_failed_promotion(record, gap, recorded)]
+    gaps = [part for gap in joined(record, true_gaps(record), recorded) for part in split_at_failed_promotion(record, gap, recorded)]
     matches = [(gap_of(record, entry, recorded, gaps), entry) for entry in recorded]
     pairs = [(gap, [entry for match, entry in matches if match == gap]) for gap in gaps]
     pairs = [(gap, entries) for gap, entries in pairs if entries or gap.seconds > PRECISION]  # In a split brain, the server alternates.
