@@ -318,8 +318,8 @@ TEST_F(Outages, IncludeAHungStandbyThatIsTheOnlyOne) {
 
 // Found by tests/chaos, seed 1075743.
 TEST_F(Outages, AreNotProvenByAStandbyThatDoesNotStream) {
-    script.stop_streaming();
     begin_busy_synchronous_mode();
+    script.stop_streaming();
     script.respond("pg2", "hung");
     poll_each_second(11);
     script.respond("pg2", "replica");
