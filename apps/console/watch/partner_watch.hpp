@@ -1,6 +1,7 @@
 #pragma once
 
 #include "console/watch/watched_store.hpp"
+#include "topology/partners.hpp"
 
 #include <patroni/status.hpp>
 
@@ -27,8 +28,16 @@ public:
 private:
     using Place = std::pair<WatchedStore*, WatchedStore::Name>;
 
+    /// The clusters with one system identifier. Thousands can come from one image.
+    struct Copies {
+        std::map<std::string, std::set<Place>> by_scope;
+        std::set<Place> standby_clusters;
+    };
+
+    std::set<Place> possible_partners(Copies& copies, const patroni::topology::SeenCluster& own);
+
     std::vector<patroni::Partnership> known_;
-    std::map<std::string, std::set<Place>> places_;  ///< By system identifier.
+    std::map<std::string, Copies> copies_;  ///< By system identifier.
 };
 
 }  // namespace console
