@@ -9,6 +9,7 @@
 #include "topology/published_status.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <numeric>
 #include <set>
 #include <span>
@@ -398,12 +399,16 @@ std::optional<Discovery> StatusRound::complete_identities() {
         return std::nullopt;
     }
     bool has_overview = false;
+    std::vector<DiscoveredMember> records;
     for (const auto& answer : overviews_) {
         if (answer.overview) {
             has_overview = true;
-            topology::add_published(memory_->poll.published, members_.discovery(),
-                                    discovery::members_of_overview({}, *answer.overview).members);
+            std::ranges::move(discovery::members_of_overview({}, *answer.overview).members,
+                              std::back_inserter(records));
         }
+    }
+    if (has_overview) {
+        topology::add_published(memory_->poll.published, members_.discovery(), records);
     }
     if (has_overview && !uses_member_names_) {
         return std::nullopt;
