@@ -115,7 +115,8 @@ struct MemberHealth {
     bool takes_over_without_loss = false;
     /// True if this synchronous standby reports `streaming`, but has received nothing for a second
     /// although the primary has more WAL. Its connection is probably broken. nullopt if it lacks
-    /// WAL, and the check could not be completed in time.
+    /// WAL, and the check could not be completed in time. A standby whose name in Patroni is
+    /// unknown is checked too, because it may be the synchronous one.
     std::optional<bool> is_stalled = false;
     /// True if its PostgreSQL accepts connections but does not respond. Patroni was not queried
     /// then, because the request would block its REST API. False if that was not checked.

@@ -187,7 +187,8 @@ void check_unlisted_leader(CheckedChange& change) {
     change.refuse(
         Finding::Kind::old_primary, *holder,
         problem +
-            ". Use the DCS or the URL of a member as the source, or wait until its lock expires");
+            ". Use the DCS or the URL of a member as the source. If the leader is down, wait "
+            "until its lock expires");
 }
 
 void check_old_primaries(CheckedChange& change) {

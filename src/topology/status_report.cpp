@@ -242,15 +242,15 @@ private:
             std::ranges::any_of(status_.members, [](const MemberHealth& one) {
                 return one.role == Role::gone && one.may_have_led && !one.postgres;
             });
-        // Such a connection can show that the member is a standby.
-        const bool may_be_streaming = has_connection_without_member(status_);
+        // Such a connection can be that of a member without a name, which is a standby then.
+        const bool may_unnamed_have_led =
+            (has_unknown_recent_leader_ || has_leader_without_address) &&
+            !has_connection_without_member(status_);
         for (MemberHealth& member : status_.members) {
             if (!member.error || member.role_source != FactSource::none) {
                 continue;
             }
-            const bool is_unnamed = member.patroni_name.empty();
-            if (!(is_unnamed && may_be_streaming) &&
-                (has_unknown_recent_leader_ || (is_unnamed && has_leader_without_address))) {
+            if (member.patroni_name.empty() ? may_unnamed_have_led : has_unknown_recent_leader_) {
                 member.may_have_led = true;
             }
         }
