@@ -4,6 +4,7 @@ import contextlib
 import io
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -12,6 +13,7 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "scripts/lib/suite"))
 
+from inputs import SAVED_RESULTS
 from jobs import Job, Load, Step
 from results import Verdict, judge
 from schedule import fits
@@ -151,6 +153,33 @@ class Runs(unittest.TestCase):
         for record in (FOLDER / "records").iterdir():
             record.write_text('[{"verdict": "pas')
         self.assertFalse(Session().has_passed(step))
+
+    def saved_and_forgotten(self, *steps):
+        """Leaves what another checkout of the same commit has."""
+        pathlib.Path(SAVED_RESULTS).parent.mkdir()
+        self.last_line_of(*steps)
+        Session().save(list(steps))
+        shutil.rmtree(FOLDER)
+
+    def test_saved_results_hold_in_another_checkout_with_the_same_sources(self):
+        steps = [Step("a", "true", Load.WAITS, reads=("*",)), Step("b", "false", Load.WAITS)]
+        self.saved_and_forgotten(*steps)
+        self.assertEqual([Session().has_passed(step) for step in steps], [True, False])
+        pathlib.Path("source.cpp").write_text("2")
+        self.assertFalse(Session().has_passed(steps[0]))
+
+    def test_a_later_failure_outweighs_a_saved_result(self):
+        step = Step("a", "mkdir build/ran", Load.WAITS)
+        self.saved_and_forgotten(step)
+        self.last_line_of(step)
+        self.assertFalse(Session().has_passed(step))
+
+    def test_damaged_saved_results_prove_nothing(self):
+        step = Step("a", "true", Load.WAITS)
+        self.saved_and_forgotten(step)
+        for text in ("{", "[]", "null"):
+            pathlib.Path(SAVED_RESULTS).write_text(text)
+            self.assertFalse(Session().has_passed(step))
 
     def test_an_interrupted_run_stops_its_jobs_and_keeps_its_results(self):
         first = Step("a", "true", Load.COMPILES)

@@ -9,6 +9,8 @@ import subprocess
 
 from jobs import Job, Step
 
+SAVED_RESULTS = "tests/results.json"  # No step depends on it.
+
 # Only a step that names one of these files depends on it. Every step depends on all other files.
 # So a new directory causes needless runs at worst. In a pattern, * also matches a slash.
 SPECIFIC = (
@@ -48,7 +50,7 @@ class Sources:
 
     def __init__(self, root: pathlib.Path) -> None:
         listed = subprocess.run(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], cwd=root, stdout=subprocess.PIPE, check=True)
-        paths = sorted(set(os.fsdecode(listed.stdout).split("\0")))
+        paths = sorted(set(os.fsdecode(listed.stdout).split("\0")) - {SAVED_RESULTS})
         self._hashes = {path: content_hash(root / path) for path in paths if (root / path).is_file() or (root / path).is_symlink()}
         self._changed_at = {path: (root / path).lstat().st_ctime_ns for path in self._hashes}
 

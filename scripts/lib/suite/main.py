@@ -11,6 +11,7 @@ import subprocess
 import sys
 
 import parts
+from inputs import SAVED_RESULTS
 from jobs import Step
 from session import Session
 
@@ -31,6 +32,7 @@ def argument_parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser("scripts/test", description=__doc__, epilog=help_for_parts(), formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--full", action="store_true", help="run what a release needs, except the steps that have passed for these sources")
     parser.add_argument("--status", action="store_true", help="list what --full would run, and exit with 1 if anything is missing")
+    parser.add_argument("--save", action="store_true", help=f"write the results of --full to {SAVED_RESULTS}, so that another checkout can continue")
     parser.add_argument("--sanitize", action="store_true", help="test the build with the address and undefined behaviour sanitizers")
     parser.add_argument("--no-install", action="store_true", help="install nothing. A test without its servers is skipped")
     parser.add_argument("names", nargs="*", metavar="PART", help="run only these parts or steps")
@@ -60,7 +62,10 @@ def install_packages(names: list[str]) -> bool:
 def main() -> int:
     parser = argument_parser()
     arguments = parser.parse_intermixed_args()
-    is_full = arguments.full or arguments.status
+    if arguments.save and (arguments.names or arguments.full):
+        parser.error("--save runs nothing, and writes the results of all parts. Use it alone")
+    only_reports = arguments.status or arguments.save
+    is_full = arguments.full or only_reports
     names = arguments.names or [part.__name__ for part in (parts.FULL if is_full else parts.DEFAULT)]
     sanitizes = is_full or arguments.sanitize or "ci" in names
     options = parts.Options("asan" if sanitizes else "dev", is_full)
@@ -68,7 +73,7 @@ def main() -> int:
         parser.error(f"{unknown[0]} is not a part. scripts/test --help lists them")
 
     session = Session()
-    can_install = not arguments.no_install and not arguments.status
+    can_install = not arguments.no_install and not only_reports
     if can_install and not install_packages(names):
         session.note_failure("packages", "scripts/install-dependencies failed")
         session.print_summary()
@@ -80,6 +85,10 @@ def main() -> int:
             parser.error(f"{name} is not a step")
         steps += [step for step in found if step not in steps]
 
+    if arguments.save:
+        session.save(steps)
+        session.print_status(steps)
+        return 0
     if arguments.status:
         return 0 if session.print_status(steps) else 1
     processors = int(os.environ["CMAKE_BUILD_PARALLEL_LEVEL"])

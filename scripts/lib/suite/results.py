@@ -5,6 +5,7 @@ import enum
 import json
 import pathlib
 import re
+from typing import Any
 
 from inputs import matches
 
@@ -55,18 +56,29 @@ def judge(code: int, output: str, may_skip: tuple[str, ...] = ()) -> Result:
     return result
 
 
-class Records:
-    """All results of each step, in a file that is named after the hash of its inputs."""
+def read_json(path: pathlib.Path) -> Any:
+    """Returns None for a file that is missing or damaged."""
+    try:
+        return json.loads(path.read_text(encoding="utf-8"))
+    except (FileNotFoundError, ValueError):
+        return None
 
-    def __init__(self, folder: pathlib.Path) -> None:
-        self._folder = folder
+
+class Records:
+    """All results of each step, in a file that is named after the hash of its inputs.
+
+    A step without such a file has the results that another checkout has saved for the same hash.
+    """
+
+    def __init__(self, folder: pathlib.Path, saved: pathlib.Path) -> None:
+        self._folder, self._saved = folder, saved
 
     def of(self, inputs: str) -> list[Result]:
         """Returns the results in order. A damaged file proves nothing, so it has none."""
         try:
-            stored = json.loads(self._file(inputs).read_text(encoding="utf-8"))
+            stored = read_json(self._file(inputs)) if self._file(inputs).exists() else read_json(self._saved)[inputs]["results"]
             return [Result(**one | {"verdict": Verdict(one["verdict"]), "reasons": tuple(one["reasons"])}) for one in stored]
-        except (FileNotFoundError, ValueError, TypeError, KeyError):
+        except (ValueError, TypeError, KeyError):
             return []
 
     def has_passed(self, inputs: str) -> bool:
@@ -78,6 +90,15 @@ class Records:
         draft = self._file(inputs).with_suffix(".new")
         draft.write_text(json.dumps([dataclasses.asdict(one) for one in [*self.of(inputs), result]], indent=1), encoding="utf-8")
         draft.replace(self._file(inputs))
+
+    def save(self, inputs_by_step: dict[str, str]) -> None:
+        """Replaces the saved results with those of these steps, one step on each line. Failures are saved too."""
+        lines = []
+        for name, inputs in inputs_by_step.items():
+            if results := self.of(inputs):
+                entry = {"step": name, "results": [dataclasses.asdict(one) for one in results]}
+                lines.append(f'"{inputs}": {json.dumps(entry)}')
+        self._saved.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
 
     def _file(self, inputs: str) -> pathlib.Path:
         return self._folder / f"{inputs}.json"

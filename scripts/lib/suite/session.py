@@ -7,7 +7,7 @@ import signal
 import time
 from collections.abc import Iterator
 
-from inputs import Sources
+from inputs import SAVED_RESULTS, Sources
 from jobs import Job, Load, Step, with_needs
 from results import Records, Result, Verdict, not_run
 from schedule import Process, Schedule
@@ -53,7 +53,7 @@ class Session:
 
     def __init__(self) -> None:
         self._sources = Sources(pathlib.Path.cwd())
-        self._records = Records(FOLDER / "records")
+        self._records = Records(FOLDER / "records", pathlib.Path(SAVED_RESULTS))
         self._results: dict[Job, Result] = {}
         self._printed_at = time.monotonic()
 
@@ -71,6 +71,10 @@ class Session:
         else:
             print(f"All {len(steps)} steps have passed for these sources.")
         return not missing
+
+    def save(self, steps: list[Step]) -> None:
+        """Writes the results for these sources to a file that can be committed."""
+        self._records.save({step.name: self._sources.hash_for(step) for step in steps})
 
     def run(self, steps: list[Step], can_install: bool, processors: int) -> None:
         """Runs the steps, and the builds and installations that they need."""
