@@ -2,6 +2,7 @@
 #include "advice/candidate_choice.hpp"
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
+#include "base/own_name.hpp"
 #include "base/text.hpp"
 #include "change/catch_up.hpp"
 #include "change/check_parts.hpp"
@@ -172,23 +173,41 @@ void check_for_switchover(CheckedChange& change) {
     }
 }
 
+/// Empty if the leader, or a member that may be the leader, is among those that were queried.
+std::string why_leader_is_missing(const ClusterStatus& now) {
+    if (now.lock_holder) {
+        return find_by_own_name(now, *now.lock_holder) != nullptr
+                   ? ""
+                   : "the leader " + in_quotes(*now.lock_holder) +
+                         " did not respond, or the source does not list it";
+    }
+    const bool has_only_replicas = std::ranges::all_of(now.members, [](const MemberHealth& one) {
+        return advice::is_responding(one) && one.role == Role::replica;
+    });
+    return now.lock_source == FactSource::none && has_only_replicas
+               ? "the source lists only replicas, and the leader lock was not read"
+               : "";
+}
+
 /// A leader that was not queried may well be running, but `await_catch_up` cannot compare with it.
 void check_unlisted_leader(CheckedChange& change) {
-    const auto& holder = change.now.lock_holder;
-    if (!holder || change.now.find(*holder) != nullptr) {
+    const std::string reason = why_leader_is_missing(change.now);
+    if (reason.empty()) {
         return;
     }
-    const std::string problem = "the source does not list the leader " + in_quotes(*holder) +
-                                ", so it is unknown whether the candidate has received its commits";
+    const std::string holder = change.now.lock_holder.value_or("");
+    const std::string problem =
+        reason + ", so it is unknown whether the candidate has received all commits";
     if (accepts_candidate_behind(change.plan)) {
-        change.doubt(Finding::Kind::old_primary, *holder, problem).loses_data = true;
+        change.doubt(Finding::Kind::old_primary, holder, problem).loses_data = true;
         return;
     }
-    change.refuse(
-        Finding::Kind::old_primary, *holder,
-        problem +
-            ". Use the DCS or the URL of a member as the source. If the leader is down, wait "
-            "until its lock expires");
+    change
+        .refuse(Finding::Kind::old_primary, holder,
+                problem +
+                    ". Use the DCS as the source. If the leader is down, you can also wait "
+                    "until its lock expires")
+        .loses_data = true;
 }
 
 void check_old_primaries(CheckedChange& change) {

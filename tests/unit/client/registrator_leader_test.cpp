@@ -13,13 +13,15 @@ namespace patroni::testing {
 namespace {
 
 using namespace std::chrono_literals;
+using ::testing::HasSubstr;
 
 class ListedContainers : public ::testing::Test {
 protected:
-    ListedContainers() { sim_.add_cluster({}); }
+    explicit ListedContainers(const SimulatedCluster& cluster = {}) { sim_.add_cluster(cluster); }
 
-    void list(const std::string& member) {
-        const std::string key = "/host:container-" + member;
+    void list(const std::string& member) { list_as(member, "container-" + member); }
+    void list_as(const std::string& member, const std::string& container) {
+        const std::string key = "/host:" + container;
         sim_.put(SimulatedStore::etcd2, "/pg-8008" + key + ":8008", sim_.api(member).text());
         sim_.put(SimulatedStore::etcd2, "/pg-5432" + key + ":5432", sim_.postgres(member).text());
     }
@@ -29,25 +31,44 @@ protected:
         sim_.fault(member, Fault::refuse());
         sim_.advance(40s);
     }
+    OperationPlan plan_failover(bool requires_catch_up) const {
+        const FailOver action{
+            .candidate = "pg2", .accept_data_loss = true, .requires_catch_up = requires_catch_up};
+        return Maintenance(seeds_).run(Change{action}, {.dry_run = true}).plan;
+    }
     ClusterStatus status() const { return Client(seeds_).status(30s).clusters.at(0); }
 
     Simulator sim_;
     Seeds seeds_ = Seeds::registrator("etcd://" + sim_.etcd().text() + "/pg-8008").value();
 };
 
+/// This version has no `GET /cluster`.
+class ContainersOfOldPatroni : public ListedContainers {
+protected:
+    ContainersOfOldPatroni() : ListedContainers({.patroni_version = "0.90"}) {}
+};
+
 TEST_F(ListedContainers, AFailoverNeedsTheListedLeaderOrTheOverride) {
     list("pg2");
     list("pg3");
-    const auto plan_with = [&](bool requires_catch_up) {
-        const FailOver action{
-            .candidate = "pg2", .accept_data_loss = true, .requires_catch_up = requires_catch_up};
-        return Maintenance(seeds_).run(Change{action}, {.dry_run = true}).plan;
-    };
-    const auto names_the_leader = ::testing::HasSubstr("does not list the leader \"pg1\"");
-    EXPECT_THAT(plan_with(true).refusal.value().message, names_the_leader);
-    const OperationPlan overridden = plan_with(false);
+    const auto names_the_leader = HasSubstr("the leader \"pg1\" did not respond");
+    EXPECT_THAT(plan_failover(true).refusal.value().message, names_the_leader);
+    const OperationPlan overridden = plan_failover(false);
     EXPECT_FALSE(overridden.refusal);
     EXPECT_THAT(overridden.warnings, ::testing::Contains(names_the_leader));
+}
+
+TEST_F(ListedContainers, AContainerWithTheNameOfTheLeaderIsNotTheLeader) {
+    list("pg2");
+    list_as("pg3", "pg1");
+    EXPECT_THAT(plan_failover(true).refusal.value().message, HasSubstr("the leader \"pg1\""));
+}
+
+TEST_F(ContainersOfOldPatroni, AFailoverNeedsAListedPrimaryIfTheLockIsUnknown) {
+    list("pg2");
+    list("pg3");
+    EXPECT_THAT(plan_failover(true).refusal.value().message, HasSubstr("lists only replicas"));
+    EXPECT_FALSE(plan_failover(false).refusal);
 }
 
 TEST_F(ListedContainers, TheFirstLeaderMayStillAcceptWrites) {
