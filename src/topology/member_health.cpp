@@ -155,9 +155,11 @@ MemberHealth describe_gone(const GoneMember& gone, const std::string& scope,
 std::optional<bool> is_connection_of(const MemberHealth& member,
                                      const ReplicationConnection& standby,
                                      const MemberHealth& upstream) {
-    if (!has_name_of(standby, member)) {
-        return false;
-    }
+    return has_name_of(standby, member) ? has_address_of(member, standby, upstream) : false;
+}
+
+std::optional<bool> has_address_of(const MemberHealth& member, const ReplicationConnection& standby,
+                                   const MemberHealth& upstream) {
     if (!standby.client_address) {  // A Unix-domain socket: both run on the same host.
         return member.postgres && upstream.postgres
                    ? std::optional(member.postgres->host == upstream.postgres->host)

@@ -25,6 +25,10 @@ std::optional<bool> is_connection_of(const MemberHealth& member,
                                      const ReplicationConnection& standby,
                                      const MemberHealth& upstream);
 
+/// The same without the comparison of names.
+std::optional<bool> has_address_of(const MemberHealth& member, const ReplicationConnection& standby,
+                                   const MemberHealth& upstream);
+
 bool is_silent(const Error& error);
 /// True if its REST API is reachable, but the TLS handshake failed.
 bool has_tls_error(const MemberHealth& member);

@@ -82,15 +82,21 @@ const Cluster* stored_cluster(const Group& group, const Discovery& discovery) {
     return is_same ? &found->second : nullptr;
 }
 
-bool has_connection_without_member(const ClusterStatus& cluster) {
+/// True if a connection that belongs to no other member may come from the address of `unnamed`.
+bool may_be_streaming(const MemberHealth& unnamed, const ClusterStatus& cluster) {
     const auto is_of_member = [&](const ReplicationConnection& standby) {
         return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
             return member.role != Role::gone && has_name_of(standby, member);
         });
     };
-    return !std::ranges::all_of(cluster.members, [&](const MemberHealth& upstream) {
-        return std::ranges::all_of(upstream.replication, is_of_member);
-    });
+    for (const MemberHealth& upstream : cluster.members) {
+        for (const ReplicationConnection& standby : upstream.replication) {
+            if (!is_of_member(standby) && has_address_of(unnamed, standby, upstream) != false) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
 class ClusterReport {
@@ -242,16 +248,14 @@ private:
             std::ranges::any_of(status_.members, [](const MemberHealth& one) {
                 return one.role == Role::gone && one.may_have_led && !one.postgres;
             });
-        // Such a connection can be that of a member without a name, which is a standby then.
-        const bool may_unnamed_have_led =
-            (has_unknown_recent_leader_ || has_leader_without_address) &&
-            !has_connection_without_member(status_);
         for (MemberHealth& member : status_.members) {
             if (!member.error || member.role_source != FactSource::none) {
                 continue;
             }
-            if (member.patroni_name.empty() ? may_unnamed_have_led : has_unknown_recent_leader_) {
-                member.may_have_led = true;
+            if (!member.patroni_name.empty()) {
+                member.may_have_led |= has_unknown_recent_leader_;
+            } else if (has_unknown_recent_leader_ || has_leader_without_address) {
+                member.may_have_led |= !may_be_streaming(member, status_);
             }
         }
     }

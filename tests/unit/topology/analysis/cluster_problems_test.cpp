@@ -108,6 +108,25 @@ TEST(FencingProblems, FormerLeaderMayAcceptWrites) {
         << "it is a standby, and only its Patroni hangs";
 }
 
+TEST(FencingProblems, BackupStreamHidesNoUnnamedFormerLeader) {
+    Picture picture;
+    picture.answers("p", primary_at(5))
+        .add({.name = {},
+              .scope = "demo",
+              .api = {},
+              .postgres = HostPort{"10.0.0.2", 5432},
+              .registrator = {}},
+             Error{.kind = ErrorKind::connect_refused})
+        .overview(0, overview_of({published("p", Role::primary)}));
+    picture.overviews[0].has_unknown_recent_leader = true;
+    picture.observations[1].postgres_listens = true;
+    auto& streams = picture.observations[0].answer->replication;
+    streams = {{"barman", "replicator", "10.0.0.9", "streaming", "async", 0}};
+    EXPECT_TRUE(picture.only().has_problem(problem_kind::unfenced_leader));
+    streams[0].client_address = "10.0.0.2";
+    EXPECT_FALSE(picture.only().has_problem(problem_kind::unfenced_leader)) << "it is a standby";
+}
+
 TEST(FencingProblems, StandbyOfTheSameNameIsAnotherServer) {
     auto picture = two_members("{}");
     cluster_in(picture).gone = {{.name = "old",
