@@ -42,6 +42,21 @@ std::string slot_effect(const ClusterFacts& cluster, const ServerFacts& leader) 
                : disk_text(cluster, leader);
 }
 
+std::string slot_remedy(const ClusterFacts& cluster, const Slot& slot) {
+    // A list or registrator cannot tell Patroni's name of a member whose key has expired.
+    const auto unnamed = std::ranges::find_if(cluster.status.members, [](const MemberHealth& one) {
+        return one.error && one.patroni_name.empty();
+    });
+    if (!slot.is_logical && unnamed != cluster.status.members.end()) {
+        return "The slot may belong to " + escape_untrusted(unnamed->name) +
+               ", which does not respond. Start that member first";
+    }
+    return "Start the consumer of the slot. If it is no longer needed, remove the slot from slots "
+           "with patctl edit-config. If it is in ignore_slots, run SELECT "
+           "pg_drop_replication_slot('" +
+           escape_untrusted(slot.name) + "')";
+}
+
 Finding inactive_slot(const ClusterFacts& cluster, const ServerFacts& leader, const Slot& slot) {
     const std::string name = escape_untrusted(slot.name);
     const std::string kind = slot.is_logical ? "logical replication slot " : "replication slot ";
@@ -54,11 +69,7 @@ Finding inactive_slot(const ClusterFacts& cluster, const ServerFacts& leader, co
             .severity = is_large || is_lost ? std::optional(Severity::warning) : std::nullopt,
             .member = leader.member,
             .effect = is_lost ? "Its consumer cannot continue" : slot_effect(cluster, leader),
-            .remedy =
-                "Start the consumer of the slot. If it is no longer needed, remove the slot "
-                "from slots with patctl edit-config. If it is in ignore_slots, run SELECT "
-                "pg_drop_replication_slot('" +
-                name + "')"};
+            .remedy = slot_remedy(cluster, slot)};
 }
 
 /// The problems of a missing member are reported with that member.

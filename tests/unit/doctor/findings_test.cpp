@@ -127,6 +127,15 @@ TEST_F(Findings, TheSlotOfAContainerHasItsNameInPatroni) {
     EXPECT_THAT(capacity_findings(cluster), IsEmpty());
 }
 
+TEST_F(Findings, ASlotMayBelongToAContainerThatIsDown) {
+    status.members[1].name = "container-pg2";
+    status.members[1].patroni_name.clear();
+    status.members[1].error = patroni::Error{.kind = patroni::ErrorKind::connect_refused};
+    primary().slots = std::vector<Slot>{{.name = "pg2", .retained_bytes = 900 * k_mb}};
+    EXPECT_THAT(capacity_findings(cluster).at(0).remedy,
+                ::testing::StartsWith("The slot may belong to container-pg2"));
+}
+
 TEST_F(Findings, TheArgumentsOfArchiveCommandStaySecret) {
     primary().archiver = Archiver{.is_failing = true, .command = "s3cp --key=tiger %p"};
     const auto findings = capacity_findings(cluster);
