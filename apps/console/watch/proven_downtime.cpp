@@ -195,13 +195,12 @@ bool ProvenDowntime::may_accept_writes(const ClusterStatus& status, const Member
 /// with asynchronous replication: it may be cut off from its standbys, but not from its clients.
 bool ProvenDowntime::do_standbys_see_all_commits(const ClusterStatus& status) const {
     const MemberHealth& primary = *status.find(primary_.name);
+    // After a restart of the primary, its standbys reconnect up to 5 s later.
+    const bool has_witness = std::ranges::any_of(status.members, is_witness);
     if (primary.observed_at) {
         const bool may_be_blocked = status.sync && status.sync->may_block_commits;
-        return primary.state == "unknown" ||
-               (may_be_blocked && std::ranges::any_of(status.members, is_witness));
+        return primary.state == "unknown" || (may_be_blocked && has_witness);
     }
-    // After a restart of the primary, its standbys reconnect up to 5 s later.
-    const bool has_witness = std::ranges::any_of(status.members, may_be_streaming);
     return primary.is_postgres_hung || (primary.postgres_listens == true && has_witness) ||
            do_synchronous_standbys_respond(status);
 }
