@@ -114,7 +114,7 @@ bool accepts_writes(const ClusterStatus& cluster) {
     return primary == nullptr || primary->role_source != FactSource::dcs;
 }
 
-/// A standby that this host cannot reach is no reason to wait, because that may never change.
+/// An unreachable standby with a member key is no reason to wait, because that may never change.
 bool has_writable_primary(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
     if (primary == nullptr || primary->has_reason(problem_kind::without_lock) ||

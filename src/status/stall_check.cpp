@@ -3,6 +3,7 @@
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "base/wal_page.hpp"
+#include "codec/member_decoder.hpp"
 #include "rest/member_api.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_identity.hpp"
@@ -221,10 +222,11 @@ std::vector<StandbyBehind> standbys_behind(const std::vector<DiscoveredMember>& 
 std::vector<GoneMember*> awaited_gone_members(Discovery& discovery,
                                               const std::vector<Observation>& observations) {
     std::vector<GoneMember*> awaited;
-    const auto add_from = [&](std::vector<GoneMember>& all) {
+    const auto add_from = [&](std::vector<GoneMember>& all, std::string_view scope) {
         for (GoneMember& gone : all) {
             const auto waits_for_it = [&](const Observation& seen) {
-                return seen.answer && Primary(*seen.answer).waits_for(gone.name);
+                return seen.answer && Primary(*seen.answer).waits_for(gone.name) &&
+                       codec::identity_mismatch(*seen.answer, scope, "", "").empty();
             };
             if (gone.postgres && !gone.may_have_led &&
                 std::ranges::any_of(observations, waits_for_it)) {
@@ -233,10 +235,10 @@ std::vector<GoneMember*> awaited_gone_members(Discovery& discovery,
         }
     };
     for (auto& [scope, cluster] : discovery.clusters) {
-        add_from(cluster.gone);
+        add_from(cluster.gone, scope);
     }
     if (discovery.seed_overview) {
-        add_from(discovery.seed_overview->gone);
+        add_from(discovery.seed_overview->gone, "");
     }
     return awaited;
 }
