@@ -71,11 +71,18 @@ std::string_view option_help(std::string_view command, const OptionSpec& option)
                : option.help;
 }
 
+/// True for a source that the command refuses, with a message that says why.
+bool is_useless_source(std::string_view command, const OptionSpec& option) {
+    const bool needs_store = command == "serve" || command == "watch" || command == "dcs dump";
+    return needs_store &&
+           (option.key == "registrator" || option.key == "api" || option.key == "members");
+}
+
 std::string option_lines(std::string_view command) {
     std::string text;
     std::string_view heading;
     for (const auto& option : option_rows()) {
-        if (!has_option(command, option)) {
+        if (!has_option(command, option) || is_useless_source(command, option)) {
             continue;
         }
         if (option.heading != heading) {

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <fcntl.h>
+#include <set>
 #include <unistd.h>
 
 namespace patroni::testing {
@@ -40,6 +41,11 @@ TEST(ProgramDeathTest, OutputThatCannotBeWrittenIsAnError) {
                 "the output could not be written: No space left on device");
 }
 
+bool refuses_source(std::string_view command, std::string_view option) {
+    return std::set<std::string_view>{"serve", "watch", "dcs dump"}.contains(command) &&
+           std::set<std::string_view>{"registrator", "api", "members"}.contains(option);
+}
+
 TEST(Program, EveryCommandHasHelpWithTwoExamplesAndEveryOption) {
     for (const auto& command : ::patctl::command_rows()) {
         const std::string name(command.name);
@@ -55,7 +61,7 @@ TEST(Program, EveryCommandHasHelpWithTwoExamplesAndEveryOption) {
                     printed.out.find("\n      --" + std::string(row.key) + " ") !=
                             std::string::npos ||
                         printed.out.find(", --" + std::string(row.key) + " ") != std::string::npos,
-                    ::patctl::has_option(name, row))
+                    ::patctl::has_option(name, row) && !refuses_source(name, row.key))
                     << name << " --" << row.key;
             }
             std::size_t start = 0;
