@@ -41,8 +41,9 @@ const Event* restart_of(const Course& course) {
         return start;
     }
     // A Patroni that wakes up also loads the changes that it has missed, after its first HA loop.
-    if (course.evidence.first(k_demotions, {loaded->time - k_slack, loaded->time}, leader) !=
-        nullptr) {
+    const Event* demotion =
+        course.evidence.first(k_demotions, {loaded->time - k_slack, loaded->time}, leader);
+    if (demotion != nullptr && is_earlier(*demotion, *loaded)) {
         return start;
     }
     const Event* next = course.evidence.first(

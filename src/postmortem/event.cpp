@@ -23,7 +23,7 @@ std::string_view Event::holder() const {
 
 WallTime Event::latest_time() const {
     const bool has_whole_seconds = time == std::chrono::floor<std::chrono::seconds>(time);
-    return has_whole_seconds ? time + std::chrono::seconds(1) : time;
+    return has_whole_seconds ? time + std::chrono::microseconds(999'999) : time;
 }
 
 bool is_earlier(const Event& one, const Event& other) {

@@ -128,6 +128,17 @@ TEST_F(Chain, AnOldLeaderThatStreamsHasASuccessor) {
     }
 }
 
+TEST_F(Chain, ANewPatroniMayDemoteInTheSecondOfItsStart) {
+    leads("a", 0, 20);
+    follows("b", "a", 0, 40);
+    promote("b", 50);
+    patroni("a", 80, "No PostgreSQL configuration items changed, nothing to reload.");
+    patroni("a", 80, "Lock owner: b; I am a");
+    patroni("a", 80, "Demoting self (immediate-nolock)");
+    patroni("a", 83, k_not_running);
+    EXPECT_EQ(only_incident().cause, "patroni_killed");
+}
+
 TEST_F(Chain, AStalledLeaderCanGetItsLockBack) {
     leads("a", 0, 20);
     follows("b", "a", 0, 40);
