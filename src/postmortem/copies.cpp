@@ -60,13 +60,20 @@ private:
                                around(start.time, k_start_after_copy), of(start.member)) != nullptr;
     }
 
+    /// A leader that wakes up ends its old HA loop, and only then sees that it has lost the lock.
+    bool is_from_before_stall(const Event& sighting) const {
+        return evidence_.first({Kind::demotes_without_lock},
+                               {sighting.time, sighting.time + k_slack},
+                               of(sighting.member)) != nullptr;
+    }
+
     /// True if Patroni confirms this primary, or if the log lacks the promotion of its successor.
     /// A copy from that successor would have it.
     bool has_led_since(const Event& ready, WallTime until) const {
         const Span since{ready.time - k_slack, until};
         const auto sightings = evidence_.all({Kind::leads, Kind::follows, Kind::sees_lock}, since);
         if (std::ranges::any_of(sightings, [&](const Event* one) {
-                return one->holder() == ready.member &&
+                return one->holder() == ready.member && !is_from_before_stall(*one) &&
                        one->time > ready.time + (one->member == ready.member ? 0s : k_slack);
             })) {
             return true;

@@ -169,6 +169,18 @@ TEST_F(Chain, ACopiedLogIsNoFailover) {
     EXPECT_THAT(report().notes, Contains(HasSubstr("log of b begins with records that")));
 }
 
+TEST_F(Chain, TheLastHeartbeatOfAStalledLeaderDoesNotMakeACopyItsOwn) {
+    leads("a", 0, 20);
+    patroni("a", 53, "no action. I am (a), the leader with the lock");
+    patroni("a", 53.1, "Lock owner: b; I am a");
+    patroni("a", 53.2, "Demoting self (immediate-nolock)");
+    patroni("a", 58, "pg_rewind exit code=0");
+    postgres("a", 50, "received promote request");  // These two are records of b.
+    postgres("a", 50.1, k_ready);
+    postgres("a", 60, "entering standby mode");
+    EXPECT_EQ(only_incident().new_leader, "b");
+}
+
 TEST_F(Chain, ABootstrapIsNoIncident) {
     patroni("b", 0, "Lock owner: None; I am b");
     patroni("b", 0, "waiting for leader to bootstrap");
