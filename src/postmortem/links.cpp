@@ -160,6 +160,24 @@ bool is_of_other_site(const Event& new_timeline, const Evidence& evidence) {
     return next != nullptr && next->kind == Kind::in_standby_cluster;
 }
 
+bool ends_standby_cluster(const Event& event, const Evidence& evidence) {
+    if (event.kind != Kind::follows) {
+        return event.is(k_promotions) || event.kind == Kind::leads;
+    }
+    // A member also logs that while a new standby leader has not yet published its role.
+    const Span soon{event.time, event.time + k_usual_ttl};
+    return evidence.covers(event.member, Program::patroni, soon) &&
+           evidence.first(k_promotions, soon) == nullptr &&
+           evidence.first({Kind::in_standby_cluster}, soon, of(event.member)) == nullptr;
+}
+
+bool was_standby_cluster_until(const Event& event, const Evidence& evidence) {
+    const Event* last = evidence.last({Kind::in_standby_cluster}, {.end = event.time});
+    return last != nullptr &&
+           (event.time - last->time <= k_usual_ttl ||
+            evidence.covers(event.member, Program::patroni, {last->time, event.time}));
+}
+
 bool stops_postgres_too(const Event& event, const Evidence& evidence) {
     if (event.kind != Kind::patroni_stop) {
         return false;

@@ -83,14 +83,8 @@ private:
     /// It has no primary that could fail. The outage of a demoted cluster lasts until its
     /// promotion.
     void read_in_standby_cluster(const Event& event) {
-        if (ends_standby_cluster(event)) {
-            if (!open_) {
-                open("", event);
-                open_->type = Outage::Type::cluster_promotion;
-            }
-            open_->takeover = takeover_at(
-                event, event.kind == Kind::follows ? event.subject : event.member, evidence_);
-            return close();
+        if (ends_standby_cluster(event, evidence_)) {
+            return leave_standby_cluster(event);
         }
         if (!open_ && event.is(k_demotions) && former_leaders_.insert(event.member).second) {
             outages_.push_back(
@@ -112,13 +106,19 @@ private:
         see_leader(event.holder(), event);
     }
 
-    bool ends_standby_cluster(const Event& event) const {
-        if (event.kind != Kind::follows) {
-            return event.is(k_promotions) || event.kind == Kind::leads;
+    void leave_standby_cluster(const Event& event) {
+        const Takeover takeover = takeover_at(
+            event, event.kind == Kind::follows ? event.subject : event.member, evidence_);
+        const bool is_direct = was_standby_cluster_until(event, evidence_);
+        if (open_ && !is_direct) {
+            return end_after_gap(takeover);
         }
-        const Span soon{event.time, event.time + k_usual_ttl};
-        return evidence_.first(k_promotions, soon) == nullptr &&
-               evidence_.first({Kind::in_standby_cluster}, soon, of(event.member)) == nullptr;
+        if (!open_) {
+            open("", event);
+            open_->type = is_direct ? Outage::Type::cluster_promotion : Outage::Type::failure;
+        }
+        open_->takeover = takeover;
+        close();
     }
 
     void read_while_serving(const Event& event) {

@@ -80,6 +80,11 @@ bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& 
 /// True if the next heartbeat after this switch to a new timeline is that of a standby cluster.
 bool is_of_other_site(const Event& new_timeline, const Evidence& evidence);
 
+bool ends_standby_cluster(const Event& event, const Evidence& evidence);
+
+/// False if the cluster can have been promoted unnoticed before this event.
+bool was_standby_cluster_until(const Event& event, const Evidence& evidence);
+
 /// True if systemd stops a Patroni with this event, and no pause keeps PostgreSQL running.
 bool stops_postgres_too(const Event& event, const Evidence& evidence);
 
