@@ -189,7 +189,9 @@ Course::Course(const Outage& one, const Evidence& logs)
     restart = restart_of(*this);
     trigger = trigger_of(*this);
     query = query_of(*this);
-    if (outage.takeover && has_leader_changed != false) {
+    standby_cluster = evidence.first({Kind::demotes_cluster, Kind::in_standby_cluster},
+                                     {outage.first_sign->time - k_slack, span.end});
+    if (outage.takeover && has_leader_changed != false && standby_cluster == nullptr) {
         commit = evidence.last({Kind::last_commit}, {outage.previous_end, span.end},
                                of(outage.takeover->member));
     }

@@ -31,6 +31,10 @@ struct Course {
     /// The first event of its Patroni or its host that can explain the failure.
     const Event* trigger = nullptr;
 
+    /// The first sign of a standby cluster. From then on, its members replay the commits and follow
+    /// the failovers of another cluster.
+    const Event* standby_cluster = nullptr;
+
     /// The last transaction that the new leader has received.
     const Event* commit = nullptr;
     /// The same, if it arrived when the others had begun to replace the leader.

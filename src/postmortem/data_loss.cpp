@@ -136,8 +136,7 @@ private:
     /// It is the primary again, and one of its logs shows that it has followed no other server.
     bool has_continued() const {
         if (course_.has_leader_changed != false || own(k_data_changes) != nullptr ||
-            own({Kind::streaming, Kind::new_timeline, Kind::in_standby_cluster,
-                 Kind::demotes_cluster}) != nullptr) {
+            own({Kind::streaming, Kind::new_timeline}) != nullptr) {
             return false;
         }
         const Span down{course_.outage.first_sign->time, course_.outage.takeover->first_sign->time};
@@ -169,9 +168,6 @@ private:
     }
 
     std::string why_unknown() const {
-        if (own({Kind::demotes_cluster, Kind::in_standby_cluster}) != nullptr) {
-            return "The cluster has followed another one.";
-        }
         if (course_.outage.leader.empty()) {
             return "Only the logs of the old leader can tell.";
         }
@@ -210,6 +206,11 @@ void add_other_rewinds(const Course& course, Draft& draft) {
 }  // namespace
 
 void describe_data(const Course& course, Draft& draft) {
+    if (course.standby_cluster != nullptr) {
+        // A rewind can be due to a failover of that cluster, so it is an incident of its own.
+        draft.incident.data = "Unknown. The cluster has followed another one.";
+        return;
+    }
     DataJudge(course, draft).judge();
     add_other_rewinds(course, draft);
 }

@@ -1,6 +1,8 @@
 // The clues in the logs of the old leader.
 #include "postmortem/clues.hpp"
 
+#include <algorithm>
+
 namespace patroni::postmortem::clue {
 namespace {
 
@@ -108,9 +110,18 @@ const Event* demoted_with_cluster(const Course& course) {
         return course.outage.first_sign;
     }
     // Before version 4.1, Patroni logs nothing before it stops PostgreSQL for that.
+    const WallTime failure = course.outage.first_sign->time;
     const Event* standby = course.evidence.first(
-        {Kind::in_standby_cluster}, around(course.outage.first_sign->time, k_usual_loop));
-    return standby != nullptr && course.trigger == nullptr ? standby : nullptr;
+        {Kind::in_standby_cluster},
+        {failure - k_usual_loop, std::max(failure + k_usual_loop, course.span.end)});
+    if (standby == nullptr ||
+        (course.trigger != nullptr && is_earlier(*course.trigger, *standby))) {
+        return nullptr;
+    }
+    const bool has_kept_lock =
+        standby->time <= failure + k_usual_ttl &&
+        course.evidence.first(k_without_leader, {failure, standby->time}) == nullptr;
+    return standby->time <= failure + k_usual_loop || has_kept_lock ? standby : nullptr;
 }
 
 const Event* demoted_for_dcs(const Course& course) {

@@ -79,7 +79,9 @@ void add_story(const Course& course, Draft& draft) {
             draft.cited.push_back(event);
         }
     };
-    const Event* back = course.own_later({Kind::rewound, Kind::follows});
+    const Event* back = course.standby_cluster != nullptr
+                            ? course.evidence.first({Kind::in_standby_cluster}, course.span)
+                            : course.own_later({Kind::rewound, Kind::follows});
     const Span until_back{course.span.begin, back != nullptr ? back->time : course.span.end};
     add(course.heartbeat != nullptr && course.span.contains(course.heartbeat->time)
             ? course.heartbeat

@@ -356,6 +356,53 @@ TEST_F(Chain, TheTimelineOfTheOtherSiteDoesNotEndTheOutageOfADemotedCluster) {
     EXPECT_GE(incident.writes_down, 100s);
 }
 
+TEST_F(Chain, ARewindInAStandbyClusterIsNoLossOfItsDemotion) {
+    leads("a", 0, 0);
+    patroni("a", 1, "Demoting self (demote-cluster)");
+    postgres("a", 1.1, k_shutdown);
+    beat("a", 10, 90, "the standby leader with the lock");
+    patroni("a", 95, "pg_rewind exit code=0");
+    const auto incidents = report().incidents;
+    ASSERT_EQ(incidents.size(), 2U);
+    EXPECT_EQ(incidents[0].wal_discarded, std::nullopt);
+    EXPECT_EQ(incidents[1].summary, "a has diverged");
+    EXPECT_EQ(incidents[1].wal_discarded, true);
+}
+
+TEST_F(Chain, ACommitOfTheOtherSiteDoesNotShortenTheOutageOfADemotedCluster) {
+    leads("a", 0, 0);
+    patroni("a", 1, "Demoting self (demote-cluster)");
+    beat("b", 10, 60, "the standby leader with the lock");
+    promote("b", 65);
+    postgres("b", 65.05, "last completed transaction was at log time 2030-01-31 03:01:00+00");
+    EXPECT_GE(only_incident().writes_down, 64s);
+}
+
+TEST_F(Chain, AFailureInAStandbyClusterIsNotTheCauseOfItsDemotion) {
+    postgres("a", 0, k_ready);
+    follows("b", "a", 0, 20);
+    postgres("a", 20, k_shutdown);
+    beat("b", 32, 62, "a secondary, and following a standby leader (a)");
+    patroni("a", 50, k_not_running);
+    EXPECT_EQ(only_incident().cause, "cluster_demoted");
+}
+
+TEST_F(Chain, AStandbyClusterCanHaveBeenPromotedInAGap) {
+    beat("a", 0, 20, "the standby leader with the lock");
+    postgres("b", 200, "received promote request");
+    postgres("b", 200, k_ready);
+    EXPECT_EQ(only_incident().cause, "unknown");
+}
+
+TEST_F(Chain, AFollowerAtTheEndOfTheLogsDoesNotEndTheDemotionOfItsCluster) {
+    leads("a", 0, 0);
+    patroni("a", 1, "Demoting self (demote-cluster)");
+    postgres("a", 1.1, k_shutdown);
+    patroni("a", 5, "updated leader lock during demoting to a standby cluster");
+    follows("b", "a", 6, 6);
+    EXPECT_FALSE(only_incident().has_ended);
+}
+
 TEST_F(Chain, ADemotionInAStandbyClusterIsAnIncident) {
     beat("a", 0, 20, "the standby leader with the lock");
     patroni("a", 30, "Demoting self (immediate)");
