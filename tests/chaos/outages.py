@@ -108,7 +108,8 @@ def gap_of(record, entry, entries, gaps):
         latest = min(max(entry.end + SEARCH, end_of_cut(record, entry.begin)), next_entry)
         nearby = [gap for gap in gaps if entry.begin - SEARCH <= gap.end and gap.begin <= latest]
         return max(nearby, key=lambda gap: gap.seconds, default=None)
-    return max((gap for gap in gaps if overlap(gap) >= -SPREAD), key=overlap, default=None)
+    # A move has no entry, so one that only lies next to it is about something else.
+    return max((gap for gap in gaps if overlap(gap) >= (0 if is_move(record, gap) else -SPREAD)), key=overlap, default=None)
 
 
 def joined(record, gaps, entries):
