@@ -9,7 +9,8 @@ using namespace std::chrono_literals;
 
 /// After one of these, the PostgreSQL that was the primary no longer runs.
 constexpr Kinds k_new_starts = {Kind::standby,       Kind::interrupted, Kind::restored,
-                                Kind::was_shut_down, Kind::recovers,    Kind::streaming};
+                                Kind::was_shut_down, Kind::unclean,     Kind::recovers,
+                                Kind::streaming};
 
 Span span_of(const Course& course) {
     const Outage& outage = course.outage;
