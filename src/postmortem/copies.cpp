@@ -47,7 +47,7 @@ public:
         if (before == nullptr || before->kind != Kind::ready) {
             return false;
         }
-        return (is_shared(*before) || has_got_other_data(start)) &&
+        return (is_shared(*before) || has_got_other_data(start) || begins_with_backup(start)) &&
                !has_led_since(*before, start.time);
     }
 
@@ -58,6 +58,17 @@ private:
         constexpr auto k_start_after_copy = 10min;
         return evidence_.first({Kind::rewound, Kind::copied, Kind::restored},
                                around(start.time, k_start_after_copy), of(start.member)) != nullptr;
+    }
+
+    /// Before version 15, PostgreSQL has no line for a base backup. But after a crash of a primary,
+    /// it also logs that it was not properly shut down.
+    bool begins_with_backup(const Event& start) const {
+        const Span soon{start.time - k_slack, start.time + k_slack};
+        const Whose own = of(start.member);
+        return evidence_.first({Kind::interrupted}, soon, own) != nullptr &&
+               evidence_.first({Kind::standby}, soon, own) != nullptr &&
+               evidence_.first({Kind::unclean}, soon, own) == nullptr &&
+               evidence_.covers(start.member, Program::postgres, {start.time, soon.end});
     }
 
     /// A leader that wakes up ends its old HA loop, and only then sees that it has lost the lock.

@@ -181,6 +181,25 @@ TEST_F(Chain, TheLastHeartbeatOfAStalledLeaderDoesNotMakeACopyItsOwn) {
     EXPECT_EQ(only_incident().new_leader, "b");
 }
 
+TEST_F(Chain, ABaseBackupIsNoCrashOfAPrimary) {
+    postgres("b", 0, k_ready);  // A record of the leader.
+    postgres("b", 4, "database system was interrupted; last known up at 2030-01-31 03:00:03 UTC");
+    postgres("b", 4, "entering standby mode");
+    postgres("b", 9, "started streaming WAL from primary at 0/5000000 on timeline 1");
+    EXPECT_THAT(report().incidents, IsEmpty());
+    postgres("b", 4, "database system was not properly shut down; automatic recovery in progress");
+    EXPECT_EQ(only_incident().old_leader, "b");
+}
+
+TEST_F(Chain, AFailedRecoveryIsNotTheBeginOfTheOutage) {
+    leads("a", 0, 10);
+    postgres("a", 17, "database system was not properly shut down; automatic recovery in progress");
+    lines_["a/postgresql.log"].emplace(
+        17, stamp(17) + " UTC [5] PANIC:  could not write to file \"x\": No space left on device");
+    promote("b", 18);
+    EXPECT_GE(only_incident().writes_down, 8s);
+}
+
 TEST_F(Chain, ABootstrapIsNoIncident) {
     patroni("b", 0, "Lock owner: None; I am b");
     patroni("b", 0, "waiting for leader to bootstrap");
