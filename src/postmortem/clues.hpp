@@ -50,6 +50,7 @@ const Event* election_without_request(const Course& course);
 const Event* last_request_was_switchover(const Course& course);
 const Event* last_request_was_failover(const Course& course);
 const Event* another_took_over(const Course& course);
+const Event* known_member_took_over(const Course& course);
 
 // Why there was no automatic failover.
 

@@ -77,7 +77,8 @@ const std::vector<Rule>& objections() {
         {clue::election_without_request, {switchover, manual_failover}},
         {clue::last_request_was_switchover, {manual_failover}},
         {clue::last_request_was_failover, {switchover}},
-        {clue::another_took_over, {restarted, cluster_demoted}},
+        {clue::another_took_over, {restarted}},
+        {clue::known_member_took_over, {cluster_demoted}},
         {clue::crash_recovery_followed, {stopped, switchover, manual_failover, restarted}},
         {clue::streams_broke, {killed}},
     };

@@ -160,6 +160,12 @@ bool is_of_other_site(const Event& new_timeline, const Evidence& evidence) {
     return next != nullptr && next->kind == Kind::in_standby_cluster;
 }
 
+bool is_of_standby_leader(const Event& sighting, const Evidence& evidence) {
+    return sighting.kind == Kind::sees_lock &&
+           evidence.first({Kind::in_standby_cluster}, {sighting.time, sighting.time + k_slack},
+                          of(sighting.member)) != nullptr;
+}
+
 bool ends_standby_cluster(const Event& event, const Evidence& evidence) {
     if (event.kind != Kind::follows) {
         return event.is(k_promotions) || event.kind == Kind::leads;

@@ -93,7 +93,7 @@ private:
         if (event.holder().empty() || is_stale(event)) {
             return;
         }
-        if (!open_ && !leader_.empty() && event.holder() != leader_) {
+        if (!leader_.empty() && event.holder() != leader_) {
             const bool is_direct = is_watched({leader_seen_, event.time}, leader_, evidence_);
             outages_.push_back({.type = Outage::Type::standby_leader_change,
                                 .leader = is_direct ? leader_ : "",
@@ -239,7 +239,8 @@ private:
             return is_of_last ? std::nullopt
                               : std::optional(takeover_at(event, event.member, evidence_));
         }
-        if (!event.holder().empty() && event.holder() != leader_ && !is_stale(event)) {
+        if (!event.holder().empty() && event.holder() != leader_ && !is_stale(event) &&
+            !is_of_standby_leader(event, evidence_)) {
             return takeover_at(event, std::string(event.holder()), evidence_);
         }
         if (event.kind == Kind::new_timeline && is_new_promotion(event)) {

@@ -80,6 +80,9 @@ bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& 
 /// True if the next heartbeat after this switch to a new timeline is that of a standby cluster.
 bool is_of_other_site(const Event& new_timeline, const Evidence& evidence);
 
+/// True if the HA loop that has seen this lock ends as one of a standby cluster.
+bool is_of_standby_leader(const Event& sighting, const Evidence& evidence);
+
 bool ends_standby_cluster(const Event& event, const Evidence& evidence);
 
 /// False if the cluster can have been promoted unnoticed before this event.

@@ -103,7 +103,10 @@ const Event* demoted_on_request(const Course& course) {
 }
 
 const Event* demoted_with_cluster(const Course& course) {
-    if (const Event* demotion = trigger_of_stop(course, {Kind::demotes_cluster})) {
+    // An earlier failure of its Patroni may have left PostgreSQL running until then.
+    if (const Event* demotion = course.own({Kind::demotes_cluster});
+        is_not_after(demotion, course.stop) &&
+        (demotion == course.trigger || course.stop != nullptr)) {
         return demotion;
     }
     if (course.outage.first_sign->kind == Kind::in_standby_cluster) {

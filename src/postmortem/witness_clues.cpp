@@ -220,6 +220,12 @@ const Event* another_took_over(const Course& course) {
                : nullptr;
 }
 
+/// A new timeline alone can be that of another site.
+const Event* known_member_took_over(const Course& course) {
+    const Event* sign = another_took_over(course);
+    return sign != nullptr && !course.outage.takeover->member.empty() ? sign : nullptr;
+}
+
 const Event* cluster_paused(const Course& course) {
     return was_failover_due(course)
                ? course.evidence.first({Kind::paused},

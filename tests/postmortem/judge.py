@@ -42,11 +42,11 @@ def _distance(incident, true):
 def _part_of_demotion(true):
     """A reader that misses the demotion of a cluster sees only its promotion, or takes the primary of the other site for a member."""
     facts = {field: value for field, value in true.facts.items() if field == "old_leader"}
-    return true._replace(causes={"cluster_promoted"}, facts=facts, writes_down=[truth.ANY_LENGTH])
+    return true._replace(causes={"cluster_demoted", "cluster_promoted"}, facts=facts, writes_down=[truth.ANY_LENGTH])
 
 
 def _false_statements_about(incident, true, is_utc):
-    if "cluster_demoted" in true.causes and incident["cause"] in ("unknown", "cluster_promoted"):
+    if "cluster_demoted" in true.causes and (incident["cause"] in ("unknown", "cluster_promoted") or incident["other_causes"]):
         true = _part_of_demotion(true)
     named = [incident["cause"], *incident["other_causes"]]
     if incident["cause"] != "unknown" and true.causes and not true.causes.intersection(named):

@@ -422,6 +422,26 @@ TEST_F(Chain, AFollowerAtTheEndOfTheLogsDoesNotEndTheDemotionOfItsCluster) {
     EXPECT_FALSE(only_incident().has_ended);
 }
 
+TEST_F(Chain, AStandbyLeaderIsNoNewPrimary) {
+    leads("a", 0, 0);
+    patroni("a", 50, k_start);
+    patroni("a", 55, "Lock owner: b; I am a");
+    patroni("a", 55.1, "cannot be a real primary in a standby cluster");
+    patroni("a", 55.2, "Demoting self (demote-cluster)");
+    postgres("a", 55.3, k_shutdown);
+    const Incident incident = report().incidents.at(0);
+    EXPECT_EQ(incident.cause, "cluster_demoted");
+    EXPECT_FALSE(incident.has_ended);
+}
+
+TEST_F(Chain, ALeaderChangeInADemotedClusterIsListed) {
+    leads("a", 0, 0);
+    patroni("a", 1, "Demoting self (demote-cluster)");
+    beat("a", 10, 30, "the standby leader with the lock");
+    beat("b", 60, 80, "the standby leader with the lock");
+    EXPECT_EQ(report().incidents.at(1).summary, "standby leader change from a to b");
+}
+
 TEST_F(Chain, ADemotionInAStandbyClusterIsAnIncident) {
     beat("a", 0, 20, "the standby leader with the lock");
     patroni("a", 30, "Demoting self (immediate)");
