@@ -208,6 +208,10 @@ std::optional<WallTime> WriteMeter::note_commit(const ClusterStatus& status, Wal
     if (primary != nullptr && primary->observed_at && has_restarted(*primary)) {
         until = std::min(until, *time_of(primary->postmaster_start_time) + state_.clock_lag);
     }
+    // The other standbys also replay the commits that follow the replacement of a lost one.
+    if (has_lost_standby(status) && sync_changed_at_ > state_.last_write_at) {
+        until = std::min<WallTime>(until, *sync_changed_at_ - k_margin);
+    }
     const auto commit = last_commit(status);
     if (!commit || *commit > std::min(until, state_.down_since.value_or(until))) {
         return std::nullopt;

@@ -37,6 +37,18 @@ TEST_F(Outages, IncludeTheWaitForALostSynchronousStandby) {
     EXPECT_THAT(changes(), testing::IsEmpty()) << "pg3 was running when it was replaced";
 }
 
+TEST_F(Outages, DoNotBeginWithACommitAfterTheReplacementOfOneOfTwoStandbys) {
+    begin_busy_synchronous_mode();
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg2,pg3"})");
+    script.commit(script.now() + seconds(5));
+    script.advance();
+    script.respond("pg2", "");
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+    script.commit(script.now() + seconds(3));
+    script.advance(seconds(3));
+    EXPECT_GE(only_outage().limits.at_most, seconds(3));
+}
+
 TEST_F(Outages, OfALostStandbyBeginWhenAllClientsWait) {
     begin_busy_synchronous_mode();
     script.commit(script.now() + seconds(20));
