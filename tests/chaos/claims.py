@@ -147,13 +147,14 @@ def outages_cause_alerts(record):
 
 @invariant("true forecasts")
 def promotions_happen(record):
-    """A forecast that the next runs of status no longer have is withdrawn."""
+    """A forecast is withdrawn if status no longer has it, at the latest in its first run after the deadline."""
     statuses, found = record.statuses, []
     for end, status in statuses.between(*whole_run(record)):
         if status.promotion_within is None:
             continue
         deadline = end + status.promotion_within + limits.PROMOTION
-        is_withdrawn = any(later.promotion_within is None for _, later in statuses.between(end, deadline))
+        until = next((at for at, later in statuses.between(deadline, whole_run(record)[1]) if later.begin >= deadline), deadline)
+        is_withdrawn = any(later.promotion_within is None for _, later in statuses.between(end, until))
         holders = {holder for _, holder in record.dcs.reads(status.begin, deadline)} - {NOBODY, record.dcs.holder(status.begin)}
         if not holders and not is_withdrawn:
             found.append((end, f"no member was promoted within {deadline - end:.0f} s, but status kept reporting: {status}"))
