@@ -104,7 +104,7 @@ stated(None, CONSOLE, "the primary stops while its commits wait | the lower limi
 stated(None, CONSOLE, "the primary starts and fails again | its Patroni may not respond during that start, so the lower limit may cover only the longest gap between these starts")
 stated(None, CONSOLE, "a one-way network fault drops only the confirmations of the synchronous standby | the cluster looks idle until that standby lacks WAL. The lower limit begins with the next poll. If writes resume before that poll, nothing is recorded")
 stated(None, CONSOLE, "If TCP resends its confirmations later, the upper limit lacks that time")
-stated(None, CONSOLE, "no standby responds to the console, the primary is cut off from its standbys, or the DCS is down | apart by")
+stated(None, CONSOLE, "no standby without a delay responds to the console, the primary is cut off from its standbys, or the DCS is down | apart by")
 
 # ---- true postmortem
 

@@ -185,7 +185,8 @@ def was_dcs_down(record, gap):
 def had_no_standby(record, gap):
     """A standby that is cut off still reports that it is streaming. One without Patroni cannot report its last commit."""
     def is_witness(host):
-        return record.postgres.state(host, gap.begin) == STREAMING and record.patroni_responds(host, gap.begin + NO_RESPONSE)
+        is_current = record.postgres.state(host, gap.begin) == STREAMING and record.shape.purposes.get(host) != "delayed"
+        return is_current and record.patroni_responds(host, gap.begin + NO_RESPONSE)
     is_cut_off = any(isinstance(fault, Cut) and fault.separates_standbys for fault in faults_at(record, gap.begin + PRECISION))
     return is_cut_off or not any(map(is_witness, record.shape.site_of(gap.old)))
 
