@@ -156,10 +156,12 @@ const Event* replicated_until_stop(const Course& course) {
                                  besides(course.outage.leader));
 }
 
-/// A lock lasts for at least `k_min_ttl` after a heartbeat.
+/// A lock lasts for at least `k_min_ttl` after a heartbeat. Only Consul can end it sooner, if the
+/// host is unreachable.
 const Event* lock_was_released(const Course& course) {
     const auto& takeover = course.outage.takeover;
-    if (course.has_leader_changed != true || !takeover || course.heartbeat == nullptr) {
+    if (course.has_leader_changed != true || !takeover || course.heartbeat == nullptr ||
+        api_unreachable(course) != nullptr) {
         return nullptr;
     }
     return takeover->first_sign->time - course.heartbeat->time < k_min_ttl - k_slack

@@ -37,6 +37,15 @@ TEST_F(Causes, ARestartBeforeTheLastHeartbeatIsNoCause) {
     EXPECT_EQ(report().incidents.at(1).cause, "host_lost");
 }
 
+TEST_F(Causes, ConsulEndsTheLockOfALostHostEarly) {
+    leads("a", 0, 20);
+    patroni("b", 34, "Request failed to a: GET http://a:8008/patroni (No route to host)");
+    promote("b", 34);
+    patroni("a", 70, k_start);
+    patroni("a", 71, "doing crash recovery in a single user mode");
+    EXPECT_EQ(only_incident().cause, "host_lost");
+}
+
 TEST_F(Causes, ADcsErrorOfARestartedPatroniIsNoCause) {
     restart_then_silence();
     patroni("a", 50, k_start);
