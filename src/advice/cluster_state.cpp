@@ -98,6 +98,11 @@ bool is_primary_misaddressed(const ClusterStatus& cluster) {
     });
 }
 
+bool is_primary_unresponsive(const ClusterStatus& cluster) {
+    const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
+    return primary != nullptr && primary->has_reason(problem_kind::not_running);
+}
+
 bool may_block_commits(const ClusterStatus& cluster) {
     return cluster.has_problem(problem_kind::writes_wait) ||
            (cluster.sync && cluster.sync->may_block_commits);
@@ -107,7 +112,8 @@ bool accepts_writes(const ClusterStatus& cluster) {
     if (!cluster.primary || cluster.primaries_seen.size() > 1 || may_block_commits(cluster)) {
         return false;
     }
-    if (cluster.has_problem(problem_kind::service_address) || is_primary_misaddressed(cluster)) {
+    if (cluster.has_problem(problem_kind::service_address) || is_primary_misaddressed(cluster) ||
+        is_primary_unresponsive(cluster)) {
         return false;
     }
     const MemberHealth* primary = cluster.leader();
@@ -118,7 +124,7 @@ bool accepts_writes(const ClusterStatus& cluster) {
 bool has_writable_primary(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
     if (primary == nullptr || primary->has_reason(problem_kind::without_lock) ||
-        cluster.has_problem(problem_kind::writes_wait) ||
+        is_primary_unresponsive(cluster) || cluster.has_problem(problem_kind::writes_wait) ||
         cluster.has_problem(problem_kind::standby_unseen)) {
         return false;
     }

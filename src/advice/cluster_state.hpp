@@ -46,6 +46,9 @@ bool are_all_running(const ClusterStatus& cluster);
 /// True if the address that the primary publishes can be that of another member.
 bool is_primary_misaddressed(const ClusterStatus& cluster);
 
+/// True if its port is open, but Patroni cannot query it. A full disk can fail each login.
+bool is_primary_unresponsive(const ClusterStatus& cluster);
+
 /// True if commits wait for a synchronous standby, or may do so.
 bool may_block_commits(const ClusterStatus& cluster);
 

@@ -12,6 +12,9 @@ std::string writes_part(const ClusterStatus& cluster) {
     if (advice::accepts_writes(cluster)) {
         return " accepts writes";
     }
+    if (advice::is_primary_unresponsive(cluster)) {
+        return ", but Patroni cannot query it";
+    }
     if (cluster.has_problem(problem_kind::writes_wait)) {
         return ", but commits are blocked";
     }

@@ -62,6 +62,11 @@ void set_severity(ClusterProblem& problem, const ClusterStatus& cluster, bool ha
     if (is_harmless || affects_only_replicas) {
         problem.severity = Severity::warning;
     }
+    // Patroni keeps the lock of a primary that it cannot query, so no failover ends that.
+    if (problem.kind == problem_kind::not_running && problem.member == cluster.primary) {
+        problem.severity = Severity::critical;
+        problem.hold = find_problem_kind(problem_kind::lock_without_primary)->delay.time;
+    }
     if (cluster.paused == true && problem.severity == Severity::critical) {
         problem.hold = std::min(problem.hold, k_max_paused_hold);
     }

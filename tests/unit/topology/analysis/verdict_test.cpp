@@ -1,5 +1,6 @@
 #include "topology/analysis/verdict.hpp"
 
+#include "advice/cluster_state.hpp"
 #include "unit/topology/picture.hpp"
 
 #include <gmock/gmock.h>
@@ -191,6 +192,19 @@ TEST(Verdict, UnreachableLockHolderIsNamed) {
     EXPECT_THAT(problem_kinds(cluster), Contains("leader_unseen p"));
     EXPECT_EQ(row(cluster, "p").holds_lock, true);
     EXPECT_EQ(row(cluster, "r").holds_lock, false);
+}
+
+TEST(Verdict, PrimaryThatPatroniCannotQueryIsNotSaidToAcceptWrites) {
+    MemberStatus primary = primary_at(5);
+    primary.state = "unknown";
+    Picture picture;
+    picture.answers("p", primary).store(stored({published("p", Role::primary)}, "p"));
+    picture.observations[0].postgres_listens = true;
+    const ClusterStatus cluster = picture.only();
+    EXPECT_EQ(cluster.primary, "p");
+    EXPECT_FALSE(advice::accepts_writes(cluster));
+    EXPECT_FALSE(advice::has_writable_primary(cluster));
+    EXPECT_EQ(cluster.problems.at(0).severity, Severity::critical);
 }
 
 TEST(Verdict, PrimaryWithoutLock) {
