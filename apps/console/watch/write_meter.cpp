@@ -278,7 +278,7 @@ bool WriteMeter::shows_outage(const ClusterStatus& status, bool have_commits_sto
     if (primary == nullptr) {
         return false;
     }
-    if (primary->is_postgres_hung) {
+    if (primary->is_postgres_hung || (primary->state == "unknown" && state_.is_busy)) {
         return true;
     }
     if (!primary->observed_at) {

@@ -27,7 +27,8 @@ public:
     }
     /// Sets the role in responses of the member, independent of its key. Empty: it does not
     /// respond. "expired certificate": TLS fails. "hung": its PostgreSQL is. "stopped": it
-    /// refuses all connections. "without Patroni": only its PostgreSQL accepts them.
+    /// refuses all connections. "without Patroni": only its PostgreSQL accepts them. "full disk":
+    /// a primary at which each login fails.
     void respond(const std::string& name, const std::string& role) { roles_[name] = role; }
 
     void set_delay(const std::string& name, std::chrono::seconds delay) { delays_[name] = delay; }
@@ -77,7 +78,7 @@ public:
             if (roles_[*one.name] == "stopped") {
                 responses.back().postgres_listens = false;
             }
-            if (roles_[*one.name] == "expired certificate" ||
+            if (roles_[*one.name] == "expired certificate" || roles_[*one.name] == "full disk" ||
                 roles_[*one.name] == "without Patroni") {
                 responses.back().postgres_listens = true;
             }
@@ -130,6 +131,9 @@ private:
         }
         if (role == "expired certificate") {
             return patroni::Error{.kind = patroni::ErrorKind::tls, .message = role};
+        }
+        if (role == "full disk") {
+            return patroni::codec::decode_member_status(R"({"state":"unknown","role":"primary"})");
         }
         const std::string end = std::to_string(written_);
         const std::string& commit = kept_commits_.contains(name) ? kept_commits_[name] : commit_;

@@ -407,5 +407,15 @@ TEST_F(Outages, TheMemoryHasNoPassword) {
                 testing::Not(testing::HasSubstr("secret")));
 }
 
+TEST_F(Outages, IncludeTheTimeInWhichPatroniCannotQueryThePrimary) {
+    script.commit(script.now() + seconds(5));
+    script.advance();
+    script.respond("pg1", "full disk");
+    poll_each_second(10);
+    script.respond("pg1", "primary");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_most, seconds(11) + WriteMeter::k_margin);
+}
+
 }  // namespace
 }  // namespace console
