@@ -68,6 +68,7 @@ enum class Kind : std::uint8_t {
     uses_watchdog,
     leaves_postgres,  ///< It stops in a pause.
     postgres_down,
+    postgres_silent,  ///< It does not respond to a query of the HA loop.
     starts_postgres,
     start_failed,
     recovers,

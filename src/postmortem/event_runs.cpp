@@ -31,6 +31,7 @@ bool is_lasting_trouble(const Event& event) {
                      Kind::failsafe_refused,
                      Kind::failsafe_unanswered,
                      Kind::postgres_down,
+                     Kind::postgres_silent,
                      Kind::starts_postgres,
                      Kind::start_failed,
                      Kind::rewinding,

@@ -27,6 +27,10 @@ const Event* last_sign_of_life(const Course& course) {
                                     Kind::demotes_cluster, Kind::patroni_stop})
             ? course.trigger
             : nullptr;
+    const Event* silence = course.own({Kind::postgres_silent});
+    if (silence != nullptr && demotion != nullptr && is_earlier(*silence, *demotion)) {
+        demotion = nullptr;  // Patroni has only assumed that it was still a primary.
+    }
     const Event* found = nullptr;
     for (const Event* event :
          {course.heartbeat, course.commit, demotion, course.own({Kind::demotes_on_request})}) {

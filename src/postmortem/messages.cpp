@@ -86,6 +86,7 @@ constexpr auto k_messages = std::to_array<Message>({
     {"second timeout, timing slack", k_info, Kind::uses_watchdog},
     {"Postgresql is not stopped due paused", k_info, Kind::leaves_postgres},
     {"Postgresql is not running", k_warning, Kind::postgres_down},
+    {"Failed to determine PostgreSQL state", k_warning, Kind::postgres_silent},
     {"postmaster pid=", k_info, Kind::starts_postgres},
     {"failing to start postgres", k_info, Kind::start_failed},
     {"failed to start postgres", k_info, Kind::start_failed},

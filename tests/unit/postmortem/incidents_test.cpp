@@ -191,6 +191,16 @@ TEST_F(Chain, ABaseBackupIsNoCrashOfAPrimary) {
     EXPECT_EQ(only_incident().old_leader, "b");
 }
 
+TEST_F(Chain, APrimaryCanBeDownBeforeItsDemotion) {
+    leads("a", 0, 10);
+    patroni("a", 23, "Error communicating with DCS");
+    lines_["a/patroni.log"].emplace(
+        24, stamp(24) + " UTC WARNING: Failed to determine PostgreSQL state from the connection");
+    patroni("a", 24.1, "Demoting self (offline)");
+    promote("a", 29);
+    EXPECT_GE(only_incident().writes_down, 19s);
+}
+
 TEST_F(Chain, AFailedRecoveryIsNotTheBeginOfTheOutage) {
     leads("a", 0, 10);
     postgres("a", 17, "database system was not properly shut down; automatic recovery in progress");
