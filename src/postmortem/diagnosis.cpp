@@ -70,6 +70,7 @@ const std::vector<Rule>& objections() {
         {clue::another_had_dcs, {dcs_down}},
         {clue::replicated_until_stop, {isolated}},
         {clue::api_responded, {isolated}},
+        {clue::crash_recovery_followed, {stopped, switchover, manual_failover, restarted}},
         {clue::lock_was_released,
          {dcs_unreachable, isolated, dcs_down, stalled, killed, host_lost}},
         {clue::stop_without_demotion,
@@ -79,7 +80,6 @@ const std::vector<Rule>& objections() {
         {clue::last_request_was_failover, {switchover}},
         {clue::another_took_over, {restarted}},
         {clue::known_member_took_over, {cluster_demoted}},
-        {clue::crash_recovery_followed, {stopped, switchover, manual_failover, restarted}},
         {clue::streams_broke, {killed}},
     };
     return rules;

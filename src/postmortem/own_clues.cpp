@@ -16,7 +16,13 @@ const Event* trigger_of_stop(const Course& course, Kinds kinds) {
 const Event* reaction(const Course& course) {
     const Event* event = course.trigger != nullptr ? course.trigger : course.own_later(k_demotions);
     const bool is_of_same_patroni = event != nullptr && !is_not_after(course.restart, event);
-    return is_of_same_patroni && is_not_after(event, course.stop) ? event : nullptr;
+    if (!is_of_same_patroni || !is_not_after(event, course.stop)) {
+        return nullptr;
+    }
+    // After a gap, it can be the reaction to another failure.
+    const bool is_connected = event->time - course.span.end <= k_max_unwatched ||
+                              course.has_patroni_log({course.span.end, event->time});
+    return is_connected ? event : nullptr;
 }
 
 const Event* dcs_error_before(const Event& event, const Course& course) {

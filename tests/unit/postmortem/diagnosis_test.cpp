@@ -46,6 +46,23 @@ TEST_F(Causes, ConsulEndsTheLockOfALostHostEarly) {
     EXPECT_EQ(only_incident().cause, "host_lost");
 }
 
+TEST_F(Causes, ACrashRecoveryOutweighsAnEarlyFailover) {
+    leads("a", 0, 20);
+    postgres("b", 34, "received promote request");
+    postgres("b", 34, k_ready);
+    patroni("a", 70, k_start);
+    patroni("a", 71, "doing crash recovery in a single user mode");
+    EXPECT_EQ(only_incident().cause, "host_lost");
+}
+
+TEST_F(Causes, ADemotionAfterAGapIsNoCause) {
+    follows("b", "a", 0, 20);
+    promote("b", 30);
+    patroni("a", 300, "Error communicating with DCS");
+    patroni("a", 300.1, "Demoting self (offline)");
+    EXPECT_EQ(report().incidents.at(0).cause, "unknown");
+}
+
 TEST_F(Causes, ADcsErrorOfARestartedPatroniIsNoCause) {
     restart_then_silence();
     patroni("a", 50, k_start);
