@@ -154,6 +154,14 @@ bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& 
            evidence.first({Kind::leads}, possible, of(holder)) == nullptr;
 }
 
+bool is_retracted(const Event& sighting, const Evidence& evidence) {
+    const auto later =
+        evidence.all(k_sightings, {sighting.time, sighting.time + k_slack}, of(sighting.member));
+    return std::ranges::any_of(later, [&](const Event* one) {
+        return is_earlier(sighting, *one) && one->holder() != sighting.holder();
+    });
+}
+
 bool is_of_other_site(const Event& new_timeline, const Evidence& evidence) {
     const Event* next = evidence.first({Kind::leads, Kind::follows, Kind::in_standby_cluster},
                                        {new_timeline.time, new_timeline.time + k_usual_ttl});

@@ -190,6 +190,9 @@ private:
         if (sighting.holder() == leader_) {
             return false;
         }
+        if (is_retracted(sighting, evidence_)) {
+            return true;
+        }
         if (sighting.holder() != previous_leader_) {
             return previous_leader_.empty() && !leader_.empty() && is_echo(sighting);
         }

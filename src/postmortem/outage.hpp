@@ -77,6 +77,10 @@ bool is_watched(Span span, const std::string& leader, const Evidence& evidence);
 /// True if the log of the member that is seen with the lock shows no takeover after `since`.
 bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& evidence);
 
+/// True if the member sees another holder of the lock at once. After a restart, a node of Consul
+/// can report any earlier leader for a moment.
+bool is_retracted(const Event& sighting, const Evidence& evidence);
+
 /// True if the next heartbeat after this switch to a new timeline is that of a standby cluster.
 bool is_of_other_site(const Event& new_timeline, const Evidence& evidence);
 

@@ -191,6 +191,17 @@ TEST_F(Chain, ABaseBackupIsNoCrashOfAPrimary) {
     EXPECT_EQ(only_incident().old_leader, "b");
 }
 
+TEST_F(Chain, AnOldLockFromARestartedDcsIsNoFailover) {
+    leads("a", 0, 20);
+    patroni("a", 30, "Demoting self (offline)");
+    postgres("a", 30.1, k_shutdown);
+    patroni("a", 39.6, "Lock owner: b; I am a");
+    patroni("a", 39.8, "no action. I am (a), a secondary, and following a leader (b)");
+    patroni("a", 39.9, "Lock owner: a; I am a");
+    promote("a", 40);
+    EXPECT_EQ(only_incident().has_leader_changed, false);
+}
+
 TEST_F(Chain, APrimaryCanBeDownBeforeItsDemotion) {
     leads("a", 0, 10);
     patroni("a", 23, "Error communicating with DCS");
