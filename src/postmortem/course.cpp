@@ -91,6 +91,16 @@ bool may_follow_takeover(const Event& stop, const Course& course) {
             course.has_patroni_log({course.heartbeat->time, stop.time}));
 }
 
+/// A member that cannot reach the next leader either tells nothing about the old one.
+bool is_of_isolated_member(const Event& query, const Course& course) {
+    if (query.kind != Kind::api_unreachable || course.has_leader_changed != true) {
+        return false;
+    }
+    const auto failed =
+        course.evidence.all({Kind::api_unreachable}, around(query.time), of(query.member));
+    return std::ranges::count(failed, course.outage.takeover->member, &Event::subject) > 0;
+}
+
 const Event* query_of(const Course& course) {
     // An answer after a restart is about another process.
     const WallTime end = course.restart != nullptr ? std::min(course.restart->time, course.span.end)
@@ -99,7 +109,8 @@ const Event* query_of(const Course& course) {
              {Kind::api_responds, Kind::api_unreachable, Kind::api_refused, Kind::api_silent},
              {course.span.begin, end})) {
         if (query->subject == course.outage.leader &&
-            query->time >= course.outage.first_sign->time - k_usual_loop) {
+            query->time >= course.outage.first_sign->time - k_usual_loop &&
+            !is_of_isolated_member(*query, course)) {
             return query;
         }
     }

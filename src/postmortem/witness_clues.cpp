@@ -98,6 +98,9 @@ const Event* others_lost_dcs(const Course& course) {
     if (course.outage.leader.empty()) {
         return nullptr;  // One of them can be the old leader.
     }
+    if (course.trigger != nullptr && course.trigger->kind == Kind::postgres_down) {
+        return nullptr;  // PostgreSQL had stopped before Patroni could demote it.
+    }
     const Event* loss = nullptr;
     for (const std::string& member : course.evidence.members()) {
         const DcsWitness witness =

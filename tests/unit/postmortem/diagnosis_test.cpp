@@ -55,6 +55,14 @@ TEST_F(Causes, ACrashRecoveryOutweighsAnEarlyFailover) {
     EXPECT_EQ(only_incident().cause, "host_lost");
 }
 
+TEST_F(Causes, AMemberThatReachesNoOtherIsNoWitness) {
+    follows("c", "a", 0, 20);
+    patroni("c", 26, "Request failed to a: GET http://a:8008/patroni (No route to host)");
+    patroni("c", 26, "Request failed to b: GET http://b:8008/patroni (No route to host)");
+    follows("c", "b", 27, 47);
+    EXPECT_EQ(only_incident().cause, "unknown");
+}
+
 TEST_F(Causes, ADemotionAfterAGapIsNoCause) {
     follows("b", "a", 0, 20);
     promote("b", 30);
