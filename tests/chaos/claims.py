@@ -68,11 +68,18 @@ def awaits_resent_confirmation(record, primary, at):
     return any(resends_confirmation(record, primary, standby, at) for standby in synchronous_standbys(record, primary, at))
 
 
+def awaits_unchosen_standby(record, primary, at):
+    """In strict mode, any standby is synchronous while Patroni has chosen none. It confirms earlier commits only with its next message."""
+    if not record.shape.is_strict or not synchronous_standbys(record, primary, at) or not record.dcs.names_no_standby(at):
+        return False
+    return not synchronous_standbys(record, primary, at - limits.NEXT_CONFIRMATION)
+
+
 def is_hidden_from_status(record, status, end):
     """Whether the manual lists the cause for which the commits of its primary wait."""
     primary = status.writable
     return (looks_idle(record, status, primary) or has_lost_unnamed_standby(record, status, primary)
-            or awaits_resent_confirmation(record, primary, end + PRECISION))
+            or awaits_resent_confirmation(record, primary, end + PRECISION) or awaits_unchosen_standby(record, primary, end))
 
 
 def has_just_started(record, host, at):

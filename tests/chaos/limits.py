@@ -59,6 +59,7 @@ stated(None, TOPOLOGY, "Writes continue after the expiry if no failover can foll
 
 OUTDATED = LOOP_WAIT * stated(1, STATUS, "They can be {} HA loop old")
 stated(None, STATUS, "The synchronous standby has all WAL, but its confirmations do not reach the primary")
+stated(None, STATUS, "The commits that were already waiting resume only with its next confirmation, up to 10 s later")
 stated(None, STATUS, "After the repair of a cut link, TCP can also resend them later than the WAL")
 stated(None, STATUS, "it disconnects before Patroni has named it in the DCS. Commits then wait until the next HA loop")
 PROMOTION = stated(2, STATUS, "has become leader for {} × `loop_wait` + `retry_timeout`") * LOOP_WAIT + RETRY_TIMEOUT
