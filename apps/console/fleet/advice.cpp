@@ -96,21 +96,27 @@ void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member, const 
          ""});
 }
 
+const char* state_of_primary(const ClusterStatus& status, bool is_outage) {
+    if (is_outage) {
+        return " is running, but commits are blocked.";
+    }
+    if (patroni::advice::is_primary_unresponsive(status)) {
+        return " is running, but Patroni cannot query it.";
+    }
+    if (status.has_problem(problem_kind::without_lock)) {
+        return " is running without the leader lock.";
+    }
+    const bool is_certain = patroni::advice::accepts_writes(status) &&
+                            !status.has_problem(problem_kind::not_synchronous);
+    return is_certain ? " accepts writes." : " is running.";
+}
+
 std::string leader_text(const WatchedCluster& cluster) {
     const ClusterStatus& status = cluster.status();
     const auto outage = write_outage(cluster);
     const std::string down = outage ? since_text(*outage) + " " : "";
     if (status.primary) {
-        const auto has = [&](std::string_view kind) {
-            return std::ranges::count(status.problems, kind, &patroni::ClusterProblem::kind) > 0;
-        };
-        return down + "Primary " + *status.primary +
-               (outage                            ? " is running, but commits are blocked."
-                : has(problem_kind::without_lock) ? " is running without the leader lock."
-                : has(problem_kind::not_synchronous) || has(problem_kind::service_address) ||
-                        patroni::advice::is_primary_misaddressed(status)
-                    ? " is running."
-                    : " accepts writes.");
+        return down + "Primary " + *status.primary + state_of_primary(status, outage.has_value());
     }
     if (status.standby_leader) {
         return "Standby leader " + *status.standby_leader + " replicates from another cluster.";
@@ -220,6 +226,7 @@ std::string advice(const Row& row) {
         const auto left = problem->what.hold - (problem->seen - problem->since);
         const bool is_manual = status.paused == true || row.store->is_down() ||
                                problem->what.kind == problem_kind::unfenced_leader ||
+                               problem->what.kind == problem_kind::not_running ||
                                patroni::topology::is_problem_of_partners(problem->what);
         return problem->is_open() || is_manual ? critical_advice(row, *problem)
                                                : "Patroni usually recovers from this on its "
