@@ -199,7 +199,7 @@ bool ProvenDowntime::do_standbys_see_all_commits(const ClusterStatus& status) co
     const bool has_witness = std::ranges::any_of(status.members, is_witness);
     if (primary.observed_at) {
         const bool may_be_blocked = status.sync && status.sync->may_block_commits;
-        return primary.state == "unknown" || (may_be_blocked && has_witness);
+        return has_witness && (primary.state == "unknown" || may_be_blocked);
     }
     return primary.is_postgres_hung || (primary.postgres_listens == true && has_witness) ||
            do_synchronous_standbys_respond(status);

@@ -145,7 +145,8 @@ void WriteMeter::note_resumed_commits(const ClusterStatus& status) {
     if (!reported_at || leader == nullptr || signs_.resumed_at < state_.last_write_at) {
         signs_.resumed_at.reset();
     }
-    if (!signs_.resumed_at && leader != nullptr && !leader->observed_at) {
+    if (!signs_.resumed_at && leader != nullptr &&
+        (!leader->observed_at || leader->state == "unknown")) {
         signs_.resumed_at = reported_at;
     }
 }

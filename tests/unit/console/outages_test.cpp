@@ -407,6 +407,20 @@ TEST_F(Outages, TheMemoryHasNoPassword) {
                 testing::Not(testing::HasSubstr("secret")));
 }
 
+TEST_F(Outages, EndWhenCommitsResumeAlthoughPatroniCannotQueryThePrimary) {
+    script.commit(script.now() + seconds(5));
+    script.advance();
+    script.respond("pg1", "full disk");
+    poll_each_second(4);
+    for (int second = 0; second < 60; ++second) {
+        script.commit(script.now() + seconds(1));
+        poll_each_second(1);
+    }
+    script.respond("pg1", "primary");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_most, seconds(5) + WriteMeter::k_margin);
+}
+
 TEST_F(Outages, IncludeTheTimeInWhichPatroniCannotQueryThePrimary) {
     script.commit(script.now() + seconds(5));
     script.advance();
