@@ -7,6 +7,7 @@
 #include "change/catch_up.hpp"
 #include "change/check_parts.hpp"
 #include "codec/pod_text.hpp"
+#include "topology/selection.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -182,7 +183,7 @@ std::string why_leader_is_missing(const ClusterStatus& now) {
                          " did not respond, or the source does not list it";
     }
     const bool has_only_replicas = std::ranges::all_of(now.members, [](const MemberHealth& one) {
-        return advice::is_responding(one) && one.role == Role::replica;
+        return advice::is_responding(one) && topology::is_standby(one.role);
     });
     return now.lock_source == FactSource::none && has_only_replicas
                ? "the source lists only replicas, and the leader lock was not read"
@@ -202,12 +203,11 @@ void check_unlisted_leader(CheckedChange& change) {
         change.doubt(Finding::Kind::old_primary, holder, problem).loses_data = true;
         return;
     }
-    change
-        .refuse(Finding::Kind::old_primary, holder,
-                problem +
-                    ". Use the DCS as the source. If the leader is down, you can also wait "
-                    "until its lock expires")
-        .loses_data = true;
+    const std::string remedy =
+        change.now.lock_holder
+            ? ". Use the DCS as the source. If the leader is down, wait until its lock expires"
+            : ". Use the DCS as the source, or override this check if the leader is down";
+    change.refuse(Finding::Kind::old_primary, holder, problem + remedy).loses_data = true;
 }
 
 void check_old_primaries(CheckedChange& change) {
