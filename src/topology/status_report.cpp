@@ -82,6 +82,19 @@ const Cluster* stored_cluster(const Group& group, const Discovery& discovery) {
     return is_same ? &found->second : nullptr;
 }
 
+/// Behind NAT, a member connects from another address than the one at which it is listed.
+bool has_translated_addresses(const ClusterStatus& cluster) {
+    for (const MemberHealth& upstream : cluster.members) {
+        for (const ReplicationConnection& standby : upstream.replication) {
+            const MemberHealth* member = find_by_name_in_patroni(cluster, standby.application_name);
+            if (member != nullptr && has_address_of(*member, standby, upstream) == false) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /// True if a connection that belongs to no other member may come from the address of `unnamed`.
 bool may_be_streaming(const MemberHealth& unnamed, const ClusterStatus& cluster) {
     const auto is_of_member = [&](const ReplicationConnection& standby) {
@@ -91,7 +104,8 @@ bool may_be_streaming(const MemberHealth& unnamed, const ClusterStatus& cluster)
     };
     for (const MemberHealth& upstream : cluster.members) {
         for (const ReplicationConnection& standby : upstream.replication) {
-            if (!is_of_member(standby) && has_address_of(unnamed, standby, upstream) != false) {
+            if (!is_of_member(standby) && (has_address_of(unnamed, standby, upstream) != false ||
+                                           has_translated_addresses(cluster))) {
                 return true;
             }
         }

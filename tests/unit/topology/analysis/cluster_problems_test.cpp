@@ -125,6 +125,12 @@ TEST(FencingProblems, BackupStreamHidesNoUnnamedFormerLeader) {
     EXPECT_TRUE(picture.only().has_problem(problem_kind::unfenced_leader));
     streams[0].client_address = "10.0.0.2";
     EXPECT_FALSE(picture.only().has_problem(problem_kind::unfenced_leader)) << "it is a standby";
+
+    streams = {{"unnamed", "replicator", "172.17.0.1", "streaming", "async", 0},
+               {"r", "replicator", "172.17.0.1", "streaming", "async", 0}};
+    picture.answers("r", replica_at(5, 5));
+    picture.discovery.members.back().postgres = HostPort{"10.0.0.3", 5432};
+    EXPECT_FALSE(picture.only().has_problem(problem_kind::unfenced_leader)) << "behind NAT";
 }
 
 TEST(FencingProblems, StandbyOfTheSameNameIsAnotherServer) {
