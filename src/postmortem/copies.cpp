@@ -68,7 +68,8 @@ private:
         return evidence_.first({Kind::interrupted}, soon, own) != nullptr &&
                evidence_.first({Kind::standby}, soon, own) != nullptr &&
                evidence_.first({Kind::unclean}, soon, own) == nullptr &&
-               evidence_.covers(start.member, Program::postgres, {start.time, soon.end});
+               (evidence_.first({Kind::streaming}, soon, own) != nullptr ||
+                evidence_.covers(start.member, Program::postgres, {start.time, soon.end}));
     }
 
     /// A leader that wakes up ends its old HA loop, and only then sees that it has lost the lock.
