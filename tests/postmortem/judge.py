@@ -46,7 +46,8 @@ def _part_of_demotion(true):
 
 
 def _false_statements_about(incident, true, is_utc):
-    if "cluster_demoted" in true.causes and (incident["cause"] in ("unknown", "cluster_promoted") or incident["other_causes"]):
+    has_missed_demotion = incident["cause"] in ("unknown", "cluster_promoted") or "cluster_demoted" in incident["other_causes"]
+    if "cluster_demoted" in true.causes and has_missed_demotion:
         true = _part_of_demotion(true)
     named = [incident["cause"], *incident["other_causes"]]
     if incident["cause"] != "unknown" and true.causes and not true.causes.intersection(named):
