@@ -48,6 +48,17 @@ def true_causes(record, played):
     return causes | {"no_failover_lag"} if causes else causes
 
 
+def overlapping_failures(record):
+    """Returns what has happened to the primary in each round with two faults. A report names only one failure, but may choose any."""
+    found = []
+    for played in record.rounds[1:]:
+        own = [fault for _, fault in played.faults if isinstance(fault, (ServiceFault, PowerLoss)) and fault.group == "the primary"]
+        if own and len(played.faults) > 1:
+            causes = sorted(set().union(*map(causes_of, own)))
+            found.append({"from": played.begin - LAST_HEARTBEAT, "until": played.repaired, "causes": causes})
+    return found
+
+
 def had_outage(record, played):
     """True if the primary of the round's beginning has stopped, or was replaced. Commits that only wait leave no trace in a log."""
     old = record.postgres.writable(played.begin)

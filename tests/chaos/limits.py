@@ -109,6 +109,7 @@ stated(None, CONSOLE, "no standby without a delay responds to the console, the p
 
 # ---- true postmortem
 
+stated(None, POSTMORTEM, "If two failures overlap, the report names only one of them")
 stated(None, POSTMORTEM, "If Patroni and PostgreSQL are killed together, that looks like the end of their container")
 
 # ---- recovery

@@ -24,6 +24,11 @@ def save(lab, hosts):
     return recording
 
 
+def add_overlaps(lab_folder, overlaps):
+    for file in (lab_folder / RECORDINGS).glob("*/truth.json"):
+        file.write_text(json.dumps(json.loads(file.read_text()) | {"overlaps": overlaps}))
+
+
 def failures_with_changes(lab_folder, seed, patctl):
     """Returns the output of the property test if it fails, or else an empty text."""
     recordings = sorted((lab_folder / RECORDINGS).iterdir())

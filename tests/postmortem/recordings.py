@@ -24,6 +24,7 @@ class Recording:
         document = json.loads((self.directory / "truth.json").read_text())
         has_truth = "cause" in document or "incidents" in document
         self.incidents = truth.incidents_in(document) if has_truth else None
+        self.overlaps = document.get("overlaps", [])
 
         setup = document["setup"]
         self.loop_wait = setup.get("loop_wait", 10)

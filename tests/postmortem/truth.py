@@ -65,6 +65,12 @@ def reported(incident):
                  two_primaries=ANY_LENGTH if two_primaries is None else (two_primaries, two_primaries))
 
 
+def with_overlaps(true, overlaps):
+    """Adds the causes of the other failures that the leader has had at that time."""
+    others = {cause for one in overlaps if one["from"] <= true.began <= one["until"] for cause in one["causes"]}
+    return true._replace(causes=true.causes | others) if true.causes else true
+
+
 def joined(truths, loop_wait):
     """Returns one Truth for each two outages between which the leader had no time for a heartbeat."""
     found = []
