@@ -16,6 +16,15 @@ struct DcsWitness {
     const Event* use = nullptr;
 };
 
+/// True if the member had the DCS again for a whole HA loop before the failure. In failsafe mode, a
+/// leader outlasts the loss of the DCS.
+bool had_dcs_again_before(WallTime failure, const std::string& member, const Evidence& evidence) {
+    const Event* loss = evidence.last({Kind::dcs_lost}, around(failure, k_usual_ttl), of(member));
+    return loss != nullptr && loss->time < failure &&
+           evidence.first({Kind::follows}, {loss->time, failure - k_usual_loop}, of(member)) !=
+               nullptr;
+}
+
 /// A heartbeat can have the view of an HA loop that began before the DCS failed. So an error that
 /// follows within `ttl` outweighs it.
 DcsWitness witness_of(const std::string& member, const Course& course) {
@@ -24,7 +33,7 @@ DcsWitness witness_of(const std::string& member, const Course& course) {
     const Span span{std::max(course.span.begin, failure - k_usual_ttl),
                     std::min(failure + k_usual_ttl, course.span.end + k_usual_loop)};
     if (const Event* loss = evidence.first_or_run({Kind::dcs_lost}, span, member)) {
-        return {.loss = loss};
+        return {.loss = had_dcs_again_before(failure, member, evidence) ? nullptr : loss};
     }
     const bool has_errors = evidence.first({Kind::dcs_error}, {failure - k_usual_loop, span.end},
                                            of(member)) != nullptr;

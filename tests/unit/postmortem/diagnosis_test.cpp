@@ -63,6 +63,14 @@ TEST_F(Causes, AMemberThatReachesNoOtherIsNoWitness) {
     EXPECT_EQ(only_incident().cause, "unknown");
 }
 
+TEST_F(Causes, ALossOfTheDcsThatHadEndedIsNoCause) {
+    follows("b", "a", 0, 20);
+    patroni("b", 30, "Error communicating with DCS");
+    follows("b", "a", 40, 50);
+    promote("b", 55);
+    EXPECT_EQ(only_incident().cause, "unknown");
+}
+
 TEST_F(Causes, ADemotionAfterAGapIsNoCause) {
     follows("b", "a", 0, 20);
     promote("b", 30);
