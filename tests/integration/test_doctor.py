@@ -45,7 +45,7 @@ class Doctor(LabTestCase):
         self.assertEqual([(row["name"], row["ok"]) for row in report["members"]], [(self.member.name, True)])
         places = {row["key"]: row["place"] for row in report["configuration"]}
         self.assertTrue(places["scope"].startswith(f"{self.member.config}:"), places)
-        pretty = self.patctl("doctor", "-c", self.member.config, "-f", "pretty")
+        pretty = self.patctl("doctor", "-c", self.member.config, "-f", "pretty", "--timeout", "20")
         self.assertIn("OK  no problems found", pretty.out, f"\n{pretty}")
 
     def test_a_logical_slot_without_a_consumer_is_reported(self):
