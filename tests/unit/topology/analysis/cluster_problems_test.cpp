@@ -114,22 +114,22 @@ TEST(FencingProblems, BackupStreamHidesNoUnnamedFormerLeader) {
         .add({.name = {},
               .scope = "demo",
               .api = {},
-              .postgres = HostPort{"10.0.0.2", 5432},
+              .postgres = HostPort{"127.0.0.2", 5432},
               .registrator = {}},
              Error{.kind = ErrorKind::connect_refused})
         .overview(0, overview_of({published("p", Role::primary)}));
     picture.overviews[0].has_unknown_recent_leader = true;
     picture.observations[1].postgres_listens = true;
     auto& streams = picture.observations[0].answer->replication;
-    streams = {{"barman", "replicator", "10.0.0.9", "streaming", "async", 0}};
+    streams = {{"barman", "replicator", "127.0.0.9", "streaming", "async", 0}};
     EXPECT_TRUE(picture.only().has_problem(problem_kind::unfenced_leader));
-    streams[0].client_address = "10.0.0.2";
+    streams[0].client_address = "127.0.0.2";
     EXPECT_FALSE(picture.only().has_problem(problem_kind::unfenced_leader)) << "it is a standby";
 
-    streams = {{"unnamed", "replicator", "172.17.0.1", "streaming", "async", 0},
-               {"r", "replicator", "172.17.0.1", "streaming", "async", 0}};
+    streams = {{"unnamed", "replicator", "127.0.1.1", "streaming", "async", 0},
+               {"r", "replicator", "127.0.1.1", "streaming", "async", 0}};
     picture.answers("r", replica_at(5, 5));
-    picture.discovery.members.back().postgres = HostPort{"10.0.0.3", 5432};
+    picture.discovery.members.back().postgres = HostPort{"127.0.0.3", 5432};
     EXPECT_FALSE(picture.only().has_problem(problem_kind::unfenced_leader)) << "behind NAT";
 }
 
