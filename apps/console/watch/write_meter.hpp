@@ -77,6 +77,12 @@ public:
                                     patroni::WallTime poll_end);
 
 private:
+    /// A shorter absence of the console is like the interval of polls during a problem. After a
+    /// longer one, an upper limit would count a time as an outage of which nothing is known.
+    static constexpr std::chrono::seconds k_max_absence{5};
+    /// The default of wal_sender_timeout has then closed the connection of a lost standby.
+    static constexpr std::chrono::seconds k_max_doubt{70};
+
     /// Whether commits wait for a standby that is not known to work.
     enum class Doubt {
         none,
