@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "settings/member_tags.hpp"
+#include "topology/analysis/severity.hpp"
 
 #include <algorithm>
 
@@ -99,8 +100,9 @@ bool is_primary_misaddressed(const ClusterStatus& cluster) {
 }
 
 bool is_primary_unresponsive(const ClusterStatus& cluster) {
-    const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
-    return primary != nullptr && primary->has_reason(problem_kind::not_running);
+    return std::ranges::any_of(cluster.problems, [&](const ClusterProblem& problem) {
+        return topology::is_unresponsive_primary(problem, cluster);
+    });
 }
 
 bool may_block_commits(const ClusterStatus& cluster) {

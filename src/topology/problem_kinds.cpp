@@ -53,7 +53,7 @@ constexpr std::array k_rows = {
                 {5min},
                 Remedy::doctor,
                 "The Patroni log on that host shows whether it reaches this DCS."},
-    ProblemKind{not_running, "PostgreSQL not running", warning, {60s}},
+    ProblemKind{not_running, "PostgreSQL not available", warning, {60s}},
     ProblemKind{pod_not_ready, "Pod not ready", warning, {2min}, Remedy::doctor},
     ProblemKind{uninitialized, "No data yet", warning, {1h}},
     ProblemKind{demoted, "Demoted", warning, {60s}},

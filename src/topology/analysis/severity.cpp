@@ -34,6 +34,10 @@ bool has_sign_of_life(const ClusterStatus& cluster) {
 
 }  // namespace
 
+bool is_unresponsive_primary(const ClusterProblem& problem, const ClusterStatus& cluster) {
+    return problem.kind == problem_kind::not_running && problem.member == cluster.primary;
+}
+
 std::string_view common_kind(std::string_view kind) {
     constexpr std::array<std::string_view, 4> k_leaderless{
         problem_kind::no_leader, problem_kind::leader_unseen, problem_kind::lock_without_primary,
@@ -63,7 +67,7 @@ void set_severity(ClusterProblem& problem, const ClusterStatus& cluster, bool ha
         problem.severity = Severity::warning;
     }
     // Patroni keeps the lock of a primary that it cannot query, so no failover ends that.
-    if (problem.kind == problem_kind::not_running && problem.member == cluster.primary) {
+    if (is_unresponsive_primary(problem, cluster)) {
         problem.severity = Severity::critical;
         problem.hold = find_problem_kind(problem_kind::lock_without_primary)->delay.time;
     }

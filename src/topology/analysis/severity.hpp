@@ -10,6 +10,9 @@ namespace patroni::topology {
 /// some problems less severe.
 void set_severity(ClusterProblem& problem, const ClusterStatus& cluster, bool has_hidden_primary);
 
+/// True if the problem is a primary that Patroni cannot query, as with a full disk.
+bool is_unresponsive_primary(const ClusterProblem& problem, const ClusterStatus& cluster);
+
 /// Returns one kind for all kinds that mean the same problem, such as `no_leader` for
 /// `leader_unseen`. So a problem continues when its kind changes.
 std::string_view common_kind(std::string_view kind);
