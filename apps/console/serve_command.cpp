@@ -43,7 +43,8 @@ constexpr patctl::CommandRow k_serve{
     "the commands in --allow. Other hosts need --tokens or --trust-proxy to connect.",
     "patctl serve -c /etc/patroni.yml\n"
     "patctl serve --store eu1=etcd3://10.0.0.1 --store us1=consul://10.1.0.1",
-    run_serve};
+    run_serve,
+    /*needs_store=*/true};
 
 /// Messages can contain text from servers, so control characters are escaped.
 void write_log(const std::string& line) {

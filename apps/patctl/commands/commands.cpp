@@ -96,13 +96,13 @@ constexpr std::array k_commands = {
                "all changes, a line shows that.",
                "patctl watch --etcd3 10.0.0.1:2379 batman\n"
                "patctl watch -c /etc/patroni.yml --all -f json",
-               run_watch},
+               run_watch, /*needs_store=*/true},
     CommandRow{"dcs dump", "[SOURCE] SCOPE", "print all DCS keys of a cluster",
                "Prints every key below the cluster's path with its revision and value, all read\n"
                "in one consistent state.",
                "patctl dcs dump --etcd3 10.0.0.1:2379 batman\n"
                "patctl dcs dump -c /etc/patroni.yml batman -f json",
-               run_dcs_dump},
+               run_dcs_dump, /*needs_store=*/true},
     CommandRow{"switchover", "[SOURCE] [SCOPE]", "switch the leader role to another member",
                "Promotes another member while the old leader is running. It is refused unless\n"
                "the candidate receives the leader's WAL within a few seconds. Without\n"

@@ -18,6 +18,8 @@ struct CommandRow {
     std::string_view examples;
     /// Returns the exit code.
     int (*run)(const Options& options, Terminal& terminal);
+    /// It refuses every source but a DCS, so its help lists no other.
+    bool needs_store = false;
 };
 
 /// Returns the rows in the order of the help.

@@ -71,18 +71,16 @@ std::string_view option_help(std::string_view command, const OptionSpec& option)
                : option.help;
 }
 
-/// True for a source that the command refuses, with a message that says why.
-bool is_useless_source(std::string_view command, const OptionSpec& option) {
-    const bool needs_store = command == "serve" || command == "watch" || command == "dcs dump";
-    return needs_store &&
-           (option.key == "registrator" || option.key == "api" || option.key == "members");
+bool is_source_without_store(const OptionSpec& option) {
+    return option.key == "registrator" || option.key == "api" || option.key == "members";
 }
 
-std::string option_lines(std::string_view command) {
+std::string option_lines(const CommandRow& command) {
     std::string text;
     std::string_view heading;
     for (const auto& option : option_rows()) {
-        if (!has_option(command, option) || is_useless_source(command, option)) {
+        if (!has_option(command.name, option) ||
+            (command.needs_store && is_source_without_store(option))) {
             continue;
         }
         if (option.heading != heading) {
@@ -101,7 +99,7 @@ std::string option_lines(std::string_view command) {
         text += "  " +
                 (left.size() < k_left ? padded(left, k_left)
                                       : left + "\n" + std::string(k_left + 2, ' ')) +
-                std::string(option_help(command, option)) + "\n";
+                std::string(option_help(command.name, option)) + "\n";
     }
     return text;
 }
@@ -146,7 +144,7 @@ std::string command_help(const CommandRow& command) {
     const bool asks_clusters = has_option(command.name, *find_option(option_rows(), "--etcd3"));
     std::string text = "usage: patctl " + std::string(command.name) + " " +
                        std::string(command.arguments) + "\n\n" + std::string(command.description) +
-                       "\n" + option_lines(command.name);
+                       "\n" + option_lines(command);
     if (asks_clusters) {
         text += std::string(k_sources) + "\nExit codes: " + std::string(exit_codes(command.name)) +
                 "\n";
