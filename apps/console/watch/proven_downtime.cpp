@@ -1,5 +1,6 @@
 #include "console/watch/proven_downtime.hpp"
 
+#include "console/watch/commit_evidence.hpp"
 #include "settings/member_tags.hpp"
 #include "topology/lag.hpp"
 
@@ -39,6 +40,10 @@ WallTime first_request(const ClusterStatus& status, WallTime now) {
         }
     }
     return first.value_or(now - k_max_timeout);
+}
+
+bool has_reported_state(const MemberHealth& member) {
+    return member.observed_at && member.state != "unknown";
 }
 
 bool may_be_streaming(const MemberHealth& member) {
@@ -84,10 +89,12 @@ ProvenDowntime::ProvenDowntime(Primary primary, Span longest)
 }
 
 void ProvenDowntime::on_poll(const ClusterStatus& status, bool is_down, WallTime now) {
+    const Members writers = possible_writers(status, is_down);
+    const Proof proof = proof_of(status, writers, is_down);
+    resume_span(status, proof);
     if (current_ && now - current_->until > k_max_proof_gap) {
         end_span();
     }
-    const Proof proof = proof_of(status, is_down);
     if (proof == Proof::none) {
         extend_to_start(status);
     }
@@ -97,10 +104,12 @@ void ProvenDowntime::on_poll(const ClusterStatus& status, bool is_down, WallTime
     }
     note_blocked(proof == Proof::blocked, status, now);
     if (proof == Proof::none) {
+        note_interruption(writers, now);
         end_span();
         unproven_at_ = first_request(status, now);
         return;
     }
+    interruption_.reset();
     if (!current_) {
         current_ = Span{.from = begin_of_proof(status, now)};
     }
@@ -109,6 +118,33 @@ void ProvenDowntime::on_poll(const ClusterStatus& status, bool is_down, WallTime
     if (proof == Proof::no_primary) {  // A poll that waits for a hung member ends later.
         extend_to_taken_lock();
     }
+}
+
+void ProvenDowntime::note_interruption(const Members& writers, WallTime now) {
+    const bool is_one_silent = writers.size() == 1 && !has_reported_state(*writers.front());
+    if (is_one_silent && current_) {
+        interruption_ = {.span = *current_, .member = writers.front()->name, .at = now};
+    } else if (!is_one_silent ||
+               (interruption_ && interruption_->member != writers.front()->name)) {
+        interruption_.reset();
+    }
+}
+
+/// A member whose PostgreSQL has run since the interruption can tell what the polls have missed. As
+/// a standby, it has accepted no writes. As a primary, it has accepted none before its start.
+void ProvenDowntime::resume_span(const ClusterStatus& status, Proof proof) {
+    const MemberHealth* member = interruption_ ? status.find(interruption_->member) : nullptr;
+    if (member == nullptr || !has_reported_state(*member)) {
+        return;
+    }
+    // The proof that this primary is blocked now says nothing about the time since its start.
+    const bool may_have_committed = member->lsn && proof != Proof::none;
+    const auto started = time_of(member->postmaster_start_time);
+    const auto clock_lag = member->clock_lag.value_or(std::chrono::seconds(0));
+    if (started && *started + clock_lag <= interruption_->at && !may_have_committed) {
+        current_ = interruption_->span;
+    }
+    interruption_.reset();
 }
 
 void ProvenDowntime::on_free_lock_taken(WallTime at) {
@@ -132,13 +168,19 @@ ProvenDowntime::Span ProvenDowntime::longest() const {
     return current_ && current_->length() > longest_.length() ? *current_ : longest_;
 }
 
-ProvenDowntime::Proof ProvenDowntime::proof_of(const ClusterStatus& status, bool is_down) const {
-    std::vector<const MemberHealth*> writers;
+ProvenDowntime::Members ProvenDowntime::possible_writers(const ClusterStatus& status,
+                                                         bool is_down) const {
+    Members writers;
     for (const MemberHealth& member : status.members) {
         if (may_accept_writes(status, member, is_down)) {
             writers.push_back(&member);
         }
     }
+    return writers;
+}
+
+ProvenDowntime::Proof ProvenDowntime::proof_of(const ClusterStatus& status, const Members& writers,
+                                               bool is_down) const {
     if (writers.empty()) {
         // A primary that is not listed was not polled.
         const bool is_known = status.find(primary_.name) != nullptr || is_down;
@@ -170,7 +212,7 @@ ProvenDowntime::Proof ProvenDowntime::proof_of(const ClusterStatus& status, bool
 
 bool ProvenDowntime::may_accept_writes(const ClusterStatus& status, const MemberHealth& member,
                                        bool is_down) const {
-    if (member.observed_at && member.state != "unknown") {
+    if (has_reported_state(member)) {
         // Patroni reports "restarting" already during the checkpoint before the stop.
         return member.lsn.has_value();
     }

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace console {
 
@@ -54,7 +55,20 @@ private:
         commits_stopped,  ///< A busy primary is impaired, and the standbys get no commits.
     };
 
-    Proof proof_of(const patroni::ClusterStatus& status, bool is_down) const;
+    /// A span that has ended only because the one member that could be primary did not respond.
+    struct Interruption {
+        Span span;
+        std::string member;
+        patroni::WallTime at;  ///< The end of the first poll without its response.
+    };
+
+    using Members = std::vector<const patroni::MemberHealth*>;
+
+    Members possible_writers(const patroni::ClusterStatus& status, bool is_down) const;
+    Proof proof_of(const patroni::ClusterStatus& status, const Members& writers,
+                   bool is_down) const;
+    void note_interruption(const Members& writers, patroni::WallTime now);
+    void resume_span(const patroni::ClusterStatus& status, Proof proof);
     bool may_accept_writes(const patroni::ClusterStatus& status,
                            const patroni::MemberHealth& member, bool is_down) const;
     bool do_standbys_see_all_commits(const patroni::ClusterStatus& status) const;
@@ -73,6 +87,7 @@ private:
     patroni::WallTime unproven_at_{};    ///< The last poll at which writes were possible.
     patroni::WallTime lock_taken_at_{};  ///< When a free lock was last taken.
     std::optional<Span> current_;
+    std::optional<Interruption> interruption_;
     bool is_lock_free_ = false;  ///< At the last poll that was a proof.
     Span longest_;               ///< Of the spans that have ended.
     bool is_blocked_ = false;    ///< At the last poll.

@@ -44,7 +44,7 @@ public:
     }
     /// This standby gets no further commits.
     void keep_commit(const std::string& name) { kept_commits_[name] = commit_; }
-    /// The PostgreSQL of the primary has started now.
+    /// The PostgreSQL of the primary has started now. The standbys report the same time.
     void start_primary() {
         started_ = R"(,"postmaster_start_time":")" + patroni::to_iso(now_) + '"';
     }
@@ -138,12 +138,12 @@ private:
         const std::string end = std::to_string(written_);
         const std::string& commit = kept_commits_.contains(name) ? kept_commits_[name] : commit_;
         const std::string xlog =
-            role == "primary" ? R"({"location":)" + end + "}" + started_ + synchronous_standbys()
+            role == "primary" ? R"({"location":)" + end + "}" + synchronous_standbys()
                               : R"({"received_location":)" + end + R"(,"replayed_location":)" +
                                     std::to_string(written_ - lags_[name]) + commit + "}";
         return patroni::codec::decode_member_status(
             R"({"state":"running","role":")" + role + R"(","timeline":1,"xlog":)" + xlog +
-            replication_ + R"(,"database_system_identifier":"7",)" +
+            started_ + replication_ + R"(,"database_system_identifier":"7",)" +
             R"("patroni":{"version":"4.1.4","scope":")" + scope_ + R"(","name":")" + name +
             R"("}})");
     }

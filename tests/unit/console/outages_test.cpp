@@ -205,6 +205,38 @@ TEST_F(Outages, AreNotProvenByStandbysThatHaveNotReconnected) {
     EXPECT_EQ(only_outage().limits.at_least, milliseconds(2'900));
 }
 
+// Found by tests/chaos, seed 10250622.
+TEST_F(Outages, AreProvenUntilTheStartOfAPrimaryThatHasMissedAPoll) {
+    script.commit(script.now() + seconds(5));
+    script.advance();
+    script.stop_streaming();
+    script.respond("pg1", "stopped");
+    poll_each_second(3);
+    script.respond("pg1", "expired certificate");  // Only its PostgreSQL responds.
+    script.advance(seconds(3));
+    script.start_primary();
+    poll_each_second(1);
+    script.respond("pg1", "primary");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, milliseconds(5'900));
+}
+
+TEST_F(Outages, AreProvenAcrossAPollThatALockHolderHasMissedBeforeItsPromotion) {
+    script.start_primary();
+    script.commit(script.now() + seconds(5));
+    script.advance();
+    script.respond("pg1", "stopped");
+    script.key("leader", "pg2");
+    poll_each_second(3);
+    script.respond("pg2", "");
+    poll_each_second(1);
+    script.respond("pg2", "replica");
+    poll_each_second(3);
+    script.member("pg2", "primary");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits.at_least, milliseconds(6'900));
+}
+
 TEST_F(Outages, EndWithTheCommitsOfANewPrimaryThatDoesNotRespond) {
     fail_over("pg1", "pg2");
     script.respond("pg2", "");
