@@ -200,6 +200,9 @@ def seconds_as_unreachable_leader(record, gap):
         return 0
     # During an election of the DCS, the holder is unknown. Only a later read proves that the lock was kept.
     kept_until = max((at for at in moments(gap.begin, gap.end) if record.dcs.holder(at) == gap.old), default=gap.begin)
+    responses = [one.end for one in record.requests[gap.old] if one.address == record.console.address and one.begin > gap.begin + PRECISION]
+    if responses and min(responses) < kept_until:  # The host has returned before its lock has expired.
+        return min(responses) - gap.begin
     seconds = INTERVAL * sum(map(is_unreachable, moments(gap.begin, kept_until)))
     return seconds + AFTER_EXPIRY if seconds else 0
 
