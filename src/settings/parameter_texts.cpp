@@ -148,7 +148,7 @@ std::string standby_names_fault(std::string_view value, std::int64_t version) {
     if (version < 90600) {
         return name_list_fault(value, version);
     }
-    if (is_standby_names(value, version)) {
+    if (parse_standby_names(value, version)) {
         return {};
     }
     return expected_text(R"(standby names such as pg2, "pg-2" in double quotes, or 2 (pg2, pg3))",

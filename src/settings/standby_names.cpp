@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 
 #include <algorithm>
+#include <span>
 #include <string>
 
 namespace patroni::settings {
@@ -12,46 +13,108 @@ std::size_t length_while(std::string_view text, bool (*is_part)(char)) {
     return static_cast<std::size_t>(std::ranges::find_if_not(text, is_part) - text.begin());
 }
 
-/// One character for each token: 'n' a name, '1' a number, '0' zero, 'k' ANY or FIRST, '?' an
-/// error. Commas and parentheses stay.
-std::string token_kinds(std::string_view text, bool has_keywords) {
-    std::string kinds;
-    for (text = trim(text); !text.empty(); text = trim(text)) {
-        std::size_t length = 1;
-        const char first = text.front();
-        if (first == '"' && quoted_name_length(text) > 0) {
-            length = quoted_name_length(text);
-            kinds += 'n';
-        } else if (is_digit(first)) {
-            length = length_while(text, is_digit);
-            kinds += text.find_first_not_of('0') >= length ? '0' : '1';
-        } else if (starts_identifier(first)) {
-            length = length_while(
-                text, [](char c) { return starts_identifier(c) || is_digit(c) || c == '$'; });
-            const std::string word = to_lower(text.substr(0, length));
-            kinds += has_keywords && (word == "any" || word == "first") ? 'k' : 'n';
-        } else if (first == '*') {
-            kinds += 'n';
-        } else {
-            kinds += first == ',' || first == '(' || first == ')' ? first : '?';
-        }
-        text.remove_prefix(length);
+struct Token {
+    enum class Kind { name, number, keyword, comma, open, close, error };
+
+    Kind kind;
+    std::string_view text;
+};
+
+Token first_token(std::string_view text, bool has_keywords) {
+    const char first = text.front();
+    if (first == '"' && quoted_name_length(text) > 0) {
+        return {Token::Kind::name, text.substr(0, quoted_name_length(text))};
     }
-    return kinds;
+    if (is_digit(first)) {
+        return {Token::Kind::number, text.substr(0, length_while(text, is_digit))};
+    }
+    if (starts_identifier(first)) {
+        const auto is_part = [](char c) { return starts_identifier(c) || is_digit(c) || c == '$'; };
+        const std::string_view word = text.substr(0, length_while(text, is_part));
+        const bool is_keyword =
+            equals_ignoring_case(word, "any") || equals_ignoring_case(word, "first");
+        return {has_keywords && is_keyword ? Token::Kind::keyword : Token::Kind::name, word};
+    }
+    const std::string_view sign = text.substr(0, 1);
+    switch (first) {
+        case '*':
+            return {Token::Kind::name, sign};
+        case ',':
+            return {Token::Kind::comma, sign};
+        case '(':
+            return {Token::Kind::open, sign};
+        case ')':
+            return {Token::Kind::close, sign};
+        default:
+            return {Token::Kind::error, sign};
+    }
+}
+
+std::vector<Token> tokens_of(std::string_view text, bool has_keywords) {
+    std::vector<Token> tokens;
+    for (text = trim(text); !text.empty(); text = trim(text.substr(tokens.back().text.size()))) {
+        tokens.push_back(first_token(text, has_keywords));
+    }
+    return tokens;
+}
+
+std::string without_quotes(std::string_view name) {
+    if (!name.starts_with('"')) {
+        return std::string(name);
+    }
+    std::string plain;
+    for (std::size_t index = 1; index + 1 < name.size(); ++index) {
+        plain += name[index];
+        if (name[index] == '"') {  // It is written twice.
+            ++index;
+        }
+    }
+    return plain;
+}
+
+/// For names with commas between them.
+std::optional<StandbyNames> parse_list(std::span<const Token> list, std::size_t needed) {
+    if (list.size() % 2 == 0 || needed == 0) {
+        return std::nullopt;
+    }
+    StandbyNames parsed{.needed = needed, .names = {}};
+    for (std::size_t index = 0; index < list.size(); index += 2) {
+        const Token& token = list[index];
+        const bool is_name = token.kind == Token::Kind::name || token.kind == Token::Kind::number;
+        if (!is_name || (index > 0 && list[index - 1].kind != Token::Kind::comma)) {
+            return std::nullopt;
+        }
+        parsed.names.push_back(without_quotes(token.text));
+    }
+    return parsed;
 }
 
 }  // namespace
 
-bool is_standby_names(std::string_view text, std::int64_t version) {
-    const std::string kinds = token_kinds(text, version >= 100000);
-    std::string_view list = kinds;
-    if ((list.starts_with("1(") || list.starts_with("k1(")) && list.ends_with(')')) {
-        list.remove_prefix(list.find('(') + 1);
-        list.remove_suffix(1);
+bool StandbyNames::includes(std::string_view name) const {
+    return std::ranges::any_of(names, [&](const std::string& one) {
+        return one == "*" || equals_ignoring_case(one, name);
+    });
+}
+
+std::optional<StandbyNames> parse_standby_names(std::string_view text, std::int64_t version) {
+    if (text.empty()) {
+        return StandbyNames{};
     }
-    return text.empty() || std::ranges::all_of(split(list, ','), [](std::string_view item) {
-               return item == "n" || item == "1" || item == "0";
-           });
+    const std::vector<Token> tokens = tokens_of(text, version >= 100000);
+    std::span<const Token> rest = tokens;
+    if (rest.empty() || rest.back().kind != Token::Kind::close) {
+        return parse_list(rest, 1);
+    }
+    if (rest.front().kind == Token::Kind::keyword) {
+        rest = rest.subspan(1);
+    }
+    if (rest.size() < 3 || rest[0].kind != Token::Kind::number ||
+        rest[1].kind != Token::Kind::open) {
+        return std::nullopt;
+    }
+    const auto needed = parse_integer<std::size_t>(rest[0].text).value_or(SIZE_MAX);
+    return parse_list(rest.subspan(2, rest.size() - 3), needed);
 }
 
 bool starts_identifier(char c) {

@@ -2,12 +2,24 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace patroni::settings {
 
-/// True if PostgreSQL 9.6 or later accepts the text as `synchronous_standby_names`.
-bool is_standby_names(std::string_view text, std::int64_t version);
+/// A value of `synchronous_standby_names`.
+struct StandbyNames {
+    std::size_t needed = 0;  ///< How many of these standbys must confirm a commit.
+    std::vector<std::string> names;
+
+    /// True if a standby with this `application_name` can confirm commits.
+    bool includes(std::string_view name) const;
+};
+
+/// nullopt if PostgreSQL 9.6 or later does not accept the text.
+std::optional<StandbyNames> parse_standby_names(std::string_view text, std::int64_t version);
 
 /// True if a name without quotes can begin with this byte.
 bool starts_identifier(char c);
