@@ -2,6 +2,7 @@
 #include "change/config_rules.hpp"
 #include "change/plan_parts.hpp"
 #include "change/slot_rules.hpp"
+#include "change/standby_rules.hpp"
 #include "codec/dcs_values.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
@@ -142,6 +143,9 @@ ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, cons
                       std::back_inserter(found));
     std::ranges::copy(slot_conflicts(config, before, seen), std::back_inserter(found));
     if (auto fault = wal_level_fault(config, before, versions_of(seen))) {
+        found.push_back(*std::move(fault));
+    }
+    if (auto fault = standby_names_fault(config, before, seen)) {
         found.push_back(*std::move(fault));
     }
     ConfigReview review;
