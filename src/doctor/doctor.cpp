@@ -62,6 +62,10 @@ DoctorReport::Member check_member(const ClusterStatus& cluster, const MemberHeal
         checked.error = "not_found";
         checked.advice =
             "If it should have one, kubectl describe statefulset shows why it has none.";
+    } else if (member.role == Role::gone && !member.discovered.alias.empty()) {
+        checked.message = "is no longer listed by registrator";
+        checked.error = "not_found";
+        checked.advice = "Check that this container and the registrator on its host are running.";
     } else if (member.role == Role::gone) {
         checked.message = "has no member key, but " + member.named_by + " still lists it";
         checked.error = "not_found";

@@ -206,19 +206,20 @@ void MemberPoll::merge_known_members() {
         *known = {};
         return;
     }
-    // The key includes the address, because the members of a list have no names.
-    std::map<std::pair<MemberKey, std::optional<Origin>>, std::optional<WallTime>> silent_since;
+    // By address: the members of a list have no names, and registrator has no scopes.
+    std::map<std::pair<std::optional<std::string>, std::optional<Origin>>, WallTime> silent_since;
     if (wall_now() - known->found_at < k_max_gap) {
         for (const DiscoveredMember& member : known->members) {
             if (member.silent_since) {
-                silent_since.emplace(std::pair(key_of(member), member.api), member.silent_since);
+                silent_since.emplace(std::pair(member.name, member.api), *member.silent_since);
             }
         }
     }
     std::set<MemberKey> listed;
     for (DiscoveredMember& member : discovery_.members) {
-        const auto before = silent_since.find({key_of(member), member.api});
-        member.silent_since = before != silent_since.end() ? before->second : std::nullopt;
+        const auto before = silent_since.find({member.name, member.api});
+        member.silent_since =
+            before != silent_since.end() ? std::optional(before->second) : std::nullopt;
         listed.insert(listed.end(), key_of(member));
     }
     const bool is_in_overview = is_overview_of_known_cluster();
@@ -238,6 +239,14 @@ bool MemberPoll::is_overview_of_known_cluster() const {
 
 void MemberPoll::add_vanished_member(DiscoveredMember member, bool is_in_overview) {
     member.is_forgotten |= codec::is_renamed(member, discovery_.members);
+    if (request_.seeds.kind == Seeds::Kind::registrator) {
+        const bool is_replaced =
+            std::ranges::count(discovery_.members, member.api, &DiscoveredMember::api) > 0;
+        if (!member.is_forgotten && !is_replaced) {
+            missing_containers_.push_back(std::move(member));
+        }
+        return;
+    }
     const auto found = discovery_.clusters.find(member.scope.value_or(""));
     if (found != discovery_.clusters.end()) {
         Cluster& cluster = found->second;
@@ -262,8 +271,15 @@ void MemberPoll::remember_members() {
     }
     std::vector<DiscoveredMember> members;
     members.reserve(discovery_.members.size());
-    std::ranges::copy_if(discovery_.members, std::back_inserter(members),
-                         [](const DiscoveredMember& member) { return !member.seen_at; });
+    for (std::size_t index = 0; index < discovery_.members.size(); ++index) {
+        if (discovery_.members[index].seen_at) {
+            continue;
+        }
+        members.push_back(discovery_.members[index]);
+        if (request_.seeds.kind == Seeds::Kind::registrator) {
+            members.back().scope = scope_of_container(index);
+        }
+    }
     for (DiscoveredMember& member : members) {
         const auto cluster = discovery_.clusters.find(member.scope.value_or(""));
         if (cluster != discovery_.clusters.end()) {
@@ -285,6 +301,17 @@ void MemberPoll::remember_members() {
         }
     }
     request_.known->remember(std::move(members), wall_now());
+}
+
+/// Registrator does not know it. A container that does not respond keeps its last one.
+std::optional<std::string> MemberPoll::scope_of_container(std::size_t index) const {
+    if (const auto& response = observations_[index].answer) {
+        return response->scope;
+    }
+    const auto& known = request_.known->members;
+    const auto before =
+        std::ranges::find(known, discovery_.members[index].api, &DiscoveredMember::api);
+    return before != known.end() ? before->scope : std::nullopt;
 }
 
 /// A former leader without a member key may still run as a second primary.

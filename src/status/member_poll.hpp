@@ -59,6 +59,10 @@ public:
     const std::vector<topology::Observation>& observations() const noexcept {
         return observations_;
     }
+    /// The known containers that registrator no longer lists.
+    const std::vector<DiscoveredMember>& missing_containers() const noexcept {
+        return missing_containers_;
+    }
     std::vector<DiscoveredMember> known() const {
         return request_.known ? request_.known->members : std::vector<DiscoveredMember>();
     }
@@ -80,6 +84,7 @@ private:
     void add_former_leaders();
     void add_unlisted_seeds();
     void remember_members();
+    std::optional<std::string> scope_of_container(std::size_t index) const;
 
     void query_members();
     void query_batch(std::size_t first, transport::SteadyTime deadline);
@@ -103,6 +108,7 @@ private:
     std::optional<Error> source_error_;
     Discovery discovery_;
     std::vector<topology::Observation> observations_;
+    std::vector<DiscoveredMember> missing_containers_;
     std::vector<bool> has_ended_;
     std::size_t pending_ = 0;
     std::map<Origin, topology::Observation> earlier_;  ///< From before `restart`.

@@ -430,9 +430,9 @@ Result<StatusReport> StatusRound::make_report() {
         remember_list();
     }
     const auto completed = complete_identities();
-    StatusReport report =
-        topology::assemble_report(completed ? *completed : members_.discovery(),
-                                  members_.observations(), overviews_, memory_->poll.published);
+    StatusReport report = topology::assemble_report(
+        completed ? *completed : members_.discovery(), members_.observations(), overviews_,
+        memory_->poll.published, members_.missing_containers());
     if (accepts_published_) {
         topology::set_verdicts_from_pods(members_.discovery(), wall_now(), report);
     }

@@ -152,6 +152,17 @@ MemberHealth describe_gone(const GoneMember& gone, const std::string& scope,
     return row;
 }
 
+MemberHealth describe_missing_container(const DiscoveredMember& container,
+                                        const PublishedView& published) {
+    const GoneMember gone{.name = container.display_name(),
+                          .named_by = "an earlier run",
+                          .api = container.api,
+                          .postgres = container.postgres};
+    MemberHealth row = describe_gone(gone, container.scope.value_or(""), published);
+    row.discovered.alias = row.name;
+    return row;
+}
+
 std::optional<bool> is_connection_of(const MemberHealth& member,
                                      const ReplicationConnection& standby,
                                      const MemberHealth& upstream) {

@@ -137,10 +137,10 @@ public:
         }
     }
 
-    ClusterStatus build() {
+    ClusterStatus build(const std::vector<DiscoveredMember>& missing_containers) {
         status_.scope = group_.scope;
         status_.system_identifier = group_.system_identifier;
-        add_members();
+        add_members(missing_containers);
         set_cluster_facts(status_, view_, responses(), is_store_silent());
         add_source_problems();
         const MemberHealth* leader = find_leader(status_);
@@ -170,7 +170,7 @@ public:
 private:
     // Members
 
-    void add_members() {
+    void add_members(const std::vector<DiscoveredMember>& missing_containers) {
         const auto preferred = preferred_addresses();
         std::vector<GoneMember> gone = view_.gone();
         status_.members.reserve(group_.members.size() + gone.size());
@@ -195,6 +195,7 @@ private:
             listed_.insert(record);
         }
         add_gone_members(gone);
+        add_missing_containers(missing_containers);
         mark_possible_former_leaders();
         sort_by(status_.members,
                 [](const MemberHealth& row) { return std::tie(row.name, row.discovered.api); });
@@ -247,6 +248,27 @@ private:
             } else {
                 add_member(describe_gone(gone, group_.scope, view_));
             }
+        }
+    }
+
+    /// Patroni has another name for a container. So each missing member that Patroni reports stands
+    /// for one container, first for one that has led.
+    void add_missing_containers(const std::vector<DiscoveredMember>& all) {
+        std::vector<const DiscoveredMember*> own;
+        for (const DiscoveredMember& container : all) {
+            if (container.scope == group_.scope && !group_.contested &&
+                std::ranges::count(status_.members, container.name, &MemberHealth::name) == 0) {
+                own.insert(container.led_by == container.name ? own.begin() : own.end(),
+                           &container);
+            }
+        }
+        if (own.empty()) {
+            return;
+        }
+        const auto gone = std::ranges::count(status_.members, Role::gone, &MemberHealth::role);
+        const std::size_t reported = static_cast<std::size_t>(gone) + unlisted_members().size();
+        for (std::size_t index = reported; index < own.size(); ++index) {
+            status_.members.push_back(describe_missing_container(*own[index], view_));
         }
     }
 
@@ -328,7 +350,11 @@ private:
                  "failsafe mode is active: Patroni cannot reach the DCS, and the leader "
                  "keeps its role only while every member responds to it"});
         }
-        add_unlisted_members();
+        for (const std::string& name : unlisted_members()) {
+            status_.problems.push_back(
+                {problem_kind::unlisted_member, name,
+                 "is a member of the cluster, but the source does not list it"});
+        }
     }
 
     void add_config_problem(const OverviewAnswer& answer) {
@@ -359,17 +385,17 @@ private:
 
     /// Members in `GET /cluster` that the source does not list. A listed member without a record
     /// (nullptr) could be any of them.
-    void add_unlisted_members() {
+    std::vector<std::string> unlisted_members() const {
+        std::vector<std::string> names;
         if (view_.source() != FactSource::cluster || listed_.contains(nullptr)) {
-            return;
+            return names;
         }
         for (const auto& published : view_.members()) {
             if (!listed_.contains(&published)) {
-                status_.problems.push_back(
-                    {problem_kind::unlisted_member, published.name,
-                     "is a member of the cluster, but the source does not list it"});
+                names.push_back(published.name);
             }
         }
+        return names;
     }
 
     void add_cluster_problems() {
@@ -417,7 +443,8 @@ private:
 StatusReport assemble_report(const Discovery& discovery,
                              const std::vector<Observation>& observations,
                              const std::vector<OverviewAnswer>& overviews,
-                             const std::map<Origin, DiscoveredMember>& published) {
+                             const std::map<Origin, DiscoveredMember>& published,
+                             const std::vector<DiscoveredMember>& missing_containers) {
     StatusReport report;
     report.source = discovery.source;
     report.is_remembered = discovery.is_remembered;
@@ -430,7 +457,7 @@ StatusReport assemble_report(const Discovery& discovery,
     std::string contested;
     for (const auto& group : group_members(members, responses)) {
         ClusterReport cluster(group, members, responses, by_member, published);
-        report.clusters.push_back(cluster.build());
+        report.clusters.push_back(cluster.build(missing_containers));
         std::ranges::move(cluster.take_list_problems(), std::back_inserter(report.problems));
         if (group.contested && contested != group.scope) {
             contested = group.scope;

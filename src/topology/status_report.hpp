@@ -24,6 +24,7 @@ struct OverviewAnswer {
 StatusReport assemble_report(const Discovery& discovery,
                              const std::vector<Observation>& observations,
                              const std::vector<OverviewAnswer>& overviews,
-                             const std::map<Origin, DiscoveredMember>& published = {});
+                             const std::map<Origin, DiscoveredMember>& published = {},
+                             const std::vector<DiscoveredMember>& missing_containers = {});
 
 }  // namespace patroni::topology

@@ -56,6 +56,10 @@ public:
         if (member_.role == Role::gone && codec::has_pods(cluster_)) {
             add_reason(problem_kind::gone,
                        "has no pod: it was deleted, or the cluster was scaled down");
+        } else if (member_.role == Role::gone && !member_.discovered.alias.empty()) {
+            add_reason(problem_kind::gone,
+                       "was listed by registrator within the last day, and is not there now: the "
+                       "container has ended, or was removed");
         } else if (member_.role == Role::gone) {
             add_reason(problem_kind::gone,
                        member_.named_by.starts_with('/')
