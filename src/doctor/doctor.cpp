@@ -14,6 +14,7 @@
 #include "doctor/findings.hpp"
 #include "doctor/stalled_replicas.hpp"
 #include "doctor/store_check.hpp"
+#include "topology/member_health.hpp"
 
 #include <patroni/client.hpp>
 
@@ -62,10 +63,13 @@ DoctorReport::Member check_member(const ClusterStatus& cluster, const MemberHeal
         checked.error = "not_found";
         checked.advice =
             "If it should have one, kubectl describe statefulset shows why it has none.";
-    } else if (member.role == Role::gone && !member.discovered.alias.empty()) {
+    } else if (topology::is_missing_container(member)) {
         checked.message = "is no longer listed by registrator";
         checked.error = "not_found";
-        checked.advice = "Check that this container and the registrator on its host are running.";
+        checked.advice =
+            "Check that this container and the registrator on its host are running. If you have "
+            "removed or replaced the container, run patctl status with --forget " +
+            shell_word(member.name) + ".";
     } else if (member.role == Role::gone) {
         checked.message = "has no member key, but " + member.named_by + " still lists it";
         checked.error = "not_found";

@@ -206,7 +206,7 @@ void MemberPoll::merge_known_members() {
         *known = {};
         return;
     }
-    // By address: the members of a list have no names, and registrator has no scopes.
+    // The members of a list have no names, and those of registrator no scopes.
     std::map<std::pair<std::optional<std::string>, std::optional<Origin>>, WallTime> silent_since;
     if (wall_now() - known->found_at < k_max_gap) {
         for (const DiscoveredMember& member : known->members) {
@@ -238,7 +238,6 @@ bool MemberPoll::is_overview_of_known_cluster() const {
 }
 
 void MemberPoll::add_vanished_member(DiscoveredMember member, bool is_in_overview) {
-    member.is_forgotten |= codec::is_renamed(member, discovery_.members);
     if (request_.seeds.kind == Seeds::Kind::registrator) {
         const bool is_replaced =
             std::ranges::count(discovery_.members, member.api, &DiscoveredMember::api) > 0;
@@ -247,6 +246,7 @@ void MemberPoll::add_vanished_member(DiscoveredMember member, bool is_in_overvie
         }
         return;
     }
+    member.is_forgotten |= codec::is_renamed(member, discovery_.members);
     const auto found = discovery_.clusters.find(member.scope.value_or(""));
     if (found != discovery_.clusters.end()) {
         Cluster& cluster = found->second;
@@ -272,19 +272,8 @@ void MemberPoll::remember_members() {
     std::vector<DiscoveredMember> members;
     members.reserve(discovery_.members.size());
     for (std::size_t index = 0; index < discovery_.members.size(); ++index) {
-        if (discovery_.members[index].seen_at) {
-            continue;
-        }
-        members.push_back(discovery_.members[index]);
-        if (request_.seeds.kind == Seeds::Kind::registrator) {
-            members.back().scope = scope_of_container(index);
-        }
-    }
-    for (DiscoveredMember& member : members) {
-        const auto cluster = discovery_.clusters.find(member.scope.value_or(""));
-        if (cluster != discovery_.clusters.end()) {
-            member.led_by = codec::leader_of(cluster->second, member.name.value_or(""));
-            member.system_identifier = cluster->second.initialize.value_or("");
+        if (!discovery_.members[index].seen_at) {
+            members.push_back(remembered_member(index));
         }
     }
     request_.known->configs.clear();
@@ -303,15 +292,30 @@ void MemberPoll::remember_members() {
     request_.known->remember(std::move(members), wall_now());
 }
 
-/// Registrator does not know it. A container that does not respond keeps its last one.
-std::optional<std::string> MemberPoll::scope_of_container(std::size_t index) const {
-    if (const auto& response = observations_[index].answer) {
-        return response->scope;
+/// Returns a listed member with what this poll has shown of its cluster.
+DiscoveredMember MemberPoll::remembered_member(std::size_t index) const {
+    DiscoveredMember member = discovery_.members[index];
+    const auto cluster = discovery_.clusters.find(member.scope.value_or(""));
+    if (cluster != discovery_.clusters.end()) {
+        member.led_by = codec::leader_of(cluster->second, member.name.value_or(""));
+        member.system_identifier = cluster->second.initialize.value_or("");
+        return member;
+    }
+    const auto& response = observations_[index].answer;
+    if (response && response->role == Role::primary) {
+        member.led_by = member.name.value_or("");
+    }
+    if (request_.seeds.kind != Seeds::Kind::registrator) {
+        return member;
     }
     const auto& known = request_.known->members;
-    const auto before =
-        std::ranges::find(known, discovery_.members[index].api, &DiscoveredMember::api);
-    return before != known.end() ? before->scope : std::nullopt;
+    if (response) {  // Registrator has no scopes.
+        member.scope = response->scope;
+    } else if (const auto before = std::ranges::find(known, member.api, &DiscoveredMember::api);
+               before != known.end()) {
+        member.scope = before->scope;
+    }
+    return member;
 }
 
 /// A former leader without a member key may still run as a second primary.

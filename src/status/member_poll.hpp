@@ -84,7 +84,7 @@ private:
     void add_former_leaders();
     void add_unlisted_seeds();
     void remember_members();
-    std::optional<std::string> scope_of_container(std::size_t index) const;
+    DiscoveredMember remembered_member(std::size_t index) const;
 
     void query_members();
     void query_batch(std::size_t first, transport::SteadyTime deadline);

@@ -6,6 +6,7 @@
 #include "codec/member_decoder.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
+#include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/possible_successor.hpp"
 #include "topology/selection.hpp"
@@ -127,6 +128,9 @@ std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& stat
     };
     std::vector<const MemberHealth*> rows;
     for (const MemberHealth& row : status.members) {
+        if (is_missing_container(row)) {  // Another server can get its address.
+            continue;
+        }
         if (rows.empty() || rows.back()->name != row.name) {
             rows.push_back(&row);
         } else if (rank(row) > rank(*rows.back())) {

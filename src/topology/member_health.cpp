@@ -163,6 +163,10 @@ MemberHealth describe_missing_container(const DiscoveredMember& container,
     return row;
 }
 
+bool is_missing_container(const MemberHealth& member) {
+    return member.role == Role::gone && !member.discovered.alias.empty();
+}
+
 std::optional<bool> is_connection_of(const MemberHealth& member,
                                      const ReplicationConnection& standby,
                                      const MemberHealth& upstream) {

@@ -18,9 +18,10 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
 MemberHealth describe_gone(const GoneMember& gone, const std::string& scope,
                            const PublishedView& published);
 
-/// For a container that registrator no longer lists. Its PostgreSQL has ended with it.
+/// For a container that registrator no longer lists.
 MemberHealth describe_missing_container(const DiscoveredMember& container,
                                         const PublishedView& published);
+bool is_missing_container(const MemberHealth& member);
 
 /// True if `standby`, which streams from `upstream`, is this member. Compares names and addresses,
 /// because members of a standby cluster can have the same names. nullopt: the name matches, but the

@@ -251,24 +251,30 @@ private:
         }
     }
 
-    /// Patroni has another name for a container. So each missing member that Patroni reports stands
-    /// for one container, first for one that has led.
+    /// Patroni may already report the same member under its own name: as a former leader, or
+    /// because its key has not yet expired. It then gets no second row.
     void add_missing_containers(const std::vector<DiscoveredMember>& all) {
-        std::vector<const DiscoveredMember*> own;
-        for (const DiscoveredMember& container : all) {
-            if (container.scope == group_.scope && !group_.contested &&
-                std::ranges::count(status_.members, container.name, &MemberHealth::name) == 0) {
-                own.insert(container.led_by == container.name ? own.begin() : own.end(),
-                           &container);
-            }
-        }
-        if (own.empty()) {
+        if (all.empty() || group_.contested) {
             return;
         }
-        const auto gone = std::ranges::count(status_.members, Role::gone, &MemberHealth::role);
-        const std::size_t reported = static_cast<std::size_t>(gone) + unlisted_members().size();
-        for (std::size_t index = reported; index < own.size(); ++index) {
-            status_.members.push_back(describe_missing_container(*own[index], view_));
+        auto former_leaders = std::ranges::count_if(status_.members, [&](const MemberHealth& row) {
+            return row.role == Role::gone &&
+                   std::ranges::count(all, row.name, &DiscoveredMember::name) == 0;
+        });
+        std::size_t unlisted = unlisted_members().size();
+        for (const DiscoveredMember& container : all) {
+            const bool has_row =
+                std::ranges::count(status_.members, container.name, &MemberHealth::name) > 0;
+            if (container.scope != group_.scope || has_row) {
+                continue;
+            }
+            if (container.led_by == container.name && former_leaders > 0) {
+                --former_leaders;
+            } else if (unlisted > 0) {
+                --unlisted;
+            } else {
+                status_.members.push_back(describe_missing_container(container, view_));
+            }
         }
     }
 

@@ -6,6 +6,7 @@
 #include "codec/pod_text.hpp"
 #include "settings/member_tags.hpp"
 #include "topology/lag.hpp"
+#include "topology/member_health.hpp"
 #include "topology/selection.hpp"
 
 #include <string>
@@ -56,10 +57,10 @@ public:
         if (member_.role == Role::gone && codec::has_pods(cluster_)) {
             add_reason(problem_kind::gone,
                        "has no pod: it was deleted, or the cluster was scaled down");
-        } else if (member_.role == Role::gone && !member_.discovered.alias.empty()) {
+        } else if (is_missing_container(member_)) {
             add_reason(problem_kind::gone,
                        "was listed by registrator within the last day, and is not there now: the "
-                       "container has ended, or was removed");
+                       "container or its registrator has stopped, or the member was removed");
         } else if (member_.role == Role::gone) {
             add_reason(problem_kind::gone,
                        member_.named_by.starts_with('/')

@@ -3,6 +3,7 @@
 #include "unit/patctl/command_line.hpp"
 
 #include <patroni/client.hpp>
+#include <patroni/monitor.hpp>
 #include <patroni/simulator.hpp>
 
 #include <gmock/gmock.h>
@@ -109,6 +110,33 @@ TEST_F(EndedContainers, AreNotReportedASecondTimeUnderTheirNameInPatroni) {
     end_container_of("pg3");
     sim_.advance(40s);
     EXPECT_THAT(status().out, AllOf(HasSubstr("0 of 2 replicas"), HasSubstr("container-pg3")));
+}
+
+TEST_F(EndedContainers, AreNotHiddenByAFormerLeaderThatIsStillListed) {
+    ASSERT_THAT(status().out, StartsWith("OK"));
+    sim_.kill("pg1");
+    end_container_of("pg3");
+    sim_.advance(40s);
+    sim_.promote("pg2");
+    EXPECT_THAT(status().out, HasSubstr("container-pg3"));
+}
+
+TEST_F(EndedContainersOfOldPatroni, AreNoMembersForRouting) {
+    const Seeds seeds = Seeds::registrator(url_).value();
+    Discovery known;
+    known.remember(
+        {{.name = "container-pg3",
+          .scope = "batman",
+          .api = Origin{false, sim_.api("pg3")},
+          .postgres = sim_.postgres("pg3"),
+          .registrator = {}}},
+        std::chrono::time_point_cast<WallTime::duration>(std::chrono::system_clock::now()));
+    end_container_of("pg3");
+    Client client(seeds, {.known = known});
+    ASSERT_THAT(gone_members(client), ElementsAre("container-pg3"));
+    Monitor monitor(seeds, {.known = known});
+    monitor.select({}, 30s);
+    EXPECT_EQ(monitor.topology()->find("container-pg3"), nullptr);
 }
 
 TEST_F(EndedContainers, AreReplacedByANewOneAtTheSameAddress) {
