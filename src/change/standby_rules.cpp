@@ -14,7 +14,9 @@ namespace patroni::change {
 namespace {
 
 std::string configured_standbys(const Value& config) {
-    return settings::parameters_of(config)["synchronous_standby_names"];
+    settings::Parameters parameters = settings::parameters_of(config, "parameters_primary");
+    parameters.merge(settings::parameters_of(config));
+    return parameters["synchronous_standby_names"];
 }
 
 /// Empty if commits do not wait for the configured standbys.
@@ -33,14 +35,14 @@ bool lacks_standbys(const settings::StandbyNames& names, const Cluster& seen,
     return std::cmp_less(count, names.needed);
 }
 
-/// When commits would be blocked; empty: with no primary.
+/// Empty if every possible primary has enough standbys.
 std::string blocked_commits_text(const settings::StandbyNames& names, const Cluster& seen) {
     if (seen.leader && lacks_standbys(names, seen, *seen.leader)) {
-        return "all commits are blocked";
+        return "all commits would be blocked";
     }
     for (const PublishedMember& member : seen.members) {
         if (settings::allows_promotion(member.tags) && lacks_standbys(names, seen, member.name)) {
-            return "commits are blocked when " + in_quotes(member.name) + " is the primary";
+            return "commits would be blocked when " + in_quotes(member.name) + " is the primary";
         }
     }
     return {};
@@ -69,9 +71,10 @@ std::optional<ConfigFault> standby_names_fault(const Value& config, const Value&
     if (blocked.empty()) {
         return std::nullopt;
     }
-    return standby_warning(blocked +
-                           ", because too few replicas have one of these names. Correct them, or "
-                           "use synchronous_mode, unless they belong to standbys without Patroni");
+    return standby_warning(
+        blocked +
+        ", because too few replicas have one of these names. Correct the names, or use "
+        "synchronous_mode. Ignore this warning if you have named a standby without Patroni");
 }
 
 }  // namespace patroni::change

@@ -48,7 +48,7 @@ protected:
 
 TEST_F(StandbyNamesOfAnEdit, CauseAWarningIfTooFewReplicasHaveThem) {
     for (const char* value : {"pg4", "pg1", "2 (pg2, pg4)", "ANY 3 (*)", "first 2 (pg2, PG2)"}) {
-        EXPECT_THAT(warnings(names(value)), ElementsAre(HasSubstr("all commits are blocked")))
+        EXPECT_THAT(warnings(names(value)), ElementsAre(HasSubstr("all commits would be blocked")))
             << value;
     }
 }
@@ -63,6 +63,12 @@ TEST_F(StandbyNamesOfAnEdit, CauseNoWarningIfEveryPrimaryHasItsStandbys) {
     }
 }
 
+TEST_F(StandbyNamesOfAnEdit, AreAlsoCheckedInTheSectionForThePrimary) {
+    const auto patch = Value::parse(
+        R"({"postgresql":{"parameters_primary":{"synchronous_standby_names":"pg4"}}})");
+    EXPECT_THAT(warnings(patch.value()), ::testing::Contains(HasSubstr("would be blocked")));
+}
+
 TEST_F(StandbyNamesOfAnEdit, AreNotReportedAgainForAnotherChange) {
     apply(names("pg4"));
     EXPECT_THAT(warnings(parameter("work_mem", "8MB")), IsEmpty());
@@ -72,7 +78,7 @@ TEST_F(StandbyNamesOfAnEdit, TakeEffectOnlyWhenSynchronousModeIsTurnedOff) {
     apply(mode(true));
     EXPECT_THAT(warnings(names("pg4")), ElementsAre(HasSubstr("has no effect")));
     apply(names("pg4"));
-    EXPECT_THAT(warnings(mode(false)), ElementsAre(HasSubstr("all commits are blocked")));
+    EXPECT_THAT(warnings(mode(false)), ElementsAre(HasSubstr("all commits would be blocked")));
 }
 
 TEST_F(StandbyNamesOfAnEdit, TakeEffectOnlyWhenCommitsWaitForAStandby) {
@@ -80,7 +86,7 @@ TEST_F(StandbyNamesOfAnEdit, TakeEffectOnlyWhenCommitsWaitForAStandby) {
     EXPECT_THAT(warnings(names("pg4")), IsEmpty());
     apply(names("pg4"));
     EXPECT_THAT(warnings(parameter("synchronous_commit", "on")),
-                ElementsAre(HasSubstr("all commits are blocked")));
+                ElementsAre(HasSubstr("all commits would be blocked")));
 }
 
 }  // namespace
