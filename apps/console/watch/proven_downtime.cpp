@@ -137,8 +137,9 @@ void ProvenDowntime::resume_span(const ClusterStatus& status, Proof proof) {
     if (member == nullptr || !has_reported_state(*member)) {
         return;
     }
-    // The proof that this primary is blocked now says nothing about the time since its start.
-    const bool may_have_committed = member->lsn && proof != Proof::none;
+    // A promotion has no known time. A primary that is blocked now need not have been before.
+    const bool may_have_committed =
+        member->lsn && (member->name != primary_.name || proof != Proof::none);
     const auto started = time_of(member->postmaster_start_time);
     const auto clock_lag = member->clock_lag.value_or(std::chrono::seconds(0));
     if (started && *started + clock_lag <= interruption_->at && !may_have_committed) {
@@ -289,6 +290,9 @@ void ProvenDowntime::note_blocked(bool is_blocked, const ClusterStatus& status, 
 }
 
 void ProvenDowntime::note_commit(WallTime commit) {
+    if (interruption_ && commit + k_replication_delay > interruption_->span.from) {
+        interruption_.reset();
+    }
     if (!current_ || commit + k_replication_delay <= current_->from) {
         return;
     }
