@@ -51,6 +51,16 @@ Times times_of(const Moments& events, const std::string& member, bool is_own, Ki
     return times;
 }
 
+/// All standbys log the shutdown of their primary at the same moment.
+bool agrees_with_another_standby(const Moments& events, const std::string& member) {
+    const Times others = times_of(events, member, false, Kind::stream_ended);
+    return std::ranges::any_of(times_of(events, member, true, Kind::stream_ended),
+                               [&](WallTime time) {
+                                   const auto lead = distance(time, others);
+                                   return lead && std::chrono::abs(*lead) <= k_slack;
+                               });
+}
+
 /// A late event looks like a wrong clock, so two kinds of moments must agree, and none may object.
 Duration lead_of(const Moments& events, const std::string& member) {
     constexpr Duration k_tolerance = 3s;
@@ -109,7 +119,7 @@ std::map<std::string, std::chrono::seconds> align_clocks(std::vector<Log>& logs)
     for (const std::string& member : members) {
         std::ranges::stable_sort(moments, {}, &Event::time);
         const Duration lead = lead_of(moments, member);
-        if (lead == 0s) {
+        if (lead == 0s || agrees_with_another_standby(moments, member)) {
             continue;
         }
         corrected[member] = std::chrono::round<std::chrono::seconds>(lead);
