@@ -153,7 +153,9 @@ private:
         }
         const std::int64_t timeline = course_.outage.takeover->timeline;
         const Event* switched = own({Kind::new_timeline});
-        if (switched != nullptr && switched->timeline == timeline) {
+        // The logs can show the next promotion first by this switch, and take it for this one.
+        if (switched != nullptr && switched->timeline == timeline &&
+            switched->time + k_usual_ttl < course_.outage.next_begin) {
             return true;
         }
         const Span away{course_.span.begin, rejoined_->time};
