@@ -210,6 +210,29 @@ Draft draft_of(const Outage& outage, const Evidence& evidence, const ClusterPast
     return change_of_standby_cluster(outage, evidence);
 }
 
+Draft divergence_of(const Event& sign, const Evidence& evidence) {
+    const std::string name = shown_word(sign.member);
+    Draft draft{{.began = sign.time, .summary = name + " has diverged"}};
+    draft.incident.explanation =
+        "Unknown. " + name +
+        " had WAL that the leader lacks, but the logs do not show the leader change." +
+        draft.cite({&sign}, evidence);
+    return draft;
+}
+
+/// `done` is nullptr if no log shows that the member has discarded its WAL.
+void add_rewind(const Event& sign, const Event* done, const Evidence& evidence, Draft& draft) {
+    const std::string name = shown_word(sign.member);
+    std::string& data = draft.incident.data;
+    data += data.empty() ? "" : " ";
+    if (done == nullptr) {
+        data += "If " + name + " still has WAL that the leader lacks, save its data directory.";
+        return;
+    }
+    data += name + " has discarded WAL that the leader lacks." + draft.cite({done}, evidence);
+    draft.incident.wal_discarded = true;
+}
+
 /// Each rewind has a leader change before it, even if the logs lack that.
 void add_unexplained_rewinds(const Evidence& evidence, std::vector<Draft>& drafts) {
     constexpr auto k_one_rewind = 10min;
@@ -223,6 +246,7 @@ void add_unexplained_rewinds(const Evidence& evidence, std::vector<Draft>& draft
             }
         }
     }
+    const std::size_t outages = drafts.size();
     for (const Event* event : evidence.all(k_rewinds, {})) {
         auto& times = explained[event->member];
         const auto near = times.lower_bound(event->time - event->repeated_for - k_one_rewind);
@@ -233,22 +257,13 @@ void add_unexplained_rewinds(const Evidence& evidence, std::vector<Draft>& draft
             evidence.first({Kind::rewind_needless}, span, of(event->member)) != nullptr) {
             continue;
         }
-        const std::string name = shown_word(event->member);
-        const Event* done =
-            evidence.first({Kind::rewound, Kind::removes_diverged}, span, of(event->member));
-        Draft draft{{.began = event->time, .summary = name + " has diverged"}};
-        draft.incident.explanation =
-            "Unknown. " + name +
-            " had WAL that the leader lacks, but the logs do not show the leader change." +
-            draft.cite({event}, evidence);
-        draft.incident.data =
-            done != nullptr
-                ? name + " has discarded that WAL." + draft.cite({done}, evidence)
-                : "Unknown. If that WAL is still there, save the data directory of " + name + ".";
-        if (done != nullptr) {
-            draft.incident.wal_discarded = true;
+        // One leader change can make several members diverge.
+        if (drafts.size() == outages || event->time - drafts.back().incident.began > k_usual_ttl) {
+            drafts.push_back(divergence_of(*event, evidence));
         }
-        drafts.push_back(std::move(draft));
+        add_rewind(*event,
+                   evidence.first({Kind::rewound, Kind::removes_diverged}, span, of(event->member)),
+                   evidence, drafts.back());
     }
 }
 
