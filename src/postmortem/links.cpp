@@ -27,6 +27,21 @@ const Event* ready_after(const Event& sign, const std::string& member, const Evi
                : nullptr;
 }
 
+/// Returns where a Patroni first reports a higher timeline than any just before; nullptr if none
+/// does.
+const Event* report_of_next_timeline(Span span, const Evidence& evidence) {
+    static constexpr Kinds k_reports = {Kind::on_timeline, Kind::leader_timeline};
+    std::int64_t before = 0;
+    for (const Event* report : evidence.all(k_reports, {span.begin - k_usual_ttl, span.end})) {
+        if (report->time < span.begin) {
+            before = std::max(before, report->timeline);
+        } else if (before > 0 && report->timeline > before) {
+            return report;
+        }
+    }
+    return nullptr;
+}
+
 /// Without that line, the others show the promotion a little later.
 const Event* shown_writable(const Event& sign, const std::string& member,
                             const Evidence& evidence) {
@@ -55,7 +70,21 @@ const Event* shown_writable(const Event& sign, const std::string& member,
     if (heartbeat != nullptr) {
         return heartbeat;
     }
+    if (const Event* report = report_of_next_timeline(soon, evidence)) {
+        return report;
+    }
     return sign.is({Kind::promoted, Kind::promoting}) ? nullptr : &sign;
+}
+
+/// True if the log of its PostgreSQL has a stop, and no later start as a primary until that time.
+bool has_stayed_down(std::string_view member, WallTime time, const Evidence& evidence) {
+    const Event* stop = evidence.last(k_stops, {.end = time}, of(member));
+    if (stop == nullptr) {
+        return false;
+    }
+    const Span since{stop->time, time + k_slack};
+    return evidence.covers(member, Program::postgres, since) &&
+           evidence.first(k_promotions, since, of(member)) == nullptr;
 }
 
 /// Returns who has begun the timeline that a standby switches to; empty if it is unknown.
@@ -65,7 +94,9 @@ std::string author_of(const Event& new_timeline, const Evidence& evidence) {
         return promotion->member;
     }
     for (const std::string& member : evidence.members()) {
-        if (const Event* sighting = evidence.first_or_run(k_sightings, soon, member)) {
+        const Event* sighting = evidence.first_or_run(k_sightings, soon, member);
+        if (sighting != nullptr &&
+            !has_stayed_down(sighting->holder(), new_timeline.time, evidence)) {
             return std::string(sighting->holder());
         }
     }
@@ -114,6 +145,13 @@ bool stops_standby(const Event& stop, const Evidence& evidence) {
            evidence.covers(stop.member, Program::postgres, {stop.time, start->time});
 }
 
+/// Patroni logs the end of a demotion only after the shutdown, which can wait for lost standbys.
+bool has_begun_before(const Event& demotion, WallTime time, const Evidence& evidence) {
+    const Event* last = evidence.last({Kind::demotes_without_dcs, Kind::leads, Kind::promoted},
+                                      {.end = demotion.time}, of(demotion.member));
+    return last != nullptr && last->kind == Kind::demotes_without_dcs && last->time < time;
+}
+
 }  // namespace
 
 Takeover takeover_at(const Event& sign, std::string member, const Evidence& evidence) {
@@ -144,6 +182,26 @@ bool is_watched(Span span, const std::string& leader, const Evidence& evidence) 
                 evidence.covers(member, Program::postgres, inner)) &&
                !has_restart(member, {inner.begin, span.end}, evidence);
     });
+}
+
+bool has_later_timeline(Span span, std::int64_t timeline, const Evidence& evidence) {
+    const Event* last =
+        evidence.last({Kind::new_timeline}, {span.begin + k_echo, span.end - k_echo});
+    return last != nullptr && last->timeline > timeline;
+}
+
+bool has_stopped(const std::string& leader, Span span, const Evidence& evidence) {
+    return evidence.first(k_stops, span, of(leader)) != nullptr ||
+           evidence.first(
+               {Kind::postgres_down, Kind::demotes_without_dcs, Kind::demoted_without_dcs}, span,
+               of(leader)) != nullptr;
+}
+
+bool is_one_failure(Span held, const std::string& leader, const Evidence& evidence) {
+    const Span before_expiry{held.begin, held.end - k_usual_ttl};
+    return held.end - held.begin <= k_usual_ttl ||
+           evidence.covers(leader, Program::patroni, before_expiry) ||
+           evidence.covers(leader, Program::postgres, before_expiry);
 }
 
 bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& evidence) {
@@ -251,7 +309,7 @@ std::string former_primary(const Outage& outage, const Evidence& evidence) {
     if (takeover.member.empty()) {
         return {};
     }
-    if (demotion != nullptr) {
+    if (demotion != nullptr && !has_begun_before(*demotion, outage.previous_end, evidence)) {
         return demotion->member;
     }
     // A former primary that has followed no server since its start was the last leader.

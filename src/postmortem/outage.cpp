@@ -73,8 +73,12 @@ private:
     }
 
     void enter_standby_cluster(const Event& event) {
-        if (!open_ && !leader_.empty()) {
+        // The start of a primary alone can be in the copy of a log from the other site.
+        const bool had_leader = !leader_.empty() && last_sighting_->kind != Kind::ready;
+        if (!open_ && had_leader) {
             open(leader_, event);
+        } else if (open_ && !had_leader && open_->first_sign->is(k_without_leader)) {
+            open_.reset();
         }
         state_ = State::standby_cluster;
         leader_.clear();
@@ -85,6 +89,10 @@ private:
     void read_in_standby_cluster(const Event& event) {
         if (ends_standby_cluster(event, evidence_)) {
             return leave_standby_cluster(event);
+        }
+        if (!open_ && event.kind == Kind::demotes_cluster) {  // A replica has noticed it first.
+            open(event.member, event);
+            return enter_standby_cluster(event);
         }
         if (!open_ && event.is(k_demotions) && former_leaders_.insert(event.member).second) {
             outages_.push_back(
@@ -278,16 +286,9 @@ private:
         const Span span{open_->first_sign->time - k_slack, event.time};
         return event.kind == Kind::leads && event.member == leader_ &&
                open_->first_sign->is(k_without_leader) &&
-               evidence_.covers(leader_, Program::patroni, span) && own_stop(span) == nullptr &&
+               evidence_.covers(leader_, Program::patroni, span) &&
+               !has_stopped(leader_, span, evidence_) &&
                evidence_.first({Kind::starts_postgres}, span, of(leader_)) == nullptr;
-    }
-
-    const Event* own_stop(Span span) const {
-        const Event* stop = evidence_.first(k_stops, span, of(leader_));
-        return stop != nullptr ? stop
-                               : evidence_.first({Kind::postgres_down, Kind::demotes_without_dcs,
-                                                  Kind::demoted_without_dcs},
-                                                 span, of(leader_));
     }
 
     bool was_lock_free(WallTime until) const {
@@ -376,14 +377,6 @@ private:
         return exact > 0 && takeover.timeline > least + 1 ? Link::broken : Link::unknown;
     }
 
-    /// False if the leader kept its lock for long, and its logs do not show what it did then.
-    bool is_one_failure() const {
-        const Span held{open_->first_sign->time, lock_seen_};
-        return held.end - held.begin <= k_usual_ttl ||
-               evidence_.covers(leader_, Program::patroni, {held.begin, held.end - k_usual_ttl}) ||
-               evidence_.covers(leader_, Program::postgres, {held.begin, held.end - k_usual_ttl});
-    }
-
     bool is_at_beginning(const Event& event) const {
         return outages_.empty() &&
                evidence_.first(k_sightings, {.end = event.time - k_echo}) == nullptr;
@@ -406,14 +399,16 @@ private:
         const Link link = link_by_timelines(takeover);
         const bool is_own_sign =
             sign.member == leader_ && &sign != takeover.first_sign && !sign.is(k_without_leader);
+        const Span unseen{leader_seen_, sign.time};
         const bool is_leader_known =
             link == Link::proven || is_own_sign ||
-            (link == Link::unknown && is_watched({leader_seen_, sign.time}, leader_, evidence_));
+            (link == Link::unknown && is_watched(unseen, leader_, evidence_) &&
+             !has_later_timeline(unseen, open_->timeline, evidence_));
         const bool is_end_known =
             link == Link::proven ||
             (!(link == Link::broken && is_own_sign) &&
              is_watched({sign.time, takeover.first_sign->time}, leader_, evidence_));
-        if (!is_end_known || !is_one_failure() ||
+        if (!is_end_known || !is_one_failure({sign.time, lock_seen_}, leader_, evidence_) ||
             has_followed_another(*open_, takeover, evidence_)) {
             return end_after_gap(takeover);
         }

@@ -74,6 +74,16 @@ std::vector<Outage> find_outages(const Evidence& evidence);
 /// True if no leader can have gone unnoticed in this time. `leader` had the lock before it.
 bool is_watched(Span span, const std::string& leader, const Evidence& evidence);
 
+/// True if a standby switches to a timeline after this one, not at the edges of that time.
+bool has_later_timeline(Span span, std::int64_t timeline, const Evidence& evidence);
+
+/// True if one of its logs shows that the PostgreSQL of this leader has stopped in that time.
+bool has_stopped(const std::string& leader, Span span, const Evidence& evidence);
+
+/// False if a failed leader has `held` its lock for long, and its logs do not show what it did
+/// then.
+bool is_one_failure(Span held, const std::string& leader, const Evidence& evidence);
+
 /// True if the log of the member that is seen with the lock shows no takeover after `since`.
 bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& evidence);
 

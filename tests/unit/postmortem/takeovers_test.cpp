@@ -1,0 +1,110 @@
+// Who has become the primary, and when. Each case is from the logs of a seed of tests/chaos.
+#include "unit/postmortem/written_logs.hpp"
+
+namespace patroni::postmortem {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::IsEmpty;
+
+using Takeovers = WrittenLogs;
+
+TEST_F(Takeovers, AreCompleteWhenAStandbyReportsTheNewTimeline) {
+    leads("a", 0, 20);
+    patroni("a", 25, "switchover: demoting myself");
+    patroni("a", 27, "Local timeline=1 lsn=0/9000028");
+    patroni("a", 28, "Lock owner: b; I am a");
+    patroni("a", 29, "Local timeline=1 lsn=0/90000A0");
+    patroni("a", 34, "Local timeline=2 lsn=0/90130A8");
+    EXPECT_EQ(only_incident().writes_down, 14s);
+}
+
+TEST_F(Takeovers, AreNotThoseOfAPrimaryThatIsStillShuttingDown) {
+    leads("a", 0, 20);
+    postgres("a", 0, k_ready);
+    patroni("a", 28, "demoting self because DCS is not accessible and I was a leader");
+    postgres("a", 28.1, k_shutdown);
+    follows("c", "a", 0, 20);
+    postgres("c", 38, "new target timeline is 2");
+    patroni("a", 42, "Lock owner: a; I am a");
+    postgres("a", 70, "database system is shut down");
+    EXPECT_NE(report().incidents.at(0).has_leader_changed, false);
+}
+
+TEST_F(Takeovers, DoNotFollowTheLateEndOfAnEarlierDemotion) {
+    leads("a", 0, 20);
+    patroni("a", 28, "demoting self because DCS is not accessible and I was a leader");
+    postgres("a", 28.1, k_shutdown);
+    follows("c", "a", 0, 20);
+    postgres("c", 38, "new target timeline is 2");
+    postgres("c", 72, "new target timeline is 3");
+    patroni("a", 75, "demoted self because DCS is not accessible and I was a leader");
+    patroni("a", 76, "Lock owner: b; I am a");
+    EXPECT_EQ(report().incidents.at(1).old_leader, std::nullopt);
+}
+
+TEST_F(Takeovers, HaveNoOldLeaderAfterAnUnexplainedTimeline) {
+    postgres("a", 0, k_ready);
+    postgres("c", 2, "entering standby mode");
+    postgres("c", 20, "new target timeline is 2");
+    postgres("c", 80, "checkpoint starting: time");
+    promote("c", 90);
+    EXPECT_EQ(report().incidents.back().old_leader, std::nullopt);
+}
+
+TEST_F(Takeovers, GetNoRejoinFromTheTimelineOfTheNextOne) {
+    follows("b", "a", 0, 20);
+    patroni("b", 50, k_promoted);
+    leads("b", 51, 71);
+    postgres("a", 108, "new target timeline is 3");  // Its log begins after its rewind.
+    patroni("a", 110, "Lock owner: c; I am a");
+    patroni("b", 109, "Lock owner: c; I am b");
+    EXPECT_EQ(report().incidents.at(0).wal_discarded, std::nullopt);
+}
+
+TEST_F(Takeovers, ThatNoLogShowsAreOneIncidentWithAllTheirRewinds) {
+    patroni("a", 0, "pg_rewind exit code=0");
+    follows("a", "c", 5, 20);
+    patroni("b", 8, "pg_rewind exit code=0");
+    follows("b", "c", 10, 20);
+    EXPECT_THAT(only_incident().data, ::testing::HasSubstr("b has discarded"));
+}
+
+TEST_F(Takeovers, EndADemotionOfTheClusterAtTheBeginningOfTheLogs) {
+    beat("b", 0, 0, "a secondary, and following a standby leader (a)");
+    patroni("a", 3, "Demoting self (demote-cluster)");
+    postgres("a", 3.1, k_shutdown);
+    beat("a", 10, 50, "the standby leader with the lock");
+    promote("a", 55);
+    leads("a", 60, 200);
+    patroni("a", 200, "Lock owner: a; I am a");
+    const Incident incident = only_incident();
+    EXPECT_TRUE(incident.has_ended);
+    EXPECT_EQ(incident.writes_down, 52'100ms);
+}
+
+TEST_F(Takeovers, AreNotTakenFromTheBaseBackupOfANewStandbyCluster) {
+    postgres("b", 0, k_ready);  // A record of the other site.
+    patroni("a", 3, "waiting for standby_leader to bootstrap");
+    beat("a", 13, 13, "the standby leader with the lock");
+    EXPECT_THAT(report().incidents, IsEmpty());
+    patroni("a", 2, "Lock owner: None; I am a");
+    EXPECT_THAT(report().incidents, IsEmpty());
+}
+
+TEST_F(Takeovers, MoveNoClockThatAgreesWithAnotherStandby) {
+    postgres("b", 10, "database system is shut down");
+    postgres("a", 16, "replication terminated by primary server");
+    postgres("a", 16, "could not send end-of-streaming message to primary: no COPY in progress");
+    patroni("b", 100, "Reloading PostgreSQL configuration.");
+    patroni("a", 106, "Reloading PostgreSQL configuration.");
+    ASSERT_THAT(report().notes, ::testing::SizeIs(1)) << "these two look like a wrong clock";
+    for (const char* standby : {"a", "b"}) {
+        postgres(standby, 200,
+                 "could not send end-of-streaming message to primary: no COPY in progress");
+    }
+    EXPECT_THAT(report().notes, IsEmpty());
+}
+
+}  // namespace
+}  // namespace patroni::postmortem
