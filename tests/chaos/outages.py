@@ -413,7 +413,8 @@ def error_without_outage(record, entry):
     if leader_changes(record, entry.begin - SEARCH, entry.end + SEARCH) < 1 and not has_fault:
         return "an entry has no outage, no leader change and no fault"  # A fault can cause a gap that is too short to be seen.
     claimed = Gap(entry.begin, entry.end, entry.leader, entry.leader)
-    if (spread := claimed.seconds - entry.at_least) > allowed_spread(record, claimed):
+    from_next_poll = claimed._replace(begin=min(entry.begin + BUSY_POLL + PRECISION, entry.end))  # The fault began before that poll.
+    if (spread := claimed.seconds - entry.at_least) > allowed_spread(record, claimed) and not had_no_standby(record, from_next_poll):
         return f"an entry has no outage, but its limits are {spread:.1f} s apart"
     return None
 
