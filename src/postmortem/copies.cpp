@@ -47,17 +47,21 @@ public:
         if (before == nullptr || before->kind != Kind::ready) {
             return false;
         }
-        return (is_shared(*before) || has_got_other_data(start) || begins_with_backup(start)) &&
+        return (is_shared(*before) || has_got_other_data(*before, start) ||
+                begins_with_backup(start)) &&
                !has_led_since(*before, start.time);
     }
 
 private:
     bool is_shared(const Event& record) const { return holders_.at(record.fingerprint).size() > 1; }
 
-    bool has_got_other_data(const Event& start) const {
+    /// A record that is later than the copy is no part of it.
+    bool has_got_other_data(const Event& record, const Event& start) const {
         constexpr auto k_start_after_copy = 10min;
-        return evidence_.first({Kind::rewound, Kind::copied, Kind::restored},
-                               around(start.time, k_start_after_copy), of(start.member)) != nullptr;
+        Span span = around(start.time, k_start_after_copy);
+        span.begin = std::max(span.begin, record.time - k_slack);
+        return evidence_.first({Kind::rewound, Kind::copied, Kind::restored}, span,
+                               of(start.member)) != nullptr;
     }
 
     /// Before version 15, PostgreSQL has no line for a base backup. But after a crash of a primary,
