@@ -54,8 +54,8 @@ const Event* loss_of_dcs(const Course& course) {
     if (stop == nullptr || stop->kind != Kind::shutdown || is_not_after(course.trigger, stop)) {
         return nullptr;
     }
-    return course.evidence.first({Kind::dcs_lost},
-                                 {stop->time - k_usual_loop, stop->time + k_slack},
+    const WallTime since = std::max(stop->time - k_usual_loop, course.outage.previous_end);
+    return course.evidence.first({Kind::dcs_lost}, {since, stop->time + k_slack},
                                  of(course.outage.leader));
 }
 
@@ -121,8 +121,8 @@ const Event* demoted_with_cluster(const Course& course) {
     // Before version 4.1, Patroni logs nothing before it stops PostgreSQL for that.
     const WallTime failure = course.outage.first_sign->time;
     const Event* standby = course.evidence.first(
-        {Kind::in_standby_cluster},
-        {failure - k_usual_loop, std::max(failure + k_usual_loop, course.span.end)});
+        {Kind::in_standby_cluster}, {std::max(failure - k_usual_loop, course.outage.previous_end),
+                                     std::max(failure + k_usual_loop, course.span.end)});
     if (standby == nullptr ||
         (course.trigger != nullptr && is_earlier(*course.trigger, *standby))) {
         return nullptr;

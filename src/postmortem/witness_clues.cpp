@@ -107,7 +107,9 @@ const Event* others_lost_dcs(const Course& course) {
     if (course.outage.leader.empty()) {
         return nullptr;  // One of them can be the old leader.
     }
-    if (course.trigger != nullptr && course.trigger->kind == Kind::postgres_down) {
+    const bool was_found_stopped =
+        course.trigger != nullptr && course.trigger->kind == Kind::postgres_down;
+    if (was_found_stopped || crash_recovery_followed(course) != nullptr) {
         return nullptr;  // PostgreSQL had stopped before Patroni could demote it.
     }
     const Event* loss = nullptr;
@@ -130,6 +132,10 @@ const Event* others_lost_dcs(const Course& course) {
 }
 
 const Event* another_had_dcs(const Course& course) {
+    if (course.outage.first_sign->kind == Kind::demoted_without_dcs &&
+        course.heartbeat == nullptr) {
+        return nullptr;  // The demotion can have begun long before this line.
+    }
     for (const std::string& member : course.evidence.members()) {
         if (const Event* use =
                 member != course.outage.leader ? witness_of(member, course).use : nullptr) {
