@@ -24,8 +24,11 @@ Span span_of(const Course& course) {
         return {begin, (end != nullptr ? end : outage.takeover->first_sign)->latest_time()};
     }
     if (outage.after_gap) {
-        return {begin,
-                std::min(outage.first_sign->time + k_max_unwatched, outage.after_gap->time())};
+        const Span unseen{
+            outage.first_sign->time,
+            std::min(outage.first_sign->time + k_max_unwatched, outage.after_gap->time())};
+        const Event* stream = resumed_stream(unseen, outage.leader, course.evidence);
+        return {begin, stream != nullptr ? stream->time : unseen.end};
     }
     return {begin, course.evidence.events().back().time};
 }

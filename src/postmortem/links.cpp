@@ -2,6 +2,8 @@
 #include "postmortem/outage.hpp"
 
 #include <algorithm>
+#include <map>
+#include <ranges>
 
 namespace patroni::postmortem {
 namespace {
@@ -53,6 +55,9 @@ const Event* shown_writable(const Event& sign, const std::string& member,
     if (const Event* stop = evidence.first(k_stops, {sign.time + k_slack, soon.end}, of(member))) {
         soon.end = stop->time;
     }
+    if (const Event* demotion = evidence.first(k_demotions, soon, of(member))) {
+        soon.end = demotion->time;
+    }
     for (const Event* sighting : evidence.all(k_sightings, {sign.time + k_echo, soon.end})) {
         if (sighting->holder() != member && !member.empty()) {
             soon.end = std::min(soon.end, sighting->time - k_slack);
@@ -89,9 +94,14 @@ bool has_stayed_down(std::string_view member, WallTime time, const Evidence& evi
 
 /// Returns who has begun the timeline that a standby switches to; empty if it is unknown.
 std::string author_of(const Event& new_timeline, const Evidence& evidence) {
-    const Span soon{new_timeline.time + k_slack, new_timeline.time + k_echo};
     if (const Event* promotion = evidence.first(k_promotions, around(new_timeline.time))) {
         return promotion->member;
+    }
+    Span soon{new_timeline.time + k_slack, new_timeline.time + k_echo};
+    for (const Event* later : evidence.all({Kind::new_timeline}, {new_timeline.time, soon.end})) {
+        if (later->timeline > new_timeline.timeline) {
+            soon.end = std::min(soon.end, later->time - k_slack);
+        }
     }
     for (const std::string& member : evidence.members()) {
         const Event* sighting = evidence.first_or_run(k_sightings, soon, member);
@@ -197,11 +207,28 @@ bool has_stopped(const std::string& leader, Span span, const Evidence& evidence)
                of(leader)) != nullptr;
 }
 
+const Event* resumed_stream(Span since_failure, const std::string& leader,
+                            const Evidence& evidence) {
+    const WallTime same_second = std::chrono::floor<std::chrono::seconds>(since_failure.begin);
+    return evidence.first({Kind::streaming}, {same_second, since_failure.end}, besides(leader));
+}
+
 bool is_one_failure(Span held, const std::string& leader, const Evidence& evidence) {
-    const Span before_expiry{held.begin, held.end - k_usual_ttl};
-    return held.end - held.begin <= k_usual_ttl ||
-           evidence.covers(leader, Program::patroni, before_expiry) ||
-           evidence.covers(leader, Program::postgres, before_expiry);
+    const Event* stream = resumed_stream(held, leader, evidence);
+    if (stream == nullptr && held.end - held.begin <= k_usual_ttl) {
+        return true;
+    }
+    const WallTime last_renewal = held.end - k_usual_ttl;
+    const Span running{held.begin,
+                       stream != nullptr ? std::max(last_renewal, stream->time) : last_renewal};
+    return evidence.covers(leader, Program::patroni, running) ||
+           evidence.covers(leader, Program::postgres, running);
+}
+
+bool is_unconfirmed_own_lock(const Event& sighting, const Evidence& evidence) {
+    return sighting.kind == Kind::sees_lock && sighting.holder() == sighting.member &&
+           evidence.first_or_run({Kind::promoted, Kind::leads, Kind::in_standby_cluster},
+                                 around(sighting.time, k_usual_loop), sighting.member) == nullptr;
 }
 
 bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& evidence) {
@@ -218,6 +245,15 @@ bool is_retracted(const Event& sighting, const Evidence& evidence) {
     return std::ranges::any_of(later, [&](const Event* one) {
         return is_earlier(sighting, *one) && one->holder() != sighting.holder();
     });
+}
+
+bool may_be_catching_up(const Event& event, const Evidence& evidence) {
+    const Whose own = of(event.member);
+    const Event* start =
+        evidence.last({Kind::standby}, {event.time - k_lead_time, event.time}, own);
+    return start != nullptr &&
+           evidence.first({Kind::streaming}, {start->time, event.time - k_usual_ttl}, own) ==
+               nullptr;
 }
 
 bool is_of_other_site(const Event& new_timeline, const Evidence& evidence) {
@@ -319,6 +355,21 @@ std::string former_primary(const Outage& outage, const Evidence& evidence) {
     return last != nullptr && last->is({Kind::was_shut_down, Kind::recovers, Kind::unclean})
                ? takeover.member
                : "";
+}
+
+void link_with_later_ones(std::vector<Outage>& outages) {
+    WallTime next_begin = WallTime::max();
+    std::map<std::string, WallTime> next_takeovers;
+    for (Outage& outage : outages | std::views::reverse) {
+        outage.next_begin = next_begin;
+        if (const auto again = next_takeovers.find(outage.leader); again != next_takeovers.end()) {
+            outage.leads_again = again->second;
+        }
+        if (outage.type == Outage::Type::failure && outage.takeover) {
+            next_begin = outage.first_sign->time;
+            next_takeovers[outage.takeover->member] = outage.takeover->first_sign->time;
+        }
+    }
 }
 
 std::optional<bool> Outage::has_leader_changed(const Evidence& evidence) const {

@@ -3,8 +3,6 @@
 #include "postmortem/stray_primary.hpp"
 
 #include <algorithm>
-#include <map>
-#include <ranges>
 #include <set>
 #include <utility>
 
@@ -174,6 +172,7 @@ private:
     void see_leader(std::string_view leader, const Event& event) {
         if (leader != leader_) {
             own_timeline_ = 0;
+            first_sighting_ = &event;
         }
         leader_ = leader;
         leader_seen_ = event.time;
@@ -198,7 +197,8 @@ private:
         if (sighting.holder() == leader_) {
             return false;
         }
-        if (is_retracted(sighting, evidence_)) {
+        if (is_retracted(sighting, evidence_) || (state_ == State::serving && !leader_.empty() &&
+                                                  is_unconfirmed_own_lock(sighting, evidence_))) {
             return true;
         }
         if (sighting.holder() != previous_leader_) {
@@ -269,16 +269,13 @@ private:
         if (state_ == State::failed || own_timeline_ > 0) {
             return true;
         }
-        const Span before{event.time - k_lead_time, event.time};
-        const bool has_just_started =
-            evidence_.first({Kind::standby}, before, of(event.member)) != nullptr;
         const bool is_of_last_change =
             !outages_.empty() && outages_.back().takeover &&
             (is_echo(event) ||
              !has_started_as_primary(*outages_.back().takeover->first_sign, evidence_));
         const bool has_leader_run =
             evidence_.covers(leader_, Program::patroni, {event.time - k_usual_ttl, event.time});
-        return !has_just_started && !is_of_last_change && !has_leader_run;
+        return !may_be_catching_up(event, evidence_) && !is_of_last_change && !has_leader_run;
     }
 
     /// The leader has taken its lock again, and its log shows that PostgreSQL has never stopped.
@@ -377,7 +374,11 @@ private:
         return exact > 0 && takeover.timeline > least + 1 ? Link::broken : Link::unknown;
     }
 
-    bool is_at_beginning(const Event& event) const {
+    /// True if the logs have shown the leader only just now, and not how it has taken over.
+    bool is_newly_seen(const Event& event) const {
+        if (first_sighting_ != nullptr && event.time - first_sighting_->time <= k_slack) {
+            return true;
+        }
         return outages_.empty() &&
                evidence_.first(k_sightings, {.end = event.time - k_echo}) == nullptr;
     }
@@ -413,7 +414,7 @@ private:
             return end_after_gap(takeover);
         }
         open_->takeover = takeover;
-        if (takeover.member == leader_ && !is_own_sign && is_at_beginning(sign)) {
+        if (takeover.member == leader_ && !is_own_sign && is_newly_seen(sign)) {
             open_->leader.clear();  // The logs may begin in the middle of its own takeover.
         } else if (leader_.empty() || !is_leader_known) {
             open_->leader = link == Link::broken ? "" : former_primary(*open_, evidence_);
@@ -448,6 +449,7 @@ private:
         const std::int64_t timeline = keeps_timeline ? own_timeline_ : takeover.timeline;
         highest_timeline_ = std::max(highest_timeline_, timeline);
         see_leader(takeover.member, *takeover.first_sign);
+        first_sighting_ = nullptr;
         own_timeline_ = timeline;
         leader_seen_ = last_end_ = takeover.time();
         state_ = State::serving;
@@ -462,8 +464,9 @@ private:
 
     std::string leader_;  ///< Empty if it is unknown.
     std::string previous_leader_;
-    std::set<std::string> former_leaders_;  ///< Until they follow another member.
-    WallTime leader_seen_;                  ///< When it was last seen before the open outage.
+    std::set<std::string> former_leaders_;   ///< Until they follow another member.
+    WallTime leader_seen_;                   ///< When it was last seen before the open outage.
+    const Event* first_sighting_ = nullptr;  ///< nullptr after a takeover.
     const Event* last_sighting_ = nullptr;
     WallTime lock_seen_;  ///< When it last had the lock in the open outage.
 
@@ -476,18 +479,7 @@ private:
 
 std::vector<Outage> find_outages(const Evidence& evidence) {
     std::vector<Outage> outages = OutageFinder(evidence).outages();
-    WallTime next_begin = WallTime::max();
-    std::map<std::string, WallTime> next_takeovers;
-    for (Outage& outage : outages | std::views::reverse) {
-        outage.next_begin = next_begin;
-        if (const auto again = next_takeovers.find(outage.leader); again != next_takeovers.end()) {
-            outage.leads_again = again->second;
-        }
-        if (outage.type == Outage::Type::failure && outage.takeover) {
-            next_begin = outage.first_sign->time;
-            next_takeovers[outage.takeover->member] = outage.takeover->first_sign->time;
-        }
-    }
+    link_with_later_ones(outages);
     return outages;
 }
 

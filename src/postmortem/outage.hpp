@@ -71,6 +71,9 @@ struct Outage {
 /// The result refers to the evidence.
 std::vector<Outage> find_outages(const Evidence& evidence);
 
+/// Sets `next_begin` and `leads_again`.
+void link_with_later_ones(std::vector<Outage>& outages);
+
 /// True if no leader can have gone unnoticed in this time. `leader` had the lock before it.
 bool is_watched(Span span, const std::string& leader, const Evidence& evidence);
 
@@ -80,9 +83,17 @@ bool has_later_timeline(Span span, std::int64_t timeline, const Evidence& eviden
 /// True if one of its logs shows that the PostgreSQL of this leader has stopped in that time.
 bool has_stopped(const std::string& leader, Span span, const Evidence& evidence);
 
-/// False if a failed leader has `held` its lock for long, and its logs do not show what it did
-/// then.
+/// Returns where a standby streams again, so that the failed leader may be running; or nullptr.
+const Event* resumed_stream(Span since_failure, const std::string& leader,
+                            const Evidence& evidence);
+
+/// False if a failed leader may have run again while it `held` its lock, and its logs do not show
+/// what it did then.
 bool is_one_failure(Span held, const std::string& leader, const Evidence& evidence);
+
+/// True if a member sees its own lock, but does not act as a leader. A node of the DCS that is cut
+/// off can report a lock that has expired.
+bool is_unconfirmed_own_lock(const Event& sighting, const Evidence& evidence);
 
 /// True if the log of the member that is seen with the lock shows no takeover after `since`.
 bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& evidence);
@@ -90,6 +101,9 @@ bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& 
 /// True if the member sees another holder of the lock at once. After a restart, a node of Consul
 /// can report any earlier leader for a moment.
 bool is_retracted(const Event& sighting, const Evidence& evidence);
+
+/// True if the standby has started shortly before this event, and has not streamed for long.
+bool may_be_catching_up(const Event& event, const Evidence& evidence);
 
 /// True if the next heartbeat after this switch to a new timeline is that of a standby cluster.
 bool is_of_other_site(const Event& new_timeline, const Evidence& evidence);

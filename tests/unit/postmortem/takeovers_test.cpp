@@ -70,6 +70,110 @@ TEST_F(Takeovers, ThatNoLogShowsAreOneIncidentWithAllTheirRewinds) {
     EXPECT_THAT(only_incident().data, ::testing::HasSubstr("b has discarded"));
 }
 
+TEST_F(Takeovers, AreNotThoseOfTheLeaderOfALaterTimeline) {
+    follows("c", "a", 0, 20);
+    patroni("c", 25, "Lock owner: None; I am c");
+    postgres("c", 40, "new target timeline is 2");
+    postgres("c", 43, "new target timeline is 3");
+    follows("c", "b", 46, 46);
+    EXPECT_EQ(report().incidents.at(0).new_leader, std::nullopt);
+}
+
+TEST_F(Takeovers, EndTheLossOfTheDcsAsACause) {
+    postgres("a", 0, k_ready);
+    for (const int second : {41, 49}) {
+        lines_["a/patroni.log"].emplace(second,
+                                        stamp(second) + " UTC ERROR: Error communicating with DCS");
+    }
+    postgres("a", 41.2, k_shutdown);
+    postgres("a", 57, "received promote request");
+    postgres("a", 57.1, k_ready);
+    postgres("a", 58, k_shutdown);
+    EXPECT_EQ(report().incidents.at(1).cause, "unknown");
+}
+
+TEST_F(Takeovers, EndTheStandbyClusterAsACause) {
+    beat("a", 0, 20, "the standby leader with the lock");
+    promote("a", 23);
+    postgres("a", 28, k_shutdown);
+    EXPECT_EQ(report().incidents.at(1).cause, "unknown");
+}
+
+TEST_F(Takeovers, NeedMoreThanTheOwnLockInAnOldView) {
+    leads("a", 0, 60);
+    patroni("b", 18, "Lock owner: b; I am b");
+    patroni("b", 25, "Lock owner: b; I am b");
+    follows("b", "a", 30, 60);
+    EXPECT_THAT(report().incidents, IsEmpty());
+}
+
+TEST_F(Takeovers, DoNotEndAFailureAfterWhichTheLeaderMayHaveRunAgain) {
+    leads("a", 0, 20);
+    patroni("a", 31, k_not_running);
+    follows("b", "a", 0, 50);
+    postgres("b", 32, "started streaming WAL from primary at 0/5000000 on timeline 1");
+    postgres("b", 58, "could not send end-of-streaming message to primary: no COPY in progress");
+    promote("b", 59);
+    const Incident incident = report().incidents.at(0);
+    EXPECT_EQ(incident.new_leader, std::nullopt);
+    EXPECT_NE(incident.cause, "patroni_stopped");
+}
+
+TEST_F(Takeovers, AfterACrashAreNotDueToTheDcs) {
+    follows("b", "a", 0, 10);
+    postgres("a", 0, k_ready);
+    patroni("b", 23, "Error communicating with DCS");
+    postgres("a", 31, "database system was interrupted; last known up at 2030-01-31 03:00:01 UTC");
+    postgres("a", 31, "database system was not properly shut down; automatic recovery in progress");
+    postgres("a", 31.1, k_ready);
+    EXPECT_EQ(only_incident().cause, "unknown");
+}
+
+TEST_F(Takeovers, AreNoCopyIfTheyFollowTheRewind) {
+    patroni("a", 0, "pg_rewind exit code=0");
+    follows("a", "b", 5, 25);
+    postgres("a", 60, "received promote request");
+    postgres("a", 60.1, k_ready);
+    postgres("a", 110, "database system was interrupted; last known up at 2030-01-31 03:01:01 UTC");
+    postgres("a", 110,
+             "database system was not properly shut down; automatic recovery in progress");
+    postgres("a", 110.1, k_ready);
+    EXPECT_THAT(report().notes, IsEmpty());
+}
+
+TEST_F(Takeovers, AreOverWhenTheNewLeaderDemotesItself) {
+    leads("a", 0, 20);
+    patroni("a", 28, "demoting self because DCS is not accessible and I was a leader");
+    patroni("a", 44, k_promoted);
+    patroni("a", 46.5, "Demoting self (graceful)");
+    postgres("a", 50, "new target timeline is 3");
+    EXPECT_EQ(report().incidents.size(), 2U);
+}
+
+TEST_F(Takeovers, AreNoOutageOfAMemberThatIsSeenWithTheLockJustBefore) {
+    follows("c", "a", 0, 20);
+    patroni("c", 25, "Lock owner: None; I am c");
+    postgres("c", 40, "new target timeline is 2");
+    patroni("c", 60, "Lock owner: b; I am c");
+    patroni("b", 60.1, k_promoted);
+    EXPECT_EQ(report().incidents.back().old_leader, std::nullopt);
+}
+
+TEST_F(Takeovers, AreShownByAStandbyThatHasCaughtUpSinceItsStart) {
+    postgres("a", 0, k_ready);
+    postgres("c", 2, "entering standby mode");
+    postgres("c", 3, "started streaming WAL from primary at 0/5000000 on timeline 1");
+    postgres("c", 70, "new target timeline is 2");
+    EXPECT_EQ(report().incidents.size(), 1U);
+}
+
+TEST_F(Takeovers, ExcludeNoFailureOfTheDcsBeforeTheLogsBegin) {
+    follows("b", "c", 0, 60);
+    patroni("a", 20, "demoted self because DCS is not accessible and I was a leader");
+    follows("a", "c", 30, 60);
+    EXPECT_THAT(only_incident().other_causes, ::testing::Contains("dcs_down"));
+}
+
 TEST_F(Takeovers, EndADemotionOfTheClusterAtTheBeginningOfTheLogs) {
     beat("b", 0, 0, "a secondary, and following a standby leader (a)");
     patroni("a", 3, "Demoting self (demote-cluster)");
