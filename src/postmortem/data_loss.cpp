@@ -81,12 +81,27 @@ private:
         return nullptr;
     }
 
+    /// Without the logs of the next leader, only its lock shows it.
+    const Event* next_takeover(WallTime until) const {
+        if (const Event* promotion =
+                evidence_.first({Kind::promoted, Kind::promoting, Kind::in_history},
+                                {course_.span.end + k_slack, until})) {
+            return promotion;
+        }
+        const Outage& outage = course_.outage;
+        for (const Event* sighting : evidence_.all(k_sightings, {outage.next_begin, until})) {
+            if (outage.takeover && sighting->holder() != outage.takeover->member) {
+                return sighting;
+            }
+        }
+        return nullptr;
+    }
+
     /// A rewind after the next promotion can be due to that one, unless the member had stayed away.
     Span own_span() const {
         Span span{course_.outage.first_sign->time,
                   rejoined_ != nullptr ? rejoined_->time + k_slack : course_.aftermath.end};
-        const Event* next = evidence_.first({Kind::promoted, Kind::promoting, Kind::in_history},
-                                            {course_.span.end + k_slack, span.end});
+        const Event* next = next_takeover(span.end);
         if (next == nullptr) {
             return span;
         }
@@ -153,7 +168,7 @@ private:
         }
         const std::int64_t timeline = course_.outage.takeover->timeline;
         const Event* switched = own({Kind::new_timeline});
-        // The logs can show the next promotion first by this switch, and take it for this one.
+        // If the next failover is near, this switch can belong to that one.
         if (switched != nullptr && switched->timeline == timeline &&
             switched->time + k_usual_ttl < course_.outage.next_begin) {
             return true;

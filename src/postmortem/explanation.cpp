@@ -65,9 +65,12 @@ std::string failsafe_result(const Course& course, Draft& draft) {
 }
 
 std::string stop_timeout(const Course& course, Draft& draft) {
-    const Event* timeout = course.evidence.first({Kind::stop_timeout},
-                                                 {course.span.begin, course.span.end + k_lead_time},
-                                                 of(course.outage.leader));
+    Span span{course.span.begin, course.span.end + k_lead_time};
+    if (course.restart != nullptr) {
+        span.end = std::min(span.end, course.restart->time);
+    }
+    const Event* timeout =
+        course.evidence.first({Kind::stop_timeout}, span, of(course.outage.leader));
     if (timeout == nullptr || clue::unit_stopped(course) == nullptr) {
         return {};
     }
