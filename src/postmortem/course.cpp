@@ -28,7 +28,8 @@ Span span_of(const Course& course) {
             outage.first_sign->time,
             std::min(outage.first_sign->time + k_max_unwatched, outage.after_gap->time())};
         const Event* stream = resumed_stream(unseen, outage.leader, course.evidence);
-        return {begin, stream != nullptr ? stream->time : unseen.end};
+        return {begin,
+                stream != nullptr ? std::max(stream->time, unseen.begin + k_slack) : unseen.end};
     }
     return {begin, course.evidence.events().back().time};
 }

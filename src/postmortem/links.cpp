@@ -75,14 +75,19 @@ const Event* shown_writable(const Event& sign, const std::string& member,
     if (heartbeat != nullptr) {
         return heartbeat;
     }
-    if (const Event* report = report_of_next_timeline(soon, evidence)) {
+    // An old leader that stops only after the sign must not seem to have stopped before the
+    // promotion.
+    const Event* report = report_of_next_timeline(soon, evidence);
+    if (report != nullptr &&
+        evidence.first({Kind::shutdown, Kind::halt, Kind::demotes_without_lock},
+                       {sign.time, report->time}, besides(member)) == nullptr) {
         return report;
     }
     return sign.is({Kind::promoted, Kind::promoting}) ? nullptr : &sign;
 }
 
 /// True if the log of its PostgreSQL has a stop, and no later start as a primary until that time.
-bool has_stayed_down(std::string_view member, WallTime time, const Evidence& evidence) {
+bool is_no_primary_since_stop(std::string_view member, WallTime time, const Evidence& evidence) {
     const Event* stop = evidence.last(k_stops, {.end = time}, of(member));
     if (stop == nullptr) {
         return false;
@@ -106,7 +111,7 @@ std::string author_of(const Event& new_timeline, const Evidence& evidence) {
     for (const std::string& member : evidence.members()) {
         const Event* sighting = evidence.first_or_run(k_sightings, soon, member);
         if (sighting != nullptr &&
-            !has_stayed_down(sighting->holder(), new_timeline.time, evidence)) {
+            !is_no_primary_since_stop(sighting->holder(), new_timeline.time, evidence)) {
             return std::string(sighting->holder());
         }
     }
@@ -210,7 +215,8 @@ bool has_stopped(const std::string& leader, Span span, const Evidence& evidence)
 const Event* resumed_stream(Span since_failure, const std::string& leader,
                             const Evidence& evidence) {
     const WallTime same_second = std::chrono::floor<std::chrono::seconds>(since_failure.begin);
-    return evidence.first({Kind::streaming}, {same_second, since_failure.end}, besides(leader));
+    return evidence.first({Kind::streaming}, {same_second, since_failure.end - k_slack},
+                          besides(leader));
 }
 
 bool is_one_failure(Span held, const std::string& leader, const Evidence& evidence) {
@@ -251,7 +257,11 @@ bool may_be_catching_up(const Event& event, const Evidence& evidence) {
     const Whose own = of(event.member);
     const Event* start =
         evidence.last({Kind::standby}, {event.time - k_lead_time, event.time}, own);
-    return start != nullptr &&
+    if (start == nullptr) {
+        return false;
+    }
+    // Its Patroni would show a change itself.
+    return evidence.covers(event.member, Program::patroni, around(event.time)) ||
            evidence.first({Kind::streaming}, {start->time, event.time - k_usual_ttl}, own) ==
                nullptr;
 }

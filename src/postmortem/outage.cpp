@@ -72,7 +72,8 @@ private:
 
     void enter_standby_cluster(const Event& event) {
         // The start of a primary alone can be in the copy of a log from the other site.
-        const bool had_leader = !leader_.empty() && last_sighting_->kind != Kind::ready;
+        const bool had_leader =
+            !leader_.empty() && (last_sighting_ == nullptr || last_sighting_->kind != Kind::ready);
         if (!open_ && had_leader) {
             open(leader_, event);
         } else if (open_ && !had_leader && open_->first_sign->is(k_without_leader)) {
@@ -89,8 +90,9 @@ private:
             return leave_standby_cluster(event);
         }
         if (!open_ && event.kind == Kind::demotes_cluster) {  // A replica has noticed it first.
-            open(event.member, event);
-            return enter_standby_cluster(event);
+            open_ = Outage{.leader = event.member, .first_sign = &event, .previous_end = last_end_};
+            leader_.clear();
+            return;
         }
         if (!open_ && event.is(k_demotions) && former_leaders_.insert(event.member).second) {
             outages_.push_back(
@@ -466,7 +468,7 @@ private:
     std::string previous_leader_;
     std::set<std::string> former_leaders_;   ///< Until they follow another member.
     WallTime leader_seen_;                   ///< When it was last seen before the open outage.
-    const Event* first_sighting_ = nullptr;  ///< nullptr after a takeover.
+    const Event* first_sighting_ = nullptr;  ///< Of `leader_`; nullptr if its takeover is known.
     const Event* last_sighting_ = nullptr;
     WallTime lock_seen_;  ///< When it last had the lock in the open outage.
 

@@ -77,13 +77,14 @@ void link_with_later_ones(std::vector<Outage>& outages);
 /// True if no leader can have gone unnoticed in this time. `leader` had the lock before it.
 bool is_watched(Span span, const std::string& leader, const Evidence& evidence);
 
-/// True if a standby switches to a timeline after this one, not at the edges of that time.
+/// True if a standby switches to a higher timeline. The first and last `k_echo` are ignored.
 bool has_later_timeline(Span span, std::int64_t timeline, const Evidence& evidence);
 
 /// True if one of its logs shows that the PostgreSQL of this leader has stopped in that time.
 bool has_stopped(const std::string& leader, Span span, const Evidence& evidence);
 
-/// Returns where a standby streams again, so that the failed leader may be running; or nullptr.
+/// Returns where a standby streams again, so that the failed leader may be running; or nullptr. A
+/// stream at the end of the span can be from its successor.
 const Event* resumed_stream(Span since_failure, const std::string& leader,
                             const Evidence& evidence);
 
@@ -102,7 +103,7 @@ bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& 
 /// can report any earlier leader for a moment.
 bool is_retracted(const Event& sighting, const Evidence& evidence);
 
-/// True if the standby has started shortly before this event, and has not streamed for long.
+/// True if the standby has started shortly before this event, and may still be replaying old WAL.
 bool may_be_catching_up(const Event& event, const Evidence& evidence);
 
 /// True if the next heartbeat after this switch to a new timeline is that of a standby cluster.

@@ -107,9 +107,9 @@ const Event* others_lost_dcs(const Course& course) {
     if (course.outage.leader.empty()) {
         return nullptr;  // One of them can be the old leader.
     }
-    const bool was_found_stopped =
-        course.trigger != nullptr && course.trigger->kind == Kind::postgres_down;
-    if (was_found_stopped || crash_recovery_followed(course) != nullptr) {
+    const bool had_stopped = course.trigger != nullptr ? course.trigger->kind == Kind::postgres_down
+                                                       : crash_recovery_followed(course) != nullptr;
+    if (had_stopped) {
         return nullptr;  // PostgreSQL had stopped before Patroni could demote it.
     }
     const Event* loss = nullptr;

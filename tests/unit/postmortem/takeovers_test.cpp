@@ -1,4 +1,4 @@
-// Who has become the primary, and when. Each case is from the logs of a seed of tests/chaos.
+// Who has become the primary and when, and which events belong to which change.
 #include "unit/postmortem/written_logs.hpp"
 
 namespace patroni::postmortem {
@@ -172,6 +172,73 @@ TEST_F(Takeovers, ExcludeNoFailureOfTheDcsBeforeTheLogsBegin) {
     patroni("a", 20, "demoted self because DCS is not accessible and I was a leader");
     follows("a", "c", 30, 60);
     EXPECT_THAT(only_incident().other_causes, ::testing::Contains("dcs_down"));
+}
+
+TEST_F(Takeovers, AreMissingIfAClusterWithoutALeaderIsDemoted) {
+    patroni("b", 0, "Lock owner: None; I am b");
+    patroni("a", 1, "Demoting self (demote-cluster)");
+    beat("a", 5, 5, "the standby leader with the lock");
+    EXPECT_EQ(only_incident().old_leader, "a");
+}
+
+TEST_F(Takeovers, IncludeTheStreamsFromTheNewPrimary) {
+    leads("a", 0, 20);
+    follows("c", "a", 0, 20);
+    postgres("c", 55.1, "started streaming WAL from primary at 0/5000000 on timeline 1");
+    promote("b", 55.2);
+    EXPECT_EQ(only_incident().has_leader_changed, true);
+}
+
+TEST_F(Takeovers, AreNotDatedByTheLateReportOfAStalledLeader) {
+    leads("a", 0, 20);
+    postgres("a", 0, k_ready);
+    follows("b", "a", 0, 40);
+    patroni("b", 45, "Local timeline=1 lsn=0/9000028");
+    patroni("b", 50, k_promoted);
+    patroni("a", 65, "Lock owner: b; I am a");
+    patroni("a", 65.1, "Demoting self (immediate-nolock)");
+    postgres("a", 65.2, "received immediate shutdown request");
+    patroni("a", 70, "primary_timeline=2");
+    EXPECT_EQ(only_incident().two_primaries, 15'200ms);
+}
+
+TEST_F(Takeovers, AreNotShownByASlowStandbyThatKeepsItsLeader) {
+    follows("c", "a", 0, 200);
+    postgres("c", 2, "entering standby mode");
+    postgres("c", 3, "started streaming WAL from primary at 0/5000000 on timeline 1");
+    postgres("c", 70, "new target timeline is 2");
+    EXPECT_THAT(report().incidents, IsEmpty());
+}
+
+TEST_F(Takeovers, AfterAnImmediateDemotionCanBeDueToTheDcs) {
+    leads("a", 0, 30);
+    follows("b", "a", 0, 30);
+    patroni("b", 38, "Error communicating with DCS");
+    patroni("a", 40, "failed to update leader lock");
+    patroni("a", 40.1, "Demoting self (immediate-nolock)");
+    patroni("b", 65, k_promoted);
+    patroni("a", 68, "doing crash recovery in a single user mode");
+    EXPECT_EQ(only_incident().cause, "dcs_down");
+}
+
+TEST_F(Takeovers, GetNoRewindThatFollowsTheNextLeader) {
+    leads("a", 0, 20);
+    patroni("a", 25, "switchover: demoting myself");
+    follows("a", "b", 30, 300);
+    patroni("a", 305, "Lock owner: c; I am a");
+    patroni("a", 308, "pg_rewind exit code=0");
+    EXPECT_EQ(report().incidents.at(0).wal_discarded, std::nullopt);
+}
+
+TEST_F(Takeovers, GetNoTimeoutOfALaterStop) {
+    leads("a", 0, 20);
+    systemd("a", 25, "Stopping patroni.service - Patroni...");
+    postgres("a", 25.2, k_shutdown);
+    promote("b", 27);
+    systemd("a", 40, "Started patroni.service - Patroni.");
+    follows("a", "b", 45, 85);
+    systemd("a", 120, "patroni.service: State 'stop-sigterm' timed out. Killing.");
+    EXPECT_THAT(only_incident().explanation, ::testing::Not(::testing::HasSubstr("timeout")));
 }
 
 TEST_F(Takeovers, EndADemotionOfTheClusterAtTheBeginningOfTheLogs) {
