@@ -95,9 +95,18 @@ bool may_follow_takeover(const Event& stop, const Course& course) {
             course.has_patroni_log({course.heartbeat->time, stop.time}));
 }
 
-/// A member that cannot reach the next leader either tells nothing about the old one.
+/// A member tells nothing about the old leader if another one reaches that host, or if it cannot
+/// reach the next leader either.
 bool is_of_isolated_member(const Event& query, const Course& course) {
-    if (query.kind != Kind::api_unreachable || course.has_leader_changed != true) {
+    if (query.kind != Kind::api_unreachable) {
+        return false;
+    }
+    const auto reached = course.evidence.all({Kind::api_refused, Kind::api_responds},
+                                             around(query.time), besides(query.member));
+    if (std::ranges::count(reached, query.subject, &Event::subject) > 0) {
+        return true;
+    }
+    if (course.has_leader_changed != true) {
         return false;
     }
     const auto failed =

@@ -66,6 +66,32 @@ bool has_resumed(const Event& end, const Course& course) {
                                  of(end.member)) != nullptr;
 }
 
+/// A cascading replica also loses its stream if the replica that sends it stops.
+bool may_be_of_cascade(const Event& end, const Course& course) {
+    const Evidence& evidence = course.evidence;
+    return std::ranges::any_of(evidence.members(), [&](const std::string& member) {
+        const bool has_lost_stream_too =
+            evidence.first({end.kind}, around(end.time), of(member)) != nullptr;
+        if (member == course.outage.leader || has_lost_stream_too) {
+            return false;
+        }
+        return !evidence.covers(member, Program::postgres, {end.time, end.time}) ||
+               evidence.first(k_stops, around(end.time), of(member)) != nullptr ||
+               evidence.first({Kind::postgres_down, Kind::interrupted},
+                              {end.time, end.time + k_usual_ttl}, of(member)) != nullptr;
+    });
+}
+
+/// Returns the first such end of a stream from the old leader.
+const Event* end_of_direct_stream(Kind kind, Span span, const Course& course) {
+    for (const Event* end : course.evidence.all({kind}, span, besides(course.outage.leader))) {
+        if (!may_be_of_cascade(*end, course)) {
+            return end;
+        }
+    }
+    return nullptr;
+}
+
 bool is_requested(const Course& course) {
     return demoted_on_request(course) != nullptr || election_on_request(course) != nullptr;
 }
@@ -146,7 +172,7 @@ const Event* another_had_dcs(const Course& course) {
 }
 
 const Event* streams_ended_cleanly(const Course& course) {
-    const Event* ended = course.others({Kind::stream_ended});
+    const Event* ended = end_of_direct_stream(Kind::stream_ended, course.span, course);
     const bool is_before_takeover =
         ended != nullptr &&
         (!course.outage.takeover || ended->time <= course.outage.takeover->first_sign->time);
@@ -157,8 +183,7 @@ const Event* streams_broke(const Course& course) {
     const Event& sign = *course.outage.first_sign;
     const Span before{std::max(course.span.begin, sign.time - k_usual_ttl - k_usual_loop),
                       sign.latest_time()};
-    const Event* broken =
-        course.evidence.first({Kind::stream_broken}, before, besides(course.outage.leader));
+    const Event* broken = end_of_direct_stream(Kind::stream_broken, before, course);
     return broken != nullptr && !has_resumed(*broken, course) ? broken : nullptr;
 }
 
@@ -170,8 +195,7 @@ const Event* replicated_until_stop(const Course& course) {
         return course.commit;
     }
     // A shutdown waits for its standbys, so a later end can follow the repair of the network.
-    return course.evidence.first({Kind::stream_ended}, around(course.stop->time),
-                                 besides(course.outage.leader));
+    return end_of_direct_stream(Kind::stream_ended, around(course.stop->time), course);
 }
 
 /// A lock lasts for at least `k_min_ttl` after a heartbeat. Only Consul can end it sooner, if the
