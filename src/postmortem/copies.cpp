@@ -38,12 +38,18 @@ public:
         return evidence_.last({Kind::rewound, Kind::copied}, {}, of(member));
     }
 
-    /// True if the last records before this event show a running primary that was another member.
+    /// True if the last records before this event show a running server that was another member.
     bool follows_copy(const Event& start) const {
         const Event* before =
             evidence_.last({Kind::ready, Kind::promoting, Kind::standby, Kind::shutdown, Kind::halt,
                             Kind::shut_down, Kind::crash, Kind::streaming},
                            {.end = start.time - 1us}, of(start.member));
+        if (before != nullptr &&
+            before->kind == Kind::streaming) {  // It was copied from a replica.
+            return is_shared(*before) &&
+                   evidence_.first({Kind::copied}, {before->time, start.time + k_slack},
+                                   of(start.member)) != nullptr;
+        }
         if (before == nullptr || before->kind != Kind::ready) {
             return false;
         }

@@ -222,7 +222,10 @@ Course::Course(const Outage& one, const Evidence& logs)
     }
     const Event* any_stop = first_stop(*this);
     if (any_stop != nullptr && any_stop->time <= span.end) {
-        is_order_unknown = may_follow_takeover(*any_stop, *this);
+        // After the request for a smart shutdown, open sessions can still commit.
+        const bool has_committed_since = any_stop->kind == Kind::shutdown && commit != nullptr &&
+                                         commit->time > any_stop->time + k_slack;
+        is_order_unknown = has_committed_since || may_follow_takeover(*any_stop, *this);
         stop = is_order_unknown ? nullptr : any_stop;
         return;
     }

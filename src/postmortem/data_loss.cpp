@@ -34,7 +34,7 @@ public:
                        own({Kind::removes_data, Kind::copied, Kind::bootstraps})) {
             say(std::nullopt, "Unknown. " + name_ + " was reinitialized, which removed its WAL.",
                 {change});
-        } else if (const Event* diverged = own({Kind::diverged, Kind::rewinding})) {
+        } else if (const Event* diverged = sign_of_divergence()) {
             say(std::nullopt,
                 name_ +
                     " has WAL that the new leader lacks. If that is still there, save its data "
@@ -113,6 +113,11 @@ private:
         return span;
     }
 
+    const Event* sign_of_divergence() const {
+        return own({Kind::rewind_needless}) != nullptr ? own({Kind::diverged})
+                                                       : own({Kind::diverged, Kind::rewinding});
+    }
+
     std::vector<const Event*> proof_of_loss() const {
         const Event* rewound = own({Kind::rewound});
         if (rewound != nullptr && evidence_.first({Kind::rewind_needless}, around(rewound->time),
@@ -175,8 +180,13 @@ private:
         }
         const Span away{course_.span.begin, rejoined_->time};
         // While Patroni is stopped, someone can run pg_rewind by hand.
-        const Event* first =
-            course_.own_later({Kind::on_timeline, Kind::was_shut_down, Kind::unclean});
+        const Whose leader = of(course_.outage.leader);
+        const Event* start = evidence_.last({Kind::patroni_start},
+                                            {course_.aftermath.begin, rejoined_->time}, leader);
+        const Event* first = evidence_.first(
+            {Kind::on_timeline, Kind::was_shut_down, Kind::unclean},
+            {start != nullptr ? start->time : course_.aftermath.begin, course_.aftermath.end},
+            leader);
         const bool had_own_data =
             first != nullptr && first->timeline < timeline && is_not_after(first, rejoined_);
         const bool has_kept_running = !is_not_after(course_.restart, rejoined_) &&

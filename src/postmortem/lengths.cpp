@@ -43,10 +43,18 @@ const Event* last_sign_of_life(const Course& course) {
     return found;
 }
 
+/// True if the log of PostgreSQL does not cover the time from Patroni's reaction until the stop.
+bool may_lack_earlier_stop(const Course& course) {
+    const Event* trigger = course.trigger;
+    return trigger != nullptr && trigger->time + k_slack < course.stop->time &&
+           !course.evidence.covers(course.outage.leader, Program::postgres,
+                                   {trigger->time, course.stop->time});
+}
+
 /// A crash breaks the connections of the standbys at once.
 const Event* beginning_of(const Course& course) {
     if (course.stop != nullptr) {
-        return course.stop;
+        return may_lack_earlier_stop(course) ? last_sign_of_life(course) : course.stop;
     }
     const Event* broken = clue::found_stopped_by_running_patroni(course) != nullptr
                               ? clue::streams_broke(course)
