@@ -65,6 +65,8 @@ std::string description_of(const Event& event) {
             return "connects to the Patroni of " + subject + ", which does not respond";
         case Kind::promoted:
             return "has the leader lock, and promotes itself";
+        case Kind::promotion_cancelled:
+            return "releases the leader lock, because its pre_promote script has failed";
         case Kind::switchover_request:
             return "receives a request for a switchover";
         case Kind::failover_request:

@@ -34,6 +34,7 @@ enum class Kind : std::uint8_t {
     api_refused,
     api_silent,
     promoted,  ///< `subject` is "lock" if it had the lock already.
+    promotion_cancelled,
 
     // Patroni, about a requested change.
     switchover_request,

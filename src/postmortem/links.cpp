@@ -99,7 +99,9 @@ bool is_no_primary_since_stop(std::string_view member, WallTime time, const Evid
 
 /// Returns who has begun the timeline that a standby switches to; empty if it is unknown.
 std::string author_of(const Event& new_timeline, const Evidence& evidence) {
-    if (const Event* promotion = evidence.first(k_promotions, around(new_timeline.time))) {
+    // A member does not switch to its own timeline.
+    if (const Event* promotion =
+            evidence.first(k_promotions, around(new_timeline.time), besides(new_timeline.member))) {
         return promotion->member;
     }
     Span soon{new_timeline.time + k_slack, new_timeline.time + k_echo};
@@ -110,7 +112,7 @@ std::string author_of(const Event& new_timeline, const Evidence& evidence) {
     }
     for (const std::string& member : evidence.members()) {
         const Event* sighting = evidence.first_or_run(k_sightings, soon, member);
-        if (sighting != nullptr &&
+        if (sighting != nullptr && sighting->holder() != new_timeline.member &&
             !is_no_primary_since_stop(sighting->holder(), new_timeline.time, evidence)) {
             return std::string(sighting->holder());
         }
@@ -235,6 +237,23 @@ bool is_unconfirmed_own_lock(const Event& sighting, const Evidence& evidence) {
     return sighting.kind == Kind::sees_lock && sighting.holder() == sighting.member &&
            evidence.first_or_run({Kind::promoted, Kind::leads, Kind::in_standby_cluster},
                                  around(sighting.time, k_usual_loop), sighting.member) == nullptr;
+}
+
+bool is_of_cancelled_promotion(const Event& event, const Evidence& evidence) {
+    const std::string_view holder =
+        event.kind == Kind::promoted ? std::string_view(event.member) : event.holder();
+    const Span soon{event.time - k_slack, event.time + k_lead_time};
+    const Event* result = evidence.first(
+        {Kind::promotion_cancelled, Kind::promoting, Kind::ready, Kind::leads}, soon, of(holder));
+    return result != nullptr && result->kind == Kind::promotion_cancelled;
+}
+
+bool keeps_lock(const std::string& leader, WallTime time, const Evidence& evidence) {
+    const Span later{time + k_slack, time + k_echo};
+    return evidence.first_or_run({Kind::leads}, {time - k_echo, time}, leader) != nullptr &&
+           evidence.first_or_run({Kind::leads}, later, leader) != nullptr &&
+           evidence.first(k_promotions, {time, later.end}, of(leader)) == nullptr &&
+           evidence.first(k_demotions, around(time, k_echo), of(leader)) == nullptr;
 }
 
 bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& evidence) {

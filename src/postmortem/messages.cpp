@@ -42,6 +42,8 @@ constexpr auto k_messages = std::to_array<Message>({
     {"Got response from ", k_info, Kind::api_responds},
     {"Request failed to ", k_warning, Kind::api_unreachable},
     {"promoted self to leader", k_info, Kind::promoted},
+    {"Releasing the leader key voluntarily because the pre-promote", k_warning,
+     Kind::promotion_cancelled},
 
     {"received switchover request", k_info, Kind::switchover_request},
     {"Manual scheduled ", k_info, Kind::switchover_request},

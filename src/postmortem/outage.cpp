@@ -206,6 +206,9 @@ private:
         if (sighting.holder() != previous_leader_) {
             return previous_leader_.empty() && !leader_.empty() && is_echo(sighting);
         }
+        if (state_ == State::serving && keeps_lock(leader_, sighting.time, evidence_)) {
+            return true;
+        }
         const Event* earlier = evidence_.last(
             k_sightings, {last_end_ - k_usual_ttl, sighting.time - std::chrono::microseconds(1)},
             of(sighting.member));
@@ -246,6 +249,9 @@ private:
 
     /// Returns the takeover if the event is its first sign.
     std::optional<Takeover> takeover_in(const Event& event) const {
+        if (is_of_cancelled_promotion(event, evidence_)) {
+            return std::nullopt;
+        }
         if (event.is(k_promotions)) {
             const bool is_of_last = state_ == State::serving && event.member == leader_ &&
                                     event.time <= last_end_ + k_slack;

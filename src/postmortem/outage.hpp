@@ -96,6 +96,12 @@ bool is_one_failure(Span held, const std::string& leader, const Evidence& eviden
 /// off can report a lock that has expired.
 bool is_unconfirmed_own_lock(const Event& sighting, const Evidence& evidence);
 
+/// True if the member that has the lock with this event gives it up before its promotion.
+bool is_of_cancelled_promotion(const Event& event, const Evidence& evidence);
+
+/// True if the leader has heartbeats before and after that time, and stays in its role.
+bool keeps_lock(const std::string& leader, WallTime time, const Evidence& evidence);
+
 /// True if the log of the member that is seen with the lock shows no takeover after `since`.
 bool is_denied_by_holder(const Event& sighting, WallTime since, const Evidence& evidence);
 

@@ -16,6 +16,7 @@ bool goes_on(const std::string& leader, WallTime time, const Evidence& evidence)
     const Event* heartbeat =
         evidence.first_or_run({Kind::leads}, {time + k_echo, time + k_usual_ttl}, leader);
     return heartbeat != nullptr &&
+           evidence.covers(leader, Program::patroni, {time, time + k_echo}) &&
            evidence.first(k_promotions, {time, heartbeat->time}, of(leader)) == nullptr &&
            evidence.first(k_demotions, {time, time + k_lead_time}, of(leader)) == nullptr;
 }

@@ -241,6 +241,48 @@ TEST_F(Takeovers, GetNoTimeoutOfALaterStop) {
     EXPECT_THAT(only_incident().explanation, ::testing::Not(::testing::HasSubstr("timeout")));
 }
 
+TEST_F(Takeovers, AreNotByTheStandbyThatFollowsTheTimeline) {
+    leads("a", 0, 20);
+    patroni("a", 25, "switchover: demoting myself");
+    postgres("c", 0, "entering standby mode");
+    postgres("c", 27, "new target timeline is 2");
+    promote("c", 33);
+    leads("c", 34, 64);
+    EXPECT_EQ(report().incidents.at(0).new_leader, std::nullopt);
+}
+
+TEST_F(Takeovers, AreNotThoseThatPrePromoteCancels) {
+    follows("b", "a", 0, 40);
+    patroni("b", 49.9, "Lock owner: None; I am b");
+    patroni("b", 50, k_promoted);
+    patroni("b", 53.1, "Lock owner: b; I am b");
+    patroni("b", 53.2,
+            "Releasing the leader key voluntarily because the pre-promote script failed");
+    patroni("b", 63, "following a different leader because i am not the healthiest node");
+    EXPECT_FALSE(only_incident().has_ended);
+}
+
+TEST_F(Takeovers, AreNotStrayIfTheLogOfTheLeaderBeginsLater) {
+    follows("c", "a", 0, 20);
+    postgres("b", 26, "received promote request");
+    postgres("b", 26.2, k_ready);
+    postgres("b", 33, k_shutdown);
+    leads("a", 46, 66);
+    follows("b", "a", 46, 66);
+    EXPECT_NE(report().incidents.at(0).cause, "promoted_without_patroni");
+}
+
+TEST_F(Takeovers, AreNotAnOldViewWhileTheLeaderGoesOn) {
+    leads("a", 0, 20);
+    patroni("a", 28, "demoted self because DCS is not accessible and I was a leader");
+    patroni("b", 50, k_promoted);
+    leads("b", 51, 101);
+    follows("c", "b", 52, 62);
+    follows("c", "a", 72, 72);
+    follows("c", "b", 82, 102);
+    EXPECT_EQ(only_incident().new_leader, "b");
+}
+
 TEST_F(Takeovers, EndADemotionOfTheClusterAtTheBeginningOfTheLogs) {
     beat("b", 0, 0, "a secondary, and following a standby leader (a)");
     patroni("a", 3, "Demoting self (demote-cluster)");
