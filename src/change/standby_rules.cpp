@@ -2,7 +2,6 @@
 
 #include "base/text.hpp"
 #include "settings/member_tags.hpp"
-#include "settings/parameter_conflicts.hpp"
 #include "settings/setting_value.hpp"
 #include "settings/standby_names.hpp"
 
@@ -13,24 +12,17 @@
 namespace patroni::change {
 namespace {
 
-std::string configured_standbys(const Value& config) {
-    settings::Parameters parameters = settings::parameters_of(config, "parameters_primary");
-    parameters.merge(settings::parameters_of(config));
-    return parameters["synchronous_standby_names"];
-}
-
-/// Empty if commits do not wait for the configured standbys.
-std::string awaited_standbys(const Value& config) {
-    const bool has_effect = !settings::is_synchronous(config) &&
-                            !settings::is_standby_cluster(config) &&
-                            settings::commits_wait_for_standby(config);
-    return has_effect ? configured_standbys(config) : std::string();
+bool streams_from(const std::string& primary, const PublishedMember& member, const Cluster& seen) {
+    const std::string upstream = settings::replicates_from(member.tags);
+    const bool is_cascading =
+        upstream != primary && upstream != member.name && seen.find(upstream) != nullptr;
+    return member.name != primary && !is_cascading && !settings::is_archive_replica(member.tags);
 }
 
 bool lacks_standbys(const settings::StandbyNames& names, const Cluster& seen,
                     const std::string& primary) {
     const auto count = std::ranges::count_if(seen.members, [&](const PublishedMember& member) {
-        return member.name != primary && names.includes(member.name);
+        return streams_from(primary, member, seen) && names.includes(member.name);
     });
     return std::cmp_less(count, names.needed);
 }
@@ -58,23 +50,23 @@ ConfigFault standby_warning(std::string problem) {
 
 std::optional<ConfigFault> standby_names_fault(const Value& config, const Value& before,
                                                const Cluster& seen) {
-    if (settings::is_synchronous(config) && !configured_standbys(config).empty() &&
-        configured_standbys(config) != configured_standbys(before)) {
+    const std::string configured = settings::configured_standbys(config);
+    if (settings::is_synchronous(config) && !configured.empty() &&
+        configured != settings::configured_standbys(before)) {
         return standby_warning("has no effect, because Patroni sets it in synchronous mode");
     }
-    const std::string awaited = awaited_standbys(config);
-    const auto names = settings::parse_standby_names(awaited, k_newest_postgres);
-    if (!names || awaited == awaited_standbys(before)) {
+    const settings::StandbyNames names = settings::awaited_standbys(config);
+    if (names == settings::awaited_standbys(before)) {
         return std::nullopt;
     }
-    const std::string blocked = blocked_commits_text(*names, seen);
+    const std::string blocked = blocked_commits_text(names, seen);
     if (blocked.empty()) {
         return std::nullopt;
     }
-    return standby_warning(
-        blocked +
-        ", because too few replicas have one of these names. Correct the names, or use "
-        "synchronous_mode. Ignore this warning if you have named a standby without Patroni");
+    return standby_warning(blocked +
+                           ", because too few replicas with these names stream from the primary. "
+                           "Use the names of members in Patroni, or turn on synchronous_mode. "
+                           "Ignore this warning if you have named a standby without Patroni");
 }
 
 }  // namespace patroni::change

@@ -1,6 +1,8 @@
 #include "settings/standby_names.hpp"
 
 #include "base/text.hpp"
+#include "settings/parameter_conflicts.hpp"
+#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <span>
@@ -8,6 +10,9 @@
 
 namespace patroni::settings {
 namespace {
+
+/// The first version of PostgreSQL with ANY and FIRST.
+constexpr std::int64_t k_with_keywords = 100000;
 
 std::size_t length_while(std::string_view text, bool (*is_part)(char)) {
     return static_cast<std::size_t>(std::ranges::find_if_not(text, is_part) - text.begin());
@@ -101,7 +106,7 @@ std::optional<StandbyNames> parse_standby_names(std::string_view text, std::int6
     if (text.empty()) {
         return StandbyNames{};
     }
-    const std::vector<Token> tokens = tokens_of(text, version >= 100000);
+    const std::vector<Token> tokens = tokens_of(text, version >= k_with_keywords);
     std::span<const Token> rest = tokens;
     if (rest.empty() || rest.back().kind != Token::Kind::close) {
         return parse_list(rest, 1);
@@ -115,6 +120,20 @@ std::optional<StandbyNames> parse_standby_names(std::string_view text, std::int6
     }
     const auto needed = parse_integer<std::size_t>(rest[0].text).value_or(SIZE_MAX);
     return parse_list(rest.subspan(2, rest.size() - 3), needed);
+}
+
+std::string configured_standbys(const Value& config) {
+    Parameters parameters = parameters_of(config, "parameters_primary");
+    parameters.merge(parameters_of(config));
+    return parameters["synchronous_standby_names"];
+}
+
+StandbyNames awaited_standbys(const Value& config) {
+    if (is_synchronous(config) || is_standby_cluster(config) || !commits_wait_for_standby(config)) {
+        return {};
+    }
+    return parse_standby_names(configured_standbys(config), k_with_keywords)
+        .value_or(StandbyNames());
 }
 
 bool starts_identifier(char c) {

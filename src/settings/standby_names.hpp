@@ -1,5 +1,7 @@
 #pragma once
 
+#include <patroni/value.hpp>
+
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -16,10 +18,18 @@ struct StandbyNames {
 
     /// True if a standby with this `application_name` can confirm commits.
     bool includes(std::string_view name) const;
+    bool operator==(const StandbyNames&) const = default;
 };
 
 /// nullopt if PostgreSQL 9.6 or later does not accept the text.
 std::optional<StandbyNames> parse_standby_names(std::string_view text, std::int64_t version);
+
+/// The text of that parameter for a primary in a dynamic configuration; empty if it is not set.
+std::string configured_standbys(const Value& config);
+
+/// The configured standbys if commits wait for them; otherwise none. In synchronous mode, Patroni
+/// chooses the standbys itself.
+StandbyNames awaited_standbys(const Value& config);
 
 /// True if a name without quotes can begin with this byte.
 bool starts_identifier(char c);

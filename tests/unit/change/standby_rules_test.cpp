@@ -69,6 +69,12 @@ TEST_F(StandbyNamesOfAnEdit, AreAlsoCheckedInTheSectionForThePrimary) {
     EXPECT_THAT(warnings(patch.value()), ::testing::Contains(HasSubstr("would be blocked")));
 }
 
+TEST_F(StandbyNamesOfAnEdit, DoNotCountACascadingReplica) {
+    sim_.tags("pg3", Value::object({{"replicatefrom", "pg2"}}));
+    sim_.advance(std::chrono::seconds(20));
+    EXPECT_THAT(warnings(names("2 (*)")), ElementsAre(HasSubstr("all commits would be blocked")));
+}
+
 TEST_F(StandbyNamesOfAnEdit, AreNotReportedAgainForAnotherChange) {
     apply(names("pg4"));
     EXPECT_THAT(warnings(parameter("work_mem", "8MB")), IsEmpty());
