@@ -1,5 +1,6 @@
 #include "simulator/patroni/status_document.hpp"
 
+#include "settings/standby_names.hpp"
 #include "simulator/time_text.hpp"
 
 namespace patroni::simulation {
@@ -34,11 +35,13 @@ Value xlog(const ClusterState& cluster, const MemberState& member) {
 /// Returns the member's WAL senders, one for each standby that streams from it.
 Value replication(const ClusterState& cluster, const MemberState& member) {
     Value senders = Value::array();
+    const settings::StandbyNames awaited = settings::awaited_standbys(cluster.config);
     for (const MemberState& standby : cluster.members) {
         if (cluster.upstream(standby) != &member) {
             continue;
         }
-        const bool sync = cluster.in_sync_set(standby);
+        const bool sync =
+            cluster.in_sync_set(standby) || (member.primary && awaited.includes(standby.name));
         const char* word = cluster.sync == SimulatedSync::quorum ? "quorum" : "sync";
         senders.push_back(Value::object({{"usename", "replicator"},
                                          {"application_name", standby.name},

@@ -77,18 +77,17 @@ bool has_connection_of(const MemberHealth& upstream, const MemberHealth& standby
     });
 }
 
-/// Patroni leaves out an empty list, so only its version shows that it would report one.
-bool lists_connections(const MemberHealth& upstream) {
-    const auto version = Version::parse(upstream.patroni_version);
-    return upstream.role_source == FactSource::live && upstream.state == "running" && version &&
-           *version >= Version{1, 1, 0};
-}
-
 }  // namespace
 
 bool knows_replication(std::string_view patroni_version) {
     const auto version = Version::parse(patroni_version);
     return version && *version >= Version{3, 0, 4};
+}
+
+bool lists_connections(const MemberHealth& upstream) {
+    const auto version = Version::parse(upstream.patroni_version);
+    return upstream.role_source == FactSource::live && upstream.state == "running" && version &&
+           *version >= Version{1, 1, 0};
 }
 
 bool tells_replication(const MemberHealth& member) {

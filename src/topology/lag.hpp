@@ -12,6 +12,9 @@ namespace patroni::topology {
 /// True if the member reports its timeline and replication state: Patroni >= 3.0.4 with PostgreSQL
 /// >= 9.6.
 bool tells_replication(const MemberHealth& member);
+
+/// Patroni leaves out an empty list, so only its version shows that it would report one.
+bool lists_connections(const MemberHealth& member);
 /// The same for a known PostgreSQL version.
 bool knows_replication(std::string_view patroni_version);
 

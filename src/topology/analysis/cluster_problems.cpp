@@ -7,6 +7,8 @@
 #include "base/text.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
+#include "settings/standby_names.hpp"
+#include "topology/lag.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/published_health.hpp"
 
@@ -179,6 +181,19 @@ Problems unconfirmed_problems(const ClusterStatus& cluster, const Standbys& stan
     return problems;
 }
 
+/// Without synchronous mode, Patroni does not replace a standby that commits wait for.
+Problems check_named_standbys(const MemberHealth& primary, const Value& config) {
+    const std::size_t needed = settings::awaited_standbys(config).needed;
+    const auto connected = std::ranges::count_if(primary.replication, confirms_commits);
+    if (!lists_connections(primary) || std::cmp_greater_equal(connected, needed)) {
+        return {};
+    }
+    return {{problem_kind::writes_wait, primary.name,
+             "has " + std::to_string(connected) + " of the " + std::to_string(needed) +
+                 " standbys that synchronous_standby_names requires, so commits are blocked. Bring "
+                 "a standby back, or change that parameter"}};
+}
+
 /// Finds addresses such as localhost, the default of `connect_address`. If all members have one,
 /// the whole cluster is on one host.
 Problems find_local_addresses(const PublishedView& published) {
@@ -246,8 +261,11 @@ Problems check_standby_count(std::size_t count, const Value& config) {
 
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published) {
     const MemberHealth* leader = cluster.find(cluster.primary.value_or(""));
-    if (leader == nullptr || !settings::is_synchronous(published.config())) {
+    if (leader == nullptr) {
         return {};
+    }
+    if (!settings::is_synchronous(published.config())) {
+        return check_named_standbys(*leader, published.config());
     }
     const Standbys standbys = find_standbys(cluster, *leader, published.config());
     const bool commits_wait = settings::commits_wait_for_standby(published.config());

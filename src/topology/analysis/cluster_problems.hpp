@@ -20,7 +20,7 @@ Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedVi
 /// commits with fewer copies, also in strict mode.
 Problems check_standby_count(std::size_t count, const Value& config);
 
-/// `writes_wait`, `not_synchronous`: in synchronous mode, too few standbys are known to work.
+/// `writes_wait`, `not_synchronous`: too few synchronous standbys are known to work.
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// True if `not_synchronous` is about a standby that commits still wait for.
 bool waits_for_unconfirmed_standby(const ClusterStatus& cluster, const PublishedView& published);
