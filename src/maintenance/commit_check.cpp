@@ -4,8 +4,10 @@
 #include "change/plan_parts.hpp"
 #include "maintenance/stalled_replicas.hpp"
 #include "settings/member_tags.hpp"
+#include "topology/member_identity.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace patroni::maintenance {
 namespace {
@@ -44,19 +46,34 @@ bool can_confirm_commits(const ClusterStatus& now, const MemberHealth& member,
     return !settings::is_archive_replica(member.tags) && !is_cascading(now, member, primary);
 }
 
+/// They are assumed to follow a new primary too.
+std::ptrdiff_t standbys_without_patroni(const ClusterStatus& now,
+                                        const settings::StandbyNames& awaited) {
+    const MemberHealth* primary = now.leader();
+    if (primary == nullptr) {
+        return 0;
+    }
+    return std::ranges::count_if(primary->replication, [&](const ReplicationConnection& standby) {
+        return standby.state == "streaming" && awaited.includes(standby.application_name) &&
+               topology::find_by_name_in_patroni(now, standby.application_name) == nullptr;
+    });
+}
+
 /// A change is not blamed for commits that are already blocked.
 std::vector<Finding> check_stopped_members(const OperationPlan& plan, const ClusterStatus& now,
                                            const advice::MemberFilter& is_stalled) {
+    const settings::StandbyNames awaited = settings::awaited_standbys(plan.seen.config);
     const auto is_missing = [&](const MemberHealth& member) {
         return is_stalled(member) || change::has_request(plan, member.name);
     };
-    if (change::has_request(plan, *now.primary) || blocks_commits(now, *now.primary, is_stalled) ||
-        !blocks_commits(now, *now.primary, is_missing)) {
+    if (change::has_request(plan, *now.primary) ||
+        blocks_commits(now, *now.primary, is_stalled, awaited) ||
+        !blocks_commits(now, *now.primary, is_missing, awaited)) {
         return {};
     }
     const bool is_restart = std::holds_alternative<RestartMembers>(plan.action);
     return {blocked_commits(Finding::Severity::doubt,
-                            is_restart ? "during the restart" : "during the reinit")};
+                            is_restart ? "during the restart" : "during the reinit", awaited)};
 }
 
 std::vector<Finding> check_next_primary(const OperationPlan& plan, const ClusterStatus& now,
@@ -66,16 +83,18 @@ std::vector<Finding> check_next_primary(const OperationPlan& plan, const Cluster
     if (next == nullptr) {
         return {};
     }
-    if (blocks_commits(now, next->name, is_stalled)) {
+    const settings::StandbyNames awaited = settings::awaited_standbys(plan.seen.config);
+    if (blocks_commits(now, next->name, is_stalled, awaited)) {
         return {blocked_commits(Finding::Severity::doubt,
-                                "when " + in_quotes(next->name) + " is the primary")};
+                                "when " + in_quotes(next->name) + " is the primary", awaited)};
     }
     const auto is_missing = [&](const MemberHealth& member) {
         return is_stalled(member) || member.name == now.primary;
     };
-    if (blocks_commits(now, next->name, is_missing)) {
+    if (blocks_commits(now, next->name, is_missing, awaited)) {
         return {blocked_commits(Finding::Severity::warning,
-                                "until " + in_quotes(*now.primary) + " has started as a replica")};
+                                "until " + in_quotes(*now.primary) + " has started as a replica",
+                                awaited)};
     }
     return {};
 }
@@ -83,10 +102,17 @@ std::vector<Finding> check_next_primary(const OperationPlan& plan, const Cluster
 }  // namespace
 
 bool blocks_commits(const ClusterStatus& now, const std::string& primary,
-                    const advice::MemberFilter& is_missing) {
-    return needs_standby(now) && std::ranges::none_of(now.members, [&](const MemberHealth& member) {
-               return can_confirm_commits(now, member, primary) && !is_missing(member);
-           });
+                    const advice::MemberFilter& is_missing, const settings::StandbyNames& awaited) {
+    const auto is_left = [&](const MemberHealth& member) {
+        return can_confirm_commits(now, member, primary) && !is_missing(member);
+    };
+    if (needs_standby(now)) {
+        return std::ranges::none_of(now.members, is_left);
+    }
+    const auto members = std::ranges::count_if(now.members, [&](const MemberHealth& member) {
+        return awaited.includes(topology::name_in_patroni(member)) && is_left(member);
+    });
+    return std::cmp_less(members + standbys_without_patroni(now, awaited), awaited.needed);
 }
 
 bool has_confirming_standby(const ClusterStatus& now, const std::string& primary) {
@@ -95,19 +121,23 @@ bool has_confirming_standby(const ClusterStatus& now, const std::string& primary
     });
 }
 
-Finding blocked_commits(Finding::Severity severity, const std::string& during) {
-    return {.kind = Finding::Kind::no_standby,
-            .severity = severity,
-            .message = during +
-                       " there is no standby that streams from the primary, and "
-                       "synchronous_mode_strict then blocks all commits"};
+Finding blocked_commits(Finding::Severity severity, const std::string& during,
+                        const settings::StandbyNames& awaited) {
+    const char* reason = awaited.needed > 0
+                             ? ", too few standbys in synchronous_standby_names stream from the "
+                               "primary, which then blocks all commits"
+                             : " there is no standby that streams from the primary, and "
+                               "synchronous_mode_strict then blocks all commits";
+    return {.kind = Finding::Kind::no_standby, .severity = severity, .message = during + reason};
 }
 
 Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPlan& plan,
                                            const ClusterStatus& now) {
     const bool stops_members = std::holds_alternative<RestartMembers>(plan.action) ||
                                std::holds_alternative<ReinitializeMembers>(plan.action);
-    if (!needs_standby(now) || (!stops_members && !plan.leader_request)) {
+    const bool has_named_standbys =
+        now.primary && settings::awaited_standbys(plan.seen.config).needed > 0;
+    if ((!needs_standby(now) && !has_named_standbys) || (!stops_members && !plan.leader_request)) {
         return std::vector<Finding>();
     }
     const auto stalled = find_stalled(requests, now, [](const MemberHealth&) { return true; });

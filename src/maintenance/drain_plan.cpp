@@ -25,6 +25,19 @@ std::string about(const DrainedMember& local, const std::string& text) {
     return escape_untrusted(local.cluster) + ": " + text;
 }
 
+/// Reads the configuration only if the leader has a synchronous standby that Patroni has not
+/// chosen.
+settings::StandbyNames read_awaited_standbys(Changer& changer, const std::string& cluster,
+                                             const ClusterStatus& now) {
+    const auto is_synchronous = [](const ReplicationConnection& standby) {
+        return standby.sync_state == "sync" || standby.sync_state == "quorum";
+    };
+    if (now.sync || std::ranges::none_of(now.leader()->replication, is_synchronous)) {
+        return {};
+    }
+    return settings::awaited_standbys(changer.plan(cluster, ChangeConfig{}).value().seen.config);
+}
+
 }  // namespace
 
 Result<void> Drainer::plan() {
@@ -206,8 +219,10 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
     const auto is_missing = [&](const MemberHealth& member) {
         return is_local(member) || stalled.contains(member.name);
     };
-    if (blocks_commits(now, leader, is_missing)) {
-        findings.push_back(blocked_commits(Finding::Severity::refusal, about(local, while_down)));
+    const settings::StandbyNames awaited = read_awaited_standbys(changer_, local.cluster, now);
+    if (blocks_commits(now, leader, is_missing, awaited)) {
+        findings.push_back(
+            blocked_commits(Finding::Severity::refusal, about(local, while_down), awaited));
         return;
     }
     const auto copies = std::ranges::count_if(now.members, is_copy) - std::ssize(stalled);

@@ -113,6 +113,17 @@ void RollingRestarter::check_responses() {
                                                     " is not responding" + k_stops_second_member +
                                                     "Check it first",
                                                 "doctor"));
+        return;
+    }
+    // Registrator removes a container before its member key expires.
+    const auto unlisted =
+        std::ranges::find(before_.problems, problem_kind::unlisted_member, &ClusterProblem::kind);
+    if (unlisted != before_.problems.end() && !session_.loop().options().anyway) {
+        report_.findings.push_back(make_refusal(Finding::Kind::not_responding, unlisted->member,
+                                                member_problem(before_, unlisted->member) +
+                                                    ". It may be down" + k_stops_second_member +
+                                                    "Check it first",
+                                                "doctor"));
     }
 }
 
@@ -301,15 +312,18 @@ void RollingRestarter::find_risks() {
                                                 "that, the other members are not restarted"));
         }
     }
+    const settings::StandbyNames awaited = settings::awaited_standbys(restart_.seen.config);
     for (const std::string& name : report_.members) {
         const auto is_missing = [&](const MemberHealth& member) {
             const bool stays_away =
                 is_selected(member.name) && settings::may_be_delayed(member.tags);
             return member.name == name || stalled_.contains(member.name) || stays_away;
         };
-        if (name != report_.old_leader && blocks_commits(before_, report_.old_leader, is_missing)) {
+        if (name != report_.old_leader &&
+            blocks_commits(before_, report_.old_leader, is_missing, awaited)) {
             findings.push_back(blocked_commits(Finding::Severity::warning,
-                                               "while " + escape_untrusted(name) + " restarts"));
+                                               "while " + escape_untrusted(name) + " restarts",
+                                               awaited));
         }
     }
     append(findings, change::maintenance_risks(before_, session_.has_dcs()));

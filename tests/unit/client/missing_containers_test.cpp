@@ -139,6 +139,14 @@ TEST_F(EndedContainersOfOldPatroni, AreNoMembersForRouting) {
     EXPECT_EQ(monitor.topology()->find("container-pg3"), nullptr);
 }
 
+TEST_F(EndedContainers, PreventARollingRestartEvenBeforeTheirKeyExpires) {
+    end_container_of("pg3");
+    const Printed printed =
+        patctl({"restart", "--registrator", url_, "--rolling", "--dry-run"}, around_);
+    EXPECT_EQ(printed.code, 1);
+    EXPECT_THAT(printed.err, HasSubstr("pg3 is a member of the cluster, but the source does not"));
+}
+
 TEST_F(EndedContainers, AreReplacedByANewOneAtTheSameAddress) {
     ASSERT_THAT(status().out, StartsWith("OK"));
     sim_.remove(SimulatedStore::etcd2, key_of("container-pg3"));
