@@ -44,8 +44,8 @@ public:
             evidence_.last({Kind::ready, Kind::promoting, Kind::standby, Kind::shutdown, Kind::halt,
                             Kind::shut_down, Kind::crash, Kind::streaming},
                            {.end = start.time - 1us}, of(start.member));
-        if (before != nullptr &&
-            before->kind == Kind::streaming) {  // It was copied from a replica.
+        // A base backup can also come from a replica.
+        if (before != nullptr && before->kind == Kind::streaming) {
             return is_shared(*before) &&
                    evidence_.first({Kind::copied}, {before->time, start.time + k_slack},
                                    of(start.member)) != nullptr;

@@ -95,8 +95,8 @@ bool may_follow_takeover(const Event& stop, const Course& course) {
             course.has_patroni_log({course.heartbeat->time, stop.time}));
 }
 
-/// A member tells nothing about the old leader if another one reaches that host, or if it cannot
-/// reach the next leader either.
+/// True if the member that has sent the query may be cut off itself: another member reaches that
+/// host, or its query to the next leader fails too.
 bool is_of_isolated_member(const Event& query, const Course& course) {
     if (query.kind != Kind::api_unreachable) {
         return false;
@@ -224,7 +224,8 @@ Course::Course(const Outage& one, const Evidence& logs)
     if (any_stop != nullptr && any_stop->time <= span.end) {
         // After the request for a smart shutdown, open sessions can still commit.
         const bool has_committed_since = any_stop->kind == Kind::shutdown && commit != nullptr &&
-                                         commit->time > any_stop->time + k_slack;
+                                         commit->time > any_stop->time + k_slack &&
+                                         own({Kind::shut_down}) == nullptr;
         is_order_unknown = has_committed_since || may_follow_takeover(*any_stop, *this);
         stop = is_order_unknown ? nullptr : any_stop;
         return;

@@ -26,7 +26,7 @@ struct Course {
     const Event* stop = nullptr;
     /// The end of its time as a primary, if it was after the takeover.
     const Event* late_stop = nullptr;
-    /// It has stopped after it had lost the lock, and the time of the takeover is unknown.
+    /// It is unknown whether its writes have ended before the takeover.
     bool is_order_unknown = false;
     /// The first event of its Patroni or its host that can explain the failure.
     const Event* trigger = nullptr;

@@ -35,8 +35,8 @@ constexpr Kinds k_own_story = {Kind::switchover,
 /// Of the old leader, until the takeover.
 constexpr Kinds k_own_trouble = {Kind::dcs_error, Kind::dcs_lost, Kind::postgres_down,
                                  Kind::promoted};
-constexpr Kinds k_story_of_others = {Kind::dcs_lost, Kind::declines, Kind::lags, Kind::paused,
-                                     Kind::promoted};
+constexpr Kinds k_story_of_others = {Kind::dcs_lost, Kind::declines, Kind::lags,
+                                     Kind::paused,   Kind::promoted, Kind::promotion_cancelled};
 
 std::string place_of(const Event& event, const Evidence& evidence) {
     const std::string& file = evidence.logs()[event.log].file;

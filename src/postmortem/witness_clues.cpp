@@ -75,10 +75,10 @@ bool may_be_of_cascade(const Event& end, const Course& course) {
         if (member == course.outage.leader || has_lost_stream_too) {
             return false;
         }
-        return !evidence.covers(member, Program::postgres, {end.time, end.time}) ||
-               evidence.first(k_stops, around(end.time), of(member)) != nullptr ||
-               evidence.first({Kind::postgres_down, Kind::interrupted},
-                              {end.time, end.time + k_usual_ttl}, of(member)) != nullptr;
+        return evidence.first(k_stops, around(end.time), of(member)) != nullptr ||
+               evidence.first(
+                   {Kind::postgres_down, Kind::restarts, Kind::patroni_start, Kind::interrupted},
+                   {end.time, end.time + k_usual_ttl}, of(member)) != nullptr;
     });
 }
 
