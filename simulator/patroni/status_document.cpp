@@ -35,7 +35,8 @@ Value xlog(const ClusterState& cluster, const MemberState& member) {
 /// Returns the member's WAL senders, one for each standby that streams from it.
 Value replication(const ClusterState& cluster, const MemberState& member) {
     Value senders = Value::array();
-    const settings::StandbyNames awaited = settings::awaited_standbys(cluster.config);
+    const settings::StandbyNames awaited =
+        settings::awaited_standbys(cluster.config, cluster.version);
     for (const MemberState& standby : cluster.members) {
         if (cluster.upstream(standby) != &member) {
             continue;

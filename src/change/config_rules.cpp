@@ -28,7 +28,6 @@ constexpr std::array<std::string_view, 3> k_sections_with_roles{
     "postgresql.parameters", "postgresql.pg_hba", "postgresql.pg_ident"};
 constexpr std::array<std::string_view, 3> k_role_suffixes{"_primary", "_replica",
                                                           "_standby_leader"};
-constexpr Version k_last_without_roles{4, 1, 5};
 
 /// Settings that Patroni ignores in the dynamic configuration, with the place that it uses instead.
 /// They are common in working configurations, so they are not refused.
@@ -298,7 +297,7 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
             settings::parse_bool(change.now) == false) {
             faults.push_back({change.setting, "Patroni before 4.0 always has it on"});
         }
-        if (*versions.begin() <= k_last_without_roles && !change.now.is_null() &&
+        if (*versions.begin() <= settings::k_last_without_roles && !change.now.is_null() &&
             name_for_all_roles(change.setting)) {
             faults.push_back({change.setting,
                               "has no effect on Patroni " + to_string(*versions.begin()) +

@@ -2,6 +2,7 @@
 
 #include "base/text.hpp"
 #include "settings/member_tags.hpp"
+#include "settings/parameter_conflicts.hpp"
 #include "settings/setting_value.hpp"
 #include "settings/standby_names.hpp"
 
@@ -11,6 +12,10 @@
 
 namespace patroni::change {
 namespace {
+
+std::string configured_standbys(const Value& config) {
+    return settings::parameters_of(config)["synchronous_standby_names"];
+}
 
 bool streams_from(const std::string& primary, const PublishedMember& member, const Cluster& seen) {
     const std::string upstream = settings::replicates_from(member.tags);
@@ -50,13 +55,15 @@ ConfigFault standby_warning(std::string problem) {
 
 std::optional<ConfigFault> standby_names_fault(const Value& config, const Value& before,
                                                const Cluster& seen) {
-    const std::string configured = settings::configured_standbys(config);
+    const std::string configured = configured_standbys(config);
     if (settings::is_synchronous(config) && !configured.empty() &&
-        configured != settings::configured_standbys(before)) {
+        configured != configured_standbys(before)) {
         return standby_warning("has no effect, because Patroni sets it in synchronous mode");
     }
-    const settings::StandbyNames names = settings::awaited_standbys(config);
-    if (names == settings::awaited_standbys(before)) {
+    const PublishedMember* leader = seen.find(seen.leader.value_or(""));
+    const std::string version = leader != nullptr ? leader->patroni_version : "";
+    const settings::StandbyNames names = settings::awaited_standbys(config, version);
+    if (names == settings::awaited_standbys(before, version)) {
         return std::nullopt;
     }
     const std::string blocked = blocked_commits_text(names, seen);

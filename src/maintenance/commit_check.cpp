@@ -46,23 +46,35 @@ bool can_confirm_commits(const ClusterStatus& now, const MemberHealth& member,
     return !settings::is_archive_replica(member.tags) && !is_cascading(now, member, primary);
 }
 
-/// They are assumed to follow a new primary too.
-std::ptrdiff_t standbys_without_patroni(const ClusterStatus& now,
-                                        const settings::StandbyNames& awaited) {
-    const MemberHealth* primary = now.leader();
-    if (primary == nullptr) {
-        return 0;
-    }
-    return std::ranges::count_if(primary->replication, [&](const ReplicationConnection& standby) {
-        return standby.state == "streaming" && awaited.includes(standby.application_name) &&
-               topology::find_by_name_in_patroni(now, standby.application_name) == nullptr;
+/// Returns how many of the awaited standbys would stream from `primary`. Only the list of the
+/// present primary shows standbys without Patroni, which are assumed to follow a new one too.
+std::ptrdiff_t count_named_standbys(const ClusterStatus& now, const std::string& primary,
+                                    const advice::MemberFilter& is_missing,
+                                    const settings::StandbyNames& awaited) {
+    const MemberHealth* leader = now.leader();
+    const bool stays = leader != nullptr && leader->name == primary;
+    std::ptrdiff_t count = std::ranges::count_if(now.members, [&](const MemberHealth& member) {
+        const auto is_own = [&](const ReplicationConnection& standby) {
+            return standby.state == "streaming" && topology::has_name_of(standby, member);
+        };
+        const bool is_connected = stays && std::ranges::any_of(leader->replication, is_own);
+        return awaited.includes(topology::name_in_patroni(member)) && !is_missing(member) &&
+               (is_connected || can_confirm_commits(now, member, primary));
     });
+    if (leader != nullptr) {
+        count +=
+            std::ranges::count_if(leader->replication, [&](const ReplicationConnection& standby) {
+                return standby.state == "streaming" && standby.sync_state != "async" &&
+                       topology::find_by_name_in_patroni(now, standby.application_name) == nullptr;
+            });
+    }
+    return count;
 }
 
 /// A change is not blamed for commits that are already blocked.
 std::vector<Finding> check_stopped_members(const OperationPlan& plan, const ClusterStatus& now,
                                            const advice::MemberFilter& is_stalled) {
-    const settings::StandbyNames awaited = settings::awaited_standbys(plan.seen.config);
+    const settings::StandbyNames awaited = awaited_standbys(plan.seen.config, now);
     const auto is_missing = [&](const MemberHealth& member) {
         return is_stalled(member) || change::has_request(plan, member.name);
     };
@@ -83,7 +95,7 @@ std::vector<Finding> check_next_primary(const OperationPlan& plan, const Cluster
     if (next == nullptr) {
         return {};
     }
-    const settings::StandbyNames awaited = settings::awaited_standbys(plan.seen.config);
+    const settings::StandbyNames awaited = awaited_standbys(plan.seen.config, now);
     if (blocks_commits(now, next->name, is_stalled, awaited)) {
         return {blocked_commits(Finding::Severity::doubt,
                                 "when " + in_quotes(next->name) + " is the primary", awaited)};
@@ -101,18 +113,20 @@ std::vector<Finding> check_next_primary(const OperationPlan& plan, const Cluster
 
 }  // namespace
 
+settings::StandbyNames awaited_standbys(const Value& config, const ClusterStatus& now) {
+    const MemberHealth* primary = now.find(now.primary.value_or(""));
+    return settings::awaited_standbys(config, primary != nullptr ? primary->patroni_version : "");
+}
+
 bool blocks_commits(const ClusterStatus& now, const std::string& primary,
                     const advice::MemberFilter& is_missing, const settings::StandbyNames& awaited) {
-    const auto is_left = [&](const MemberHealth& member) {
-        return can_confirm_commits(now, member, primary) && !is_missing(member);
-    };
-    if (needs_standby(now)) {
-        return std::ranges::none_of(now.members, is_left);
+    if (awaited.needed > 0) {
+        return std::cmp_less(count_named_standbys(now, primary, is_missing, awaited),
+                             awaited.needed);
     }
-    const auto members = std::ranges::count_if(now.members, [&](const MemberHealth& member) {
-        return awaited.includes(topology::name_in_patroni(member)) && is_left(member);
-    });
-    return std::cmp_less(members + standbys_without_patroni(now, awaited), awaited.needed);
+    return needs_standby(now) && std::ranges::none_of(now.members, [&](const MemberHealth& member) {
+               return can_confirm_commits(now, member, primary) && !is_missing(member);
+           });
 }
 
 bool has_confirming_standby(const ClusterStatus& now, const std::string& primary) {
@@ -123,11 +137,12 @@ bool has_confirming_standby(const ClusterStatus& now, const std::string& primary
 
 Finding blocked_commits(Finding::Severity severity, const std::string& during,
                         const settings::StandbyNames& awaited) {
-    const char* reason = awaited.needed > 0
-                             ? ", too few standbys in synchronous_standby_names stream from the "
-                               "primary, which then blocks all commits"
-                             : " there is no standby that streams from the primary, and "
-                               "synchronous_mode_strict then blocks all commits";
+    const char* reason =
+        awaited.needed > 0
+            ? ", too few standbys in synchronous_standby_names would stream from the primary, so "
+              "all commits would be blocked. Change that parameter first"
+            : " there is no standby that streams from the primary, and "
+              "synchronous_mode_strict then blocks all commits";
     return {.kind = Finding::Kind::no_standby, .severity = severity, .message = during + reason};
 }
 
@@ -135,8 +150,7 @@ Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPl
                                            const ClusterStatus& now) {
     const bool stops_members = std::holds_alternative<RestartMembers>(plan.action) ||
                                std::holds_alternative<ReinitializeMembers>(plan.action);
-    const bool has_named_standbys =
-        now.primary && settings::awaited_standbys(plan.seen.config).needed > 0;
+    const bool has_named_standbys = awaited_standbys(plan.seen.config, now).needed > 0;
     if ((!needs_standby(now) && !has_named_standbys) || (!stops_members && !plan.leader_request)) {
         return std::vector<Finding>();
     }

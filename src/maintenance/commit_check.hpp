@@ -14,6 +14,9 @@
 
 namespace patroni::maintenance {
 
+/// The standbys in the configuration for which the commits of the present primary wait.
+settings::StandbyNames awaited_standbys(const Value& config, const ClusterStatus& now);
+
 /// True if commits are blocked while `primary` is the primary and the members of `is_missing`
 /// receive no WAL. `awaited`: the standbys of the configuration, outside of synchronous mode.
 bool blocks_commits(const ClusterStatus& now, const std::string& primary,

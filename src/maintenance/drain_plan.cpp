@@ -35,7 +35,7 @@ settings::StandbyNames read_awaited_standbys(Changer& changer, const std::string
     if (now.sync || std::ranges::none_of(now.leader()->replication, is_synchronous)) {
         return {};
     }
-    return settings::awaited_standbys(changer.plan(cluster, ChangeConfig{}).value().seen.config);
+    return awaited_standbys(changer.plan(cluster, ChangeConfig{}).value().seen.config, now);
 }
 
 }  // namespace

@@ -120,9 +120,9 @@ void RollingRestarter::check_responses() {
         std::ranges::find(before_.problems, problem_kind::unlisted_member, &ClusterProblem::kind);
     if (unlisted != before_.problems.end() && !session_.loop().options().anyway) {
         report_.findings.push_back(make_refusal(Finding::Kind::not_responding, unlisted->member,
-                                                member_problem(before_, unlisted->member) +
-                                                    ". It may be down" + k_stops_second_member +
-                                                    "Check it first",
+                                                escape_untrusted(unlisted->member) + " " +
+                                                    unlisted->message + ". It may be down" +
+                                                    k_stops_second_member + "Check it first",
                                                 "doctor"));
     }
 }
@@ -312,7 +312,7 @@ void RollingRestarter::find_risks() {
                                                 "that, the other members are not restarted"));
         }
     }
-    const settings::StandbyNames awaited = settings::awaited_standbys(restart_.seen.config);
+    const settings::StandbyNames awaited = awaited_standbys(restart_.seen.config, before_);
     for (const std::string& name : report_.members) {
         const auto is_missing = [&](const MemberHealth& member) {
             const bool stays_away =
@@ -325,6 +325,16 @@ void RollingRestarter::find_risks() {
                                                "while " + escape_untrusted(name) + " restarts",
                                                awaited));
         }
+    }
+    const auto is_stalled = [&](const MemberHealth& member) {
+        return stalled_.contains(member.name);
+    };
+    if (awaited.needed > 0 && !report_.candidate.empty() &&
+        blocks_commits(before_, report_.candidate, is_stalled, awaited)) {
+        findings.push_back(blocked_commits(
+            session_.loop().options().anyway ? Finding::Severity::warning
+                                             : Finding::Severity::refusal,
+            "when " + escape_untrusted(report_.candidate) + " is the primary", awaited));
     }
     append(findings, change::maintenance_risks(before_, session_.has_dcs()));
     if (!report_.candidate.empty()) {

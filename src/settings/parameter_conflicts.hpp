@@ -2,6 +2,7 @@
 #pragma once
 
 #include <patroni/value.hpp>
+#include <patroni/version.hpp>
 
 #include <cstdint>
 #include <map>
@@ -13,6 +14,9 @@ namespace patroni::settings {
 
 /// Values as in postgresql.conf, by name in lower case.
 using Parameters = std::map<std::string, std::string, std::less<>>;
+
+/// A later Patroni also has sections for one role, such as `parameters_primary`.
+inline constexpr Version k_last_without_roles{4, 1, 5};
 
 /// The scalars below `postgresql.parameters`, or a similar section, of a dynamic configuration.
 Parameters parameters_of(const Value& config, std::string_view section_name = "parameters");

@@ -122,17 +122,18 @@ std::optional<StandbyNames> parse_standby_names(std::string_view text, std::int6
     return parse_list(rest.subspan(2, rest.size() - 3), needed);
 }
 
-std::string configured_standbys(const Value& config) {
-    Parameters parameters = parameters_of(config, "parameters_primary");
-    parameters.merge(parameters_of(config));
-    return parameters["synchronous_standby_names"];
-}
-
-StandbyNames awaited_standbys(const Value& config) {
-    if (is_synchronous(config) || is_standby_cluster(config) || !commits_wait_for_standby(config)) {
+StandbyNames awaited_standbys(const Value& config, std::string_view patroni_version) {
+    constexpr Version k_keeps_names{3, 3, 2};  // Earlier versions clear them in each HA loop.
+    const auto version = Version::parse(patroni_version);
+    if (!version || *version < k_keeps_names || is_synchronous(config) ||
+        is_standby_cluster(config) || !commits_wait_for_standby(config)) {
         return {};
     }
-    return parse_standby_names(configured_standbys(config), k_with_keywords)
+    Parameters parameters = *version > k_last_without_roles
+                                ? parameters_of(config, "parameters_primary")
+                                : Parameters();
+    parameters.merge(parameters_of(config));
+    return parse_standby_names(parameters["synchronous_standby_names"], k_with_keywords)
         .value_or(StandbyNames());
 }
 

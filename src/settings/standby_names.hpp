@@ -24,12 +24,9 @@ struct StandbyNames {
 /// nullopt if PostgreSQL 9.6 or later does not accept the text.
 std::optional<StandbyNames> parse_standby_names(std::string_view text, std::int64_t version);
 
-/// The text of that parameter for a primary in a dynamic configuration; empty if it is not set.
-std::string configured_standbys(const Value& config);
-
-/// The configured standbys if commits wait for them; otherwise none. In synchronous mode, Patroni
-/// chooses the standbys itself.
-StandbyNames awaited_standbys(const Value& config);
+/// The standbys in a dynamic configuration for which the commits of a primary wait. There are none
+/// in synchronous mode, where Patroni chooses them, or if the version of its Patroni is unknown.
+StandbyNames awaited_standbys(const Value& config, std::string_view patroni_version);
 
 /// True if a name without quotes can begin with this byte.
 bool starts_identifier(char c);

@@ -12,11 +12,12 @@ namespace patroni::topology {
 /// True if the member reports its timeline and replication state: Patroni >= 3.0.4 with PostgreSQL
 /// >= 9.6.
 bool tells_replication(const MemberHealth& member);
-
-/// Patroni leaves out an empty list, so only its version shows that it would report one.
-bool lists_connections(const MemberHealth& member);
 /// The same for a known PostgreSQL version.
 bool knows_replication(std::string_view patroni_version);
+
+/// True if its response would list each standby that streams from it. Patroni leaves out an empty
+/// list, so only its version shows that.
+bool lists_connections(const MemberHealth& upstream);
 
 /// True if it streams WAL, by its own response. Before Patroni 3.0.4 only the list of replication
 /// connections of its upstream shows that. nullopt if neither tells it.

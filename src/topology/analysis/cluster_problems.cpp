@@ -182,10 +182,20 @@ Problems unconfirmed_problems(const ClusterStatus& cluster, const Standbys& stan
 }
 
 /// Without synchronous mode, Patroni does not replace a standby that commits wait for.
-Problems check_named_standbys(const MemberHealth& primary, const Value& config) {
-    const std::size_t needed = settings::awaited_standbys(config).needed;
+Problems check_named_standbys(const ClusterStatus& cluster, const MemberHealth& primary,
+                              const Value& config) {
+    const auto awaited = settings::awaited_standbys(config, primary.patroni_version);
+    const std::size_t needed = awaited.needed;
     const auto connected = std::ranges::count_if(primary.replication, confirms_commits);
-    if (!lists_connections(primary) || std::cmp_greater_equal(connected, needed)) {
+    // The primary has not applied the value yet, or overrides it.
+    const bool has_other_value =
+        std::ranges::any_of(primary.replication, [&](const ReplicationConnection& standby) {
+            return standby.state == "streaming" && standby.sync_state == "async" &&
+                   awaited.includes(standby.application_name) &&
+                   find_by_name_in_patroni(cluster, standby.application_name) != nullptr;
+        });
+    if (!lists_connections(primary) || has_other_value ||
+        std::cmp_greater_equal(connected, needed)) {
         return {};
     }
     return {{problem_kind::writes_wait, primary.name,
@@ -265,7 +275,7 @@ Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& p
         return {};
     }
     if (!settings::is_synchronous(published.config())) {
-        return check_named_standbys(*leader, published.config());
+        return check_named_standbys(cluster, *leader, published.config());
     }
     const Standbys standbys = find_standbys(cluster, *leader, published.config());
     const bool commits_wait = settings::commits_wait_for_standby(published.config());

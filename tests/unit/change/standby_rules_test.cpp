@@ -1,4 +1,6 @@
 // Without synchronous mode, Patroni passes synchronous_standby_names on to PostgreSQL.
+#include "settings/standby_names.hpp"
+
 #include <patroni/maintenance.hpp>
 #include <patroni/simulator.hpp>
 
@@ -63,10 +65,13 @@ TEST_F(StandbyNamesOfAnEdit, CauseNoWarningIfEveryPrimaryHasItsStandbys) {
     }
 }
 
-TEST_F(StandbyNamesOfAnEdit, AreAlsoCheckedInTheSectionForThePrimary) {
-    const auto patch = Value::parse(
+TEST_F(StandbyNamesOfAnEdit, HaveAnEffectThatDependsOnTheVersionOfPatroni) {
+    EXPECT_EQ(settings::awaited_standbys(names("pg2"), "3.3.1").needed, 0U);
+    EXPECT_EQ(settings::awaited_standbys(names("pg2"), "3.3.2").needed, 1U);
+    const auto for_primary = Value::parse(
         R"({"postgresql":{"parameters_primary":{"synchronous_standby_names":"pg4"}}})");
-    EXPECT_THAT(warnings(patch.value()), ::testing::Contains(HasSubstr("would be blocked")));
+    EXPECT_EQ(settings::awaited_standbys(for_primary.value(), "4.1.5").needed, 0U);
+    EXPECT_EQ(settings::awaited_standbys(for_primary.value(), "4.2.0").needed, 1U);
 }
 
 TEST_F(StandbyNamesOfAnEdit, DoNotCountACascadingReplica) {

@@ -66,6 +66,18 @@ TEST_F(NamedStandbys, MustRemainAfterASwitchover) {
     EXPECT_THAT(objections_to(Change{SwitchLeader{.candidate = "pg3"}}), Not(blocks_commits()));
 }
 
+TEST_F(NamedStandbys, MustRemainAfterTheSwitchoverOfARollingRestart) {
+    set_names("pg2");
+    EXPECT_THAT(objections_to(RollingRestart{}), HasSubstr("when pg2 is the primary"));
+}
+
+TEST_F(NamedStandbys, CountWhileThePrimaryListsThem) {
+    set_names("pg2");
+    sim_.fault("pg2", Fault::refuse());
+    EXPECT_FALSE(status().has_problem(problem_kind::writes_wait));
+    EXPECT_THAT(objections_to(Drain{.host = "pg3"}), Not(blocks_commits()));
+}
+
 TEST_F(NamedStandbys, MustRemainDuringMaintenance) {
     const Change restart{RestartMembers{.which = {.names = {"pg3"}}}};
     set_names("ANY 1 (pg1, pg2, pg3)");
