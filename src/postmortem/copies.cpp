@@ -1,6 +1,6 @@
 #include "postmortem/copies.hpp"
 
-#include "postmortem/evidence.hpp"
+#include "postmortem/outage.hpp"
 
 #include <algorithm>
 #include <map>
@@ -96,6 +96,7 @@ private:
         const auto sightings = evidence_.all({Kind::leads, Kind::follows, Kind::sees_lock}, since);
         if (std::ranges::any_of(sightings, [&](const Event* one) {
                 return one->holder() == ready.member && !is_from_before_stall(*one) &&
+                       !is_unconfirmed_own_lock(*one, evidence_) &&
                        one->time > ready.time + (one->member == ready.member ? 0s : k_slack);
             })) {
             return true;

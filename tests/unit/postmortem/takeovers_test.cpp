@@ -283,6 +283,19 @@ TEST_F(Takeovers, AreNotAnOldViewWhileTheLeaderGoesOn) {
     EXPECT_EQ(only_incident().new_leader, "b");
 }
 
+TEST_F(Takeovers, InACopiedLogAreNotConfirmedByAnOldViewOfTheLock) {
+    leads("a", 0, 20);
+    patroni("a", 28, "demoting self because DCS is not accessible and I was a leader");
+    follows("b", "a", 0, 20);
+    promote("b", 35);
+    leads("b", 36, 96);
+    patroni("a", 50, "Lock owner: a; I am a");
+    patroni("a", 84, "pg_rewind exit code=0");
+    lines_["a/postgresql.log"] = lines_["b/postgresql.log"];
+    postgres("a", 86, "entering standby mode");
+    EXPECT_EQ(only_incident().new_leader, "b");
+}
+
 TEST_F(Takeovers, EndADemotionOfTheClusterAtTheBeginningOfTheLogs) {
     beat("b", 0, 0, "a secondary, and following a standby leader (a)");
     patroni("a", 3, "Demoting self (demote-cluster)");
