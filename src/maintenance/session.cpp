@@ -1,6 +1,5 @@
 #include "maintenance/session.hpp"
 
-#include "advice/cluster_state.hpp"
 #include "base/logging.hpp"
 #include "base/refused.hpp"
 #include "discovery/missing_cluster.hpp"
@@ -69,9 +68,12 @@ bool has_eligible(const ClusterStatus& cluster, const advice::MemberFilter& filt
 /// True if there is no candidate only because Patroni has not chosen its synchronous standby yet,
 /// as after the restart of that standby.
 bool awaits_synchronous(const ClusterStatus& cluster, const advice::MemberFilter& filter) {
-    const bool is_synchronous =
-        cluster.sync || cluster.has_problem(problem_kind::not_synchronous) ||
-        std::ranges::any_of(cluster.problems, advice::is_blocked_by_strict_mode);
+    // A wait that is about the primary is for standbys that the user has named.
+    const auto is_of_mode = [&](const ClusterProblem& problem) {
+        return problem.kind == problem_kind::not_synchronous ||
+               (problem.kind == problem_kind::writes_wait && problem.member != cluster.primary);
+    };
+    const bool is_synchronous = cluster.sync || std::ranges::any_of(cluster.problems, is_of_mode);
     if (!is_synchronous || !cluster.primary || cluster.heir() != nullptr) {
         return false;
     }
