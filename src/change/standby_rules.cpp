@@ -18,9 +18,8 @@ std::string configured_standbys(const Value& config) {
 }
 
 bool streams_from(const std::string& primary, const PublishedMember& member, const Cluster& seen) {
-    const std::string upstream = settings::replicates_from(member.tags);
-    const bool is_cascading =
-        upstream != primary && upstream != member.name && seen.find(upstream) != nullptr;
+    const std::string upstream = settings::cascades_from(member.tags, member.name, primary);
+    const bool is_cascading = !upstream.empty() && seen.find(upstream) != nullptr;
     return member.name != primary && !is_cascading && !settings::is_archive_replica(member.tags);
 }
 

@@ -19,11 +19,8 @@ bool needs_standby(const ClusterStatus& now) {
 
 bool is_cascading(const ClusterStatus& now, const MemberHealth& member,
                   const std::string& primary) {
-    const std::string name = settings::replicates_from(member.tags);
-    if (name == primary || name == member.name) {
-        return false;
-    }
-    const MemberHealth* upstream = now.find(name);
+    const std::string name = settings::cascades_from(member.tags, member.name, primary);
+    const MemberHealth* upstream = name.empty() ? nullptr : now.find(name);
     return upstream != nullptr && upstream->role != Role::gone;
 }
 

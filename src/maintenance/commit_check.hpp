@@ -20,8 +20,7 @@ settings::StandbyNames awaited_standbys(const Value& config, const ClusterStatus
 /// True if commits are blocked while `primary` is the primary and the members of `is_missing`
 /// receive no WAL. `awaited`: the standbys of the configuration, outside of synchronous mode.
 bool blocks_commits(const ClusterStatus& now, const std::string& primary,
-                    const advice::MemberFilter& is_missing,
-                    const settings::StandbyNames& awaited = {});
+                    const advice::MemberFilter& is_missing, const settings::StandbyNames& awaited);
 
 /// True if a replica could confirm the commits of this member as a primary.
 bool has_confirming_standby(const ClusterStatus& now, const std::string& primary);

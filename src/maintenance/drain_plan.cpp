@@ -9,6 +9,7 @@
 #include "maintenance/findings.hpp"
 #include "maintenance/server_files.hpp"
 #include "maintenance/stalled_replicas.hpp"
+#include "topology/lag.hpp"
 
 #include <patroni/diagnosis.hpp>
 
@@ -29,10 +30,7 @@ std::string about(const DrainedMember& local, const std::string& text) {
 /// chosen.
 settings::StandbyNames read_awaited_standbys(Changer& changer, const std::string& cluster,
                                              const ClusterStatus& now) {
-    const auto is_synchronous = [](const ReplicationConnection& standby) {
-        return standby.sync_state == "sync" || standby.sync_state == "quorum";
-    };
-    if (now.sync || std::ranges::none_of(now.leader()->replication, is_synchronous)) {
+    if (now.sync || std::ranges::none_of(now.leader()->replication, topology::is_synchronous)) {
         return {};
     }
     return awaited_standbys(changer.plan(cluster, ChangeConfig{}).value().seen.config, now);

@@ -36,7 +36,7 @@ struct Primary {
 
     explicit Primary(const MemberStatus& response) : status(&response) {
         for (const ReplicationConnection& connection : response.replication) {
-            if (connection.sync_state == "sync" || connection.sync_state == "quorum") {
+            if (topology::is_synchronous(connection)) {
                 standbys.push_back(connection.application_name);
             }
         }

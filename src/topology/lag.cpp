@@ -90,6 +90,10 @@ bool lists_connections(const MemberHealth& upstream) {
            *version >= Version{1, 1, 0};
 }
 
+bool is_synchronous(const ReplicationConnection& standby) {
+    return standby.sync_state == "sync" || standby.sync_state == "quorum";
+}
+
 bool tells_replication(const MemberHealth& member) {
     return knows_replication(member.patroni_version) && member.server_version.value_or(0) >= 90600;
 }

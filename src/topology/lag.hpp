@@ -19,6 +19,9 @@ bool knows_replication(std::string_view patroni_version);
 /// list, so only its version shows that.
 bool lists_connections(const MemberHealth& upstream);
 
+/// True if commits on its upstream wait for this connection, alone or as one of a quorum.
+bool is_synchronous(const ReplicationConnection& standby);
+
 /// True if it streams WAL, by its own response. Before Patroni 3.0.4 only the list of replication
 /// connections of its upstream shows that. nullopt if neither tells it.
 std::optional<bool> is_streaming(const MemberHealth& member, const ClusterStatus& cluster);

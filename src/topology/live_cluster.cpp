@@ -6,7 +6,6 @@
 #include "codec/member_decoder.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
-#include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/possible_successor.hpp"
 #include "topology/selection.hpp"
@@ -119,25 +118,6 @@ std::optional<RouteRules::Lock> lock_of(const Cluster& cluster) {
     const PublishedMember* leader = cluster.find(*cluster.leader);
     return RouteRules::Lock{*cluster.leader, revision_of(cluster, "leader"),
                             leader != nullptr ? leader->timeline : std::nullopt};
-}
-
-/// A seed with a wrong scheme has a row of its own, with the name of its member.
-std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& status) {
-    const auto rank = [](const MemberHealth& row) {
-        return std::pair(row.observed_at.has_value(), row.discovered.name.has_value());
-    };
-    std::vector<const MemberHealth*> rows;
-    for (const MemberHealth& row : status.members) {
-        if (is_missing_container(row)) {  // Another server can get its address.
-            continue;
-        }
-        if (rows.empty() || rows.back()->name != row.name) {
-            rows.push_back(&row);
-        } else if (rank(row) > rank(*rows.back())) {
-            rows.back() = &row;
-        }
-    }
-    return rows;
 }
 
 MemberStatus member_status(const MemberHealth& member, const ClusterStatus& cluster) {

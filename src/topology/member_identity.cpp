@@ -1,6 +1,7 @@
 #include "topology/member_identity.hpp"
 
 #include "base/text.hpp"
+#include "topology/member_health.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -70,6 +71,24 @@ void complete_patroni_name(MemberHealth& member,
     const auto record = api ? published.find(*api) : published.end();
     member.patroni_name =
         patroni_name(record != published.end() ? record->second : member.discovered).value_or("");
+}
+
+std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& status) {
+    const auto rank = [](const MemberHealth& row) {
+        return std::pair(row.observed_at.has_value(), row.discovered.name.has_value());
+    };
+    std::vector<const MemberHealth*> rows;
+    for (const MemberHealth& row : status.members) {
+        if (is_missing_container(row)) {  // Another server can get its address.
+            continue;
+        }
+        if (rows.empty() || rows.back()->name != row.name) {
+            rows.push_back(&row);
+        } else if (rank(row) > rank(*rows.back())) {
+            rows.back() = &row;
+        }
+    }
+    return rows;
 }
 
 const std::string& name_in_patroni(const MemberHealth& member) {

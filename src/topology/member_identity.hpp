@@ -32,6 +32,10 @@ Discovery with_identities(Discovery discovery, const std::vector<Observation>& o
 void complete_patroni_name(MemberHealth& member,
                            const std::map<Origin, DiscoveredMember>& published);
 
+/// Returns the rows that are members for routing. A seed with a wrong scheme has a second row with
+/// the name of its member.
+std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& status);
+
 /// The name to compare with one from Patroni or PostgreSQL. It is a guess if `patroni_name` is
 /// empty.
 const std::string& name_in_patroni(const MemberHealth& member);

@@ -71,9 +71,7 @@ bool do_synchronous_standbys_respond(const ClusterStatus& status) {
 }  // namespace
 
 bool has_connected_standby(const MemberHealth& primary) {
-    return std::ranges::any_of(primary.replication, [](const auto& standby) {
-        return standby.sync_state == "sync" || standby.sync_state == "quorum";
-    });
+    return std::ranges::any_of(primary.replication, patroni::topology::is_synchronous);
 }
 
 milliseconds ProvenDowntime::Span::length() const {

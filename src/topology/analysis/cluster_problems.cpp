@@ -22,8 +22,7 @@ namespace patroni::topology {
 namespace {
 
 bool confirms_commits(const ReplicationConnection& standby) {
-    return standby.state == "streaming" &&
-           (standby.sync_state == "sync" || standby.sync_state == "quorum");
+    return standby.state == "streaming" && is_synchronous(standby);
 }
 
 /// The members that the primary lists as synchronous standbys. Other clients that confirm commits,

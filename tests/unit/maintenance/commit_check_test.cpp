@@ -26,7 +26,7 @@ ClusterStatus strict_cluster(const char* tags_of_pg3) {
 
 bool blocks_without_pg2(const ClusterStatus& cluster) {
     return maintenance::blocks_commits(
-        cluster, "pg1", [](const MemberHealth& member) { return member.name == "pg2"; });
+        cluster, "pg1", [](const MemberHealth& member) { return member.name == "pg2"; }, {});
 }
 
 TEST(CommitsInStrictMode, NeedAReplicaThatStreamsFromThePrimary) {
@@ -54,7 +54,7 @@ TEST(CommitsInStrictMode, LoseADelayedReplicaWithALeaderChange) {
     const ClusterStatus cluster = strict_cluster(R"({"nofailover": true, "noloadbalance": true})");
     EXPECT_FALSE(blocks_without_pg2(cluster));
     EXPECT_TRUE(maintenance::blocks_commits(
-        cluster, "pg2", [](const MemberHealth& member) { return member.name == "pg1"; }));
+        cluster, "pg2", [](const MemberHealth& member) { return member.name == "pg1"; }, {}));
 }
 
 TEST(CommitsInStrictMode, DoNotWaitWithALocalSynchronousCommit) {
