@@ -3,6 +3,7 @@
 #include <patroni/capability.hpp>
 #include <patroni/client.hpp>
 #include <patroni/cluster.hpp>
+#include <patroni/commit_position.hpp>
 #include <patroni/diagnosis.hpp>
 #include <patroni/discovery.hpp>
 #include <patroni/doctor.hpp>
@@ -31,7 +32,10 @@
 #include <patroni/patroni_file.hpp>
 #include <patroni/pool.hpp>
 #include <patroni/pool_core.hpp>
+#include <patroni/pool_driver.hpp>
 #include <patroni/pool_guard.hpp>
+#include <patroni/pool_options.hpp>
+#include <patroni/pool_statistics.hpp>
 #include <patroni/postmortem.hpp>
 #include <patroni/printing.hpp>
 #include <patroni/problem_kind.hpp>
@@ -382,7 +386,7 @@ using Self = ScheduledSwitchover;
 }
 namespace of_Pod {
 using Self = Pod;
-[[maybe_unused]] void make() { static_cast<void>(Self{.ip = {}, .node = {}, .state = {}, .ready = {}, .restarts = {}, .container = {}, .fault = {}, .detail = {}, .last_end = {}, .last_ended_at = {}, .is_running = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.ip = {}, .node = {}, .state = {}, .ready = {}, .restarts = {}, .container = {}, .fault = {}, .detail = {}, .last_end = {}, .last_ended_at = {}, .is_running = {}, .role_label = {}}); }
 [[maybe_unused]] void read_ip(Self& self) { static_cast<void>(self.ip); }
 [[maybe_unused]] void read_node(Self& self) { static_cast<void>(self.node); }
 [[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
@@ -394,6 +398,7 @@ using Self = Pod;
 [[maybe_unused]] void read_last_end(Self& self) { static_cast<void>(self.last_end); }
 [[maybe_unused]] void read_last_ended_at(Self& self) { static_cast<void>(self.last_ended_at); }
 [[maybe_unused]] void read_is_running(Self& self) { static_cast<void>(self.is_running); }
+[[maybe_unused]] void read_role_label(Self& self) { static_cast<void>(self.role_label); }
 }
 namespace of_PublishedMember {
 using Self = PublishedMember;
@@ -425,7 +430,7 @@ using Self = PublishedMember;
 }
 namespace of_GoneMember {
 using Self = GoneMember;
-[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .named_by = {}, .api = {}, .postgres = {}, .may_have_led = {}, .postgres_listens = {}, .postgres_addresses = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .named_by = {}, .api = {}, .postgres = {}, .may_have_led = {}, .postgres_listens = {}, .postgres_addresses = {}, .postgres_refuses_logins = {}}); }
 [[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
 [[maybe_unused]] void read_named_by(Self& self) { static_cast<void>(self.named_by); }
 [[maybe_unused]] void read_api(Self& self) { static_cast<void>(self.api); }
@@ -433,6 +438,7 @@ using Self = GoneMember;
 [[maybe_unused]] void read_may_have_led(Self& self) { static_cast<void>(self.may_have_led); }
 [[maybe_unused]] void read_postgres_listens(Self& self) { static_cast<void>(self.postgres_listens); }
 [[maybe_unused]] void read_postgres_addresses(Self& self) { static_cast<void>(self.postgres_addresses); }
+[[maybe_unused]] void read_postgres_refuses_logins(Self& self) { static_cast<void>(self.postgres_refuses_logins); }
 }
 namespace of_ClusterOverview {
 using Self = ClusterOverview;
@@ -692,7 +698,7 @@ namespace of_FactSource {
 [[maybe_unused]] void call_115(FactSource a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_MemberHealth {
 using Self = MemberHealth;
-[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .discovered = {}, .postgres = {}, .role = {}, .role_reported = {}, .role_source = {}, .holds_lock = {}, .state = {}, .healthy = {}, .reasons = {}, .can_take_over = {}, .obstacle = {}, .takes_over = {}, .takes_switchover = {}, .timeline = {}, .lsn = {}, .received_lsn = {}, .replayed_lsn = {}, .lag_bytes = {}, .receive_lag_bytes = {}, .replay_lag_bytes = {}, .lag_source = {}, .replayed_at = {}, .replay_paused = {}, .replication_state = {}, .replication = {}, .pending_restart = {}, .pending_restart_reason = {}, .scheduled_restart = {}, .watchdog_failed = {}, .tags = {}, .postmaster_start_time = {}, .store_seen_at = {}, .clock_lag = {}, .server_version = {}, .patroni_version = {}, .observed_at = {}, .round_trip = {}, .error = {}, .postgres_listens = {}, .silent_for = {}, .named_by = {}, .may_have_led = {}, .postgres_addresses = {}, .certificate = {}, .pod = {}, .takes_over_without_loss = {}, .is_stalled = {}, .is_postgres_hung = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .discovered = {}, .postgres = {}, .role = {}, .role_reported = {}, .role_source = {}, .holds_lock = {}, .state = {}, .healthy = {}, .reasons = {}, .can_take_over = {}, .obstacle = {}, .takes_over = {}, .takes_switchover = {}, .timeline = {}, .lsn = {}, .received_lsn = {}, .replayed_lsn = {}, .lag_bytes = {}, .receive_lag_bytes = {}, .replay_lag_bytes = {}, .lag_source = {}, .replayed_at = {}, .replay_paused = {}, .replication_state = {}, .replication = {}, .pending_restart = {}, .pending_restart_reason = {}, .scheduled_restart = {}, .watchdog_failed = {}, .tags = {}, .postmaster_start_time = {}, .store_seen_at = {}, .clock_lag = {}, .server_version = {}, .patroni_version = {}, .observed_at = {}, .round_trip = {}, .error = {}, .postgres_listens = {}, .silent_for = {}, .named_by = {}, .may_have_led = {}, .postgres_addresses = {}, .certificate = {}, .pod = {}, .takes_over_without_loss = {}, .is_stalled = {}, .is_postgres_hung = {}, .is_replay_stalled = {}, .reports_failsafe = {}, .postgres_refuses_logins = {}, .patroni_name = {}}); }
 [[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
 [[maybe_unused]] void read_discovered(Self& self) { static_cast<void>(self.discovered); }
 [[maybe_unused]] void read_postgres(Self& self) { static_cast<void>(self.postgres); }
@@ -742,6 +748,10 @@ using Self = MemberHealth;
 [[maybe_unused]] void read_takes_over_without_loss(Self& self) { static_cast<void>(self.takes_over_without_loss); }
 [[maybe_unused]] void read_is_stalled(Self& self) { static_cast<void>(self.is_stalled); }
 [[maybe_unused]] void read_is_postgres_hung(Self& self) { static_cast<void>(self.is_postgres_hung); }
+[[maybe_unused]] void read_is_replay_stalled(Self& self) { static_cast<void>(self.is_replay_stalled); }
+[[maybe_unused]] void read_reports_failsafe(Self& self) { static_cast<void>(self.reports_failsafe); }
+[[maybe_unused]] void read_postgres_refuses_logins(Self& self) { static_cast<void>(self.postgres_refuses_logins); }
+[[maybe_unused]] void read_patroni_name(Self& self) { static_cast<void>(self.patroni_name); }
 [[maybe_unused]] void call_116(const Self& self, std::string_view a0) { static_cast<void>(self.has_reason(static_cast<decltype(a0)&&>(a0))); }
 [[maybe_unused]] void call_117(const Self& self) { static_cast<void>(self.bytes_to_replay()); }
 [[maybe_unused]] void call_118(const Self& self) { static_cast<void>(self.replays_late()); }
@@ -773,9 +783,34 @@ using Self = SyncSummary;
 [[maybe_unused]] void read_commits_wait(Self& self) { static_cast<void>(self.commits_wait); }
 [[maybe_unused]] void read_may_block_commits(Self& self) { static_cast<void>(self.may_block_commits); }
 }
+namespace of_PartnerStatus {
+using Self = PartnerStatus;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .is_upstream = {}, .has_primary = {}, .lag_bytes = {}}); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_is_upstream(Self& self) { static_cast<void>(self.is_upstream); }
+[[maybe_unused]] void read_has_primary(Self& self) { static_cast<void>(self.has_primary); }
+[[maybe_unused]] void read_lag_bytes(Self& self) { static_cast<void>(self.lag_bytes); }
+}
+namespace of_Partnership {
+using Self = Partnership;
+using Site [[maybe_unused]] = Self::Site;
+[[maybe_unused]] void make() { static_cast<void>(Self{.system_identifier = {}, .upstream = {}, .follower = {}}); }
+[[maybe_unused]] void read_system_identifier(Self& self) { static_cast<void>(self.system_identifier); }
+[[maybe_unused]] void read_upstream(Self& self) { static_cast<void>(self.upstream); }
+[[maybe_unused]] void read_follower(Self& self) { static_cast<void>(self.follower); }
+namespace in_Site {
+namespace of_Partnership_Site {
+using Self = Partnership::Site;
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .source = {}, .apis = {}}); }
+[[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
+[[maybe_unused]] void read_source(Self& self) { static_cast<void>(self.source); }
+[[maybe_unused]] void read_apis(Self& self) { static_cast<void>(self.apis); }
+}
+}
+}
 namespace of_ClusterStatus {
 using Self = ClusterStatus;
-[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .system_identifier = {}, .verdict = {}, .primary = {}, .standby_leader = {}, .upstream = {}, .primaries_seen = {}, .lock_source = {}, .lock_holder = {}, .paused = {}, .failsafe = {}, .sync = {}, .scheduled_switchover = {}, .ttl = {}, .primary_start_timeout = {}, .succession = {}, .takes_switchover = {}, .problems = {}, .members = {}, .promoted_at = {}, .promotion_due_since = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.scope = {}, .system_identifier = {}, .verdict = {}, .primary = {}, .standby_leader = {}, .upstream = {}, .primaries_seen = {}, .lock_source = {}, .lock_holder = {}, .paused = {}, .failsafe = {}, .sync = {}, .scheduled_switchover = {}, .ttl = {}, .primary_start_timeout = {}, .succession = {}, .takes_switchover = {}, .problems = {}, .members = {}, .promoted_at = {}, .promotion_due_since = {}, .promotion_within = {}, .partners = {}}); }
 [[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
 [[maybe_unused]] void read_system_identifier(Self& self) { static_cast<void>(self.system_identifier); }
 [[maybe_unused]] void read_verdict(Self& self) { static_cast<void>(self.verdict); }
@@ -797,6 +832,8 @@ using Self = ClusterStatus;
 [[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
 [[maybe_unused]] void read_promoted_at(Self& self) { static_cast<void>(self.promoted_at); }
 [[maybe_unused]] void read_promotion_due_since(Self& self) { static_cast<void>(self.promotion_due_since); }
+[[maybe_unused]] void read_promotion_within(Self& self) { static_cast<void>(self.promotion_within); }
+[[maybe_unused]] void read_partners(Self& self) { static_cast<void>(self.partners); }
 [[maybe_unused]] void call_121(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
 [[maybe_unused]] void call_122(const Self& self, std::string_view a0) { static_cast<void>(self.has_problem(static_cast<decltype(a0)&&>(a0))); }
 [[maybe_unused]] void call_123(const Self& self) { static_cast<void>(self.leader()); }
@@ -808,7 +845,7 @@ using Self = ClusterStatus;
 [[maybe_unused]] void call_128(const ClusterStatus & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
 namespace of_StatusReport {
 using Self = StatusReport;
-[[maybe_unused]] void make() { static_cast<void>(Self{.clusters = {}, .problems = {}, .source = {}, .is_remembered = {}, .observed_at = {}, .elapsed = {}, .store = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.clusters = {}, .problems = {}, .source = {}, .is_remembered = {}, .observed_at = {}, .elapsed = {}, .store = {}, .partnerships = {}}); }
 [[maybe_unused]] void read_clusters(Self& self) { static_cast<void>(self.clusters); }
 [[maybe_unused]] void read_problems(Self& self) { static_cast<void>(self.problems); }
 [[maybe_unused]] void read_source(Self& self) { static_cast<void>(self.source); }
@@ -816,6 +853,7 @@ using Self = StatusReport;
 [[maybe_unused]] void read_observed_at(Self& self) { static_cast<void>(self.observed_at); }
 [[maybe_unused]] void read_elapsed(Self& self) { static_cast<void>(self.elapsed); }
 [[maybe_unused]] void read_store(Self& self) { static_cast<void>(self.store); }
+[[maybe_unused]] void read_partnerships(Self& self) { static_cast<void>(self.partnerships); }
 }
 namespace of_WritablePrimary {
 using Self = WritablePrimary;
@@ -829,9 +867,16 @@ using Self = WritablePrimary;
 [[maybe_unused]] void read_other_primaries(Self& self) { static_cast<void>(self.other_primaries); }
 [[maybe_unused]] void read_observed_at(Self& self) { static_cast<void>(self.observed_at); }
 }
+namespace of_PartnerOptions {
+using Self = PartnerOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.are_read = {}, .named = {}, .known = {}}); }
+[[maybe_unused]] void read_are_read(Self& self) { static_cast<void>(self.are_read); }
+[[maybe_unused]] void read_named(Self& self) { static_cast<void>(self.named); }
+[[maybe_unused]] void read_known(Self& self) { static_cast<void>(self.known); }
+}
 namespace of_ClientOptions {
 using Self = ClientOptions;
-[[maybe_unused]] void make() { static_cast<void>(Self{.member_tls = {}, .max_connections = {}, .trace = {}, .on_waiting = {}, .waiting_after = {}, .known = {}, .uses_member_names = {}, .log = {}, .accepts_published = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.member_tls = {}, .max_connections = {}, .trace = {}, .on_waiting = {}, .waiting_after = {}, .known = {}, .uses_member_names = {}, .log = {}, .accepts_published = {}, .partners = {}}); }
 [[maybe_unused]] void read_member_tls(Self& self) { static_cast<void>(self.member_tls); }
 [[maybe_unused]] void read_max_connections(Self& self) { static_cast<void>(self.max_connections); }
 [[maybe_unused]] void read_trace(Self& self) { static_cast<void>(self.trace); }
@@ -841,6 +886,7 @@ using Self = ClientOptions;
 [[maybe_unused]] void read_uses_member_names(Self& self) { static_cast<void>(self.uses_member_names); }
 [[maybe_unused]] void read_log(Self& self) { static_cast<void>(self.log); }
 [[maybe_unused]] void read_accepts_published(Self& self) { static_cast<void>(self.accepts_published); }
+[[maybe_unused]] void read_partners(Self& self) { static_cast<void>(self.partners); }
 }
 namespace of_Client {
 using Self = Client;
@@ -856,6 +902,16 @@ using Self = Client;
 [[maybe_unused]] void call_138(Self& self, std::chrono::milliseconds a0, Callback<void (Result<StatusReport>)> a1) { static_cast<void>(self.start_status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 [[maybe_unused]] void call_139(Self& self, const Cluster & a0, std::chrono::milliseconds a1, Callback<void (Result<StatusReport>)> a2) { static_cast<void>(self.start_status(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 [[maybe_unused]] void call_140(Self& self, std::chrono::milliseconds a0, std::string_view a1, Callback<void (Result<WritablePrimary>)> a2) { static_cast<void>(self.start_writable_primary(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+}
+namespace of_CommitPosition {
+using Self = CommitPosition;
+[[maybe_unused]] void make() { static_cast<void>(Self{.timeline = {}, .lower = {}, .upper = {}}); }
+[[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_lower(Self& self) { static_cast<void>(self.lower); }
+[[maybe_unused]] void read_upper(Self& self) { static_cast<void>(self.upper); }
+}
+namespace of_DiscardedWrite {
+using Self = DiscardedWrite;
 }
 namespace of_DiagnosisStep {
 using Self = DiagnosisStep;
@@ -993,11 +1049,13 @@ using Self = DoctorReport::Unexamined;
 }
 namespace of_DoctorOptions {
 using Self = DoctorOptions;
-[[maybe_unused]] void make() { static_cast<void>(Self{.client = {}, .timeout = {}, .config_file = {}, .uses_ssh = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.client = {}, .timeout = {}, .config_file = {}, .uses_ssh = {}, .sudo_user = {}, .ask_sudo_password = {}}); }
 [[maybe_unused]] void read_client(Self& self) { static_cast<void>(self.client); }
 [[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
 [[maybe_unused]] void read_config_file(Self& self) { static_cast<void>(self.config_file); }
 [[maybe_unused]] void read_uses_ssh(Self& self) { static_cast<void>(self.uses_ssh); }
+[[maybe_unused]] void read_sudo_user(Self& self) { static_cast<void>(self.sudo_user); }
+[[maybe_unused]] void read_ask_sudo_password(Self& self) { static_cast<void>(self.ask_sudo_password); }
 }
 [[maybe_unused]] void call_148(const Seeds & a0, const DoctorOptions & a1) { static_cast<void>(run_doctor(static_cast<decltype(a0)&&>(a0))); static_cast<void>(run_doctor(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 namespace of_Finding {
@@ -1073,9 +1131,10 @@ using Self = FleetCluster;
 }
 namespace of_Fleet {
 using Self = Fleet;
-[[maybe_unused]] void make() { static_cast<void>(Self{.clusters = {}, .revision = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.clusters = {}, .revision = {}, .problems = {}}); }
 [[maybe_unused]] void read_clusters(Self& self) { static_cast<void>(self.clusters); }
 [[maybe_unused]] void read_revision(Self& self) { static_cast<void>(self.revision); }
+[[maybe_unused]] void read_problems(Self& self) { static_cast<void>(self.problems); }
 }
 namespace of_HealthFacts {
 using Self = HealthFacts;
@@ -1113,12 +1172,13 @@ using Self = HealthExplanation;
 [[maybe_unused]] void call_155(std::string_view a0, const HealthFacts & a1) { static_cast<void>(explain_health_check(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 namespace of_HistoryEntry {
 using Self = HistoryEntry;
-[[maybe_unused]] void make() { static_cast<void>(Self{.timeline = {}, .lsn = {}, .reason = {}, .timestamp = {}, .new_leader = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.timeline = {}, .lsn = {}, .reason = {}, .timestamp = {}, .new_leader = {}, .new_leader_alias = {}}); }
 [[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
 [[maybe_unused]] void read_lsn(Self& self) { static_cast<void>(self.lsn); }
 [[maybe_unused]] void read_reason(Self& self) { static_cast<void>(self.reason); }
 [[maybe_unused]] void read_timestamp(Self& self) { static_cast<void>(self.timestamp); }
 [[maybe_unused]] void read_new_leader(Self& self) { static_cast<void>(self.new_leader); }
+[[maybe_unused]] void read_new_leader_alias(Self& self) { static_cast<void>(self.new_leader_alias); }
 }
 namespace of_History {
 using Self = History;
@@ -1181,7 +1241,7 @@ namespace of_Reason {
 [[maybe_unused]] void call_157(Reason a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_Outcome {
 using Self = Outcome;
-[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .reason = {}, .message = {}, .server_text = {}, .http_status = {}, .new_leader = {}, .config = {}, .error = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .reason = {}, .message = {}, .server_text = {}, .http_status = {}, .new_leader = {}, .config = {}, .error = {}, .new_leader_alias = {}}); }
 [[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
 [[maybe_unused]] void read_reason(Self& self) { static_cast<void>(self.reason); }
 [[maybe_unused]] void read_message(Self& self) { static_cast<void>(self.message); }
@@ -1190,6 +1250,7 @@ using Self = Outcome;
 [[maybe_unused]] void read_new_leader(Self& self) { static_cast<void>(self.new_leader); }
 [[maybe_unused]] void read_config(Self& self) { static_cast<void>(self.config); }
 [[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+[[maybe_unused]] void read_new_leader_alias(Self& self) { static_cast<void>(self.new_leader_alias); }
 [[maybe_unused]] void call_158(const Self& self) { static_cast<void>(self.as_asked()); }
 }
 [[maybe_unused]] void call_159(const Outcome & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
@@ -1344,10 +1405,11 @@ using Data [[maybe_unused]] = Self::Data;
 }
 namespace of_SwitchLeader {
 using Self = SwitchLeader;
-[[maybe_unused]] void make() { static_cast<void>(Self{.leader = {}, .candidate = {}, .at = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.leader = {}, .candidate = {}, .at = {}, .accept_data_loss = {}}); }
 [[maybe_unused]] void read_leader(Self& self) { static_cast<void>(self.leader); }
 [[maybe_unused]] void read_candidate(Self& self) { static_cast<void>(self.candidate); }
 [[maybe_unused]] void read_at(Self& self) { static_cast<void>(self.at); }
+[[maybe_unused]] void read_accept_data_loss(Self& self) { static_cast<void>(self.accept_data_loss); }
 }
 namespace of_FailOver {
 using Self = FailOver;
@@ -1466,7 +1528,7 @@ using Self = OperationResult::Step;
 }
 namespace of_ChangeReport {
 using Self = ChangeReport;
-[[maybe_unused]] void make() { static_cast<void>(Self{.plan = {}, .steps = {}, .outcome = {}, .is_verified = {}, .error = {}, .warnings = {}, .problem = {}, .elapsed = {}, .fingerprint = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.plan = {}, .steps = {}, .outcome = {}, .is_verified = {}, .error = {}, .warnings = {}, .problem = {}, .elapsed = {}, .fingerprint = {}, .has_lost_data = {}, .status_after = {}}); }
 [[maybe_unused]] void read_plan(Self& self) { static_cast<void>(self.plan); }
 [[maybe_unused]] void read_steps(Self& self) { static_cast<void>(self.steps); }
 [[maybe_unused]] void read_outcome(Self& self) { static_cast<void>(self.outcome); }
@@ -1476,14 +1538,20 @@ using Self = ChangeReport;
 [[maybe_unused]] void read_problem(Self& self) { static_cast<void>(self.problem); }
 [[maybe_unused]] void read_elapsed(Self& self) { static_cast<void>(self.elapsed); }
 [[maybe_unused]] void read_fingerprint(Self& self) { static_cast<void>(self.fingerprint); }
-[[maybe_unused]] void call_170(const Self& self) { static_cast<void>(self.succeeded()); }
+[[maybe_unused]] void read_has_lost_data(Self& self) { static_cast<void>(self.has_lost_data); }
+[[maybe_unused]] void read_status_after(Self& self) { static_cast<void>(self.status_after); }
+[[maybe_unused]] void call_170(const Self& self) { static_cast<void>(self.is_unknown()); }
+[[maybe_unused]] void call_171(const Self& self) { static_cast<void>(self.succeeded()); }
 }
 namespace of_Change {
 using Self = Change;
 using Report [[maybe_unused]] = Self::Report;
-[[maybe_unused]] void make() { static_cast<void>(Self{.action = {}, .cluster = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.action = {}, .cluster = {}, .restarts_any = {}, .dialog = {}, .partner = {}}); }
 [[maybe_unused]] void read_action(Self& self) { static_cast<void>(self.action); }
 [[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+[[maybe_unused]] void read_restarts_any(Self& self) { static_cast<void>(self.restarts_any); }
+[[maybe_unused]] void read_dialog(Self& self) { static_cast<void>(self.dialog); }
+[[maybe_unused]] void read_partner(Self& self) { static_cast<void>(self.partner); }
 }
 namespace of_StepsReport {
 using Self = StepsReport;
@@ -1492,11 +1560,12 @@ using Self = StepsReport;
 [[maybe_unused]] void read_findings(Self& self) { static_cast<void>(self.findings); }
 [[maybe_unused]] void read_steps(Self& self) { static_cast<void>(self.steps); }
 [[maybe_unused]] void read_problems(Self& self) { static_cast<void>(self.problems); }
-[[maybe_unused]] void call_171(const Self& self) { static_cast<void>(self.succeeded()); }
+[[maybe_unused]] void call_172(const Self& self) { static_cast<void>(self.succeeded()); }
+[[maybe_unused]] void call_173(const Self& self) { static_cast<void>(self.fingerprints()); }
 }
 namespace of_RollingRestartReport {
 using Self = RollingRestartReport;
-[[maybe_unused]] void make() { static_cast<void>(Self{.cluster = {}, .summary = {}, .members = {}, .remaining = {}, .old_leader = {}, .candidate = {}, .has_stopped = {}, .state = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.cluster = {}, .summary = {}, .members = {}, .remaining = {}, .old_leader = {}, .candidate = {}, .has_stopped = {}, .state = {}, .aliases = {}}); }
 [[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
 [[maybe_unused]] void read_summary(Self& self) { static_cast<void>(self.summary); }
 [[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
@@ -1505,19 +1574,21 @@ using Self = RollingRestartReport;
 [[maybe_unused]] void read_candidate(Self& self) { static_cast<void>(self.candidate); }
 [[maybe_unused]] void read_has_stopped(Self& self) { static_cast<void>(self.has_stopped); }
 [[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+[[maybe_unused]] void read_aliases(Self& self) { static_cast<void>(self.aliases); }
 }
 namespace of_RollingRestart {
 using Self = RollingRestart;
 using Report [[maybe_unused]] = Self::Report;
-[[maybe_unused]] void make() { static_cast<void>(Self{.which = {}, .how = {}, .skips_recent = {}, .cluster = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.which = {}, .how = {}, .skips_recent = {}, .cluster = {}, .dialog = {}}); }
 [[maybe_unused]] void read_which(Self& self) { static_cast<void>(self.which); }
 [[maybe_unused]] void read_how(Self& self) { static_cast<void>(self.how); }
 [[maybe_unused]] void read_skips_recent(Self& self) { static_cast<void>(self.skips_recent); }
 [[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+[[maybe_unused]] void read_dialog(Self& self) { static_cast<void>(self.dialog); }
 }
 namespace of_DrainedMember {
 using Self = DrainedMember;
-[[maybe_unused]] void make() { static_cast<void>(Self{.cluster = {}, .member = {}, .is_leader = {}, .candidate = {}, .findings = {}, .error = {}, .was_replaced = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.cluster = {}, .member = {}, .is_leader = {}, .candidate = {}, .findings = {}, .error = {}, .was_replaced = {}, .can_be_replaced = {}, .alias = {}}); }
 [[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
 [[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
 [[maybe_unused]] void read_is_leader(Self& self) { static_cast<void>(self.is_leader); }
@@ -1525,6 +1596,8 @@ using Self = DrainedMember;
 [[maybe_unused]] void read_findings(Self& self) { static_cast<void>(self.findings); }
 [[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
 [[maybe_unused]] void read_was_replaced(Self& self) { static_cast<void>(self.was_replaced); }
+[[maybe_unused]] void read_can_be_replaced(Self& self) { static_cast<void>(self.can_be_replaced); }
+[[maybe_unused]] void read_alias(Self& self) { static_cast<void>(self.alias); }
 }
 namespace of_DrainReport {
 using Self = DrainReport;
@@ -1536,20 +1609,22 @@ using Self = DrainReport;
 namespace of_Drain {
 using Self = Drain;
 using Report [[maybe_unused]] = Self::Report;
-[[maybe_unused]] void make() { static_cast<void>(Self{.host = {}, .cluster = {}, .group = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.host = {}, .cluster = {}, .group = {}, .dialog = {}}); }
 [[maybe_unused]] void read_host(Self& self) { static_cast<void>(self.host); }
 [[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
 [[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
+[[maybe_unused]] void read_dialog(Self& self) { static_cast<void>(self.dialog); }
 }
 namespace of_WaitFor {
 using Self = WaitFor;
 using Report [[maybe_unused]] = Self::Report;
 using State [[maybe_unused]] = Self::State;
-[[maybe_unused]] void make() { static_cast<void>(Self{.state = {}, .member = {}, .member_state = {}, .cluster = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.state = {}, .member = {}, .member_state = {}, .cluster = {}, .accepts_published = {}}); }
 [[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
 [[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
 [[maybe_unused]] void read_member_state(Self& self) { static_cast<void>(self.member_state); }
 [[maybe_unused]] void read_cluster(Self& self) { static_cast<void>(self.cluster); }
+[[maybe_unused]] void read_accepts_published(Self& self) { static_cast<void>(self.accepts_published); }
 namespace in_State {
 [[maybe_unused]] constexpr auto primary_ = WaitFor::State::primary;
 [[maybe_unused]] constexpr auto healthy_ = WaitFor::State::healthy;
@@ -1557,7 +1632,7 @@ namespace in_State {
 [[maybe_unused]] constexpr auto member_state_ = WaitFor::State::member_state;
 }
 }
-[[maybe_unused]] void call_172(WaitFor::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_174(WaitFor::State a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_ChooseCandidate {
 using Self = ChooseCandidate;
 using Report [[maybe_unused]] = Self::Report;
@@ -1574,7 +1649,7 @@ using Label [[maybe_unused]] = Self::Label;
 [[maybe_unused]] void read_value(Self& self) { static_cast<void>(self.value); }
 [[maybe_unused]] void read_text(Self& self) { static_cast<void>(self.text); }
 [[maybe_unused]] void read_timestamp_ms(Self& self) { static_cast<void>(self.timestamp_ms); }
-[[maybe_unused]] void call_173(const Self& self, std::string_view a0) { static_cast<void>(self.label(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_175(const Self& self, std::string_view a0) { static_cast<void>(self.label(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_MetricFamily {
 using Self = MetricFamily;
@@ -1612,15 +1687,15 @@ using Self = MemberMetrics;
 [[maybe_unused]] void read_paused(Self& self) { static_cast<void>(self.paused); }
 [[maybe_unused]] void read_postgres_state(Self& self) { static_cast<void>(self.postgres_state); }
 }
-[[maybe_unused]] void call_174(std::int64_t a0) { static_cast<void>(postgres_state_name(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_176(std::int64_t a0) { static_cast<void>(postgres_state_name(static_cast<decltype(a0)&&>(a0))); }
 namespace of_Metrics {
 using Self = Metrics;
 [[maybe_unused]] void make() { static_cast<void>(Self{.samples = {}, .families = {}}); }
 [[maybe_unused]] void read_samples(Self& self) { static_cast<void>(self.samples); }
 [[maybe_unused]] void read_families(Self& self) { static_cast<void>(self.families); }
-[[maybe_unused]] void call_175(const Self& self, std::string_view a0, const std::vector<MetricSample::Label> & a1) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_176(const Self& self, std::string_view a0) { static_cast<void>(self.family(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_177(const Self& self) { static_cast<void>(self.member()); }
+[[maybe_unused]] void call_177(const Self& self, std::string_view a0, const std::vector<MetricSample::Label> & a1) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_178(const Self& self, std::string_view a0) { static_cast<void>(self.family(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_179(const Self& self) { static_cast<void>(self.member()); }
 }
 namespace of_GetStatus {
 using Self = GetStatus;
@@ -1660,8 +1735,8 @@ namespace of_HealthCheck {
 [[maybe_unused]] constexpr auto quorum_ = HealthCheck::quorum;
 [[maybe_unused]] constexpr auto health_ = HealthCheck::health;
 }
-[[maybe_unused]] void call_178(HealthCheck a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_179(HealthCheck a0) { static_cast<void>(path_of(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_180(HealthCheck a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_181(HealthCheck a0) { static_cast<void>(path_of(static_cast<decltype(a0)&&>(a0))); }
 namespace of_CheckHealth {
 using Self = CheckHealth;
 using Method [[maybe_unused]] = Self::Method;
@@ -1685,7 +1760,7 @@ using Self = CheckHealth::Data;
 }
 }
 }
-[[maybe_unused]] void call_180(CheckHealth::Method a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_182(CheckHealth::Method a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_CheckLiveness {
 using Self = CheckLiveness;
 using Data [[maybe_unused]] = Self::Data;
@@ -1709,7 +1784,7 @@ namespace in_Mode {
 [[maybe_unused]] constexpr auto write_ = CheckReadiness::Mode::write;
 }
 }
-[[maybe_unused]] void call_181(CheckReadiness::Mode a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_183(CheckReadiness::Mode a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_RawRequest {
 using Self = RawRequest;
 using Data [[maybe_unused]] = Self::Data;
@@ -1718,7 +1793,7 @@ using Data [[maybe_unused]] = Self::Data;
 [[maybe_unused]] void read_target(Self& self) { static_cast<void>(self.target); }
 [[maybe_unused]] void read_body(Self& self) { static_cast<void>(self.body); }
 [[maybe_unused]] void read_headers(Self& self) { static_cast<void>(self.headers); }
-[[maybe_unused]] void call_182(const Self& self) { static_cast<void>(self.is_read()); }
+[[maybe_unused]] void call_184(const Self& self) { static_cast<void>(self.is_read()); }
 namespace in_Data {
 namespace of_RawRequest_Data {
 using Self = RawRequest::Data;
@@ -1745,19 +1820,25 @@ using Self = CallOptions;
 }
 namespace of_Member {
 using Self = Member;
-[[maybe_unused]] void call_183(std::string_view a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_184(Origin a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_185(Runtime & a0, Origin a1, MemberOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_186(Member && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_187(const Self& self) { static_cast<void>(self.origin()); }
-[[maybe_unused]] void call_188(const Self& self) { static_cast<void>(self.version()); }
+[[maybe_unused]] void call_185(std::string_view a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_186(Origin a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_187(Runtime & a0, Origin a1, MemberOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_188(Member && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_189(const Self& self) { static_cast<void>(self.origin()); }
+[[maybe_unused]] void call_190(const Self& self) { static_cast<void>(self.version()); }
 }
 namespace of_MaintenanceOptions {
 using Self = MaintenanceOptions;
-[[maybe_unused]] void make() { static_cast<void>(Self{.member = {}, .known = {}, .checks_server_files = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.member = {}, .known = {}, .checks_server_files = {}, .postgres_user = {}, .postgres_password = {}, .load_known = {}, .on_status = {}, .known_partners = {}, .on_partner = {}}); }
 [[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
 [[maybe_unused]] void read_known(Self& self) { static_cast<void>(self.known); }
 [[maybe_unused]] void read_checks_server_files(Self& self) { static_cast<void>(self.checks_server_files); }
+[[maybe_unused]] void read_postgres_user(Self& self) { static_cast<void>(self.postgres_user); }
+[[maybe_unused]] void read_postgres_password(Self& self) { static_cast<void>(self.postgres_password); }
+[[maybe_unused]] void read_load_known(Self& self) { static_cast<void>(self.load_known); }
+[[maybe_unused]] void read_on_status(Self& self) { static_cast<void>(self.on_status); }
+[[maybe_unused]] void read_known_partners(Self& self) { static_cast<void>(self.known_partners); }
+[[maybe_unused]] void read_on_partner(Self& self) { static_cast<void>(self.on_partner); }
 }
 namespace of_Progress {
 using Self = Progress;
@@ -1776,7 +1857,7 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto refused_ = Progress::Kind::refused;
 }
 }
-[[maybe_unused]] void call_189(Progress::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_191(Progress::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_RunOptions {
 using Self = RunOptions;
 [[maybe_unused]] void make() { static_cast<void>(Self{.timeout = {}, .dry_run = {}, .waits = {}, .announce = {}, .anyway = {}, .approved_plans = {}, .stop = {}, .on_progress = {}}); }
@@ -1791,9 +1872,9 @@ using Self = RunOptions;
 }
 namespace of_Maintenance {
 using Self = Maintenance;
-[[maybe_unused]] void call_190(Seeds a0, MaintenanceOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_191(Runtime & a0, Seeds a1, MaintenanceOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_192(Maintenance && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_192(Seeds a0, MaintenanceOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_193(Runtime & a0, Seeds a1, MaintenanceOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_194(Maintenance && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_GroupOptions {
 using Self = GroupOptions;
@@ -1803,13 +1884,13 @@ using Self = GroupOptions;
 }
 namespace of_MemberGroup {
 using Self = MemberGroup;
-[[maybe_unused]] void call_193(std::vector<Origin> a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_194(Runtime & a0, std::vector<Origin> a1, MemberOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_195(MemberGroup && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_195(std::vector<Origin> a0, MemberOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_196(Runtime & a0, std::vector<Origin> a1, MemberOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_197(MemberGroup && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
 }
 namespace of_TopologyMember {
 using Self = TopologyMember;
-[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .role = {}, .state = {}, .postgres = {}, .api = {}, .holds_lock = {}, .writable = {}, .timeline = {}, .lag = {}, .tags = {}, .round_trip = {}, .unreachable = {}, .generation = {}, .pooler = {}, .draining = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.name = {}, .role = {}, .state = {}, .postgres = {}, .api = {}, .holds_lock = {}, .writable = {}, .timeline = {}, .lag = {}, .tags = {}, .round_trip = {}, .unreachable = {}, .generation = {}, .pooler = {}, .draining = {}, .patroni_name = {}, .alias = {}}); }
 [[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
 [[maybe_unused]] void read_role(Self& self) { static_cast<void>(self.role); }
 [[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
@@ -1825,6 +1906,8 @@ using Self = TopologyMember;
 [[maybe_unused]] void read_generation(Self& self) { static_cast<void>(self.generation); }
 [[maybe_unused]] void read_pooler(Self& self) { static_cast<void>(self.pooler); }
 [[maybe_unused]] void read_draining(Self& self) { static_cast<void>(self.draining); }
+[[maybe_unused]] void read_patroni_name(Self& self) { static_cast<void>(self.patroni_name); }
+[[maybe_unused]] void read_alias(Self& self) { static_cast<void>(self.alias); }
 }
 namespace of_Topology {
 using Self = Topology;
@@ -1849,10 +1932,10 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto with_leader_ = Topology::Kind::with_leader;
 [[maybe_unused]] constexpr auto with_standby_leader_ = Topology::Kind::with_standby_leader;
 }
-[[maybe_unused]] void call_196(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_197(const Self& self) { static_cast<void>(self.lock_holder()); }
+[[maybe_unused]] void call_198(const Self& self, std::string_view a0) { static_cast<void>(self.find(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_199(const Self& self) { static_cast<void>(self.lock_holder()); }
 }
-[[maybe_unused]] void call_198(Topology::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_200(Topology::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_TopologyEvent {
 using Self = TopologyEvent;
 using Kind [[maybe_unused]] = Self::Kind;
@@ -1886,7 +1969,7 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto draining_ = TopologyEvent::Kind::draining;
 }
 }
-[[maybe_unused]] void call_199(TopologyEvent::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_201(TopologyEvent::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_Selector {
 using Self = Selector;
 using Target [[maybe_unused]] = Self::Target;
@@ -1907,7 +1990,7 @@ namespace in_Target {
 [[maybe_unused]] constexpr auto any_ = Selector::Target::any;
 }
 }
-[[maybe_unused]] void call_200(Selector::Target a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_202(Selector::Target a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_Selection {
 using Self = Selection;
 [[maybe_unused]] void make() { static_cast<void>(Self{.member = {}, .postgres = {}, .topology = {}}); }
@@ -1929,15 +2012,15 @@ using Self = MonitorOptions;
 }
 namespace of_Monitor {
 using Self = Monitor;
-[[maybe_unused]] void call_201(std::string_view a0, MonitorOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_202(Seeds a0, MonitorOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_203(Runtime & a0, Seeds a1, MonitorOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_204(const Self& self, std::string_view a0, std::optional<int> a1) { static_cast<void>(self.topology()); static_cast<void>(self.topology(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.topology(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_205(Self& self, Selector a0, std::chrono::milliseconds a1) { static_cast<void>(self.select()); static_cast<void>(self.select(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_206(Self& self, std::stop_token a0, Selector a1, std::chrono::milliseconds a2) { static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_207(Self& self, Selector a0, std::chrono::milliseconds a1, Callback<void (Result<Selection>)> a2) { static_cast<void>(self.start_select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_208(Self& self, Callback<void (const TopologyEvent &)> a0) { static_cast<void>(self.start_events(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_209(Self& self) { static_cast<void>(self.close()); }
+[[maybe_unused]] void call_203(std::string_view a0, MonitorOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_204(Seeds a0, MonitorOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_205(Runtime & a0, Seeds a1, MonitorOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_206(const Self& self, std::string_view a0, std::optional<int> a1) { static_cast<void>(self.topology()); static_cast<void>(self.topology(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.topology(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_207(Self& self, Selector a0, std::chrono::milliseconds a1) { static_cast<void>(self.select()); static_cast<void>(self.select(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_208(Self& self, std::stop_token a0, Selector a1, std::chrono::milliseconds a2) { static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.select_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_209(Self& self, Selector a0, std::chrono::milliseconds a1, Callback<void (Result<Selection>)> a2) { static_cast<void>(self.start_select(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_210(Self& self, Callback<void (const TopologyEvent &)> a0) { static_cast<void>(self.start_events(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_211(Self& self) { static_cast<void>(self.close()); }
 }
 namespace of_OperationsOptions {
 using Self = OperationsOptions;
@@ -1952,43 +2035,82 @@ using Self = OperationsOptions;
 }
 namespace of_Operations {
 using Self = Operations;
-[[maybe_unused]] void call_210(Seeds a0, OperationsOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_211(Runtime & a0, Seeds a1, OperationsOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_212(Operations && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_213(Self& self, std::string_view a0, Action a1, std::optional<int> a2) { static_cast<void>(self.prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_214(const Cluster & a0, Action a1) { static_cast<void>(Self::plan(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_215(Self& self, const OperationPlan & a0) { static_cast<void>(self.execute(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_216(Self& self, const OperationPlan & a0, const OperationResult & a1, std::chrono::milliseconds a2) { static_cast<void>(self.verify(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_217(Self& self, LeaderRequest a0, std::chrono::milliseconds a1) { static_cast<void>(self.change_leader(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.change_leader(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_218(Self& self, const Origin & a0, const RawRequest & a1, std::chrono::milliseconds a2) { static_cast<void>(self.ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_219(Self& self, std::string_view a0, Action a1, std::optional<int> a2, Callback<void (Result<OperationPlan>)> a3) { static_cast<void>(self.start_prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
-[[maybe_unused]] void call_220(Self& self, const OperationPlan & a0, Callback<void (Result<OperationResult>)> a1) { static_cast<void>(self.start_execute(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_221(Self& self, const OperationPlan & a0, const OperationResult & a1, std::chrono::milliseconds a2, Callback<void (Result<Outcome>)> a3) { static_cast<void>(self.start_verify(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
-[[maybe_unused]] void call_222(Self& self, const OperationPlan & a0, Callback<void (std::shared_ptr<const Cluster>)> a1) { static_cast<void>(self.start_watch(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_223(Self& self, LeaderRequest a0, Callback<void (Result<LeaderResult>)> a1) { static_cast<void>(self.start_change_leader(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_224(Self& self, const Origin & a0, const RawRequest & a1, Callback<void (Result<Reply<RawRequest::Data>>)> a2) { static_cast<void>(self.start_ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_212(Seeds a0, OperationsOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_213(Runtime & a0, Seeds a1, OperationsOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_214(Operations && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_215(Self& self, std::string_view a0, Action a1, std::optional<int> a2) { static_cast<void>(self.prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_216(const Cluster & a0, Action a1) { static_cast<void>(Self::plan(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_217(Self& self, const OperationPlan & a0) { static_cast<void>(self.execute(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_218(Self& self, const OperationPlan & a0, const OperationResult & a1, std::chrono::milliseconds a2) { static_cast<void>(self.verify(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_219(Self& self, LeaderRequest a0, std::chrono::milliseconds a1) { static_cast<void>(self.change_leader(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.change_leader(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_220(Self& self, const Origin & a0, const RawRequest & a1, std::chrono::milliseconds a2) { static_cast<void>(self.ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_221(Self& self, std::string_view a0, Action a1, std::optional<int> a2, Callback<void (Result<OperationPlan>)> a3) { static_cast<void>(self.start_prepare(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_222(Self& self, const OperationPlan & a0, Callback<void (Result<OperationResult>)> a1) { static_cast<void>(self.start_execute(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_223(Self& self, const OperationPlan & a0, const OperationResult & a1, std::chrono::milliseconds a2, Callback<void (Result<Outcome>)> a3) { static_cast<void>(self.start_verify(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_224(Self& self, const OperationPlan & a0, Callback<void (std::shared_ptr<const Cluster>)> a1) { static_cast<void>(self.start_watch(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_225(Self& self, LeaderRequest a0, Callback<void (Result<LeaderResult>)> a1) { static_cast<void>(self.start_change_leader(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_226(Self& self, const Origin & a0, const RawRequest & a1, Callback<void (Result<Reply<RawRequest::Data>>)> a2) { static_cast<void>(self.start_ask(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 }
 namespace of_PatroniFile {
 using Self = PatroniFile;
 [[maybe_unused]] void make() { static_cast<void>(Self{.seeds = {}, .members = {}}); }
 [[maybe_unused]] void read_seeds(Self& self) { static_cast<void>(self.seeds); }
 [[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
-[[maybe_unused]] void call_225(std::string_view a0) { static_cast<void>(Self::read()); static_cast<void>(Self::read(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_227(std::string_view a0) { static_cast<void>(Self::read()); static_cast<void>(Self::read(static_cast<decltype(a0)&&>(a0))); }
+}
+namespace of_PoolSessionState {
+[[maybe_unused]] constexpr auto idle_ = PoolSessionState::idle;
+[[maybe_unused]] constexpr auto busy_ = PoolSessionState::busy;
+[[maybe_unused]] constexpr auto closed_ = PoolSessionState::closed;
 }
 namespace of_PoolOptions {
 using Self = PoolOptions;
-[[maybe_unused]] void make() { static_cast<void>(Self{.selector = {}, .max_connections = {}, .timeout = {}, .max_attempts = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.selector = {}, .max_connections = {}, .timeout = {}, .max_attempts = {}, .max_age = {}, .max_idle_time = {}}); }
 [[maybe_unused]] void read_selector(Self& self) { static_cast<void>(self.selector); }
 [[maybe_unused]] void read_max_connections(Self& self) { static_cast<void>(self.max_connections); }
 [[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
 [[maybe_unused]] void read_max_attempts(Self& self) { static_cast<void>(self.max_attempts); }
+[[maybe_unused]] void read_max_age(Self& self) { static_cast<void>(self.max_age); }
+[[maybe_unused]] void read_max_idle_time(Self& self) { static_cast<void>(self.max_idle_time); }
 }
+namespace of_PoolCallOptions {
+using Self = PoolCallOptions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.timeout = {}, .stop = {}, .after = {}}); }
+[[maybe_unused]] void read_timeout(Self& self) { static_cast<void>(self.timeout); }
+[[maybe_unused]] void read_stop(Self& self) { static_cast<void>(self.stop); }
+[[maybe_unused]] void read_after(Self& self) { static_cast<void>(self.after); }
+}
+namespace of_PoolStatistics {
+using Self = PoolStatistics;
+using Closed [[maybe_unused]] = Self::Closed;
+[[maybe_unused]] void make() { static_cast<void>(Self{.in_use = {}, .idle = {}, .waiting = {}, .time_waited = {}, .closed = {}}); }
+[[maybe_unused]] void read_in_use(Self& self) { static_cast<void>(self.in_use); }
+[[maybe_unused]] void read_idle(Self& self) { static_cast<void>(self.idle); }
+[[maybe_unused]] void read_waiting(Self& self) { static_cast<void>(self.waiting); }
+[[maybe_unused]] void read_time_waited(Self& self) { static_cast<void>(self.time_waited); }
+[[maybe_unused]] void read_closed(Self& self) { static_cast<void>(self.closed); }
+namespace in_Closed {
+namespace of_PoolStatistics_Closed {
+using Self = PoolStatistics::Closed;
+[[maybe_unused]] void make() { static_cast<void>(Self{.stale = {}, .broken = {}, .unclean = {}, .interrupted = {}, .max_age = {}, .max_idle_time = {}, .pool_closed = {}}); }
+[[maybe_unused]] void read_stale(Self& self) { static_cast<void>(self.stale); }
+[[maybe_unused]] void read_broken(Self& self) { static_cast<void>(self.broken); }
+[[maybe_unused]] void read_unclean(Self& self) { static_cast<void>(self.unclean); }
+[[maybe_unused]] void read_interrupted(Self& self) { static_cast<void>(self.interrupted); }
+[[maybe_unused]] void read_max_age(Self& self) { static_cast<void>(self.max_age); }
+[[maybe_unused]] void read_max_idle_time(Self& self) { static_cast<void>(self.max_idle_time); }
+[[maybe_unused]] void read_pool_closed(Self& self) { static_cast<void>(self.pool_closed); }
+}
+}
+}
+[[maybe_unused]] void call_228(const PoolStatistics & a0) { static_cast<void>(to_line(static_cast<decltype(a0)&&>(a0))); }
 namespace of_PoolCore {
 using Self = PoolCore;
 using Slot [[maybe_unused]] = Self::Slot;
 using Connect [[maybe_unused]] = Self::Connect;
 using ReadSqlstate [[maybe_unused]] = Self::ReadSqlstate;
 using Attempt [[maybe_unused]] = Self::Attempt;
+using SessionFunctions [[maybe_unused]] = Self::SessionFunctions;
 namespace in_Slot {
 namespace of_PoolCore_Slot {
 using Self = PoolCore::Slot;
@@ -1998,12 +2120,25 @@ using Self = PoolCore::Slot;
 [[maybe_unused]] void read_endpoint(Self& self) { static_cast<void>(self.endpoint); }
 }
 }
-[[maybe_unused]] void call_226(Monitor & a0, PoolOptions a1, Connect a2, ReadSqlstate a3) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
-[[maybe_unused]] void call_227(Self& self) { static_cast<void>(self.acquire()); }
-[[maybe_unused]] void call_228(Self& self, const Slot & a0, std::string_view a1) { static_cast<void>(self.report_error(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_229(Self& self, const Slot & a0, bool a1) { static_cast<void>(self.release(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_230(Self& self, const Attempt & a0) { static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_231(Self& self) { static_cast<void>(self.close()); }
+namespace in_SessionFunctions {
+namespace of_PoolCore_SessionFunctions {
+using Self = PoolCore::SessionFunctions;
+[[maybe_unused]] void make() { static_cast<void>(Self{.socket = {}, .begin_and_roll_back = {}, .state = {}, .query_value = {}}); }
+[[maybe_unused]] void read_socket(Self& self) { static_cast<void>(self.socket); }
+[[maybe_unused]] void read_begin_and_roll_back(Self& self) { static_cast<void>(self.begin_and_roll_back); }
+[[maybe_unused]] void read_state(Self& self) { static_cast<void>(self.state); }
+[[maybe_unused]] void read_query_value(Self& self) { static_cast<void>(self.query_value); }
+}
+}
+[[maybe_unused]] void call_229(Monitor & a0, PoolOptions a1, Connect a2, ReadSqlstate a3) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_230(Monitor & a0, PoolOptions a1, Connect a2, ReadSqlstate a3, SessionFunctions a4) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3), static_cast<decltype(a4)&&>(a4))); }
+[[maybe_unused]] void call_231(Self& self, const PoolCallOptions & a0) { static_cast<void>(self.acquire()); static_cast<void>(self.acquire(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_232(Self& self, const Slot & a0, std::string_view a1) { static_cast<void>(self.report_error(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_233(Self& self, const Slot & a0, bool a1) { static_cast<void>(self.release(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_234(Self& self, const Attempt & a0, const PoolCallOptions & a1, CommitPosition * a2) { static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.run_transaction(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_235(Self& self, const Slot & a0, CommitPosition * a1) { static_cast<void>(self.prepare_commit(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_236(const Self& self) { static_cast<void>(self.statistics()); }
+[[maybe_unused]] void call_237(Self& self) { static_cast<void>(self.close()); }
 }
 namespace of_PoolClear {
 using Self = PoolClear;
@@ -2020,17 +2155,17 @@ using Self = PoolGuardOptions;
 }
 namespace of_PoolGuard {
 using Self = PoolGuard;
-[[maybe_unused]] void call_232(Monitor & a0, Selector a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_233(Monitor & a0, Selector a1, PoolGuardOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_234(const Self& self, const HostPort & a0) { static_cast<void>(self.generation(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_235(const Self& self, const HostPort & a0, std::uint64_t a1) { static_cast<void>(self.is_current(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_236(Self& self, Callback<void (const PoolClear &)> a0) { static_cast<void>(self.on_clear(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_237(Self& self, const HostPort & a0, std::uint64_t a1, std::string_view a2) { static_cast<void>(self.report_error(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_238(Monitor & a0, Selector a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_239(Monitor & a0, Selector a1, PoolGuardOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_240(const Self& self, const HostPort & a0) { static_cast<void>(self.generation(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_241(const Self& self, const HostPort & a0, std::uint64_t a1) { static_cast<void>(self.is_current(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_242(Self& self, Callback<void (const PoolClear &)> a0) { static_cast<void>(self.on_clear(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_243(Self& self, const HostPort & a0, std::uint64_t a1, std::string_view a2) { static_cast<void>(self.report_error(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 }
 namespace of_Incident {
 using Self = Incident;
 using Step [[maybe_unused]] = Self::Step;
-[[maybe_unused]] void make() { static_cast<void>(Self{.began = {}, .cause = {}, .other_causes = {}, .old_leader = {}, .new_leader = {}, .writes_down = {}, .is_estimate = {}, .has_ended = {}, .two_primaries = {}, .wal_discarded = {}, .explanation = {}, .data = {}, .prevention = {}, .timeline = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.began = {}, .cause = {}, .other_causes = {}, .old_leader = {}, .new_leader = {}, .writes_down = {}, .is_estimate = {}, .has_ended = {}, .two_primaries = {}, .wal_discarded = {}, .explanation = {}, .data = {}, .prevention = {}, .timeline = {}, .summary = {}, .has_leader_changed = {}}); }
 [[maybe_unused]] void read_began(Self& self) { static_cast<void>(self.began); }
 [[maybe_unused]] void read_cause(Self& self) { static_cast<void>(self.cause); }
 [[maybe_unused]] void read_other_causes(Self& self) { static_cast<void>(self.other_causes); }
@@ -2045,6 +2180,8 @@ using Step [[maybe_unused]] = Self::Step;
 [[maybe_unused]] void read_data(Self& self) { static_cast<void>(self.data); }
 [[maybe_unused]] void read_prevention(Self& self) { static_cast<void>(self.prevention); }
 [[maybe_unused]] void read_timeline(Self& self) { static_cast<void>(self.timeline); }
+[[maybe_unused]] void read_summary(Self& self) { static_cast<void>(self.summary); }
+[[maybe_unused]] void read_has_leader_changed(Self& self) { static_cast<void>(self.has_leader_changed); }
 namespace in_Step {
 namespace of_Incident_Step {
 using Self = Incident::Step;
@@ -2057,15 +2194,26 @@ using Self = Incident::Step;
 }
 }
 }
+namespace of_LogCoverage {
+using Self = LogCoverage;
+[[maybe_unused]] void make() { static_cast<void>(Self{.member = {}, .program = {}, .level = {}, .period = {}, .lines_not_understood = {}}); }
+[[maybe_unused]] void read_member(Self& self) { static_cast<void>(self.member); }
+[[maybe_unused]] void read_program(Self& self) { static_cast<void>(self.program); }
+[[maybe_unused]] void read_level(Self& self) { static_cast<void>(self.level); }
+[[maybe_unused]] void read_period(Self& self) { static_cast<void>(self.period); }
+[[maybe_unused]] void read_lines_not_understood(Self& self) { static_cast<void>(self.lines_not_understood); }
+}
 namespace of_PostmortemReport {
 using Self = PostmortemReport;
-[[maybe_unused]] void make() { static_cast<void>(Self{.incidents = {}, .members = {}, .covered = {}, .is_utc = {}, .notes = {}, .unread = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.incidents = {}, .members = {}, .covered = {}, .is_utc = {}, .notes = {}, .unread = {}, .logs = {}, .missing = {}}); }
 [[maybe_unused]] void read_incidents(Self& self) { static_cast<void>(self.incidents); }
 [[maybe_unused]] void read_members(Self& self) { static_cast<void>(self.members); }
 [[maybe_unused]] void read_covered(Self& self) { static_cast<void>(self.covered); }
 [[maybe_unused]] void read_is_utc(Self& self) { static_cast<void>(self.is_utc); }
 [[maybe_unused]] void read_notes(Self& self) { static_cast<void>(self.notes); }
 [[maybe_unused]] void read_unread(Self& self) { static_cast<void>(self.unread); }
+[[maybe_unused]] void read_logs(Self& self) { static_cast<void>(self.logs); }
+[[maybe_unused]] void read_missing(Self& self) { static_cast<void>(self.missing); }
 }
 namespace of_PostmortemOptions {
 using Self = PostmortemOptions;
@@ -2076,7 +2224,7 @@ using Self = PostmortemOptions;
 [[maybe_unused]] void read_since(Self& self) { static_cast<void>(self.since); }
 [[maybe_unused]] void read_until(Self& self) { static_cast<void>(self.until); }
 }
-[[maybe_unused]] void call_238(const PostmortemOptions & a0) { static_cast<void>(run_postmortem(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_244(const PostmortemOptions & a0) { static_cast<void>(run_postmortem(static_cast<decltype(a0)&&>(a0))); }
 namespace of_SimulatedStore {
 [[maybe_unused]] constexpr auto etcd2_ = SimulatedStore::etcd2;
 [[maybe_unused]] constexpr auto etcd3_ = SimulatedStore::etcd3;
@@ -2090,8 +2238,8 @@ namespace of_SimulatedMember {
 using Self = SimulatedMember;
 [[maybe_unused]] void read_name(Self& self) { static_cast<void>(self.name); }
 [[maybe_unused]] void read_tags(Self& self) { static_cast<void>(self.tags); }
-[[maybe_unused]] void call_239(const char * a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_240(std::string a0, Value a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_245(const char * a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_246(std::string a0, Value a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 }
 namespace of_SimulatedTimings {
 using Self = SimulatedTimings;
@@ -2157,22 +2305,22 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto endless_body_ = Fault::Kind::endless_body;
 [[maybe_unused]] constexpr auto many_headers_ = Fault::Kind::many_headers;
 }
-[[maybe_unused]] void call_241() { static_cast<void>(Self::refuse()); }
-[[maybe_unused]] void call_242() { static_cast<void>(Self::silent()); }
-[[maybe_unused]] void call_243() { static_cast<void>(Self::reset_on_accept()); }
-[[maybe_unused]] void call_244() { static_cast<void>(Self::reset_after_request()); }
-[[maybe_unused]] void call_245() { static_cast<void>(Self::empty_reply()); }
-[[maybe_unused]] void call_246(std::size_t a0, std::chrono::milliseconds a1) { static_cast<void>(Self::slow(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_247(std::size_t a0) { static_cast<void>(Self::stall(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_248(std::size_t a0) { static_cast<void>(Self::truncate(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_249(std::size_t a0) { static_cast<void>(Self::reset_within(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_250() { static_cast<void>(Self::garbage()); }
-[[maybe_unused]] void call_251() { static_cast<void>(Self::double_response()); }
-[[maybe_unused]] void call_252() { static_cast<void>(Self::endless_head()); }
-[[maybe_unused]] void call_253() { static_cast<void>(Self::endless_body()); }
-[[maybe_unused]] void call_254(std::size_t a0) { static_cast<void>(Self::many_headers()); static_cast<void>(Self::many_headers(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_255(const Self& self, std::string_view a0) { static_cast<void>(self.on(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_256(const Self& self) { static_cast<void>(self.once()); }
+[[maybe_unused]] void call_247() { static_cast<void>(Self::refuse()); }
+[[maybe_unused]] void call_248() { static_cast<void>(Self::silent()); }
+[[maybe_unused]] void call_249() { static_cast<void>(Self::reset_on_accept()); }
+[[maybe_unused]] void call_250() { static_cast<void>(Self::reset_after_request()); }
+[[maybe_unused]] void call_251() { static_cast<void>(Self::empty_reply()); }
+[[maybe_unused]] void call_252(std::size_t a0, std::chrono::milliseconds a1) { static_cast<void>(Self::slow(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_253(std::size_t a0) { static_cast<void>(Self::stall(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_254(std::size_t a0) { static_cast<void>(Self::truncate(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_255(std::size_t a0) { static_cast<void>(Self::reset_within(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_256() { static_cast<void>(Self::garbage()); }
+[[maybe_unused]] void call_257() { static_cast<void>(Self::double_response()); }
+[[maybe_unused]] void call_258() { static_cast<void>(Self::endless_head()); }
+[[maybe_unused]] void call_259() { static_cast<void>(Self::endless_body()); }
+[[maybe_unused]] void call_260(std::size_t a0) { static_cast<void>(Self::many_headers()); static_cast<void>(Self::many_headers(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_261(const Self& self, std::string_view a0) { static_cast<void>(self.on(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_262(const Self& self) { static_cast<void>(self.once()); }
 }
 namespace of_SimulatedTls {
 [[maybe_unused]] constexpr auto off_ = SimulatedTls::off;
@@ -2193,62 +2341,62 @@ using Self = Simulator::Options;
 [[maybe_unused]] void read_time_scale(Self& self) { static_cast<void>(self.time_scale); }
 }
 }
-[[maybe_unused]] void call_257() { static_cast<void>(Self()); }
-[[maybe_unused]] void call_258(Options a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_259() { static_cast<void>(Self::versions()); }
-[[maybe_unused]] void call_260(std::string_view a0) { static_cast<void>(Self::is_verified(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_261(Self& self, SimulatedCluster a0) { static_cast<void>(self.add_cluster(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_262(Self& self, SimulatedMember a0, std::string_view a1) { static_cast<void>(self.add_member(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.add_member(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_263(const Self& self, std::string_view a0) { static_cast<void>(self.api(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_264(const Self& self, std::string_view a0) { static_cast<void>(self.postgres(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_265(const Self& self) { static_cast<void>(self.etcd()); }
-[[maybe_unused]] void call_266(const Self& self, std::string_view a0) { static_cast<void>(self.leader()); static_cast<void>(self.leader(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_267(const Self& self, std::string_view a0) { static_cast<void>(self.traffic(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_268(const Self& self) { static_cast<void>(self.etcd_traffic()); }
-[[maybe_unused]] void call_269(Self& self, std::string_view a0) { static_cast<void>(self.kill(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_270(Self& self, std::string_view a0) { static_cast<void>(self.start(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_271(Self& self, std::string_view a0) { static_cast<void>(self.promote(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_272(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.silence(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.silence(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_273(Self& self, std::string_view a0, const Fault & a1) { static_cast<void>(self.fault(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_274(Self& self, const Fault & a0) { static_cast<void>(self.fault_etcd(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_275(Self& self, std::string_view a0) { static_cast<void>(self.clear_fault(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_276(Self& self) { static_cast<void>(self.clear_etcd_fault()); }
-[[maybe_unused]] void call_277(Self& self, std::string_view a0, SimulatedTls a1) { static_cast<void>(self.tls(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_278(Self& self, SimulatedTls a0) { static_cast<void>(self.tls_etcd(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_279(const Self& self) { static_cast<void>(self.ca_certificate()); }
-[[maybe_unused]] void call_280(Self& self) { static_cast<void>(self.silent_name_server()); }
-[[maybe_unused]] void call_281(Self& self, std::string_view a0) { static_cast<void>(self.stop_postgres(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_282(Self& self, std::string_view a0, std::uint64_t a1, std::uint64_t a2) { static_cast<void>(self.lag(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.lag(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_283(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.pause_replay(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.pause_replay(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_284(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.stall_replication(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.stall_replication(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_285(Self& self, std::uint64_t a0, std::string_view a1) { static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_286(Self& self, SimulatedSync a0, std::string_view a1) { static_cast<void>(self.sync_mode(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.sync_mode(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_287(Self& self, std::string_view a0, Value a1) { static_cast<void>(self.tags(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_288(Self& self, bool a0, std::string_view a1) { static_cast<void>(self.maintenance()); static_cast<void>(self.maintenance(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.maintenance(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_289(Self& self, std::string_view a0) { static_cast<void>(self.crash_postgres(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_290(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.hang_postgres(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.hang_postgres(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_291(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.fail_starts(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.fail_starts(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_292(Self& self, std::string_view a0) { static_cast<void>(self.partition(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_293(Self& self, std::string_view a0) { static_cast<void>(self.heal(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_294(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.hang(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.hang(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_295(Self& self, unsigned int a0, std::string_view a1) { static_cast<void>(self.conflict()); static_cast<void>(self.conflict(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.conflict(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_296(Self& self, std::string_view a0, std::string_view a1, std::string_view a2, std::string_view a3) { static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
-[[maybe_unused]] void call_297(Self& self, std::string_view a0, std::int64_t a1) { static_cast<void>(self.lag_rate(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_298(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.advance(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_299(Self& self, double a0) { static_cast<void>(self.run_real_time()); static_cast<void>(self.run_real_time(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_300(Self& self) { static_cast<void>(self.stop_time()); }
-[[maybe_unused]] void call_301(const Self& self) { static_cast<void>(self.now()); }
-[[maybe_unused]] void call_302(Self& self, const std::function<bool ()> & a0, std::chrono::milliseconds a1) { static_cast<void>(self.wait_until(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.wait_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_303(Self& self) { static_cast<void>(self.expire()); }
-[[maybe_unused]] void call_304(Self& self, bool a0) { static_cast<void>(self.etcd_quorum(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_305(Self& self) { static_cast<void>(self.compact_etcd()); }
-[[maybe_unused]] void call_306(Self& self, std::string_view a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.require_etcd_login(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.require_etcd_login(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_307(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.etcd_login_time(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_308(Self& self) { static_cast<void>(self.forget_etcd_tokens()); }
-[[maybe_unused]] void call_309(Self& self) { static_cast<void>(self.cut_etcd_watches()); }
-[[maybe_unused]] void call_310(Self& self, std::string_view a0, std::string_view a1) { static_cast<void>(self.register_in_etcd(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.register_in_etcd(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_311(Self& self, SimulatedStore a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.put(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_312(Self& self, SimulatedStore a0, std::string_view a1) { static_cast<void>(self.remove(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_263() { static_cast<void>(Self()); }
+[[maybe_unused]] void call_264(Options a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_265() { static_cast<void>(Self::versions()); }
+[[maybe_unused]] void call_266(std::string_view a0) { static_cast<void>(Self::is_verified(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_267(Self& self, SimulatedCluster a0) { static_cast<void>(self.add_cluster(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_268(Self& self, SimulatedMember a0, std::string_view a1) { static_cast<void>(self.add_member(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.add_member(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_269(const Self& self, std::string_view a0) { static_cast<void>(self.api(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_270(const Self& self, std::string_view a0) { static_cast<void>(self.postgres(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_271(const Self& self) { static_cast<void>(self.etcd()); }
+[[maybe_unused]] void call_272(const Self& self, std::string_view a0) { static_cast<void>(self.leader()); static_cast<void>(self.leader(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_273(const Self& self, std::string_view a0) { static_cast<void>(self.traffic(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_274(const Self& self) { static_cast<void>(self.etcd_traffic()); }
+[[maybe_unused]] void call_275(Self& self, std::string_view a0) { static_cast<void>(self.kill(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_276(Self& self, std::string_view a0) { static_cast<void>(self.start(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_277(Self& self, std::string_view a0) { static_cast<void>(self.promote(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_278(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.silence(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.silence(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_279(Self& self, std::string_view a0, const Fault & a1) { static_cast<void>(self.fault(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_280(Self& self, const Fault & a0) { static_cast<void>(self.fault_etcd(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_281(Self& self, std::string_view a0) { static_cast<void>(self.clear_fault(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_282(Self& self) { static_cast<void>(self.clear_etcd_fault()); }
+[[maybe_unused]] void call_283(Self& self, std::string_view a0, SimulatedTls a1) { static_cast<void>(self.tls(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_284(Self& self, SimulatedTls a0) { static_cast<void>(self.tls_etcd(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_285(const Self& self) { static_cast<void>(self.ca_certificate()); }
+[[maybe_unused]] void call_286(Self& self) { static_cast<void>(self.silent_name_server()); }
+[[maybe_unused]] void call_287(Self& self, std::string_view a0) { static_cast<void>(self.stop_postgres(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_288(Self& self, std::string_view a0, std::uint64_t a1, std::uint64_t a2) { static_cast<void>(self.lag(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.lag(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_289(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.pause_replay(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.pause_replay(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_290(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.stall_replication(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.stall_replication(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_291(Self& self, std::uint64_t a0, std::string_view a1) { static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_292(Self& self, SimulatedSync a0, std::string_view a1) { static_cast<void>(self.sync_mode(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.sync_mode(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_293(Self& self, std::string_view a0, Value a1) { static_cast<void>(self.tags(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_294(Self& self, bool a0, std::string_view a1) { static_cast<void>(self.maintenance()); static_cast<void>(self.maintenance(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.maintenance(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_295(Self& self, std::string_view a0) { static_cast<void>(self.crash_postgres(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_296(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.hang_postgres(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.hang_postgres(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_297(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.fail_starts(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.fail_starts(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_298(Self& self, std::string_view a0) { static_cast<void>(self.partition(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_299(Self& self, std::string_view a0) { static_cast<void>(self.heal(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_300(Self& self, std::string_view a0, bool a1) { static_cast<void>(self.hang(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.hang(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_301(Self& self, unsigned int a0, std::string_view a1) { static_cast<void>(self.conflict()); static_cast<void>(self.conflict(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.conflict(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_302(Self& self, std::string_view a0, std::string_view a1, std::string_view a2, std::string_view a3) { static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); static_cast<void>(self.pending_restart(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_303(Self& self, std::string_view a0, std::int64_t a1) { static_cast<void>(self.lag_rate(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_304(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.advance(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_305(Self& self, double a0) { static_cast<void>(self.run_real_time()); static_cast<void>(self.run_real_time(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_306(Self& self) { static_cast<void>(self.stop_time()); }
+[[maybe_unused]] void call_307(const Self& self) { static_cast<void>(self.now()); }
+[[maybe_unused]] void call_308(Self& self, const std::function<bool ()> & a0, std::chrono::milliseconds a1) { static_cast<void>(self.wait_until(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.wait_until(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_309(Self& self) { static_cast<void>(self.expire()); }
+[[maybe_unused]] void call_310(Self& self, bool a0) { static_cast<void>(self.etcd_quorum(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_311(Self& self) { static_cast<void>(self.compact_etcd()); }
+[[maybe_unused]] void call_312(Self& self, std::string_view a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.require_etcd_login(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.require_etcd_login(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_313(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.etcd_login_time(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_314(Self& self) { static_cast<void>(self.forget_etcd_tokens()); }
+[[maybe_unused]] void call_315(Self& self) { static_cast<void>(self.cut_etcd_watches()); }
+[[maybe_unused]] void call_316(Self& self, std::string_view a0, std::string_view a1) { static_cast<void>(self.register_in_etcd(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.register_in_etcd(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_317(Self& self, SimulatedStore a0, std::string_view a1, std::string_view a2) { static_cast<void>(self.put(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_318(Self& self, SimulatedStore a0, std::string_view a1) { static_cast<void>(self.remove(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
 }
 namespace of_KeyChange {
 using Self = KeyChange;
@@ -2260,7 +2408,7 @@ using Self = KeyChange;
 namespace of_StoreEvent {
 using Self = StoreEvent;
 using Kind [[maybe_unused]] = Self::Kind;
-[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .scope = {}, .group = {}, .cluster = {}, .changes = {}, .revision = {}, .endpoint = {}, .error = {}}); }
+[[maybe_unused]] void make() { static_cast<void>(Self{.kind = {}, .scope = {}, .group = {}, .cluster = {}, .changes = {}, .revision = {}, .endpoint = {}, .error = {}, .problems = {}}); }
 [[maybe_unused]] void read_kind(Self& self) { static_cast<void>(self.kind); }
 [[maybe_unused]] void read_scope(Self& self) { static_cast<void>(self.scope); }
 [[maybe_unused]] void read_group(Self& self) { static_cast<void>(self.group); }
@@ -2269,6 +2417,7 @@ using Kind [[maybe_unused]] = Self::Kind;
 [[maybe_unused]] void read_revision(Self& self) { static_cast<void>(self.revision); }
 [[maybe_unused]] void read_endpoint(Self& self) { static_cast<void>(self.endpoint); }
 [[maybe_unused]] void read_error(Self& self) { static_cast<void>(self.error); }
+[[maybe_unused]] void read_problems(Self& self) { static_cast<void>(self.problems); }
 namespace in_Kind {
 [[maybe_unused]] constexpr auto connected_ = StoreEvent::Kind::connected;
 [[maybe_unused]] constexpr auto lost_ = StoreEvent::Kind::lost;
@@ -2279,7 +2428,7 @@ namespace in_Kind {
 [[maybe_unused]] constexpr auto ended_ = StoreEvent::Kind::ended;
 }
 }
-[[maybe_unused]] void call_313(StoreEvent::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_319(StoreEvent::Kind a0) { static_cast<void>(to_string(static_cast<decltype(a0)&&>(a0))); }
 namespace of_WatchOptions {
 using Self = WatchOptions;
 [[maybe_unused]] void make() { static_cast<void>(Self{.raw = {}, .silence = {}}); }
@@ -2295,20 +2444,20 @@ using Self = StoreOptions;
 }
 namespace of_Store {
 using Self = Store;
-[[maybe_unused]] void call_314(Seeds a0, StoreOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_315(Runtime & a0, Seeds a1, StoreOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_316(Store && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_317(const Self& self, std::string_view a0, std::optional<int> a1) { static_cast<void>(self.path(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.path(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_318(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.clusters(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.clusters(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_319(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.snapshot(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.snapshot(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_320(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.fleet()); static_cast<void>(self.fleet(static_cast<decltype(a0)&&>(a0))); }
-[[maybe_unused]] void call_321(Self& self, StoreWrite a0, std::chrono::milliseconds a1) { static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_322(Self& self, std::string_view a0, std::optional<int> a1, std::chrono::milliseconds a2) { static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_323(Self& self, std::string_view a0, std::chrono::milliseconds a1, Callback<void (Result<std::vector<Cluster>>)> a2) { static_cast<void>(self.start_clusters(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_324(Self& self, std::chrono::milliseconds a0, Callback<void (Result<Fleet>)> a1) { static_cast<void>(self.start_fleet(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
-[[maybe_unused]] void call_325(Self& self, StoreWrite a0, std::chrono::milliseconds a1, Callback<void (Result<StoreOutcome>)> a2) { static_cast<void>(self.start_write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
-[[maybe_unused]] void call_326(Self& self, std::string_view a0, std::optional<int> a1, std::chrono::milliseconds a2, Callback<void (Result<StoreOutcome>)> a3) { static_cast<void>(self.start_remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
-[[maybe_unused]] void call_327(Self& self, std::string_view a0, WatchOptions a1, Callback<void (const StoreEvent &)> a2) { static_cast<void>(self.start_watch(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_320(Seeds a0, StoreOptions a1) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_321(Runtime & a0, Seeds a1, StoreOptions a2) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(Self(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_322(Store && a0) { static_cast<void>(Self(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_323(const Self& self, std::string_view a0, std::optional<int> a1) { static_cast<void>(self.path(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.path(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_324(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.clusters(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.clusters(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_325(Self& self, std::string_view a0, std::chrono::milliseconds a1) { static_cast<void>(self.snapshot(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.snapshot(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_326(Self& self, std::chrono::milliseconds a0) { static_cast<void>(self.fleet()); static_cast<void>(self.fleet(static_cast<decltype(a0)&&>(a0))); }
+[[maybe_unused]] void call_327(Self& self, StoreWrite a0, std::chrono::milliseconds a1) { static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_328(Self& self, std::string_view a0, std::optional<int> a1, std::chrono::milliseconds a2) { static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0))); static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); static_cast<void>(self.remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_329(Self& self, std::string_view a0, std::chrono::milliseconds a1, Callback<void (Result<std::vector<Cluster>>)> a2) { static_cast<void>(self.start_clusters(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_330(Self& self, std::chrono::milliseconds a0, Callback<void (Result<Fleet>)> a1) { static_cast<void>(self.start_fleet(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1))); }
+[[maybe_unused]] void call_331(Self& self, StoreWrite a0, std::chrono::milliseconds a1, Callback<void (Result<StoreOutcome>)> a2) { static_cast<void>(self.start_write(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
+[[maybe_unused]] void call_332(Self& self, std::string_view a0, std::optional<int> a1, std::chrono::milliseconds a2, Callback<void (Result<StoreOutcome>)> a3) { static_cast<void>(self.start_remove_cluster(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2), static_cast<decltype(a3)&&>(a3))); }
+[[maybe_unused]] void call_333(Self& self, std::string_view a0, WatchOptions a1, Callback<void (const StoreEvent &)> a2) { static_cast<void>(self.start_watch(static_cast<decltype(a0)&&>(a0), static_cast<decltype(a1)&&>(a1), static_cast<decltype(a2)&&>(a2))); }
 }
 
 }  // namespace
