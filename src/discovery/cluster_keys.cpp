@@ -5,15 +5,6 @@
 #include <algorithm>
 
 namespace patroni::discovery {
-namespace {
-
-/// Patroni ignores groups with leading zeros, such as "01".
-std::optional<int> group_number(std::string_view part) {
-    const bool plain = part == "0" || !(part.starts_with('0') || part.starts_with('-'));
-    return plain ? parse_integer<int>(part) : std::nullopt;
-}
-
-}  // namespace
 
 std::string dcs_prefix(std::string_view name_space, std::string_view scope) {
     // As Patroni does, several slashes count as one.

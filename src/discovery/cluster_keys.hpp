@@ -1,27 +1,16 @@
 #pragma once
 
+#include "base/cluster_name.hpp"
 #include "codec/cluster_decoder.hpp"
 
 #include <patroni/cluster.hpp>
 
-#include <compare>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace patroni::discovery {
-
-/// The keys of a cluster are below /NAMESPACE/SCOPE/. With Citus (since Patroni 3.0.0) each group
-/// is a cluster of its own, below /NAMESPACE/SCOPE/GROUP/.
-struct ClusterName {
-    std::string scope;
-    std::optional<int> group;
-
-    /// "demo" or "demo/0".
-    std::string text() const { return group ? scope + "/" + std::to_string(*group) : scope; }
-    friend auto operator<=>(const ClusterName&, const ClusterName&) = default;
-};
 
 /// `relative` is the key below the path of the cluster, such as "members/pg1". It points into the
 /// argument of locate().
