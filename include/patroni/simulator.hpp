@@ -70,6 +70,8 @@ struct SimulatedCluster {
     std::string rest_user = {};
     std::string rest_password = {};
     SimulatedTimings timings = {};
+    /// Empty: it is derived from the scope. Two clusters with one scope need two Simulators.
+    std::string system_identifier = {};
 };
 
 /// How simulated time passes. `manual`: only with `Simulator::advance`, so tests do not depend on

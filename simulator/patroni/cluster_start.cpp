@@ -61,7 +61,8 @@ ClusterState make_cluster(const SimulatedCluster& options, WallTime now) {
         cluster.authorization = basic_authorization(options.rest_user, options.rest_password);
     }
     cluster.config = first_config(cluster);
-    cluster.system_identifier = system_identifier(options.scope);
+    cluster.system_identifier = options.system_identifier.empty() ? system_identifier(options.scope)
+                                                                  : options.system_identifier;
     for (const SimulatedMember& wanted : options.members) {
         MemberState member = new_member(cluster, wanted, now);
         const bool first = cluster.members.empty();
