@@ -116,6 +116,16 @@ struct PublishedMember {
     std::string alias = {};
 };
 
+/// What still names a member that the source no longer lists.
+enum class NamedIn {
+    leader_key,  ///< It holds the leader lock.
+    sync_key,    ///< Commits can be waiting for it.
+    status_key,  ///< Only its replication slot is named.
+    other_key,   ///< The key `failsafe` or `history` in the DCS.
+    history,     ///< `GET /history` of another member.
+    memory,      ///< Only this client has seen it earlier; see `Client::forget`.
+};
+
 /// A member without a member key that is still named elsewhere. Its key has expired or was removed.
 struct GoneMember {
     std::string name;
@@ -129,7 +139,8 @@ struct GoneMember {
     std::optional<bool> postgres_listens = {};
     /// Internal: the IP addresses of the host in `postgres`, if the port was checked.
     std::vector<std::string> postgres_addresses = {};
-    bool postgres_refuses_logins = false;  ///< It listens, but is shutting down or starting.
+    bool postgres_refuses_logins = false;   ///< It listens, but is shutting down or starting.
+    NamedIn named_in = NamedIn::other_key;  ///< What `named_by` describes.
 };
 
 /// The response to `GetCluster`: `GET /cluster` of one member (Patroni >= 1.6.1). The member reads

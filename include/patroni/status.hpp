@@ -131,6 +131,7 @@ struct MemberHealth {
     bool postgres_refuses_logins = false;
     /// Its name in Patroni, which differs from `name` with registrator. Empty if it is unknown.
     std::string patroni_name = {};
+    NamedIn named_in = NamedIn::other_key;  ///< For a missing member: what `named_by` describes.
 
     /// True if `reasons` has this constant of `problem_kind`.
     bool has_reason(std::string_view reason) const noexcept;

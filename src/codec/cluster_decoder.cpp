@@ -197,16 +197,16 @@ private:
     void find_gone_members() {
         GoneMembers gone(cluster_.members, cluster_.path);
         if (cluster_.leader) {
-            gone.add(*cluster_.leader, "leader");
+            gone.add(*cluster_.leader, "leader", NamedIn::leader_key);
         }
         if (sync_) {
-            gone.add(sync_->leader, "sync");
+            gone.add(sync_->leader, "sync", NamedIn::sync_key);
             for (const std::string& name : sync_->standbys) {
-                gone.add(name, "sync");
+                gone.add(name, "sync", NamedIn::sync_key);
             }
         }
         for (auto& [name, api] : read("failsafe", &read_failsafe)) {
-            gone.add(name, "failsafe", api);
+            gone.add(name, "failsafe", NamedIn::other_key, api);
             cluster_.failsafe.push_back(name);
         }
         const auto history = read("history", &read_history).entries;
@@ -215,13 +215,13 @@ private:
         }
         cluster_.promoted_at = history.empty() ? std::nullopt : time_of(history.back());
         if (!history.empty() && history.back().new_leader) {
-            gone.add(*history.back().new_leader, "history");
+            gone.add(*history.back().new_leader, "history", NamedIn::other_key);
         }
         for (const std::string& name : recent_leaders(history, cluster_.leader, wall_now())) {
-            gone.add(name, "history");
+            gone.add(name, "history", NamedIn::other_key);
         }
         for (const std::string& slot : status_.retain_slots) {
-            gone.add_slot(slot, "status");
+            gone.add_slot(slot);
         }
         cluster_.gone = std::move(gone).members();
         // The very first leader is in no history entry and had no predecessor.

@@ -14,10 +14,6 @@ namespace {
 
 constexpr std::chrono::hours k_lately{1};
 
-bool is_named_by(const GoneMember& member, std::string_view key) {
-    return member.named_by.ends_with('/' + std::string(key));
-}
-
 bool has_recent_change(const std::vector<HistoryEntry>& history, WallTime now) {
     const auto changed = history.empty() ? std::nullopt : time_of(history.back());
     return changed && now - *changed <= k_lately;
@@ -87,7 +83,8 @@ void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntr
                                      .named_by = "GET /history",
                                      .api = {},
                                      .postgres = {},
-                                     .may_have_led = true});
+                                     .may_have_led = true,
+                                     .named_in = NamedIn::history});
         }
     }
 }
@@ -104,12 +101,12 @@ void add_vanished(std::vector<GoneMember>& gone, const DiscoveredMember& before,
     const std::string slot = slot_name_from_member_name(*before.name);
     auto member = std::ranges::find_if(gone, [&](const GoneMember& one) {
         return equals_ignoring_case(one.name, *before.name) ||
-               (is_named_by(one, "status") && one.name == slot);
+               (one.named_in == NamedIn::status_key && one.name == slot);
     });
     if (before.is_forgotten) {
         // Commits or a failover can be waiting for the member that these keys name.
-        if (member != gone.end() && !is_named_by(*member, "leader") &&
-            !is_named_by(*member, "sync")) {
+        if (member != gone.end() && member->named_in != NamedIn::leader_key &&
+            member->named_in != NamedIn::sync_key) {
             gone.erase(member);
         }
         return;
@@ -119,7 +116,8 @@ void add_vanished(std::vector<GoneMember>& gone, const DiscoveredMember& before,
                         .named_by = "an earlier run",
                         .api = {},
                         .postgres = {},
-                        .may_have_led = before.led_by == before.name});
+                        .may_have_led = before.led_by == before.name,
+                        .named_in = NamedIn::memory});
         member = std::prev(gone.end());
     } else if (leader && before.led_by == *leader && before.name != leader) {
         member->may_have_led = false;
@@ -141,7 +139,8 @@ GoneMembers::GoneMembers(const std::vector<PublishedMember>& members, std::strin
     }
 }
 
-void GoneMembers::add(std::string_view name, std::string_view key, std::optional<Origin> api) {
+void GoneMembers::add(std::string_view name, std::string_view key, NamedIn place,
+                      std::optional<Origin> api) {
     std::string lower = to_lower(name);
     if (name.empty() || known_.contains(lower)) {
         return;
@@ -152,6 +151,7 @@ void GoneMembers::add(std::string_view name, std::string_view key, std::optional
         // `retain_slots` can name its slot later.
         member.name = name;
         member.named_by = path_ + std::string(key);
+        member.named_in = place;
         known_slots_.insert(slot_name_from_member_name(name));
     }
     // Only `failsafe` has addresses, and it comes later.
@@ -160,9 +160,9 @@ void GoneMembers::add(std::string_view name, std::string_view key, std::optional
     }
 }
 
-void GoneMembers::add_slot(std::string_view slot, std::string_view key) {
+void GoneMembers::add_slot(std::string_view slot) {
     if (!known_slots_.contains(slot)) {
-        add(slot, key);
+        add(slot, "status", NamedIn::status_key);
     }
 }
 

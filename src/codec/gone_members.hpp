@@ -20,6 +20,11 @@ namespace patroni::codec {
 /// Returns when the promotion was; nullopt if Patroni has not recorded it.
 std::optional<WallTime> time_of(const HistoryEntry& entry);
 
+/// True if a key of the DCS names the member.
+constexpr bool is_key(NamedIn place) {
+    return place != NamedIn::history && place != NamedIn::memory;
+}
+
 struct FormerLeaders {
     std::set<std::string> names;
     /// The history names neither the first leader of a cluster, nor any before Patroni 2.1.1.
@@ -71,10 +76,11 @@ class GoneMembers {
 public:
     GoneMembers(const std::vector<PublishedMember>& members, std::string path);
 
-    void add(std::string_view name, std::string_view key, std::optional<Origin> api = {});
+    void add(std::string_view name, std::string_view key, NamedIn place,
+             std::optional<Origin> api = {});
     /// Adds a member by its replication slot. If the member's name is unknown, the slot's name is
     /// used.
-    void add_slot(std::string_view slot, std::string_view key);
+    void add_slot(std::string_view slot);
 
     /// Sorted by name.
     std::vector<GoneMember> members() &&;

@@ -295,7 +295,7 @@ void save_known_members(const Seeds& source, const StatusReport& report,
         for (const auto& member : cluster.members) {
             // A member that is only known from this cache is not new.
             if (member.role != Role::gone ||
-                (member.discovered.api && member.named_by.starts_with('/'))) {
+                (member.discovered.api && codec::is_key(member.named_in))) {
                 members.push_back({.name = member.name,
                                    .scope = cluster.scope,
                                    .api = member.discovered.api,

@@ -280,7 +280,7 @@ void MemberPoll::remember_members() {
     for (const auto& [scope, cluster] : discovery_.clusters) {
         request_.known->configs[scope] = cluster.config;
         for (const GoneMember& gone : cluster.gone) {
-            if (gone.api && gone.named_by.starts_with('/')) {
+            if (gone.api && codec::is_key(gone.named_in)) {
                 members.push_back({.name = gone.name,
                                    .scope = scope,
                                    .api = gone.api,

@@ -145,6 +145,7 @@ MemberHealth describe_gone(const GoneMember& gone, const std::string& scope,
     row.role_source = published.source();
     row.holds_lock = published.lock_holder() == gone.name;
     row.named_by = gone.named_by;
+    row.named_in = gone.named_in;
     row.postgres_listens = gone.postgres_listens;
     row.postgres_refuses_logins = gone.postgres_refuses_logins;
     row.postgres_addresses = gone.postgres_addresses;
@@ -157,7 +158,8 @@ MemberHealth describe_missing_container(const DiscoveredMember& container,
     const GoneMember gone{.name = container.display_name(),
                           .named_by = "an earlier run",
                           .api = container.api,
-                          .postgres = container.postgres};
+                          .postgres = container.postgres,
+                          .named_in = NamedIn::memory};
     MemberHealth row = describe_gone(gone, container.scope.value_or(""), published);
     row.discovered.alias = row.name;
     return row;

@@ -230,7 +230,8 @@ private:
                                      .named_by = "an earlier run",
                                      .api = member.api,
                                      .postgres = member.postgres,
-                                     .may_have_led = member.led_by == *member.name});
+                                     .may_have_led = member.led_by == *member.name,
+                                     .named_in = NamedIn::memory});
         }
         gone->postgres_listens = observation.postgres_listens;
         gone->postgres_refuses_logins = observation.postgres_refuses_logins;

@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
+#include "codec/gone_members.hpp"
 #include "patctl/render/words.hpp"
 
 #include <vector>
@@ -28,7 +29,7 @@ std::string removal_hints(const ClusterStatus& cluster, const StatusStyle& style
     std::string hints;
     for (const MemberHealth& gone : cluster.members) {
         if (gone.role == patroni::Role::gone && !gone.may_have_led &&
-            !gone.named_by.starts_with('/')) {
+            !patroni::codec::is_key(gone.named_in)) {
             hints += "Only if you have removed " + safe(gone.name) + " for good: patctl status" +
                      safe(style.source) + " " + patroni::shell_word(cluster.scope) + " --forget " +
                      patroni::shell_word(gone.name) + "\n";

@@ -3,6 +3,7 @@
 #include "base/byte_size.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "codec/gone_members.hpp"
 #include "codec/pod_text.hpp"
 #include "settings/member_tags.hpp"
 #include "topology/lag.hpp"
@@ -63,7 +64,7 @@ public:
                        "container or its registrator has stopped, or the member was removed");
         } else if (member_.role == Role::gone) {
             add_reason(problem_kind::gone,
-                       member_.named_by.starts_with('/')
+                       codec::is_key(member_.named_in)
                            ? "its member key has expired (" + member_.named_by +
                                  " still lists it): Patroni there is stopped or hung"
                            : "was in the DCS within the last day, and is not there now: "

@@ -98,7 +98,12 @@ DiscoveredMember seen_as(const std::string& name) {
 }
 
 GoneMember named_by(const std::string& name, const std::string& key) {
-    return {.name = name, .named_by = "/service/demo/" + key, .api = {}, .postgres = {}};
+    const std::map<std::string, NamedIn> places{{"status", NamedIn::status_key},
+                                                {"sync", NamedIn::sync_key},
+                                                {"history", NamedIn::other_key},
+                                                {"failsafe", NamedIn::other_key}};
+    return {
+        .name = name, .named_by = "/service/demo/" + key, .api = {}, .named_in = places.at(key)};
 }
 
 TEST(VanishedMembers, SlotBelongsToTheSameMember) {
