@@ -46,8 +46,8 @@ struct ClientOptions {
     /// the members that have not responded, or the endpoint of the source.
     std::function<void(const std::vector<std::string>&)> on_waiting = {};
     std::chrono::milliseconds waiting_after{300};  ///< The delay of `on_waiting`.
-    /// Members found earlier, for example by the last run of the program. `status` queries them if
-    /// the source does not respond. The client itself remembers the members that it finds.
+    /// The result of `Client::known` in the last run of the program. `status` queries these members
+    /// if the source does not respond, and reports those that it no longer lists.
     Discovery known = {};
     /// If true, `status` names members from registrator as Patroni and `Operations` do. Otherwise
     /// they have the names of their containers.
@@ -113,6 +113,17 @@ public:
     /// Returns how long a program that repeats `status` should wait before the next call, so that
     /// it stays within the request budget of docs/operations/load.md. It is thread-safe.
     std::chrono::milliseconds status_delay() const;
+
+    /// Returns what `status` has learned about the members. Save it with `known_to_json`. This and
+    /// the next two functions send nothing, and are thread-safe.
+    Discovery known() const;
+    /// Adds what another Client or a Monitor of the same source knows. The newer facts are kept.
+    void remember(Discovery known);
+    /// Stops reporting a member that was removed for good, until it responds again. `member` is any
+    /// of its names, or `host:port` of its REST API. An empty `scope` means any cluster. Returns
+    /// false unless the last `status` had such a member without a response. Throws Failure (config)
+    /// if it had several.
+    bool forget(std::string_view member, std::string_view scope = {});
 
     /// Waits for a primary in the cluster `scope`. Empty: `Seeds::scope`, or the only cluster. Each
     /// attempt waits for unresponsive members, as `status` does. Throws like `discover`;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <patroni/cluster.hpp>
+#include <patroni/result.hpp>
 #include <patroni/timestamp.hpp>
 #include <patroni/url.hpp>
 
@@ -9,10 +10,22 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace [[gnu::visibility("default")]] patroni {
+
+/// The source of a fact.
+enum class FactSource {
+    none,
+    live,     ///< The member's own response.
+    cluster,  ///< `GET /cluster` of another member. Can be one HA loop old.
+    dcs,      ///< The DCS. Can be one HA loop old.
+};
+
+/// "live", "cluster", "dcs"; empty for none.
+std::string_view to_string(FactSource source) noexcept;
 
 /// The parts of a registrator key `HOST:CONTAINER:PORT`, which describes a container's published
 /// port.
@@ -27,8 +40,8 @@ struct RegistratorIdentity {
 /// The REST API of one member and its identity. The identity comes from the source that listed the
 /// member, because Patroni before 3.2.0 does not report its own name.
 struct DiscoveredMember {
-    /// The member's name in the DCS, or registrator's container. nullopt if the source has only
-    /// addresses.
+    /// The member's name in the DCS, or registrator's container. Containers of one name also have
+    /// their host: "patroni@host1". nullopt if the source has only addresses.
     std::optional<std::string> name;
     std::optional<std::string> scope;
     std::optional<Origin> api;  ///< nullopt if the source has no address for it.
@@ -41,13 +54,30 @@ struct DiscoveredMember {
     std::string led_by = {};
     /// Internal, for `ClientOptions::known`: when its REST API stopped responding.
     std::optional<WallTime> silent_since = {};
-    /// Internal, for `ClientOptions::known`: the system identifier of its cluster in the DCS.
+    /// Internal, for `ClientOptions::known`: the system identifier of its cluster.
     std::string system_identifier = {};
     /// Internal, for `ClientOptions::known`: it was removed, and is not reported as missing.
     bool is_forgotten = false;
     /// The name that registrator has for it, usually that of its container; otherwise empty. If
     /// `name` is the same, Patroni may use another one. See `ClientOptions::uses_member_names`.
     std::string alias = {};
+    /// The last part of registrator's key: `HOST:CONTAINER:PORT`, or the container's `SERVICE_ID`.
+    std::string registrator_id = {};
+
+    /// What a client has learned about a member. Only the library should change it.
+    struct Notes {
+        /// Identifies a member whose source has only its address. It stays when the container gets
+        /// another name or address. Empty if the source has Patroni's scopes and names.
+        std::string key = {};
+        std::string patroni_name = {};  ///< Only with a `key`. Empty if it is unknown.
+        bool was_primary = false;       ///< Only with a `key`: the role in its last response.
+        FactSource cluster_source = FactSource::none;   ///< Of `scope` and `system_identifier`.
+        FactSource name_source = FactSource::none;      ///< Of `patroni_name`.
+        FactSource postgres_source = FactSource::none;  ///< `none`: the source has listed it.
+        std::optional<WallTime> responded_at = {};      ///< The time of its last response.
+        std::optional<WallTime> forgotten_at = {};      ///< A later response ends `is_forgotten`.
+    };
+    Notes notes = {};  ///< Internal, for `ClientOptions::known`.
 
     /// For people: `name`, or `host:port` of the REST API if there is no name.
     std::string display_name() const {
@@ -88,8 +118,7 @@ struct Discovery {
 
     /// Replaces the members with those that a source lists at `now`. Members that are no longer
     /// listed stay for one day, with `seen_at`. They may be dead, and some sources list only
-    /// running members. Use it if your program saves the result for its next run
-    /// (`ClientOptions::known`).
+    /// running members. `Client::known` returns such a list, with more facts.
     void remember(std::vector<DiscoveredMember> named, WallTime now);
     /// The limit for members that are no longer listed. The oldest are dropped first.
     static constexpr std::size_t k_most_vanished = 100;
@@ -98,5 +127,12 @@ struct Discovery {
     std::vector<DiscoveredMember> vanished(
         const std::set<std::pair<std::string, std::string>>& named, WallTime now) const;
 };
+
+/// Returns the result of `Client::known` or `Monitor::known` as text for a file. It has names,
+/// addresses and `synchronous_mode`, but no secrets. Every later release can read it.
+std::string known_to_json(const Discovery& known);
+/// Reads such a text, for `ClientOptions::known` or `MonitorOptions::known`. Returns an Error of
+/// kind `decode` for any other text.
+Result<Discovery> known_from_json(std::string_view text);
 
 }  // namespace patroni

@@ -43,6 +43,8 @@ struct MaintenanceOptions {
     std::vector<Partnership> known_partners = {};
     /// Called on the thread of such a task with each partnership that it has found.
     std::function<void(const Partnership&)> on_partner = {};
+    /// The counterpart of `load_known`: called with `Client::known` after each status.
+    std::function<void(const Seeds&, const Discovery&)> save_known = {};
 };
 
 /// Something that has happened during a task.

@@ -23,8 +23,8 @@ namespace [[gnu::visibility("default")]] patroni {
 struct MonitorOptions {
     /// For members that use HTTPS.
     TlsSettings member_tls = {};
-    /// Members found by an earlier run, with their PostgreSQL addresses. Needed only if the program
-    /// may start while the DCS is down.
+    /// The result of `Monitor::known` in an earlier run. Needed only if the program may start while
+    /// the DCS is down, or while registrator's keys have expired.
     Discovery known = {};
     /// How long a former leader keeps its connections while no member holds the leader lock, and
     /// its Patroni may still acquire it again. Does not apply if the lock has expired, or if its
@@ -91,6 +91,9 @@ public:
     std::shared_ptr<const Topology> topology(std::string_view scope = {},
                                              std::optional<int> group = std::nullopt) const;
 
+    /// Returns the members that the monitor has found. Save them with `known_to_json`.
+    Discovery known() const;
+
     /// Waits for a suitable member and returns it. If there are several, it returns one of the
     /// nearest. A member must have responded first, so the first call can take a few milliseconds
     /// longer.
@@ -98,7 +101,8 @@ public:
     /// Throws Failure:
     /// - `timeout`, with the reason for each member;
     /// - `unsupported` if waiting cannot help, for example for the primary of a standby cluster;
-    /// - `config` if the scope is missing or no cluster can be watched;
+    /// - `config` if the scope is missing or no cluster can be watched, or if a name fits two
+    ///   members or two clusters (see `Seeds::system_identifier`);
     /// - `cancelled` after `close`;
     /// - the error of the source if it has never responded.
     ///

@@ -124,6 +124,9 @@ struct Seeds {
     /// For etcd: the endpoints are proxies. Otherwise, if no endpoint responds, the nodes listed by
     /// etcd are tried.
     bool uses_proxies = false;
+    /// For registrator: chooses one of several clusters with the same scope. In a URL, append
+    /// `?system_identifier=NUMBER`. Empty: any cluster.
+    std::string system_identifier = {};
 
     /// Parses a source URL. Separate several hosts with commas. The scheme selects the kind:
     /// - `http://HOST`, `https://HOST` or no scheme: `api`;

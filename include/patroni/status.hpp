@@ -27,17 +27,6 @@ enum class Verdict {
 
 std::string_view to_string(Verdict verdict) noexcept;
 
-/// The source of a fact.
-enum class FactSource {
-    none,
-    live,     ///< The member's own response.
-    cluster,  ///< `GET /cluster` of another member. Can be one HA loop old.
-    dcs,      ///< The DCS. Can be one HA loop old.
-};
-
-/// "live", "cluster", "dcs"; empty for none.
-std::string_view to_string(FactSource source) noexcept;
-
 /// One member of a cluster. The facts come from the member itself or from other sources, as shown
 /// by the `_source` fields. A member that does not respond has a row with its `error`. Unknown
 /// facts are nullopt or empty.
@@ -254,7 +243,8 @@ struct ClusterStatus {
     std::optional<std::chrono::seconds> promotion_within = {};
     std::vector<PartnerStatus> partners = {};  ///< Those that are known; see `PartnerOptions`.
 
-    /// Returns the member with this `name`, or else with this as its other name; or nullptr.
+    /// Returns the member with this `name`, or else the only one with this as its other name or
+    /// as `host:port` of its REST API; or nullptr.
     const MemberHealth* find(std::string_view member) const noexcept;
     /// True if `problems` has this constant of `problem_kind`.
     bool has_problem(std::string_view kind) const noexcept;

@@ -79,7 +79,8 @@ struct Topology {
     std::optional<ScheduledSwitchover> scheduled_switchover;
     std::vector<TopologyMember> members;  ///< Sorted by name.
 
-    /// Returns the member with this `name`, or else with this as its other name; or nullptr.
+    /// Returns the member with this `name`, or else the only one with this as its other name or
+    /// as `host:port` of its REST API; or nullptr.
     const TopologyMember* find(std::string_view member) const noexcept;
     /// The holder of the leader lock; nullptr if there is none.
     const TopologyMember* lock_holder() const noexcept;
