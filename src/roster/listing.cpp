@@ -1,0 +1,234 @@
+#include "roster/listing.hpp"
+
+#include "codec/gone_members.hpp"
+#include "topology/member_identity.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <map>
+#include <random>
+#include <utility>
+
+namespace patroni::roster {
+namespace {
+
+/// `silent_since` is continued if the last round is not older than this.
+constexpr std::chrono::minutes k_max_gap{1};
+
+/// The source says only where the member is. An address that it no longer has stays.
+void continue_entry(DiscoveredMember& member, DiscoveredMember&& known) {
+    member.scope = std::move(known.scope);
+    member.system_identifier = std::move(known.system_identifier);
+    member.led_by = std::move(known.led_by);
+    member.notes = std::move(known.notes);
+    member.is_forgotten = known.is_forgotten && !known.seen_at;
+    if (member.postgres) {
+        member.notes.postgres_source = FactSource::none;
+    } else {
+        member.postgres = std::move(known.postgres);
+    }
+    if (known.seen_at && known.silent_since) {  // It can be a new container of another cluster.
+        member.notes.cluster_source = FactSource::none;
+    }
+}
+
+/// A tunnel can lead to another cluster than before, even to one of the same name.
+bool is_of_known_cluster(const ClusterOverview& overview, const Members& known) {
+    return std::ranges::any_of(overview.members, [&](const PublishedMember& member) {
+        return member.api && std::ranges::count(known, member.api, &DiscoveredMember::api) > 0;
+    });
+}
+
+void add_gone(Cluster& cluster, const DiscoveredMember& member) {
+    if (member.system_identifier.empty() || cluster.initialize == member.system_identifier) {
+        codec::add_vanished(cluster.gone, member, cluster.leader);
+    }
+}
+
+void add_gone(ClusterOverview& overview, const DiscoveredMember& member) {
+    if (!overview.scope || !member.scope || overview.scope == member.scope) {
+        const PublishedMember* leader = overview.leader();
+        codec::add_vanished(overview.gone, member,
+                            leader != nullptr ? std::optional(leader->name) : std::nullopt);
+    }
+}
+
+DiscoveredMember as_missing(const GoneMember& gone, const std::optional<std::string>& scope,
+                            WallTime now) {
+    return {.name = gone.name,
+            .scope = scope,
+            .api = gone.api,
+            .postgres = gone.postgres,
+            .registrator = {},
+            .seen_at = now};
+}
+
+/// A former leader without a member key may still run as a second primary.
+void query_former_leaders(Discovery& listed, WallTime now) {
+    const auto add = [&](const std::optional<std::string>& scope,
+                         const std::vector<GoneMember>& all) {
+        for (const GoneMember& gone : all) {
+            if (gone.may_have_led && (gone.api || gone.postgres)) {
+                listed.members.push_back(as_missing(gone, scope, now));
+            }
+        }
+    };
+    for (const auto& [scope, cluster] : listed.clusters) {
+        add(scope, cluster.gone);
+    }
+    if (const auto& overview = listed.seed_overview) {
+        add(overview->scope, overview->gone);
+    }
+}
+
+/// `GET /cluster` reports every member without the lock as a replica, so only a response counts.
+void set_cluster_and_leader(DiscoveredMember& member, const Discovery& polled,
+                            const Result<MemberStatus>& response) {
+    const auto cluster = polled.clusters.find(member.scope.value_or(""));
+    if (cluster != polled.clusters.end()) {
+        member.led_by = codec::leader_of(cluster->second, member.name.value_or(""));
+        member.system_identifier = cluster->second.initialize.value_or("");
+    } else if (response && polled.seed_overview && polled.seed_overview->leader() != nullptr) {
+        member.led_by = polled.seed_overview->leader()->name;
+    }
+    if (response && response->role == Role::primary) {
+        member.led_by = member.name.value_or("");
+    }
+}
+
+/// `GET /cluster` has no scope before Patroni 3.2.
+std::optional<std::string> reported_scope(const std::vector<topology::Observation>& observations) {
+    for (const topology::Observation& seen : observations) {
+        if (seen.answer && !seen.answer->scope.empty()) {
+            return seen.answer->scope;
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+bool lists_addresses(Seeds::Kind source) {
+    return source == Seeds::Kind::registrator || source == Seeds::Kind::members;
+}
+
+/// Processes share the cache, so each one counts from a random number.
+std::string make_key() {
+    constexpr std::uint64_t k_max_start = 900'000'000'000'000;  // Short strings need no allocation.
+    static std::atomic<std::uint64_t> last = [] {
+        std::random_device device;
+        return std::uniform_int_distribution<std::uint64_t>(0, k_max_start)(device);
+    }();
+    return std::to_string(++last);
+}
+
+Discovery with_keys(Discovery known, Seeds::Kind source) {
+    if (!lists_addresses(source)) {
+        return known;
+    }
+    std::map<std::optional<std::string>, std::vector<DiscoveredMember*>> primaries;
+    for (DiscoveredMember& member : known.members) {
+        if (topology::is_found_by_address(member) || !member.api) {
+            continue;
+        }
+        if (topology::was_primary(member)) {
+            primaries[member.scope].push_back(&member);
+        }
+        member.notes.key = make_key();
+        member.led_by.clear();  // It is the name of a container.
+        if (source == Seeds::Kind::registrator && member.registrator_id.empty()) {
+            member.registrator_id = member.alias = member.display_name();
+        }
+    }
+    for (const auto& [scope, members] : primaries) {
+        members.front()->notes.was_primary = members.size() == 1;  // Or they have the same name.
+    }
+    return known;
+}
+
+void add_known(Discovery& listed, Discovery known, Seeds::Kind source, WallTime now) {
+    listed = with_keys(std::move(listed), source);
+    listed.found_at = now;
+    listed.promotions_due = std::move(known.promotions_due);
+    const bool is_in_overview =
+        listed.seed_overview && is_of_known_cluster(*listed.seed_overview, known.members);
+    const bool is_recent = now - known.found_at < k_max_gap;
+    const auto on_match = [&](DiscoveredMember& member, DiscoveredMember&& before) {
+        if (is_recent && member.api == before.api) {
+            member.silent_since = before.silent_since;
+        }
+        if (lists_addresses(source)) {
+            continue_entry(member, std::move(before));
+        }
+    };
+    for (DiscoveredMember& missing :
+         match_members(listed.members, std::move(known.members), known.found_at, now, on_match)) {
+        const auto cluster = listed.clusters.find(missing.scope.value_or(""));
+        if (source == Seeds::Kind::registrator && topology::is_container(missing)) {
+            if (missing.is_forgotten) {  // A dead host would delay each round.
+                missing.api.reset();
+                missing.postgres.reset();
+            }
+            listed.members.push_back(std::move(missing));
+        } else if (cluster != listed.clusters.end()) {
+            add_gone(cluster->second, missing);
+        } else if (is_in_overview) {
+            add_gone(*listed.seed_overview, missing);
+        }
+    }
+    query_former_leaders(listed, now);
+}
+
+Discovery recall(Discovery known) {
+    std::erase_if(known.members, [](const DiscoveredMember& member) {
+        return member.is_forgotten && !topology::is_container(member);
+    });
+    for (DiscoveredMember& member : known.members) {
+        if (!topology::is_container(member)) {
+            member.seen_at.reset();  // It may have a member key again.
+        }
+    }
+    known.is_remembered = true;
+    return known;
+}
+
+Discovery learned_from(const Discovery& polled,
+                       const std::vector<topology::Observation>& observations) {
+    Discovery learned;
+    learned.found_at = polled.found_at;
+    learned.store = polled.store;
+    learned.members.reserve(polled.members.size());
+    const auto scope_of_all = reported_scope(observations);
+    for (std::size_t index = 0; index < polled.members.size(); ++index) {
+        DiscoveredMember member = polled.members[index];
+        if (topology::is_found_by_address(member)) {
+            learned.members.push_back(std::move(member));
+            continue;
+        }
+        if (member.seen_at) {
+            continue;  // The roster has the time of its last sighting.
+        }
+        const topology::Observation& seen = observations[index];
+        if (seen.answer) {
+            member.notes.responded_at = seen.at;
+        }
+        if (!member.scope && member.name) {
+            member.scope = scope_of_all;
+        }
+        set_cluster_and_leader(member, polled, seen.answer);
+        learned.members.push_back(std::move(member));
+    }
+    for (const auto& [scope, cluster] : polled.clusters) {
+        learned.configs[scope] = cluster.config;
+        for (const GoneMember& gone : cluster.gone) {
+            if (gone.api && codec::is_key(gone.named_in)) {
+                learned.members.push_back(as_missing(gone, scope, polled.found_at));
+                learned.members.back().system_identifier = cluster.initialize.value_or("");
+            }
+        }
+    }
+    return learned;
+}
+
+}  // namespace patroni::roster

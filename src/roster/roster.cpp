@@ -1,0 +1,213 @@
+#include "roster/roster.hpp"
+
+#include "codec/gone_members.hpp"
+#include "codec/member_decoder.hpp"
+#include "codec/member_names.hpp"
+#include "topology/member_identity.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <utility>
+
+namespace patroni::roster {
+namespace {
+
+bool can_be_forgotten(const DiscoveredMember& member) {
+    // A container that is not listed can still respond.
+    return member.silent_since || (member.seen_at && !topology::is_found_by_address(member));
+}
+
+bool is_meant(const DiscoveredMember& member, std::string_view name, std::string_view scope) {
+    if (!scope.empty() && member.scope && !codec::matches_scope(*member.scope, scope)) {
+        return false;
+    }
+    return codec::all_names(member).has(name) || (!name.empty() && member.registrator_id == name);
+}
+
+Error several_are_meant(std::string_view name, const std::vector<DiscoveredMember*>& members) {
+    std::vector<codec::MemberNames> choices;
+    choices.reserve(members.size());
+    for (const DiscoveredMember* member : members) {
+        choices.push_back(codec::all_names(*member));
+    }
+    Error error = codec::ambiguous_name(name, choices);
+    if (members.front()->scope != members.back()->scope) {
+        error.message += ", or name the cluster";
+    }
+    return error;
+}
+
+}  // namespace
+
+Roster::Roster(Discovery known) {
+    set(std::move(known));
+}
+
+void Roster::set(Discovery known) {
+    by_scope_.clear();
+    for (DiscoveredMember& member : std::exchange(known.members, {})) {
+        Members& siblings = by_scope_[member.scope.value_or("")];
+        siblings.push_back(std::move(member));
+    }
+    std::erase_if(known.configs,
+                  [this](const auto& config) { return !by_scope_.contains(config.first); });
+    // Published values would look new later.
+    facts_.found_at = known.found_at;
+    facts_.configs = std::move(known.configs);
+    facts_.store = std::move(known.store);
+    facts_.promotions_due = std::move(known.promotions_due);
+}
+
+Discovery Roster::known() const {
+    const std::lock_guard lock(mutex_);
+    Discovery known = facts_;
+    for (const auto& [scope, members] : by_scope_) {
+        known.members.insert(known.members.end(), members.begin(), members.end());
+    }
+    return known;
+}
+
+Members Roster::members_of(const std::string& scope) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = by_scope_.find(scope);
+    return found != by_scope_.end() ? found->second : Members();
+}
+
+Members Roster::missing(const std::string& scope) const {
+    Members members = members_of(scope);
+    std::erase_if(members, [](const DiscoveredMember& member) { return !member.seen_at; });
+    return members;
+}
+
+std::vector<std::string> Roster::scopes() const {
+    const std::lock_guard lock(mutex_);
+    std::vector<std::string> scopes;
+    for (const auto& [scope, members] : by_scope_) {
+        if (!scope.empty()) {
+            scopes.push_back(scope);
+        }
+    }
+    return scopes;
+}
+
+Value Roster::config_of(const std::string& scope) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = facts_.configs.find(scope);
+    return found != facts_.configs.end() ? found->second : Value();
+}
+
+void Roster::remember(Discovery found) {
+    const std::lock_guard lock(mutex_);
+    Discovery before = std::exchange(facts_, {});
+    for (auto& [scope, members] : std::exchange(by_scope_, {})) {
+        std::ranges::move(members, std::back_inserter(before.members));
+    }
+    set(merge(std::move(found), std::move(before)));
+}
+
+void Roster::on_report(const StatusReport& report) {
+    const std::lock_guard lock(mutex_);
+    facts_.promotions_due.clear();
+    absent_.clear();
+    for (const ClusterStatus& cluster : report.clusters) {
+        if (cluster.promotion_due_since) {
+            facts_.promotions_due.emplace(cluster.scope, *cluster.promotion_due_since);
+        }
+        for (const MemberHealth& row : cluster.members) {
+            if (!row.observed_at && row.discovered.name &&
+                !topology::is_found_by_address(row.discovered)) {
+                DiscoveredMember& absent = absent_.emplace_back(row.discovered);
+                absent.notes.patroni_name = *std::exchange(absent.name, row.name);
+                absent.scope = cluster.scope;
+            }
+        }
+    }
+}
+
+void Roster::on_cluster(const Cluster& cluster, WallTime now) {
+    Members listed;
+    listed.reserve(cluster.members.size());
+    for (const PublishedMember& member : cluster.members) {
+        listed.push_back({.name = member.name,
+                          .scope = cluster.scope,
+                          .api = member.api,
+                          .postgres = member.postgres,
+                          .registrator = {},
+                          .led_by = codec::leader_of(cluster, member.name),
+                          .system_identifier = cluster.initialize.value_or("")});
+    }
+    const std::lock_guard lock(mutex_);
+    Members& members = by_scope_[cluster.scope];
+    members = merge_members(std::move(listed), std::move(members), now, now);
+    facts_.found_at = now;
+    facts_.configs.erase(cluster.scope);  // It may be out of date.
+    if (cluster.leader) {
+        facts_.promotions_due.erase(cluster.scope);
+    }
+}
+
+void Roster::on_cluster_removed(const std::string& scope) {
+    const std::lock_guard lock(mutex_);
+    by_scope_.erase(scope);
+}
+
+Result<bool> Roster::forget(std::string_view name, std::string_view scope, WallTime now) {
+    const std::lock_guard lock(mutex_);
+    std::vector<DiscoveredMember*> meant;
+    std::set<std::pair<std::string, std::string>> reported;
+    for (DiscoveredMember& absent : absent_) {
+        if (is_meant(absent, name, scope)) {
+            meant.push_back(&absent);
+            reported.emplace(*absent.scope, absent.notes.patroni_name);
+        }
+    }
+    bool is_already_forgotten = false;
+    for (auto& [own_scope, members] : by_scope_) {
+        for (DiscoveredMember& member : members) {
+            const bool is_reported = !topology::is_found_by_address(member) &&
+                                     reported.contains({own_scope, member.name.value_or("")});
+            if (is_reported || !is_meant(member, name, scope)) {
+                continue;
+            }
+            if (member.is_forgotten) {
+                is_already_forgotten = true;
+            } else if (can_be_forgotten(member)) {
+                meant.push_back(&member);
+            }
+        }
+    }
+    if (meant.empty()) {
+        return is_already_forgotten;
+    }
+    if (meant.size() > 1) {
+        return several_are_meant(name, meant);
+    }
+    DiscoveredMember& member = *meant.front();
+    mark_forgotten(
+        reported.empty() ? member : entry_of(member.notes.patroni_name, *member.scope, now), now);
+    return true;
+}
+
+void Roster::forget_in_dcs(const std::string& name, const std::string& scope, WallTime now) {
+    const std::lock_guard lock(mutex_);
+    mark_forgotten(entry_of(name, scope, now), now);
+}
+
+/// A slot or the history can name a member that was never listed.
+DiscoveredMember& Roster::entry_of(const std::string& name, const std::string& scope,
+                                   WallTime now) {
+    Members& members = by_scope_[scope];
+    for (DiscoveredMember& member : members) {
+        if (member.name == name && !topology::is_found_by_address(member)) {
+            return member;
+        }
+    }
+    DiscoveredMember& added = members.emplace_back();
+    added.name = name;
+    added.scope = scope;
+    added.seen_at = now;
+    return added;
+}
+
+}  // namespace patroni::roster

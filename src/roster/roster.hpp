@@ -1,0 +1,59 @@
+#pragma once
+
+#include "roster/merge.hpp"
+
+#include <patroni/discovery.hpp>
+#include <patroni/result.hpp>
+#include <patroni/status.hpp>
+
+#include <map>
+#include <mutex>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace patroni::roster {
+
+/// What a client remembers about the members of one source: those that the source lists, and for a
+/// day those that it no longer does.
+///
+/// A round of requests works on its own copy. It starts with `known`, applies roster/listing and
+/// roster/placement, and ends with `remember`. A watch of the DCS calls `on_cluster` instead.
+///
+/// No I/O and no clock. Thread-safe.
+class Roster {
+public:
+    explicit Roster(Discovery known = {});
+
+    Discovery known() const;
+    Members members_of(const std::string& scope) const;
+    /// Those of a cluster that the source no longer lists, including the forgotten ones.
+    Members missing(const std::string& scope) const;
+    std::vector<std::string> scopes() const;
+    /// The last known dynamic configuration; null: unknown.
+    Value config_of(const std::string& scope) const;
+
+    /// Adds the result of a round, or of another roster.
+    void remember(Discovery found);
+    /// Notes which members can be forgotten, and which promotions are due.
+    void on_report(const StatusReport& report);
+    void on_cluster(const Cluster& cluster, WallTime now);
+    void on_cluster_removed(const std::string& scope);
+
+    /// See `Client::forget`.
+    Result<bool> forget(std::string_view name, std::string_view scope, WallTime now);
+    /// Forgets a member by its scope and its name in the DCS, even if it was never listed.
+    void forget_in_dcs(const std::string& name, const std::string& scope, WallTime now);
+
+private:
+    void set(Discovery known);
+    DiscoveredMember& entry_of(const std::string& name, const std::string& scope, WallTime now);
+
+    mutable std::mutex mutex_;
+    Discovery facts_;  ///< All but the members.
+    std::map<std::string, Members> by_scope_;
+    /// Members without a response in the last report, which have their name from Patroni.
+    Members absent_;
+};
+
+}  // namespace patroni::roster
