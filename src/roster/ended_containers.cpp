@@ -1,0 +1,174 @@
+#include "roster/placement.hpp"
+#include "topology/member_identity.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+namespace patroni::roster {
+namespace {
+
+class EndedContainers {
+public:
+    EndedContainers(Members& members, Observations& observations, WallTime now)
+        : members_(members), observations_(observations), now_(now) {}
+
+    void release_postgres_ports(const Members& skipped) {
+        std::set<HostPort> listed;
+        std::set<HostPort> responding;
+        const auto add_ports = [&](const DiscoveredMember& member) {
+            if (!member.seen_at) {
+                add_ports_of(member, listed);
+            }
+            if (!member.silent_since) {
+                add_ports_of(member, responding);
+            }
+        };
+        std::ranges::for_each(members_, add_ports);
+        std::ranges::for_each(skipped, add_ports);
+        for (std::size_t index = 0; index < members_.size(); ++index) {
+            DiscoveredMember& member = members_[index];
+            if (!member.silent_since || !member.postgres) {
+                continue;
+            }
+            if (responding.contains(*member.postgres) ||
+                (member.seen_at && listed.contains(*member.postgres))) {
+                member.postgres.reset();
+                observations_[index].postgres_listens = false;
+            }
+        }
+    }
+
+    /// The strongest evidence comes first, because a container replaces only one.
+    void find_replacements() {
+        replace_where_equal(name_in_cluster, has_moved);
+        replace_where_equal([](const DiscoveredMember& member) { return member.registrator_id; },
+                            was_restarted);
+        replace_where_equal([](const DiscoveredMember& member) { return member.api; },
+                            was_listed_again);
+    }
+
+    void release_api_ports() {
+        for (std::size_t index = 0; index < members_.size(); ++index) {
+            const auto& response = observations_[index].answer;
+            if (!response && response.error().kind == ErrorKind::conflict) {
+                members_[index].api.reset();
+                members_[index].postgres.reset();
+            }
+        }
+    }
+
+private:
+    static void add_ports_of(const DiscoveredMember& member, std::set<HostPort>& ports) {
+        if (member.api) {
+            ports.insert(member.api->address);
+        }
+        if (member.postgres) {
+            ports.insert(*member.postgres);
+        }
+    }
+
+    static std::tuple<std::optional<std::string>, std::string> name_in_cluster(
+        const DiscoveredMember& member) {
+        return {member.scope, member.notes.patroni_name};
+    }
+
+    static bool has_moved(const DiscoveredMember& old, const DiscoveredMember& next) {
+        const bool is_newer = !next.silent_since || (old.seen_at && !next.seen_at);
+        return is_newer && !old.notes.patroni_name.empty() &&
+               !differ(old.system_identifier, next.system_identifier);
+    }
+
+    static bool was_restarted(const DiscoveredMember& old, const DiscoveredMember& next) {
+        // In Consul's catalog, an ID is unique only on its host.
+        const bool is_on_other_host = old.api && old.api->address.host != next.api->address.host;
+        if (!old.seen_at || next.seen_at || is_on_other_host) {
+            return false;
+        }
+        const bool is_other = differ(old.system_identifier, next.system_identifier) &&
+                              differ(old.notes.patroni_name, next.notes.patroni_name);
+        return !next.scope || (next.scope == old.scope && !is_other);
+    }
+
+    /// The container was renamed, or registrator has a new host name.
+    static bool was_listed_again(const DiscoveredMember& old, const DiscoveredMember& next) {
+        if (!old.seen_at || next.seen_at) {
+            return false;
+        }
+        if (!next.scope) {
+            return next.alias == old.alias;
+        }
+        return next.scope == old.scope && !differ(old.system_identifier, next.system_identifier) &&
+               !differ(old.notes.patroni_name, next.notes.patroni_name);
+    }
+
+    template <class ValueOf, class IsReplacement>
+    void replace_where_equal(ValueOf value_of, IsReplacement is_replacement) {
+        std::multimap<decltype(value_of(members_.front())), DiscoveredMember*> ended;
+        for (std::size_t index = 0; index < members_.size(); ++index) {
+            // A PostgreSQL without its Patroni can be a second primary, so it must stay in sight.
+            if (members_[index].silent_since && members_[index].scope &&
+                observations_[index].postgres_listens != true) {
+                ended.emplace(value_of(members_[index]), &members_[index]);
+            }
+        }
+        for (DiscoveredMember& next : members_) {
+            if (!next.api || next.is_forgotten || successors_.contains(&next)) {
+                continue;
+            }
+            const auto [begin, end] = ended.equal_range(value_of(next));
+            const auto old = std::find_if(
+                begin, end, [&](const auto& entry) { return is_replacement(*entry.second, next); });
+            if (old != end) {
+                replace(*old->second, next);
+                ended.erase(old);
+            }
+        }
+    }
+
+    /// The old entry stays without a cluster, as long as registrator has its stale key.
+    void replace(DiscoveredMember& old, DiscoveredMember& next) {
+        std::string unused_key = std::exchange(next.notes.key, old.notes.key);
+        if (!next.scope) {
+            next.scope = old.scope;
+            next.system_identifier = old.system_identifier;
+            next.notes.patroni_name = old.notes.patroni_name;
+            next.notes.name_source = old.notes.name_source;
+        }
+        if (next.silent_since) {
+            next.notes.was_primary |= old.notes.was_primary;
+            next.notes.responded_at = std::max(next.notes.responded_at, old.notes.responded_at);
+        }
+        old.scope.reset();
+        old.system_identifier.clear();
+        old.notes = {.key = std::move(unused_key)};
+        mark_forgotten(old, now_);
+        successors_.insert(&next);
+    }
+
+    Members& members_;
+    Observations& observations_;
+    WallTime now_;
+    std::set<const DiscoveredMember*> successors_;
+};
+
+}  // namespace
+
+void settle_ended_containers(Members& members, Observations& observations, const Members& skipped,
+                             WallTime now) {
+    const bool has_silent_container =
+        std::ranges::any_of(members, [](const DiscoveredMember& member) {
+            return member.silent_since && topology::is_container(member);
+        });
+    if (!has_silent_container) {
+        return;
+    }
+    EndedContainers ended(members, observations, now);
+    ended.release_postgres_ports(skipped);
+    ended.find_replacements();
+    ended.release_api_ports();
+}
+
+}  // namespace patroni::roster

@@ -1,0 +1,245 @@
+#include "roster/placement.hpp"
+
+#include "codec/member_decoder.hpp"
+#include "roster/listing.hpp"
+#include "topology/member_identity.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string_view>
+#include <tuple>
+#include <utility>
+
+namespace patroni::roster {
+namespace {
+
+using topology::Observation;
+
+// Responses
+
+Observation other_responds(WallTime at) {
+    return {.answer =
+                Error{.kind = ErrorKind::conflict, .message = "another container has its address"},
+            .at = at,
+            .postgres_listens = false};
+}
+
+/// A new system identifier alone is no other member, because `pg_upgrade` makes one.
+bool is_other_member(const DiscoveredMember& member, const MemberStatus& response) {
+    return differ(member.scope.value_or(""), response.scope) ||
+           (differ(member.system_identifier, response.system_identifier.value_or("")) &&
+            differ(member.notes.patroni_name, response.name.value_or("")));
+}
+
+/// Recognizes a running container at two addresses of its host, as after a change of `-ip`.
+using Instance = std::tuple<std::string, std::uint16_t, std::optional<std::string>, std::string>;
+
+std::optional<Instance> instance_of(const DiscoveredMember& member, const Observation& seen) {
+    if (!seen.answer || !seen.answer->postmaster_start_time) {
+        return std::nullopt;
+    }
+    return Instance(member.alias, member.api->address.port, seen.answer->system_identifier,
+                    seen.answer->postmaster_start_time->text);
+}
+
+/// A container that is no longer listed counts only if its response is its own.
+void reject_other_responses(Members& members, Observations& observations) {
+    const auto is_unlisted = [](const DiscoveredMember& member) {
+        return member.seen_at.has_value();
+    };
+    if (std::ranges::none_of(members, is_unlisted)) {
+        return;
+    }
+    std::set<Origin> listed;
+    std::set<std::optional<Instance>> running;
+    for (std::size_t index = 0; index < members.size(); ++index) {
+        if (!is_unlisted(members[index]) && members[index].api) {
+            listed.insert(*members[index].api);
+            running.insert(instance_of(members[index], observations[index]));
+        }
+    }
+    running.erase(std::nullopt);
+    for (std::size_t index = 0; index < members.size(); ++index) {
+        DiscoveredMember& member = members[index];
+        Observation& seen = observations[index];
+        if (!is_unlisted(member)) {
+            continue;
+        }
+        const bool is_stranger =
+            seen.answer &&
+            !codec::identity_mismatch(*seen.answer, member.scope.value_or(""),
+                                      member.notes.patroni_name, member.system_identifier)
+                 .empty();
+        if (!member.api || listed.contains(*member.api) || is_stranger ||
+            running.contains(instance_of(member, seen))) {
+            seen = other_responds(seen.at);
+            member.silent_since = member.silent_since.value_or(seen.at);
+        }
+    }
+}
+
+void start_as_new_member(DiscoveredMember& member) {
+    if (member.notes.postgres_source != FactSource::none) {
+        member.postgres.reset();
+    }
+    member.notes = {.key = make_key()};
+    member.system_identifier.clear();
+    member.led_by.clear();
+}
+
+void note_response(DiscoveredMember& member, const MemberStatus& response, WallTime at) {
+    if (!response.scope.empty()) {
+        member.scope = response.scope;
+        member.notes.cluster_source = FactSource::live;
+    }
+    if (response.system_identifier) {
+        member.system_identifier = *response.system_identifier;
+    }
+    if (response.name) {
+        member.notes.patroni_name = *response.name;
+        member.notes.name_source = FactSource::live;
+    }
+    member.notes.was_primary = response.role == Role::primary;
+    if (member.notes.was_primary) {
+        member.led_by.clear();
+    }
+    member.notes.responded_at = at;
+    member.is_forgotten = false;
+}
+
+// Records
+
+struct Record {
+    const ClusterRecords* cluster = nullptr;
+    const PublishedMember* member = nullptr;
+};
+
+class RecordIndex {
+public:
+    explicit RecordIndex(const std::vector<ClusterRecords>& clusters) {
+        for (const ClusterRecords& cluster : clusters) {
+            for (const PublishedMember& member : *cluster.members) {
+                const Record record{&cluster, &member};
+                by_name_.emplace(ScopeAndName(cluster.scope, member.name), record);
+                if (member.api) {
+                    by_api_.emplace(key_of(member.api->address), record);
+                }
+                if (member.postgres) {
+                    by_postgres_.emplace(key_of(*member.postgres), record);
+                }
+            }
+        }
+    }
+
+    /// Returns nullptr unless exactly one record fits.
+    const Record* find(const DiscoveredMember& member) const {
+        const std::string& name = member.notes.patroni_name;
+        // The address of a silent member may be that of a sibling by now.
+        const bool keeps_name = member.notes.name_source == FactSource::live || member.silent_since;
+        if (member.scope && !name.empty() && keeps_name) {
+            return find_in(by_name_, ScopeAndName(*member.scope, name), member);
+        }
+        const Record* found = find_in(by_api_, key_of(member.api->address), member);
+        if (found == nullptr && member.postgres) {
+            found = find_in(by_postgres_, key_of(*member.postgres), member);
+        }
+        return found;
+    }
+
+private:
+    using ScopeAndName = std::pair<std::string_view, std::string_view>;
+    using Address = std::pair<std::uint16_t, std::string_view>;
+
+    static Address key_of(const HostPort& address) { return {address.port, address.host}; }
+
+    template <class Key>
+    static const Record* find_in(const std::multimap<Key, Record>& records, const Key& key,
+                                 const DiscoveredMember& member) {
+        const Record* found = nullptr;
+        const auto [begin, end] = records.equal_range(key);
+        for (auto entry = begin; entry != end; ++entry) {
+            const ClusterRecords& cluster = *entry->second.cluster;
+            if ((member.scope && member.scope != cluster.scope) ||
+                differ(member.system_identifier, cluster.system_identifier)) {
+                continue;
+            }
+            if (found != nullptr) {
+                return nullptr;
+            }
+            found = &entry->second;
+        }
+        return found;
+    }
+
+    std::multimap<ScopeAndName, Record> by_name_;
+    std::multimap<Address, Record> by_api_;
+    std::multimap<Address, Record> by_postgres_;
+};
+
+void note_record(DiscoveredMember& member, const Record& record, FactSource source) {
+    if (!member.scope && !record.cluster->scope.empty()) {
+        member.scope = record.cluster->scope;
+        member.notes.cluster_source = source;
+    }
+    if (member.system_identifier.empty()) {
+        member.system_identifier = record.cluster->system_identifier;
+    }
+    if (member.notes.name_source != FactSource::live) {
+        member.notes.patroni_name = record.member->name;
+        member.notes.name_source = source;
+    }
+    if (member.silent_since && record.cluster->leader == record.member->name) {
+        member.notes.was_primary = true;
+        member.led_by.clear();
+    } else if (!member.silent_since && !member.notes.was_primary) {
+        member.led_by = record.cluster->leader;
+    }
+}
+
+}  // namespace
+
+void place_by_responses(Members& members, Observations& observations) {
+    reject_other_responses(members, observations);
+    Members ended;
+    for (std::size_t index = 0; index < members.size(); ++index) {
+        DiscoveredMember& member = members[index];
+        const Observation& seen = observations[index];
+        if (!seen.answer) {
+            continue;
+        }
+        if (is_other_member(member, *seen.answer)) {
+            if (topology::is_container(member) && member.notes.responded_at) {
+                ended.push_back(member);
+                ended.back().seen_at = member.notes.responded_at;
+                ended.back().silent_since = seen.at;
+                ended.back().api.reset();
+            }
+            start_as_new_member(member);
+        }
+        note_response(member, *seen.answer, seen.at);
+    }
+    for (DiscoveredMember& member : ended) {
+        observations.push_back(other_responds(*member.silent_since));
+        members.push_back(std::move(member));
+    }
+}
+
+void place_by_records(Members& members, const std::vector<ClusterRecords>& clusters,
+                      FactSource source, PublishedAddress postgres) {
+    const RecordIndex index(clusters);
+    for (DiscoveredMember& member : members) {
+        const Record* record = member.api && !member.is_forgotten ? index.find(member) : nullptr;
+        if (record == nullptr) {
+            continue;
+        }
+        note_record(member, *record, source);
+        const bool is_listed = member.postgres && member.notes.postgres_source == FactSource::none;
+        if (postgres == PublishedAddress::used && !is_listed && record->member->postgres) {
+            member.postgres = record->member->postgres;
+            member.notes.postgres_source = source;
+        }
+    }
+}
+
+}  // namespace patroni::roster
