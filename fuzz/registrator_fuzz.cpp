@@ -1,4 +1,5 @@
 #include "check.hpp"
+#include "codec/registrator_id.hpp"
 #include "dcs/etcd2/etcd2_dialogues.hpp"
 #include "discovery/registrator.hpp"
 #include "parts.hpp"
@@ -46,7 +47,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
                     static_cast<std::size_t>(
                         std::count_if(rest.entries.begin(), rest.entries.end(),
                                       [](const auto& entry) {
-                                          const auto identity = discovery::parse_registrator_id(
+                                          const auto identity = codec::parse_registrator_id(
                                               entry.key.substr(entry.key.rfind('/') + 1));
                                           return !identity || identity->container_port != 5432;
                                       })),

@@ -36,6 +36,7 @@ patroni_layer(settings)
 patroni_layer(codec patroni_boost patroni::yaml)
 patroni_layer(protocol patroni_boost)
 patroni_layer(topology)
+patroni_layer(roster)
 patroni_layer(transport patroni_boost OpenSSL::SSL OpenSSL::Crypto patroni::cares)
 # Renames functions before it includes their headers.
 set_source_files_properties(transport/asio_impl.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)

@@ -1,14 +1,15 @@
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "base/operation_of.hpp"
+#include "base/wall_now.hpp"
 #include "client/call_loop.hpp"
 #include "client/partner_check.hpp"
 #include "client/primary_search.hpp"
 #include "client/runtime_impl.hpp"
 #include "client/shared_store.hpp"
-#include "codec/gone_members.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "discovery/discover.hpp"
+#include "roster/listing.hpp"
 #include "status/request_budget.hpp"
 #include "status/status_round.hpp"
 #include "topology/problem_ages.hpp"
@@ -35,7 +36,9 @@ public:
           waiting_after_(options.waiting_after),
           uses_member_names_(options.uses_member_names),
           accepts_published_(options.accepts_published),
-          known_(std::make_shared<Discovery>(std::move(options.known))),
+          known_store_(options.known.store),
+          roster_(std::make_shared<roster::Roster>(
+              roster::with_keys(std::move(options.known), seeds_.kind))),
           partners_(loop_.http(), std::move(options.partners)) {
         if (seeds_.endpoints.empty() && !dcs::must_find_endpoints(seeds_)) {
             throw Failure(
@@ -45,6 +48,12 @@ public:
 
     CallLoop& loop() noexcept { return loop_; }
     const OwningProcess& owner() const noexcept { return loop_.owner(); }
+
+    Seeds::Kind source() const noexcept { return seeds_.kind; }
+    roster::Roster& roster() const {
+        refuse_if_inherited(owner());
+        return *roster_;
+    }
 
     Operation discover(std::chrono::milliseconds timeout, Callback<void(Result<Discovery>)> done) {
         return start<Discovery>(
@@ -109,7 +118,6 @@ private:
         auto finish = [this, done = std::move(done)](Result<StatusReport> report) mutable {
             if (report) {
                 ages_.update(*report);
-                known_->promotions_due = codec::promotions_due(*report);
                 count_requests(*report);
             }
             done(std::move(report));
@@ -192,7 +200,7 @@ private:
                     });
             }
             request.store = *store;
-            request.known = known_;
+            request.roster = roster_;
             return start_request(std::move(request), std::move(next));
         });
     }
@@ -205,7 +213,7 @@ private:
                 return std::move(opened).error();
             }
             store_ = *std::move(opened);
-            store_->set_known(known_->store);
+            store_->set_known(known_store_);
         }
         return store_.get();
     }
@@ -217,7 +225,8 @@ private:
     std::chrono::milliseconds waiting_after_;
     bool uses_member_names_;
     bool accepts_published_;
-    std::shared_ptr<Discovery> known_;
+    KnownStore known_store_;
+    std::shared_ptr<roster::Roster> roster_;
     PartnerCheck partners_;
     std::shared_ptr<RoundMemory> memory_ =
         std::make_shared<RoundMemory>(RoundMemory{.poll = {.checks_stalls = true}});
@@ -261,6 +270,18 @@ StatusReport Client::status(std::chrono::milliseconds timeout) {
 
 std::chrono::milliseconds Client::status_delay() const {
     return impl_->status_delay();
+}
+
+Discovery Client::known() const {
+    return impl_->roster().known();
+}
+
+void Client::remember(Discovery known) {
+    impl_->roster().remember(roster::with_keys(std::move(known), impl_->source()));
+}
+
+bool Client::forget(std::string_view member, std::string_view scope) {
+    return impl_->roster().forget(member, scope, wall_now()).value();
 }
 
 WritablePrimary Client::writable_primary(std::chrono::milliseconds timeout,

@@ -41,6 +41,9 @@ Operation ClusterReader::status(const std::string& cluster, std::chrono::millise
         if (options_.on_report) {
             options_.on_report(seeds_of(cluster), *report);
         }
+        if (options_.save_known) {
+            options_.save_known(seeds_of(cluster), client_of(cluster).known());
+        }
         done(select_cluster(std::move(report->clusters), cluster));
     };
     // The other groups of a Citus cluster would seem to have vanished.

@@ -68,8 +68,9 @@ void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntr
     }
     for (const std::string& name : recent_leaders(history, leader->name, now)) {
         if (std::ranges::any_of(known, [&](const DiscoveredMember& before) {
-                return before.name == name &&
-                       (before.is_forgotten || before.led_by == leader->name) &&
+                const bool has_name = before.notes.key.empty() ? before.name == name
+                                                               : before.notes.patroni_name == name;
+                return has_name && (before.is_forgotten || before.led_by == leader->name) &&
                        (!overview.scope || !before.scope || overview.scope == before.scope);
             })) {
             continue;
@@ -176,16 +177,6 @@ std::vector<GoneMember> GoneMembers::members() && {
         return left.name < right.name;
     });
     return members;
-}
-
-std::map<std::string, WallTime> promotions_due(const StatusReport& report) {
-    std::map<std::string, WallTime> due;
-    for (const ClusterStatus& cluster : report.clusters) {
-        if (cluster.promotion_due_since) {
-            due.emplace(cluster.scope, *cluster.promotion_due_since);
-        }
-    }
-    return due;
 }
 
 }  // namespace patroni::codec

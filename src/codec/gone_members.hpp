@@ -5,9 +5,7 @@
 #include <patroni/cluster.hpp>
 #include <patroni/discovery.hpp>
 #include <patroni/history.hpp>
-#include <patroni/status.hpp>
 
-#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -58,14 +56,6 @@ std::string leader_of(const Cluster& cluster, std::string_view member);
 void add_vanished(std::vector<GoneMember>& gone, const DiscoveredMember& before,
                   const std::optional<std::string>& leader);
 
-/// True if another member has the same addresses: it was renamed.
-template <class Members>
-bool is_renamed(const DiscoveredMember& before, const Members& members) {
-    return std::ranges::any_of(members, [&](const auto& member) {
-        return member.api && member.api == before.api && member.postgres == before.postgres;
-    });
-}
-
 /// True if another DCS responds at the same address, such as through a tunnel. Only etcd reports an
 /// identifier.
 bool is_other_store(const KnownStore& before, const KnownStore& now);
@@ -91,8 +81,5 @@ private:
     std::set<std::string, std::less<>> known_slots_;
     std::map<std::string, GoneMember, std::less<>> gone_;  ///< By name in lower case.
 };
-
-/// Returns `Discovery::promotions_due` for the next report.
-std::map<std::string, WallTime> promotions_due(const StatusReport& report);
 
 }  // namespace patroni::codec

@@ -1,8 +1,8 @@
 // Methods of the structs in the public headers.
 #include "base/float_text.hpp"
 #include "base/text.hpp"
-#include "codec/gone_members.hpp"
 #include "codec/json.hpp"
+#include "codec/member_names.hpp"
 #include "codec/pod_text.hpp"
 
 #include <patroni/cluster.hpp>
@@ -54,22 +54,6 @@ const Member* find_member(const std::vector<Member>& members, std::string_view n
     return find_by(members, name, &Member::name);
 }
 
-const std::string& alias_of(const MemberHealth& member) {
-    return member.discovered.alias;
-}
-
-const std::string& alias_of(const TopologyMember& member) {
-    return member.alias;
-}
-
-template <class Member>
-const Member* find_by_other_name(const std::vector<Member>& members, std::string_view name) {
-    const auto found = std::ranges::find_if(members, [&](const Member& member) {
-        return member.patroni_name == name || alias_of(member) == name;
-    });
-    return name.empty() || found == members.end() ? nullptr : &*found;
-}
-
 }  // namespace
 
 // Only the lock holder has one of these roles.
@@ -96,7 +80,7 @@ std::optional<Lsn> MemberStatus::standby_position() const {
 
 const MemberHealth* ClusterStatus::find(std::string_view member) const noexcept {
     const MemberHealth* found = find_member(members, member);
-    return found != nullptr ? found : find_by_other_name(members, member);
+    return found != nullptr ? found : codec::find_by_any_name(members, member);
 }
 
 const MemberHealth* ClusterStatus::leader() const noexcept {
@@ -197,57 +181,13 @@ const MemberHealth* ClusterStatus::heir() const {
 
 const TopologyMember* Topology::find(std::string_view member) const noexcept {
     const auto found = std::ranges::lower_bound(members, member, {}, &TopologyMember::name);
-    return found != members.end() && found->name == member ? &*found
-                                                           : find_by_other_name(members, member);
+    return found != members.end() && found->name == member
+               ? &*found
+               : codec::find_by_any_name(members, member);
 }
 
 const TopologyMember* Topology::lock_holder() const noexcept {
     return find_by(members, true, &TopologyMember::holds_lock);
-}
-
-std::vector<DiscoveredMember> Discovery::vanished(
-    const std::set<std::pair<std::string, std::string>>& named, WallTime now) const {
-    // Members that are missing for longer were removed on purpose.
-    constexpr std::chrono::hours k_missed{24};
-    std::vector<DiscoveredMember> found;
-    for (const DiscoveredMember& member : members) {
-        // Sources without scopes (GET /cluster before 3.2.0) have one cluster.
-        const std::string name = member.name.value_or("");
-        const WallTime last = member.seen_at.value_or(found_at);
-        if (member.name && (member.is_forgotten || now - last < k_missed) &&
-            !named.contains({"", name}) &&
-            (member.scope ? !named.contains({*member.scope, name})
-                          : std::ranges::none_of(
-                                named, [&](const auto& one) { return one.second == name; }))) {
-            found.push_back(member);
-            found.back().seen_at = last;
-        }
-    }
-    std::ranges::stable_sort(found, std::greater<>(), &DiscoveredMember::seen_at);
-    found.resize(std::min(found.size(), k_most_vanished));
-    return found;
-}
-
-void Discovery::remember(std::vector<DiscoveredMember> named, WallTime now) {
-    std::set<std::pair<std::string, std::string>> names;
-    std::map<std::pair<std::string, std::string>, const DiscoveredMember*> before;
-    for (const DiscoveredMember& member : members) {
-        before.try_emplace({member.scope.value_or(""), member.name.value_or("")}, &member);
-    }
-    for (DiscoveredMember& member : named) {
-        const std::pair key(member.scope.value_or(""), member.name.value_or(""));
-        names.insert(key);
-        if (const auto known = before.find(key); known != before.end() && member.led_by.empty()) {
-            member.led_by = known->second->led_by;
-        }
-    }
-    auto missing = vanished(names, now);
-    for (DiscoveredMember& member : missing) {
-        member.is_forgotten |= codec::is_renamed(member, named);
-    }
-    std::ranges::move(missing, std::back_inserter(named));
-    members = std::move(named);
-    found_at = now;
 }
 
 namespace {

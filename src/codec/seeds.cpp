@@ -166,6 +166,20 @@ Result<Seeds> parse_registry_hosts(std::string_view authority, const RegistrySch
     return seeds;
 }
 
+/// `query` is empty, or begins with the question mark.
+Result<std::string> parse_system_identifier(std::string_view query) {
+    constexpr std::string_view k_name = "?system_identifier=";
+    if (query.empty()) {
+        return std::string();
+    }
+    if (!query.starts_with(k_name) || !parse_integer<std::uint64_t>(query.substr(k_name.size()))) {
+        return config_error(
+            "registrator: only ?system_identifier=NUMBER can follow the directory. patctl status "
+            "shows that number");
+    }
+    return std::string(query.substr(k_name.size()));
+}
+
 }  // namespace
 
 Result<Seeds> parse_seeds_url(std::string_view url) {
@@ -229,7 +243,12 @@ Result<Seeds> Seeds::registrator(std::string_view url) {
     if (has_late_user(rest.substr(slash))) {
         return late_user();
     }
-    std::string directory(rest.substr(slash));
+    const auto query = std::min(rest.find('?', slash), rest.size());
+    auto identifier = parse_system_identifier(rest.substr(query));
+    if (!identifier) {
+        return std::move(identifier).error();
+    }
+    std::string directory(rest.substr(slash, query - slash));
     directory.resize(directory.find_last_not_of('/') + 1);
     if (directory.empty()) {
         return config_error(
@@ -246,6 +265,7 @@ Result<Seeds> Seeds::registrator(std::string_view url) {
     }
     seeds->registry = known->registry;
     seeds->directory = std::move(directory);
+    seeds->system_identifier = *std::move(identifier);
     return seeds;
 }
 

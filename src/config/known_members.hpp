@@ -4,15 +4,6 @@
 
 #include <patroni/discovery.hpp>
 #include <patroni/seeds.hpp>
-#include <patroni/status.hpp>
-#include <patroni/topology.hpp>
-#include <patroni/value.hpp>
-
-#include <memory>
-#include <optional>
-#include <span>
-#include <string>
-#include <string_view>
 
 namespace patroni::config {
 
@@ -20,24 +11,15 @@ namespace patroni::config {
 // not respond. It is in $XDG_CACHE_HOME/patctl or ~/.cache/patctl, one file per source, with names,
 // addresses and synchronous_mode, without secrets. The files can be removed at any time.
 
-/// A member as JSON, in this cache and in the history of the console.
-Value row_of(const DiscoveredMember& member);
-DiscoveredMember member_of(const Value& row);
-
 /// Returns no members if there is no file.
 Discovery load_known_members(const Seeds& source, const Environment& environment);
 
-/// Ignores a report that comes from the cache, and errors of the file system.
-void save_known_members(const Seeds& source, const StatusReport& report,
-                        const Environment& environment);
-/// `clusters` are those of a Monitor. Known members of other clusters stay.
-void save_known_members(const Seeds& source,
-                        std::span<const std::shared_ptr<const Topology>> clusters,
-                        const Environment& environment);
+/// Merges the result of `Client::known` or `Monitor::known` with what other processes have saved.
+/// Ignores errors of the file system.
+void save_known_members(const Seeds& source, Discovery known, const Environment& environment);
 
-/// No longer reports a member as missing. `report` is the latest of this source. Returns false if
-/// no missing member has that name.
-bool forget_member(std::string_view name, const std::optional<std::string>& scope,
-                   const Seeds& source, const StatusReport& report, const Environment& environment);
+/// The same after `Client::forget`. It also changes the files of other sources of the same cluster.
+void save_forgotten_members(const Seeds& source, const Discovery& known,
+                            const Environment& environment);
 
 }  // namespace patroni::config

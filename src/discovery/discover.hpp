@@ -1,6 +1,7 @@
 #pragma once
 
 #include "dcs/backend.hpp"
+#include "roster/roster.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
@@ -22,8 +23,8 @@ struct Request {
     /// The DCS of the seeds, to reuse its session and known endpoints. nullptr: create one for this
     /// call.
     dcs::Backend* store = nullptr;
-    /// The last result, which the client reads and replaces.
-    std::shared_ptr<Discovery> known = nullptr;
+    /// What the client remembers. A StatusRound adds to it.
+    std::shared_ptr<roster::Roster> roster = std::make_shared<roster::Roster>();
     /// Used by a MemberPoll instead of the source: its earlier list, or why it does not respond.
     std::optional<Result<Discovery>> listed = std::nullopt;
     /// A cluster that was just read from the DCS. It is not read again.

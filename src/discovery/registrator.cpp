@@ -2,13 +2,18 @@
 
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
+#include "codec/registrator_id.hpp"
 #include "dcs/consul/consul_dialogues.hpp"
 #include "dcs/etcd2/etcd2_dialogues.hpp"
 #include "dcs/store_reader.hpp"
 #include "discovery/dcs_members.hpp"
+#include "roster/container_names.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <iterator>
 #include <map>
+#include <unordered_map>
 
 namespace patroni::discovery {
 namespace {
@@ -20,102 +25,126 @@ std::string_view last_part(std::string_view key) {
     return slash == std::string_view::npos ? key : key.substr(slash + 1);
 }
 
-// As registrator itself does.
-bool is_container_name(std::string_view text) {
-    const auto plain = [](char c) { return is_letter(c) || is_digit(c); };
-    return text.size() >= 2 && plain(text.front()) &&
-           std::all_of(text.begin(), text.end(),
-                       [&](char c) { return plain(c) || c == '_' || c == '.' || c == '-'; });
-}
+/// A published port.
+struct Port {
+    const dcs::Entry* entry = nullptr;
+    std::optional<RegistratorIdentity> identity;
+    HostPort address;
 
-using ContainerKey = std::pair<std::string, std::string>;
-
-/// By host and container, which are the same for both services.
-std::map<ContainerKey, HostPort> postgres_addresses(const dcs::Snapshot& snapshot) {
-    std::map<ContainerKey, HostPort> addresses;
-    for (const auto& entry : snapshot.entries) {
-        const auto identity = parse_registrator_id(last_part(entry.key));
-        auto address = parse_host_port(trim(entry.value));
-        if (identity && address) {
-            addresses[{identity->host, identity->container}] = std::move(*address);
-        }
+    /// The ID without the port, which is the same in the directories of both services.
+    std::string_view container() const {
+        const std::string_view id = last_part(entry->key);
+        return identity ? id.substr(0, identity->host.size() + 1 + identity->container.size()) : id;
     }
-    return addresses;
-}
-
-struct Candidate {
-    DiscoveredMember member;
-    std::string key;
-    std::uint64_t modified = 0;
+    bool is_of_postgres() const { return identity && identity->container_port == k_postgres_port; }
+    bool is_on_other_host(const Port& other) const {
+        return identity && other.identity && identity->host != other.identity->host;
+    }
 };
 
 /// An invalid entry becomes a problem.
-std::optional<Candidate> parse_candidate(const dcs::Entry& entry,
-                                         const std::optional<RegistratorIdentity>& identity,
-                                         std::vector<Problem>& problems) {
-    auto address = parse_host_port(trim(entry.value));
-    if (!address) {
-        problems.push_back({"not_host_port", entry.key,
-                            "the value is not host:port (" + address.error().message + ")"});
-        return std::nullopt;
+std::vector<Port> parse_ports(const dcs::Snapshot& snapshot, std::vector<Problem>& problems) {
+    std::vector<Port> ports;
+    ports.reserve(snapshot.entries.size());
+    for (const dcs::Entry& entry : snapshot.entries) {
+        Port port{&entry, codec::parse_registrator_id(last_part(entry.key)), {}};
+        if (auto address = parse_host_port(trim(entry.value))) {
+            port.address = *std::move(address);
+            ports.push_back(std::move(port));
+        } else if (!port.is_of_postgres()) {
+            problems.push_back({"not_host_port", entry.key,
+                                "the value is not host:port (" + address.error().message + ")"});
+        }
     }
-    Candidate candidate;
-    candidate.key = entry.key;
-    candidate.modified = entry.revision;
-    candidate.member.api = Origin{false, std::move(*address)};
-    // registrator doesn't know Patroni's names.
-    candidate.member.name = identity ? identity->container : std::string(last_part(entry.key));
-    candidate.member.alias = *candidate.member.name;
-    candidate.member.registrator = identity;
-    return candidate;
+    return ports;
+}
+
+/// Without `-ip`, registrator lists what its own host name resolves to. Returns that address if
+/// several hosts have it, and otherwise an empty text.
+std::string shared_local_address(const std::vector<Port>& ports) {
+    const Port* first = nullptr;
+    for (const Port& port : ports) {
+        if (port.address.host != "127.0.1.1" && port.address.host != "0.0.0.0") {
+            continue;
+        }
+        if (first == nullptr) {
+            first = &port;
+        } else if (port.is_on_other_host(*first)) {
+            return port.address.host;
+        }
+    }
+    return {};
 }
 
 /// The key of a killed container can remain, and another container may get the same address. Keeps
 /// the newest key; the others become problems.
-void drop_older(std::vector<Candidate>& candidates, std::vector<Problem>& problems) {
-    std::map<HostPort, std::size_t> newest;
-    for (std::size_t i = 0; i < candidates.size(); ++i) {
-        const auto [found, inserted] = newest.try_emplace(candidates[i].member.api->address, i);
-        if (!inserted && candidates[i].modified > candidates[found->second].modified) {
-            found->second = i;
+std::vector<const Port*> newest_ports(std::string_view directory, const std::vector<Port>& ports,
+                                      std::vector<Problem>& problems) {
+    const std::string local = shared_local_address(ports);
+    if (!local.empty()) {
+        problems.push_back({"local_address", std::string(directory),
+                            "several hosts list their containers at " + local +
+                                ", so members are missing or unreachable. Start registrator with "
+                                "-ip and the address of its host"});
+    }
+    std::map<HostPort, const Port*> newest;
+    for (const Port& port : ports) {
+        const Port*& kept = newest[port.address];
+        if (kept == nullptr || port.entry->revision > kept->entry->revision) {
+            kept = &port;
         }
     }
-    std::vector<Candidate> kept;
-    for (std::size_t i = 0; i < candidates.size(); ++i) {
-        const auto& address = candidates[i].member.api->address;
-        if (newest.at(address) == i) {
-            kept.push_back(std::move(candidates[i]));
-        } else {
-            problems.push_back({"stale_entry", candidates[i].key,
-                                "the newer key " + candidates[newest.at(address)].key +
-                                    " has the same address " + address.text()});
+    std::vector<const Port*> kept;
+    for (const Port& port : ports) {
+        const Port* newer = newest.size() == ports.size() ? &port : newest.at(port.address);
+        if (newer == &port) {
+            kept.push_back(&port);
+        } else if (port.address.host != local) {
+            std::string message = "the newer key " + newer->entry->key + " has the same address " +
+                                  port.address.text();
+            if (port.is_on_other_host(*newer)) {
+                message += ". If both containers are running, start registrator with -ip";
+            }
+            problems.push_back({"stale_entry", port.entry->key, std::move(message)});
         }
     }
-    candidates = std::move(kept);
+    return kept;
 }
+
+/// Finds the port of PostgreSQL in the container of a REST API.
+class PostgresPorts {
+public:
+    PostgresPorts(const std::vector<Port>& postgres, const std::vector<Port>& apis) {
+        for (const Port& port : postgres) {
+            containers_[port.container()].postgres.push_back(&port.address);
+        }
+        for (const Port& port : apis) {
+            ++containers_[port.container()].apis;
+        }
+    }
+
+    std::optional<HostPort> find(const Port& api) const {
+        const Container& container = containers_.at(api.container());
+        // In Consul's catalog, several nodes can have the same ID.
+        const bool is_unique = container.apis == 1 && container.postgres.size() == 1;
+        for (const HostPort* address : container.postgres) {
+            if (is_unique || address->host == api.address.host) {
+                return *address;
+            }
+        }
+        return std::nullopt;
+    }
+
+private:
+    struct Container {
+        int apis = 0;
+        std::vector<const HostPort*> postgres;
+    };
+
+    std::unordered_map<std::string_view, Container> containers_;
+};
 
 }  // namespace
-
-std::optional<RegistratorIdentity> parse_registrator_id(std::string_view id) {
-    if (id.size() > 4 && id.substr(id.size() - 4) == ":udp") {
-        id.remove_suffix(4);
-    }
-    // Parsed from the right, because the host name can contain colons.
-    const auto last = id.rfind(':');
-    if (last == std::string_view::npos || last == 0) {
-        return std::nullopt;
-    }
-    const auto middle = id.rfind(':', last - 1);
-    if (middle == std::string_view::npos || middle == 0) {
-        return std::nullopt;
-    }
-    const auto port = parse_integer<std::uint16_t>(id.substr(last + 1)).value_or(0);
-    const auto container = id.substr(middle + 1, last - middle - 1);
-    if (port == 0 || !is_container_name(container)) {
-        return std::nullopt;
-    }
-    return RegistratorIdentity{std::string(id.substr(0, middle)), std::string(container), port};
-}
 
 std::optional<std::string> postgres_sibling(std::string_view directory) {
     const auto dash = directory.rfind('-');
@@ -133,28 +162,22 @@ Discovery members_of_registrator(std::string_view directory, const dcs::Snapshot
                                  const dcs::Snapshot& postgres) {
     Discovery discovery;
     discovery.problems = snapshot_problems(snapshot, "");
-    dcs::Snapshot postgres_entries = postgres;
-    std::vector<Candidate> candidates;
-    for (const auto& entry : snapshot.entries) {
-        const auto identity = parse_registrator_id(last_part(entry.key));
-        // The directory can be above those of both services.
-        if (identity && identity->container_port == k_postgres_port) {
-            postgres_entries.entries.push_back(entry);
-        } else if (auto candidate = parse_candidate(entry, identity, discovery.problems)) {
-            candidates.push_back(*std::move(candidate));
-        }
+    std::vector<Problem> ignored;
+    std::vector<Port> postgres_ports = parse_ports(postgres, ignored);
+    std::vector<Port> apis = parse_ports(snapshot, discovery.problems);
+    // The directory can be above those of both services.
+    std::ranges::copy_if(apis, std::back_inserter(postgres_ports), &Port::is_of_postgres);
+    std::erase_if(apis, std::mem_fn(&Port::is_of_postgres));
+
+    const PostgresPorts addresses(postgres_ports, apis);
+    discovery.members.reserve(apis.size());
+    for (const Port* api : newest_ports(directory, apis, discovery.problems)) {
+        DiscoveredMember& member = discovery.members.emplace_back();
+        codec::set_registrator_id(member, last_part(api->entry->key));
+        member.api = Origin{false, api->address};
+        member.postgres = addresses.find(*api);
     }
-    drop_older(candidates, discovery.problems);
-    const auto addresses = postgres_addresses(postgres_entries);
-    for (auto& candidate : candidates) {
-        if (const auto& identity = candidate.member.registrator) {
-            const auto found = addresses.find({identity->host, identity->container});
-            if (found != addresses.end()) {
-                candidate.member.postgres = found->second;
-            }
-        }
-        discovery.members.push_back(std::move(candidate.member));
-    }
+    roster::name_containers(discovery.members);
     if (snapshot.entries.empty()) {
         discovery.problems.push_back({"empty_directory", std::string(directory),
                                       "registrator has no entry here: no container of this service "
@@ -179,7 +202,7 @@ std::unique_ptr<dcs::ReadDialogue> reader_of(const Seeds& seeds, const std::stri
     return std::make_unique<dcs::etcd2::ReadTree>(path, dcs::credentials_of(seeds));
 }
 
-/// Reads the directory, then that of the PostgreSQL port, whose errors are ignored.
+/// Reads the directory, then that of the PostgreSQL port.
 class RegistratorReader : public std::enable_shared_from_this<RegistratorReader> {
 public:
     RegistratorReader(transport::HttpClient& http, Request request,
@@ -214,12 +237,24 @@ private:
             if (!postgres && postgres.error().kind == ErrorKind::cancelled) {
                 return self->done_(std::move(postgres).error());
             }
-            postgres ? self->finish(*postgres) : self->finish({});
+            postgres ? self->finish(*postgres) : self->finish_without_postgres(postgres.error());
         });
     }
 
     void finish(const dcs::Snapshot& postgres) {
         done_(members_of_registrator(request_.seeds.directory, snapshot_, postgres));
+    }
+
+    /// The containers may publish no port for PostgreSQL, or none that is meant for this user.
+    void finish_without_postgres(const Error& error) {
+        Discovery discovery = members_of_registrator(request_.seeds.directory, snapshot_, {});
+        if (error.kind != ErrorKind::not_found && error.kind != ErrorKind::unauthorized) {
+            discovery.problems.push_back(
+                {"postgres_unread", *postgres_sibling(request_.seeds.directory),
+                 "the addresses of PostgreSQL could not be read: " + error.message +
+                     ". Try again"});
+        }
+        done_(std::move(discovery));
     }
 
     transport::HttpClient& http_;

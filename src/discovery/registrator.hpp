@@ -12,10 +12,6 @@ namespace patroni::discovery {
 /// registrator stores the published ports of Docker containers in a DCS. Each entry is a key below
 /// the name of the service, with the value "host:port".
 ///
-/// Parses the last part of a key: `HOST:CONTAINER:PORT` with an optional `:udp`. Returns nullopt if
-/// SERVICE_ID was set for the container.
-std::optional<RegistratorIdentity> parse_registrator_id(std::string_view id);
-
 /// `postgres`: the entries of the same containers for their PostgreSQL port; may be empty. If two
 /// keys have the same address, the newer one is used.
 Discovery members_of_registrator(std::string_view directory, const dcs::Snapshot& snapshot,

@@ -68,9 +68,7 @@ private:
     }
 
     bool is_without_dcs(const MemberStatus& status) const {
-        const Value config = request_.known && request_.known->configs.contains(status.scope)
-                                 ? request_.known->configs.at(status.scope)
-                                 : Value();
+        const Value config = request_.roster->config_of(status.scope);
         return topology::has_lost_dcs(status, config, wall_now(), request_.is_repeated);
     }
 

@@ -56,7 +56,8 @@ ClusterReader::Options reading_of(const MaintenanceOptions& options, bool accept
                        .log = log_of(options.member),
                        .accepts_published = accepts_published},
             .load_known = options.load_known,
-            .on_report = options.on_status};
+            .on_report = options.on_status,
+            .save_known = options.save_known};
 }
 
 bool has_eligible(const ClusterStatus& cluster, const advice::MemberFilter& filter) {

@@ -1,6 +1,7 @@
 #include "monitor/cluster_watcher.hpp"
 
 #include "base/wall_now.hpp"
+#include "roster/listing.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -48,21 +49,25 @@ ClusterWatcher::ClusterWatcher(transport::HttpClient& http, Seeds seeds, dcs::Ba
       seeds_(std::move(seeds)),
       store_(store),
       member_tls_(std::move(member_tls)),
-      known_(std::make_shared<Discovery>(std::move(known))),
+      roster_(std::make_shared<roster::Roster>(roster::with_keys(std::move(known), seeds_.kind))),
       options_(options),
       source_(store_ ? RouteRules::Source::store : RouteRules::Source::members),
       poll_timer_(http.context()) {}
 
 void ClusterWatcher::start() {
+    if (seeds_.kind == Seeds::Kind::registrator) {
+        prepare_polls_of_containers();
+    }
     if (!store_) {
         return poll_members();
     }
-    for (const DiscoveredMember& member : known_->members) {
+    const Discovery known = roster_->known();
+    for (const DiscoveredMember& member : known.members) {
         if (member.name && member.postgres) {
             known_addresses_[member.scope.value_or(seeds_.scope)][*member.name] = *member.postgres;
         }
     }
-    store_->set_known(known_->store);
+    store_->set_known(known.store);
     store_->choose_random_endpoint();
     watch_ = std::make_shared<StoreWatcher>(
         http_.context(), shared_from_this(),
@@ -73,7 +78,7 @@ void ClusterWatcher::start() {
             }
         });
     watch_->start(*store_);
-    if (!known_->members.empty()) {
+    if (!known.members.empty()) {
         poll_timer_.start(k_first_response_timeout, [this] {
             on_store_lost(
                 Error{.kind = ErrorKind::timeout, .message = "the DCS has not responded yet"});
@@ -111,9 +116,7 @@ void ClusterWatcher::on_store_event(const StoreEvent& event) {
             }
             return on_cluster_changed({event.scope, event.group}, event.cluster);
         case StoreEvent::Kind::current:
-            is_complete_ = has_read_store_ = true;
-            poll_timeout_ = k_poll_timeout;
-            return publish_initial_state();
+            return on_store_read();
         case StoreEvent::Kind::ended:
             return on_watch_ended(event.error.value_or(Error()));
         case StoreEvent::Kind::keys:
@@ -137,6 +140,17 @@ void ClusterWatcher::on_store_lost(std::optional<Error> error) {
     schedule_poll();
 }
 
+void ClusterWatcher::on_store_read() {
+    is_complete_ = has_read_store_ = true;
+    poll_timeout_ = k_poll_timeout;
+    for (const std::string& scope : roster_->scopes()) {
+        if (!clusters_.contains(name_of(scope))) {
+            roster_->on_cluster_removed(scope);
+        }
+    }
+    publish_initial_state();
+}
+
 /// Replaces what the members reported by the data of the DCS, even where that has not changed.
 void ClusterWatcher::on_store_caught_up() {
     if (!has_read_store_) {
@@ -155,6 +169,11 @@ void ClusterWatcher::on_cluster_changed(const Name& name,
     cluster.stored = stored;
     if (stored) {
         missing_reason_.clear();
+        roster_->on_cluster(*stored, wall_now());
+        choices_.insert_or_assign(name, topology::ClusterChoice(stored->initialize.value_or("")));
+    } else if (store_) {
+        roster_->on_cluster_removed(text_of(name));
+        choices_.erase(name);
     }
     if (has_polled_ && stored && has_older_leader(*stored, *cluster.live.topology())) {
         return;  // The DCS repeats what it has missed; see `on_store_caught_up`.
@@ -208,7 +227,8 @@ ClusterWatcher::ClusterEntry& ClusterWatcher::entry(const Name& name) {
     if (!cluster) {
         cluster = std::make_unique<ClusterEntry>(*this, name);
         cluster->live.set_source(source_, steady_clock::now());
-        if (const auto known = known_addresses_.find(name.first); known != known_addresses_.end()) {
+        if (const auto known = known_addresses_.find(text_of(name));
+            known != known_addresses_.end()) {
             cluster->live.set_known_addresses(known->second);
         }
     }
@@ -291,6 +311,10 @@ void ClusterWatcher::update_requests(ClusterEntry& cluster) {
 }
 
 std::string ClusterWatcher::why_remembered(const Topology& now) const {
+    if (const auto choice = choices_.find({now.scope, now.group});
+        choice != choices_.end() && choice->second.refusal()) {
+        return choice->second.refusal()->message;
+    }
     return now.store_lost && source_error_ ? to_line(*source_error_) : source_problem_;
 }
 
@@ -298,9 +322,6 @@ std::shared_ptr<const Topology> ClusterWatcher::topology(const std::string& scop
                                                          std::optional<int> group) const {
     const std::lock_guard lock(mutex_);
     const auto* found = find(newest_, scope.empty() ? default_scope_ : scope, group);
-    if (found == nullptr && scope.empty()) {  // The default cluster was removed.
-        found = find(newest_, "", group);
-    }
     return found != nullptr ? *found : nullptr;
 }
 

@@ -1,9 +1,11 @@
 #pragma once
 
+#include "base/cluster_name.hpp"
 #include "client/store_watcher.hpp"
 #include "dcs/backend.hpp"
 #include "monitor/member_prober.hpp"
 #include "status/status_round.hpp"
+#include "topology/cluster_choice.hpp"
 #include "topology/live_cluster.hpp"
 
 #include <patroni/seeds.hpp>
@@ -61,6 +63,8 @@ public:
     /// Thread-safe.
     std::shared_ptr<const Topology> topology(const std::string& scope,
                                              std::optional<int> group) const;
+    /// Thread-safe.
+    Discovery known() const { return roster_->known(); }
 
 private:
     using Time = std::chrono::steady_clock::time_point;
@@ -88,6 +92,7 @@ private:
     void on_store_event(const StoreEvent& event);
     void on_store_connected(const std::string& endpoint);
     void on_store_lost(std::optional<Error> error);
+    void on_store_read();
     void on_store_caught_up();
     void on_cluster_changed(const Name& name, const std::shared_ptr<const Cluster>& cluster);
     void on_watch_ended(const Error& error);
@@ -95,20 +100,29 @@ private:
     void find_missing_reason();
 
     // The members, while no DCS responds: cluster_watcher_polls.cpp
+    void prepare_polls_of_containers();
+    bool is_wanted(const std::string& scope, const std::string& system_identifier) const;
     bool needs_polls() const;
     void poll_members();
     void require_overview(const Name& name, const ClusterEntry& cluster);
-    topology::LiveCluster::Overview overview_of(const Name& name) const;
+    topology::LiveCluster::Overview overview_of(const ClusterStatus& status) const;
     void schedule_poll();
     Time next_poll_at();
-    std::optional<Discovery> known_members() const;
+    std::shared_ptr<roster::Roster> members_to_poll() const;
     void on_poll_ended(Result<StatusReport> report, Time started_at);
     void discard_report(const StatusReport& report);
     void on_report(const StatusReport& report, Time started_at);
+    bool is_followed(const ClusterStatus& status) const;
+    bool on_namesakes(const Name& name, const topology::Namesakes& clusters, Time started_at);
+    void look_for_unlisted_members(const ClusterStatus& status);
+    std::string why_missing(const StatusReport& report) const;
     void on_silent_poll(const std::set<Name>& reported, Time started_at);
     void remove_unlisted(const std::set<Name>& reported);
-    bool has_other_scope(const ClusterStatus& status) const;
-    Name name_of(const ClusterStatus& status) const;
+    bool has_other_scope(const std::string& scope) const;
+    Name name_of(const std::string& scope) const;
+    static std::string text_of(const Name& name) {
+        return ClusterName{name.first, name.second}.text();
+    }
 
     // Clusters
     ClusterEntry& entry(const Name& name);
@@ -130,7 +144,7 @@ private:
     void publish_changes(ClusterEntry& cluster);
     void update_requests(ClusterEntry& cluster);
     void notify_listeners(const TopologyEvent& event);
-    /// Empty if the source has just listed the members.
+    /// Empty if the source has just listed the members, and they are those of one cluster.
     std::string why_remembered(const Topology& now) const;
     TopologyEvent end_event() const;
     template <class Function>
@@ -168,8 +182,8 @@ private:
     Seeds seeds_;
     dcs::Backend* store_;
     std::shared_ptr<const TlsSettings> member_tls_;
-    std::shared_ptr<Discovery> known_;
-    std::map<std::string, topology::LiveCluster::Addresses> known_addresses_;  ///< By scope.
+    std::shared_ptr<roster::Roster> roster_;
+    std::map<std::string, topology::LiveCluster::Addresses> known_addresses_;  ///< By cluster.
     topology::LiveCluster::Options options_;
     topology::RouteRules::Source source_;
     bool is_stopped_ = false;
@@ -188,17 +202,22 @@ private:
     /// after the loss of the DCS: its checks for a hang would get too little time to connect.
     std::chrono::milliseconds poll_timeout_{300};
     std::shared_ptr<RoundMemory> poll_memory_ = std::make_shared<RoundMemory>(
-        RoundMemory{.reader = OverviewSchedule::Reader::monitor, .is_repeated = true});
+        RoundMemory{.reader = OverviewSchedule::Reader::monitor,
+                    .is_repeated = true,
+                    .names = roster::ContainerNames(roster::ContainerNames::Lifetime::lasting)});
     std::optional<Time> polled_at_;  ///< The end of the last poll.
     RequestBudget source_budget_;    ///< For requests that no cluster pays for.
     std::string source_problem_;  ///< Why the members could not be listed by a source without DCS.
 
     std::map<Name, std::unique_ptr<ClusterEntry>> clusters_;
+    /// Without a DCS, a choice outlives its cluster, so that no other one takes its place.
+    std::map<Name, topology::ClusterChoice> choices_;
+    std::set<std::string> unlisted_members_;  ///< Of the requested cluster, in the last poll.
     std::size_t probed_clusters_ = 0;
     bool is_complete_ = false;    ///< The initial state of all clusters is known.
     std::string missing_reason_;  ///< Why the requested cluster is missing.
-    /// The cluster of selections without a scope. It stays when another cluster appears. Only
-    /// the loop writes it, with `mutex_`.
+    /// The cluster of selections without a scope. It never changes, even if that cluster is
+    /// removed. Only the loop writes it, with `mutex_`.
     std::string default_scope_;
 
     bool refuses_selections_ = false;

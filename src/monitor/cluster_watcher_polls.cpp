@@ -2,6 +2,8 @@
 #include "base/random_engine.hpp"
 #include "base/text.hpp"
 #include "monitor/cluster_watcher.hpp"
+#include "topology/container_problems.hpp"
+#include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -23,7 +25,33 @@ bool is_unreachable(const ClusterStatus& cluster) {
         cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
 }
 
+/// A standby cluster has the identifier of its upstream. Returns an empty text unless one fits.
+std::string only_scope_with(const std::string& system_identifier, const StatusReport& report) {
+    const auto field = &ClusterStatus::system_identifier;
+    if (std::ranges::count(report.clusters, system_identifier, field) != 1) {
+        return {};
+    }
+    return std::ranges::find(report.clusters, system_identifier, field)->scope;
+}
+
 }  // namespace
+
+/// The first poll queries every container, and must not miss a second cluster of the same scope.
+void ClusterWatcher::prepare_polls_of_containers() {
+    poll_timeout_ = k_poll_timeout;
+    poll_memory_->poll.is_wanted = [weak = weak_from_this()](const std::string& scope,
+                                                             const std::string& identifier) {
+        const auto self = weak.lock();
+        return self && self->is_wanted(scope, identifier);
+    };
+}
+
+bool ClusterWatcher::is_wanted(const std::string& scope,
+                               const std::string& system_identifier) const {
+    const auto choice = choices_.find(name_of(scope));
+    return !has_other_scope(scope) &&
+           (choice == choices_.end() || !choice->second.is_excluded(system_identifier));
+}
 
 bool ClusterWatcher::needs_polls() const {
     const bool store_responds = store_ && !source_error_;
@@ -45,12 +73,10 @@ void ClusterWatcher::poll_members() {
     discovery::Request request{seeds_, member_tls_,
                                started_at + std::exchange(poll_timeout_, k_poll_timeout)};
     if (store_) {
-        if (auto known = known_members()) {
-            *known_ = *std::move(known);
-        }
         request.listed = *source_error_;
     }
-    request.known = known_;
+    request.seeds.system_identifier.clear();  // An upgrade changes it; see ClusterChoice.
+    request.roster = members_to_poll();
     const auto round = std::make_shared<StatusRound>(
         http_, std::move(request), poll_memory_,
         [weak = weak_from_this(), started_at](Result<StatusReport> report) {
@@ -64,14 +90,16 @@ void ClusterWatcher::poll_members() {
 /// Only `GET /cluster` shows that a leader without a reachable REST API still renews its lock.
 void ClusterWatcher::require_overview(const Name& name, const ClusterEntry& cluster) {
     const auto due = cluster.live.overview_due();
-    OverviewSchedule* schedule = poll_memory_->schedule_of(name.first);
+    OverviewSchedule* schedule =
+        poll_memory_->schedule_of(name.first, cluster.live.system_identifier());
     if (due && *due <= steady_clock::now() && schedule != nullptr) {
         schedule->require_read_after(*due);
     }
 }
 
-topology::LiveCluster::Overview ClusterWatcher::overview_of(const Name& name) const {
-    const OverviewSchedule* schedule = poll_memory_->schedule_of(name.first);
+topology::LiveCluster::Overview ClusterWatcher::overview_of(const ClusterStatus& status) const {
+    const OverviewSchedule* schedule =
+        poll_memory_->schedule_of(status.scope, status.system_identifier.value_or(""));
     if (schedule == nullptr) {
         return {};
     }
@@ -79,18 +107,22 @@ topology::LiveCluster::Overview ClusterWatcher::overview_of(const Name& name) co
     return {schedule->config(), schedule->read_at(), read ? read->overview.leader() : nullptr};
 }
 
-std::optional<Discovery> ClusterWatcher::known_members() const {
+/// While the DCS does not respond, members that had already left it do not come back.
+std::shared_ptr<roster::Roster> ClusterWatcher::members_to_poll() const {
+    if (!store_) {
+        return roster_;
+    }
     Discovery known;
     for (const auto& [name, cluster] : clusters_) {
         for (const TopologyMember& member : cluster->live.topology()->members) {
             known.members.push_back({.name = member.name,
-                                     .scope = name.first,
+                                     .scope = text_of(name),
                                      .api = member.api,
                                      .postgres = member.postgres,
                                      .registrator = {}});
         }
     }
-    return known.members.empty() ? std::nullopt : std::optional(std::move(known));
+    return known.members.empty() ? roster_ : std::make_shared<roster::Roster>(std::move(known));
 }
 
 void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at) {
@@ -112,7 +144,9 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
         on_silent_poll({}, started_at);
     }
     // The budget of a cluster has paid for the requests to its members.
-    const std::size_t unpaid = has_report && !clusters_.empty() ? 0 : poll_memory_->all_requests();
+    // Containers of other clusters are queried only once.
+    const bool is_paid = has_report && (!clusters_.empty() || !seeds_.scope.empty());
+    const std::size_t unpaid = is_paid ? 0 : poll_memory_->all_requests();
     source_budget_.spend(std::max<std::size_t>(unpaid, 1), *polled_at_);
     source_budget_.limit_debt();
     if (!seeds_.scope.empty() && clusters_.empty()) {
@@ -126,7 +160,7 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
 /// The DCS has come back during the poll. Its requests count anyway.
 void ClusterWatcher::discard_report(const StatusReport& report) {
     for (const ClusterStatus& status : report.clusters) {
-        if (const auto found = clusters_.find(name_of(status)); found != clusters_.end()) {
+        if (const auto found = clusters_.find(name_of(status.scope)); found != clusters_.end()) {
             found->second->budget.spend(poll_memory_->requests_for(status), steady_clock::now());
         }
     }
@@ -137,40 +171,109 @@ void ClusterWatcher::on_report(const StatusReport& report, Time started_at) {
                           ? report.problems.front().where + ": " + report.problems.front().message
                           : "";
     is_complete_ = has_polled_ = true;
+    poll_memory_->poll.queries_all = false;
+    poll_memory_->poll.outlasts_directory = true;
+    if (seeds_.scope.empty() && !seeds_.system_identifier.empty()) {
+        seeds_.scope = only_scope_with(seeds_.system_identifier, report);
+    }
     std::optional<Error> unreachable;
-    std::set<Name> reported;
-    std::vector<std::string> other_scopes;
+    std::map<Name, topology::Namesakes> by_name;
     for (const ClusterStatus& status : report.clusters) {
-        if (has_other_scope(status)) {
-            other_scopes.push_back(status.scope);
-            continue;
-        }
-        const Name name = name_of(status);
-        reported.insert(name);
+        const Name name = name_of(status.scope);
         // An unreachable member cannot be assigned to a cluster.
         if (name.first.empty() && !clusters_.contains(name) && is_unreachable(status)) {
             unreachable = status.members.empty() ? std::nullopt : status.members.front().error;
-            continue;
+        } else if (is_followed(status)) {
+            by_name[name].push_back(&status);
         }
-        ClusterEntry& cluster = entry(name);
-        cluster.budget.spend(poll_memory_->requests_for(status), steady_clock::now());
-        // The outage of another cluster may have set the pace. That must not delay later polls.
-        cluster.budget.limit_debt();
-        cluster.live.on_status(status, overview_of(name), started_at, steady_clock::now());
-        publish_changes(cluster);
+    }
+    // A selection without a scope must see all clusters before it takes one for the only one.
+    for (const auto& [name, clusters] : by_name) {
+        entry(name);
+    }
+    std::set<Name> reported;
+    for (const auto& [name, clusters] : by_name) {
+        if (on_namesakes(name, clusters, started_at)) {
+            reported.insert(name);
+        }
         if (is_stopped_) {
             return;
         }
     }
+    if (!store_) {
+        missing_reason_ = reported.empty() && !unreachable ? why_missing(report) : "";
+    }
     on_silent_poll(reported, started_at);
     if (!store_) {
-        missing_reason_ = other_scopes.empty() || !reported.empty()
-                              ? ""
-                              : "the source has no cluster " + in_quotes(seeds_.scope) + ", only " +
-                                    joined(other_scopes, ", ", in_quotes);
         source_error_ = std::move(unreachable);
         remove_unlisted(reported);
     }
+}
+
+/// A removed cluster that only the roster knows must not make a selection ambiguous.
+bool ClusterWatcher::is_followed(const ClusterStatus& status) const {
+    if (has_other_scope(status.scope)) {
+        return false;
+    }
+    return !seeds_.scope.empty() || clusters_.contains(name_of(status.scope)) ||
+           !topology::is_only_remembered(status);
+}
+
+/// Returns false if none of the clusters is the one that this Monitor follows.
+bool ClusterWatcher::on_namesakes(const Name& name, const topology::Namesakes& clusters,
+                                  Time started_at) {
+    topology::ClusterChoice& choice =
+        choices_.try_emplace(name, seeds_.system_identifier).first->second;
+    const ClusterStatus* status = choice.choose(clusters);
+    ClusterEntry& cluster = entry(name);
+    cluster.budget.spend(
+        poll_memory_->requests_for(status != nullptr ? *status : *clusters.front()),
+        steady_clock::now());
+    // The outage of another cluster may have set the pace. That must not delay later polls.
+    cluster.budget.limit_debt();
+    if (status == nullptr && !choice.refusal()) {
+        return false;
+    }
+    if (status != nullptr) {
+        look_for_unlisted_members(*status);
+        cluster.live.on_status(*status, overview_of(*status), started_at, steady_clock::now());
+    }
+    publish_changes(cluster);
+    return true;
+}
+
+/// A new member can have the key and the address of a container that was in another cluster.
+void ClusterWatcher::look_for_unlisted_members(const ClusterStatus& status) {
+    if (seeds_.scope.empty() || status.lock_source == FactSource::none) {
+        return;
+    }
+    const auto earlier = std::exchange(unlisted_members_, {});
+    for (const ClusterProblem& problem : status.problems) {
+        if (problem.kind == problem_kind::unlisted_member) {
+            unlisted_members_.insert(problem.member);
+        }
+    }
+    poll_memory_->poll.queries_all = !std::ranges::includes(earlier, unlisted_members_);
+}
+
+/// Returns an empty text if the requested cluster may still appear in the next poll.
+std::string ClusterWatcher::why_missing(const StatusReport& report) const {
+    std::vector<std::string> scopes = roster_->scopes();
+    if (scopes.empty() || std::ranges::any_of(report.problems, topology::hides_container)) {
+        return {};
+    }
+    const auto choice = choices_.find(name_of(seeds_.scope));
+    const std::string& identifier =
+        choice != choices_.end() ? choice->second.system_identifier() : seeds_.system_identifier;
+    if (!identifier.empty()) {
+        return "the source has no cluster with the system identifier " + shown_word(identifier) +
+               ". If that cluster was replaced, start this program again for the new one";
+    }
+    if (seeds_.scope.empty()) {
+        return {};
+    }
+    return "the source has no cluster " + in_quotes(seeds_.scope) + ", only " +
+           topology::some_scopes(std::move(scopes));
 }
 
 void ClusterWatcher::on_silent_poll(const std::set<Name>& reported, Time started_at) {
@@ -182,11 +285,12 @@ void ClusterWatcher::on_silent_poll(const std::set<Name>& reported, Time started
     });
 }
 
-/// Without a DCS, a cluster ends when the source lists none of its members.
+/// Without a DCS, a cluster ends when none of its members is listed or remembered.
 void ClusterWatcher::remove_unlisted(const std::set<Name>& reported) {
     if (!source_error_) {
-        for_each_cluster([&](const Name& name, ClusterEntry&) {
-            if (!reported.contains(name)) {
+        for_each_cluster([&](const Name& name, ClusterEntry& cluster) {
+            // The probes decide about a primary, even if a seed now leads to another cluster.
+            if (!reported.contains(name) && !cluster.live.topology()->writable) {
                 on_cluster_changed(name, nullptr);
             }
         });
@@ -226,22 +330,17 @@ ClusterWatcher::Time ClusterWatcher::next_poll_at() {
 }
 
 /// A member reports its own cluster, even if the seeds name another scope.
-bool ClusterWatcher::has_other_scope(const ClusterStatus& status) const {
-    return !store_ && !seeds_.scope.empty() && !status.scope.empty() &&
-           status.scope != seeds_.scope;
+bool ClusterWatcher::has_other_scope(const std::string& scope) const {
+    return !store_ && !seeds_.scope.empty() && !scope.empty() && scope != seeds_.scope;
 }
 
-/// Members do not report their Citus group, so a group is recognized by its members.
-ClusterWatcher::Name ClusterWatcher::name_of(const ClusterStatus& status) const {
-    for (const auto& [name, cluster] : clusters_) {
-        if (name.first == status.scope &&
-            std::ranges::any_of(status.members, [&](const MemberHealth& member) {
-                return cluster->live.topology()->find(member.name) != nullptr;
-            })) {
-            return name;
-        }
+/// `scope` is that of a report or of the roster. Only a DCS has the group of Citus.
+ClusterWatcher::Name ClusterWatcher::name_of(const std::string& scope) const {
+    if (!store_ || scope == seeds_.scope) {
+        return {scope, std::nullopt};
     }
-    return {status.scope, std::nullopt};
+    ClusterName name = ClusterName::parse(scope);
+    return {std::move(name.scope), name.group};
 }
 
 }  // namespace patroni

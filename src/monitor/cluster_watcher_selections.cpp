@@ -2,6 +2,7 @@
 #include "base/deadline_after.hpp"
 #include "base/random_engine.hpp"
 #include "base/text.hpp"
+#include "codec/member_names.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "monitor/cluster_watcher.hpp"
 #include "topology/selection.hpp"
@@ -102,6 +103,11 @@ std::optional<Result<Selection>> ClusterWatcher::select(const Selector& selector
     if (!topology::may_match_later(*topology, selector)) {
         return Error{.kind = ErrorKind::unsupported, .message = topology->why_not_writable};
     }
+    for (const std::string& name : selector.names) {
+        if (auto checked = codec::check_unambiguous(topology->members, name); !checked) {
+            return std::move(checked).error();
+        }
+    }
     auto matching = topology::matching_members(*topology, selector);
     measure(**cluster, matching);
     // The DCS lists a failed member until its key expires, so a member must have responded once.
@@ -124,8 +130,12 @@ std::optional<Result<Selection>> ClusterWatcher::select(const Selector& selector
 Result<ClusterWatcher::ClusterEntry*> ClusterWatcher::find_cluster(const Selector& selector) {
     const auto* found =
         find(clusters_, selector.scope.empty() ? default_scope_ : selector.scope, selector.group);
-    if (found == nullptr && selector.scope.empty()) {  // The default cluster was removed.
-        found = find(clusters_, "", selector.group);
+    if (found != nullptr) {
+        const Topology& now = *(*found)->live.topology();
+        const auto choice = choices_.find({now.scope, now.group});
+        if (choice != choices_.end() && choice->second.refusal()) {
+            return *choice->second.refusal();
+        }
     }
     if (found != nullptr && (*found)->live.topology()->kind != Topology::Kind::unknown) {
         return found->get();
@@ -133,19 +143,17 @@ Result<ClusterWatcher::ClusterEntry*> ClusterWatcher::find_cluster(const Selecto
     if (!store_ && !missing_reason_.empty()) {  // In a DCS the cluster may still be created.
         return Error{.kind = ErrorKind::not_found, .message = missing_reason_};
     }
-    if (found != nullptr) {
+    if (found != nullptr || !selector.scope.empty() || !default_scope_.empty()) {
         return nullptr;
     }
     std::set<std::string> scopes;
     for (const auto& [name, cluster] : clusters_) {
         scopes.insert(name.first);
     }
-    if (selector.scope.empty() && scopes.size() > 1) {
-        return Error{
-            .kind = ErrorKind::config,
-            .message = "several clusters match: choose one by its scope (" +
-                       joined(scopes, ", ", [](const auto& name) { return in_quotes(name); }) +
-                       ")"};
+    if (scopes.size() > 1) {
+        return Error{.kind = ErrorKind::config,
+                     .message = "several clusters match: choose one by its scope (" +
+                                topology::some_scopes({scopes.begin(), scopes.end()}) + ")"};
     }
     return nullptr;
 }
@@ -180,7 +188,8 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
     if (is_known) {
         error.message = topology::no_match_reason(*(*cluster)->live.topology(), selector);
     } else {
-        const std::string& scope = selector.scope.empty() ? seeds_.scope : selector.scope;
+        const std::string& usual = default_scope_.empty() ? seeds_.scope : default_scope_;
+        const std::string& scope = selector.scope.empty() ? usual : selector.scope;
         error.endpoint =
             is_complete_ && !endpoint_.empty() ? endpoint_ : dcs::all_endpoints(seeds_);
         error.delivery = is_complete_ ? Delivery::answered : Delivery::may_have_been_sent;

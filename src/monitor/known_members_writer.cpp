@@ -12,7 +12,6 @@
 #include <string>
 #include <tuple>
 #include <utility>
-#include <vector>
 
 namespace patroni {
 namespace {
@@ -29,8 +28,10 @@ bool has_same_members(const Topology& left, const Topology& right) {
 
 class KnownMembersWriter {
 public:
-    KnownMembersWriter(Runtime& runtime, Seeds source, config::Environment environment)
-        : source_(std::move(source)),
+    KnownMembersWriter(Runtime& runtime, const Monitor& monitor, Seeds source,
+                       config::Environment environment)
+        : monitor_(monitor),
+          source_(std::move(source)),
           environment_(std::move(environment)),
           timer_(runtime.impl().context) {}
 
@@ -55,13 +56,10 @@ private:
     void write() {
         is_due_ = false;
         written_at_ = std::chrono::steady_clock::now();
-        std::vector<std::shared_ptr<const Topology>> clusters;
-        for (const auto& [name, cluster] : clusters_) {
-            clusters.push_back(cluster);
-        }
-        config::save_known_members(source_, clusters, environment_);
+        config::save_known_members(source_, monitor_.known(), environment_);
     }
 
+    const Monitor& monitor_;
     Seeds source_;
     config::Environment environment_;
     std::map<std::pair<std::string, std::optional<int>>, std::shared_ptr<const Topology>> clusters_;
@@ -75,7 +73,7 @@ private:
 Operation keep_known_members(Runtime& runtime, Monitor& monitor, Seeds source,
                              config::Environment environment) {
     return monitor.start_events([writer = std::make_shared<KnownMembersWriter>(
-                                     runtime, std::move(source), std::move(environment))](
+                                     runtime, monitor, std::move(source), std::move(environment))](
                                     const TopologyEvent& event) { writer->on_event(event.now); });
 }
 

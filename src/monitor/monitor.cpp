@@ -153,6 +153,11 @@ std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
     return impl_->watcher().topology(std::string(scope), group);
 }
 
+Discovery Monitor::known() const {
+    refuse_if_inherited(impl_->owner());
+    return impl_->watcher().known();
+}
+
 Selection Monitor::select(Selector selector, std::chrono::milliseconds wait) {
     return select_until(std::stop_token(), std::move(selector), wait);
 }

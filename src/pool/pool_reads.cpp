@@ -1,5 +1,6 @@
 #include "pool/pool_reads.hpp"
 
+#include "codec/member_names.hpp"
 #include "pool/pool_position.hpp"
 #include "pool/pool_use.hpp"
 #include "topology/selection.hpp"
@@ -172,7 +173,9 @@ PoolEntry* PoolReads::find_replica(PoolCall& call, PoolQueue::Turn& turn, const 
     untried.names.clear();
     for (const TopologyMember* member : topology::matching_members(*now, selector_)) {
         if (topology::is_standby(member->role) && member->timeline == primary.timeline) {
-            untried.names.push_back(member->name);
+            const bool needs_address =
+                member->api && !codec::check_unambiguous(now->members, member->name);
+            untried.names.push_back(needs_address ? member->api->address.text() : member->name);
         }
     }
     for (std::size_t tries = untried.names.size(); tries > 0 && !untried.names.empty(); --tries) {

@@ -3,14 +3,14 @@
 #include "base/wall_now.hpp"
 #include "codec/gone_members.hpp"
 #include "dcs/find_endpoints.hpp"
+#include "discovery/registrator.hpp"
+#include "roster/listing.hpp"
+#include "roster/placement.hpp"
 #include "status/port_probe.hpp"
 #include "status/stall_check.hpp"
 #include "transport/connect_limit.hpp"
 
 #include <algorithm>
-#include <functional>
-#include <iterator>
-#include <map>
 #include <set>
 #include <utility>
 
@@ -18,7 +18,6 @@ namespace patroni {
 namespace {
 
 using std::chrono::steady_clock;
-using MemberKey = std::pair<std::string, std::string>;  ///< Scope and name.
 
 /// Parts of the time that is left. `GET /cluster` follows after the members.
 constexpr int k_source_percent = 60;
@@ -26,8 +25,6 @@ constexpr int k_members_percent = 80;
 /// For the responses of all members: 60,000 with 2 kB each.
 constexpr std::size_t k_budget_bytes = std::size_t{128} * 1024 * 1024;
 constexpr std::size_t k_min_batch = 8;
-/// `silent_since` is continued if the last poll is not older than this.
-constexpr std::chrono::minutes k_max_gap{1};
 /// After a longer time, a cluster may have had a leader without a promotion.
 constexpr std::chrono::minutes k_max_leaderless_gap{10};
 
@@ -38,10 +35,6 @@ bool may_report_itself(const Seeds& seeds, const Error& error) {
            (error.kind == ErrorKind::http_status ||
             (error.delivery != Delivery::not_sent &&
              (error.kind == ErrorKind::timeout || error.kind == ErrorKind::reset)));
-}
-
-MemberKey key_of(const DiscoveredMember& member) {
-    return {member.scope.value_or(""), member.name.value_or("")};
 }
 
 }  // namespace
@@ -68,14 +61,6 @@ void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Er
     owner_ = std::move(owner);
     done_ = std::move(done);
     started_at_ = steady_clock::now();
-    if (request_.known && wall_now() - request_.known->found_at > k_max_leaderless_gap) {
-        request_.known->promotions_due.clear();
-    }
-    for (const DiscoveredMember& member : known()) {
-        if (member.silent_since && member.api) {
-            were_silent_.insert(*member.api);
-        }
-    }
     if (request_.listed) {
         operations_.push_back(
             http_.wait(std::chrono::milliseconds(0),
@@ -132,26 +117,42 @@ void MemberPoll::on_discovery(Result<Discovery> result) {
 }
 
 void MemberPoll::poll(Result<Discovery> listed) {
+    Discovery known = known_members();
     if (!listed) {
         source_error_ = listed.error();
-        listed = fall_back_to_known(std::move(listed).error());
+        listed = fall_back_to(known, std::move(listed).error());
     }
     if (!listed) {
         return end(std::move(listed).error());
     }
     discovery_ = std::move(*listed);
-    if (request_.store != nullptr && !discovery_.is_remembered) {
-        request_.store->find_nodes();
+    if (!discovery_.is_remembered) {
+        if (request_.store != nullptr) {
+            request_.store->find_nodes();
+        }
+        roster::add_known(discovery_, std::move(known), request_.seeds.kind, wall_now());
     }
-    merge_known_members();
-    if (request_.known) {
-        discovery_.promotions_due = request_.known->promotions_due;
-    }
-    add_former_leaders();
     if (discovery_.seed) {
         add_unlisted_seeds();
     }
+    skip_other_clusters();
     query_members();
+}
+
+Discovery MemberPoll::known_members() {
+    Discovery known = request_.roster->known();
+    if (request_.store != nullptr && codec::is_other_store(known.store, request_.store->known())) {
+        return {};
+    }
+    if (wall_now() - known.found_at > k_max_leaderless_gap) {
+        known.promotions_due.clear();
+    }
+    for (const DiscoveredMember& member : known.members) {
+        if (member.silent_since && member.api) {
+            were_silent_.insert(*member.api);
+        }
+    }
+    return known;
 }
 
 Error MemberPoll::source_too_slow(steady_clock::duration elapsed) const {
@@ -165,19 +166,21 @@ Error MemberPoll::source_too_slow(steady_clock::duration elapsed) const {
 
 /// Returns the members that the source listed last. If none are known, the seeds themselves are
 /// queried; otherwise returns `error`.
-Result<Discovery> MemberPoll::fall_back_to_known(Error error) {
-    const auto& known = request_.known;
-    const bool is_known =
-        known && !std::ranges::all_of(known->members, &DiscoveredMember::is_forgotten);
-    if (!is_temporary(error.kind) || (!is_known && !may_report_itself(request_.seeds, error))) {
+Result<Discovery> MemberPoll::fall_back_to(const Discovery& known, Error error) {
+    const bool is_known = !std::ranges::all_of(known.members, &DiscoveredMember::is_forgotten);
+    const bool knows_containers = is_known && request_.seeds.kind == Seeds::Kind::registrator;
+    if (knows_containers && error.kind == ErrorKind::not_found) {
+        // In Consul, a directory ends with its last key.
+        Discovery empty = discovery::members_of_registrator(request_.seeds.directory, {}, {});
+        empty.source = to_string(request_.seeds.kind);
+        return empty;
+    }
+    const bool continues =
+        is_temporary(error.kind) || (knows_containers && memory_.outlasts_directory);
+    if (!continues || (!is_known && !may_report_itself(request_.seeds, error))) {
         return error;
     }
-    Discovery discovery = is_known ? *known : Discovery();
-    std::erase_if(discovery.members, std::mem_fn(&DiscoveredMember::is_forgotten));
-    for (DiscoveredMember& member : discovery.members) {
-        member.seen_at.reset();  // It may have a member key again.
-    }
-    discovery.is_remembered = true;
+    Discovery discovery = roster::recall(is_known ? known : Discovery());
     discovery.source = to_string(request_.seeds.kind);
     const auto age =
         std::chrono::duration_cast<std::chrono::seconds>(wall_now() - discovery.found_at);
@@ -197,148 +200,25 @@ Result<Discovery> MemberPoll::fall_back_to_known(Error error) {
     return discovery;
 }
 
-void MemberPoll::merge_known_members() {
-    const auto& known = request_.known;
-    if (!known || discovery_.is_remembered) {
+/// Only its own response proves that a container is in another cluster.
+void MemberPoll::skip_other_clusters() {
+    if (!memory_.is_wanted || memory_.queries_all) {
         return;
     }
-    if (request_.store != nullptr && codec::is_other_store(known->store, request_.store->known())) {
-        *known = {};
-        return;
-    }
-    // The members of a list have no names, and those of registrator no scopes.
-    std::map<std::pair<std::optional<std::string>, std::optional<Origin>>, WallTime> silent_since;
-    if (wall_now() - known->found_at < k_max_gap) {
-        for (const DiscoveredMember& member : known->members) {
-            if (member.silent_since) {
-                silent_since.emplace(std::pair(member.name, member.api), *member.silent_since);
-            }
-        }
-    }
-    std::set<MemberKey> listed;
-    for (DiscoveredMember& member : discovery_.members) {
-        const auto before = silent_since.find({member.name, member.api});
-        member.silent_since =
-            before != silent_since.end() ? std::optional(before->second) : std::nullopt;
-        listed.insert(listed.end(), key_of(member));
-    }
-    const bool is_in_overview = is_overview_of_known_cluster();
-    for (DiscoveredMember& member : known->vanished(listed, wall_now())) {
-        add_vanished_member(std::move(member), is_in_overview);
+    for (DiscoveredMember& member : std::exchange(discovery_.members, {})) {
+        const bool is_other = member.scope && member.notes.cluster_source == FactSource::live &&
+                              !memory_.is_wanted(*member.scope, member.system_identifier);
+        (is_other ? skipped_ : discovery_.members).push_back(std::move(member));
     }
 }
 
-/// A tunnel can lead to another cluster than before, even to one of the same name.
-bool MemberPoll::is_overview_of_known_cluster() const {
-    const auto& overview = discovery_.seed_overview;
-    return overview && std::ranges::any_of(overview->members, [&](const PublishedMember& member) {
-               return member.api && std::ranges::count(request_.known->members, member.api,
-                                                       &DiscoveredMember::api) > 0;
-           });
-}
-
-void MemberPoll::add_vanished_member(DiscoveredMember member, bool is_in_overview) {
-    if (request_.seeds.kind == Seeds::Kind::registrator) {
-        const bool is_replaced =
-            std::ranges::count(discovery_.members, member.api, &DiscoveredMember::api) > 0;
-        if (!member.is_forgotten && !is_replaced) {
-            missing_containers_.push_back(std::move(member));
-        }
-        return;
-    }
-    member.is_forgotten |= codec::is_renamed(member, discovery_.members);
-    const auto found = discovery_.clusters.find(member.scope.value_or(""));
-    if (found != discovery_.clusters.end()) {
-        Cluster& cluster = found->second;
-        if (member.system_identifier.empty() ||
-            cluster.initialize.value_or("") == member.system_identifier) {
-            codec::add_vanished(cluster.gone, member, cluster.leader);
-        }
-    }
-    auto& overview = discovery_.seed_overview;
-    if (is_in_overview && (!overview->scope || !member.scope || overview->scope == member.scope)) {
-        const PublishedMember* leader = overview->leader();
-        codec::add_vanished(overview->gone, member,
-                            leader != nullptr ? std::optional(leader->name) : std::nullopt);
-    }
-}
-
-/// Stores the members for the next poll. Members that a key still names are kept, published values
-/// are not: they would look new.
 void MemberPoll::remember_members() {
-    if (!request_.known || discovery_.is_remembered || discovery_.source.empty()) {
+    if (discovery_.is_remembered && !roster::lists_addresses(request_.seeds.kind)) {
         return;
     }
-    std::vector<DiscoveredMember> members;
-    members.reserve(discovery_.members.size());
-    for (std::size_t index = 0; index < discovery_.members.size(); ++index) {
-        if (!discovery_.members[index].seen_at) {
-            members.push_back(remembered_member(index));
-        }
-    }
-    request_.known->configs.clear();
-    for (const auto& [scope, cluster] : discovery_.clusters) {
-        request_.known->configs[scope] = cluster.config;
-        for (const GoneMember& gone : cluster.gone) {
-            if (gone.api && codec::is_key(gone.named_in)) {
-                members.push_back({.name = gone.name,
-                                   .scope = scope,
-                                   .api = gone.api,
-                                   .postgres = gone.postgres,
-                                   .registrator = {}});
-            }
-        }
-    }
-    request_.known->remember(std::move(members), wall_now());
-}
-
-/// Returns a listed member with what this poll has shown of its cluster.
-DiscoveredMember MemberPoll::remembered_member(std::size_t index) const {
-    DiscoveredMember member = discovery_.members[index];
-    const auto cluster = discovery_.clusters.find(member.scope.value_or(""));
-    if (cluster != discovery_.clusters.end()) {
-        member.led_by = codec::leader_of(cluster->second, member.name.value_or(""));
-        member.system_identifier = cluster->second.initialize.value_or("");
-        return member;
-    }
-    const auto& response = observations_[index].answer;
-    if (response && response->role == Role::primary) {
-        member.led_by = member.name.value_or("");
-    }
-    if (request_.seeds.kind != Seeds::Kind::registrator) {
-        return member;
-    }
-    const auto& known = request_.known->members;
-    if (response) {  // Registrator has no scopes.
-        member.scope = response->scope;
-    } else if (const auto before = std::ranges::find(known, member.api, &DiscoveredMember::api);
-               before != known.end()) {
-        member.scope = before->scope;
-    }
-    return member;
-}
-
-/// A former leader without a member key may still run as a second primary.
-void MemberPoll::add_former_leaders() {
-    const auto add = [this](const std::optional<std::string>& scope,
-                            const std::vector<GoneMember>& all) {
-        for (const GoneMember& gone : all) {
-            if (gone.may_have_led && (gone.api || gone.postgres)) {
-                discovery_.members.push_back({.name = gone.name,
-                                              .scope = scope,
-                                              .api = gone.api,
-                                              .postgres = gone.postgres,
-                                              .registrator = {},
-                                              .seen_at = wall_now()});
-            }
-        }
-    };
-    for (const auto& [scope, cluster] : discovery_.clusters) {
-        add(scope, cluster.gone);
-    }
-    if (const auto& overview = discovery_.seed_overview) {
-        add(overview->scope, overview->gone);
-    }
+    Discovery learned = roster::learned_from(discovery_, observations_);
+    learned.members.insert(learned.members.end(), skipped_.begin(), skipped_.end());
+    request_.roster->remember(std::move(learned));
 }
 
 /// Adds each `--api` address that no member publishes: it can be a primary whose Patroni has
@@ -417,9 +297,7 @@ std::optional<HostPort> MemberPoll::postgres_of(const DiscoveredMember& member) 
     if (member.postgres || !member.api) {
         return member.postgres;
     }
-    const auto published = memory_.published.find(*member.api);
-    return published != memory_.published.end() ? published->second.postgres
-                                                : memory_.seeds.postgres(*member.api);
+    return memory_.seeds.postgres(*member.api);
 }
 
 /// A single request to a member without a known problem needs no check. A program that is run again
@@ -439,6 +317,9 @@ void MemberPoll::on_observation(std::size_t index, topology::Observation&& seen)
     if (--pending_ == 0) {
         if (request_.seeds.kind == Seeds::Kind::api) {
             memory_.seeds.note(request_.seeds.endpoints, discovery_.members, observations_);
+        }
+        if (roster::lists_addresses(request_.seeds.kind)) {
+            roster::place_by_responses(discovery_.members, observations_);
         }
         const bool is_silent = std::ranges::none_of(
             observations_, [](const auto& one) { return one.answer.has_value(); });
@@ -488,7 +369,6 @@ void MemberPoll::end(std::optional<Error> error) {
         if (request_.store != nullptr) {
             discovery_.store = request_.store->known();
         }
-        remember_members();
         done(std::move(error));
     }
 }

@@ -11,6 +11,7 @@
 #include <patroni/discovery.hpp>
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -31,9 +32,13 @@ transport::SteadyTime part_of(transport::SteadyTime deadline, int percent);
 struct PollMemory {
     UncheckedMembers unchecked = {};
     UnlistedSeeds seeds = {};
-    /// What Patroni has published about the members of a list or of registrator.
-    std::map<Origin, DiscoveredMember> published = {};
     bool checks_stalls = false;  ///< For a report about the health of the cluster.
+    /// Known containers are queried after any error of registrator's directory, even a final one.
+    bool outlasts_directory = false;
+    /// For registrator: the clusters to query and to read, by scope and system identifier. Empty:
+    /// all.
+    std::function<bool(const std::string&, const std::string&)> is_wanted = {};
+    bool queries_all = true;  ///< Even the containers that were last seen in other clusters.
 };
 
 /// The first half of a StatusRound: discovers the members and queries all of them at the same time
@@ -53,19 +58,19 @@ public:
     void cancel();
 
     const Discovery& discovery() const noexcept { return discovery_; }
+    std::vector<DiscoveredMember>& members() noexcept { return discovery_.members; }
     /// Why the source did not list the members.
     const std::optional<Error>& source_error() const noexcept { return source_error_; }
     /// One for each member of the discovery: an error until the member responds.
     const std::vector<topology::Observation>& observations() const noexcept {
         return observations_;
     }
-    /// The known containers that registrator no longer lists.
-    const std::vector<DiscoveredMember>& missing_containers() const noexcept {
-        return missing_containers_;
-    }
-    std::vector<DiscoveredMember> known() const {
-        return request_.known ? request_.known->members : std::vector<DiscoveredMember>();
-    }
+    std::vector<topology::Observation>& observations() noexcept { return observations_; }
+    /// The containers of clusters that are not wanted.
+    const std::vector<DiscoveredMember>& skipped() const noexcept { return skipped_; }
+    roster::Roster& roster() const noexcept { return *request_.roster; }
+    /// Stores the members in the roster, when the round has learned all about them.
+    void remember_members();
     rest::MemberAccess access(std::size_t index, transport::SteadyTime deadline) const;
     /// Returns the members without a response, or the source while it is being read.
     std::vector<std::string> waiting_for() const;
@@ -76,15 +81,11 @@ private:
     void on_discovery(Result<Discovery> result);
     void poll(Result<Discovery> listed);
     Error source_too_slow(std::chrono::steady_clock::duration elapsed) const;
-    Result<Discovery> fall_back_to_known(Error error);
+    Result<Discovery> fall_back_to(const Discovery& known, Error error);
 
-    void merge_known_members();
-    void add_vanished_member(DiscoveredMember member, bool is_in_overview);
-    bool is_overview_of_known_cluster() const;
-    void add_former_leaders();
+    Discovery known_members();
     void add_unlisted_seeds();
-    void remember_members();
-    DiscoveredMember remembered_member(std::size_t index) const;
+    void skip_other_clusters();
 
     void query_members();
     void query_batch(std::size_t first, transport::SteadyTime deadline);
@@ -108,7 +109,7 @@ private:
     std::optional<Error> source_error_;
     Discovery discovery_;
     std::vector<topology::Observation> observations_;
-    std::vector<DiscoveredMember> missing_containers_;
+    std::vector<DiscoveredMember> skipped_;
     std::vector<bool> has_ended_;
     std::size_t pending_ = 0;
     std::map<Origin, topology::Observation> earlier_;  ///< From before `restart`.

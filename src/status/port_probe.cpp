@@ -3,6 +3,7 @@
 #include "base/host.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
+#include "topology/member_identity.hpp"
 #include "transport/raw_connection.hpp"
 
 #include <memory>
@@ -143,7 +144,7 @@ milliseconds port_timeout_until(transport::SteadyTime deadline) {
 }
 
 PortDepth port_depth_for(const DiscoveredMember& member) {
-    const bool may_have_led = member.led_by.empty() || member.led_by == member.name;
+    const bool may_have_led = member.led_by.empty() || topology::was_primary(member);
     return member.seen_at && may_have_led ? PortDepth::login : PortDepth::listener;
 }
 

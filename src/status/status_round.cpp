@@ -5,11 +5,9 @@
 #include "codec/member_decoder.hpp"
 #include "status/port_probe.hpp"
 #include "topology/dcs_contact.hpp"
-#include "topology/member_identity.hpp"
 #include "topology/published_status.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <numeric>
 #include <set>
 #include <span>
@@ -22,6 +20,10 @@ using std::chrono::duration_cast;
 using std::chrono::microseconds;
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
+
+std::string schedule_key(const std::string& scope, const std::string& system_identifier) {
+    return scope + "/" + system_identifier;
+}
 
 bool has_new_member(const ClusterOverview& overview, const Discovery& discovery) {
     return std::ranges::any_of(overview.members, [&](const PublishedMember& member) {
@@ -66,10 +68,12 @@ std::size_t RoundMemory::requests_for(const ClusterStatus& cluster) const {
     return std::max<std::size_t>(requests_to({&cluster, 1}, requests) + other_requests, 1);
 }
 
-OverviewSchedule* RoundMemory::schedule_of(const std::string& scope) {
-    const auto found = std::ranges::find_if(schedules, [&](const auto& entry) {
-        return entry.first.empty() || entry.first.starts_with(scope + "/");
-    });
+OverviewSchedule* RoundMemory::schedule_of(const std::string& scope,
+                                           const std::string& system_identifier) {
+    auto found = schedules.find("");
+    if (found == schedules.end()) {
+        found = schedules.find(schedule_key(scope, system_identifier));
+    }
     return found != schedules.end() ? &found->second : nullptr;
 }
 
@@ -176,50 +180,24 @@ void StatusRound::read_clusters() {
 }
 
 void StatusRound::read_groups() {
+    const auto& is_wanted = memory_->poll.is_wanted;
     std::set<std::string> keys;
-    for (const auto& group :
-         topology::group_members(members_.discovery(), members_.observations())) {
-        const std::string key = group.scope + "/" + group.system_identifier.value_or("");
+    Indices wanted;
+    for (const auto& group : topology::group_members(members_.discovery(), members_.observations(),
+                                                     has_other_clusters())) {
+        const std::string identifier = group.system_identifier.value_or("");
+        if (is_wanted && !group.scope.empty() && !is_wanted(group.scope, identifier)) {
+            continue;
+        }
+        const std::string key = schedule_key(group.scope, identifier);
         keys.insert(key);
         read_cluster(key, group.members);
-        find_names(group);
+        wanted.insert(wanted.end(), group.members.begin(), group.members.end());
     }
     std::erase_if(memory_->schedules, [&](const auto& one) { return !keys.contains(one.first); });
-}
-
-/// Patroni before 1.6.1 reports no names at all. Its keys are usually in the etcd of registrator.
-void StatusRound::find_names(const topology::Group& group) {
-    if (seeds_.kind != Seeds::Kind::registrator || seeds_.registry != Seeds::Registry::etcd2 ||
-        group.scope.empty()) {
-        return;
+    if (seeds_.kind == Seeds::Kind::registrator) {
+        read_keys_of_patroni(wanted);
     }
-    std::set<Origin> unnamed;
-    for (const auto& one : responses_of(group.members)) {
-        if (one.status != nullptr && !topology::has_cluster_route(*one.status) &&
-            !one.status->name && !memory_->poll.published.contains(one.api)) {
-            unnamed.insert(one.api);
-        }
-    }
-    // The keys can be elsewhere. Only a change needs the names enough to ask in every round.
-    const auto earlier = std::exchange(memory_->unnamed[group.scope], unnamed);
-    if (unnamed.empty() || (!uses_member_names_ && std::ranges::includes(earlier, unnamed))) {
-        return;
-    }
-    discovery::Request request{seeds_, nullptr, part_of(deadline_, 90)};
-    request.seeds.kind = Seeds::Kind::etcd2;
-    request.seeds.scope = group.scope;
-    ++pending_;
-    operations_.push_back(discovery::discover(
-        http_, request,
-        [self = shared_from_this(), scope = group.scope](const Result<Discovery>& stored) {
-            if (stored) {
-                topology::add_published(self->memory_->poll.published, self->members_.discovery(),
-                                        stored->members);
-            } else if (is_temporary(stored.error().kind)) {
-                self->memory_->unnamed.erase(scope);  // The keys may be there.
-            }
-            self->end_step();
-        }));
 }
 
 void StatusRound::read_seed_details() {
@@ -348,7 +326,9 @@ void StatusRound::add_overview(const OverviewRead& read, const Indices& members)
     if (const auto& listed = members_.discovery().seed_overview) {
         overview.gone = listed->gone;
     }
-    codec::add_former_leaders(overview, read.history, wall_now(), members_.known());
+    if (!read.history.empty()) {
+        codec::add_former_leaders(overview, read.history, wall_now(), known_siblings(members));
+    }
     const PublishedMember* leader = overview.leader();
     const bool has_unknown_leader =
         leader != nullptr &&
@@ -387,34 +367,12 @@ void StatusRound::end_step() {
 
 void StatusRound::finish(Result<StatusReport> report) {
     memory_->requests = members_.requests();
-    memory_->other_requests =
-        memory_->all_requests() - (report ? requests_to(report->clusters, memory_->requests) : 0);
+    if (seeds_.kind !=
+        Seeds::Kind::registrator) {  // Its other containers are not a cluster's cost.
+        memory_->other_requests = memory_->all_requests() -
+                                  (report ? requests_to(report->clusters, memory_->requests) : 0);
+    }
     std::exchange(done_, nullptr)(std::move(report));
-}
-
-/// A list or registrator lacks what only `GET /cluster` has: the names that Patroni uses, and
-/// addresses of PostgreSQL. Returns nullopt if the discovery stays as it is.
-std::optional<Discovery> StatusRound::complete_identities() {
-    if (seeds_.kind != Seeds::Kind::members && seeds_.kind != Seeds::Kind::registrator) {
-        return std::nullopt;
-    }
-    bool has_overview = false;
-    std::vector<DiscoveredMember> records;
-    for (const auto& answer : overviews_) {
-        if (answer.overview) {
-            has_overview = true;
-            std::ranges::move(discovery::members_of_overview({}, *answer.overview).members,
-                              std::back_inserter(records));
-        }
-    }
-    if (has_overview) {
-        topology::add_published(memory_->poll.published, members_.discovery(), records);
-    }
-    if (has_overview && !uses_member_names_) {
-        return std::nullopt;
-    }
-    return topology::with_identities(members_.discovery(), members_.observations(),
-                                     memory_->poll.published, uses_member_names_);
 }
 
 /// A cancelled round has no report: members without a response would look unreachable.
@@ -429,13 +387,15 @@ Result<StatusReport> StatusRound::make_report() {
     if (seeds_.kind == Seeds::Kind::api) {
         remember_list();
     }
-    const auto completed = complete_identities();
-    StatusReport report = topology::assemble_report(
-        completed ? *completed : members_.discovery(), members_.observations(), overviews_,
-        memory_->poll.published, members_.missing_containers());
+    update_roster();
+    StatusReport report =
+        topology::assemble_report(members_.discovery(), members_.observations(), overviews_,
+                                  {.has_other_clusters = has_other_clusters(),
+                                   .system_identifier = seeds_.system_identifier});
     if (accepts_published_) {
         topology::set_verdicts_from_pods(members_.discovery(), wall_now(), report);
     }
+    members_.roster().on_report(report);
     report.store = members_.discovery().store;
     report.observed_at = wall_now();
     report.elapsed = duration_cast<microseconds>(steady_clock::now() - started_at_);

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "roster/container_names.hpp"
+#include "status/key_search.hpp"
 #include "status/member_poll.hpp"
 #include "status/overview_query.hpp"
 #include "status/overview_schedule.hpp"
@@ -14,7 +16,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -31,8 +32,8 @@ struct RoundMemory {
     /// nullopt: the seeds must be asked.
     std::optional<Result<Discovery>> listed = {};
     PollMemory poll = {};
-    /// By scope: the members whose names were last looked for in the etcd of registrator.
-    std::map<std::string, std::set<Origin>> unnamed = {};
+    KeySearch keys = {};
+    roster::ContainerNames names = roster::ContainerNames();
     /// What the last round has sent to each address.
     transport::RequestCounts requests = {};
     /// Of those, the ones to no member of its report, such as a seed that is a second address.
@@ -43,7 +44,7 @@ struct RoundMemory {
     /// unreachable, or if an earlier request is still awaited.
     std::size_t requests_for(const ClusterStatus& cluster) const;
     /// nullptr if no round has found this cluster without a DCS.
-    OverviewSchedule* schedule_of(const std::string& scope);
+    OverviewSchedule* schedule_of(const std::string& scope, const std::string& system_identifier);
 };
 
 /// True if the primary runs, but this host or Patroni cannot reach the DCS. Patroni's threads
@@ -54,7 +55,8 @@ bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster)
 /// 1. A MemberPoll discovers and queries all members.
 /// 2. Without a DCS, one member of each cluster gets `GET /cluster` if its OverviewSchedule says
 /// so.
-/// 3. src/topology makes the report.
+/// 3. src/roster places the members in their clusters, and remembers them.
+/// 4. src/topology makes the report.
 ///
 /// The object keeps itself alive until `done` was called.
 class StatusRound : public std::enable_shared_from_this<StatusRound> {
@@ -78,7 +80,6 @@ private:
 
     void read_clusters();
     void read_groups();
-    void find_names(const topology::Group& group);
     void read_seed_details();
     void read_cluster(const std::string& key, const Indices& members);
     Error no_member_responds() const;
@@ -93,7 +94,14 @@ private:
     void end_step();
     void finish(Result<StatusReport> report);
     Result<StatusReport> make_report();
-    std::optional<Discovery> complete_identities();
+
+    // status_round_roster.cpp
+    void read_keys_of_patroni(const Indices& members);
+    bool has_other_clusters() const;
+    roster::Members known_siblings(const Indices& members) const;
+    void update_roster();
+    void place_members();
+    void drop_forgotten_records();
 
     transport::HttpClient& http_;
     transport::SteadyTime deadline_;
@@ -109,6 +117,7 @@ private:
     std::optional<Error> error_;  ///< Of the repeated poll.
     std::vector<std::weak_ptr<OverviewQuery>> queries_;
     std::vector<topology::OverviewAnswer> overviews_;
+    std::vector<Discovery> stored_;  ///< Patroni's keys beside those of registrator.
     std::size_t pending_ = 0;
     bool is_cancelled_ = false;
     std::vector<Operation> operations_;

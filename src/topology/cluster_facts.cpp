@@ -1,5 +1,6 @@
 #include "topology/cluster_facts.hpp"
 
+#include "base/own_name.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
 #include "settings/upstream.hpp"
@@ -19,8 +20,16 @@ std::optional<std::string> lock_holder(const ClusterStatus& cluster,
     const auto holder = std::ranges::find_if(members.rbegin(), members.rend(), [](const auto& row) {
         return row.holds_lock.value_or(false);
     });
-    return published.lock_holder() && holder != members.rend() ? holder->name
-                                                               : published.lock_holder();
+    const auto& name = published.lock_holder();
+    if (!name) {
+        return std::nullopt;
+    }
+    if (holder != members.rend()) {
+        return holder->name;
+    }
+    const MemberHealth* namesake = find_by_own_name(cluster, *name);
+    const bool is_other = namesake != nullptr && !namesake->patroni_name.empty();
+    return is_other ? name_beside_containers(cluster, *name) : *name;
 }
 
 /// Sets `paused` and `failsafe`. The members' own responses take precedence over published values.

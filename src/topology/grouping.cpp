@@ -1,5 +1,7 @@
 #include "topology/grouping.hpp"
 
+#include "topology/member_identity.hpp"
+
 #include <algorithm>
 #include <map>
 
@@ -19,6 +21,9 @@ Identity identity_of(const DiscoveredMember& member, const Observation& observat
     }
     if (member.scope) {
         identity.scope = *member.scope;
+    }
+    if (is_found_by_address(member) && !member.system_identifier.empty()) {
+        identity.system_identifier = member.system_identifier;
     }
     return identity;
 }
@@ -68,11 +73,18 @@ void group_scope(const Discovery& discovery, const std::string& scope, const Ind
         owner.insert(owner.end(), unidentified.begin(), unidentified.end());
         unidentified.clear();
     }
+    const auto is_missing = [&](std::size_t index) {
+        const DiscoveredMember& member = discovery.members[index];
+        return is_container(member) && member.seen_at && member.silent_since;
+    };
+    const auto existing = std::ranges::count_if(by_identifier, [&](const auto& cluster) {
+        return cluster.second.empty() || !std::ranges::all_of(cluster.second, is_missing);
+    });
     for (auto& [identifier, members] : by_identifier) {
         groups.push_back({.scope = scope,
                           .system_identifier = identifier,
                           .members = std::move(members),
-                          .contested = by_identifier.size() > 1});
+                          .contested = existing > 1});
     }
     if (by_identifier.empty() || !unidentified.empty()) {
         groups.push_back({.scope = scope,
@@ -82,11 +94,11 @@ void group_scope(const Discovery& discovery, const std::string& scope, const Ind
     }
 }
 
-void group_without_scope(std::vector<Group>& groups, Indices members) {
+void group_without_scope(std::vector<Group>& groups, Indices members, bool has_other_clusters) {
     if (members.empty()) {
         return;
     }
-    if (groups.size() == 1) {
+    if (groups.size() == 1 && !has_other_clusters) {
         auto& all = groups.front().members;
         all.insert(all.end(), members.begin(), members.end());
         std::sort(all.begin(), all.end());
@@ -95,13 +107,14 @@ void group_without_scope(std::vector<Group>& groups, Indices members) {
     groups.push_back({.scope = "",
                       .system_identifier = std::nullopt,
                       .members = std::move(members),
-                      .ambiguous = !groups.empty()});
+                      .ambiguous = !groups.empty() || has_other_clusters});
 }
 
 }  // namespace
 
 std::vector<Group> group_members(const Discovery& discovery,
-                                 const std::vector<Observation>& observations) {
+                                 const std::vector<Observation>& observations,
+                                 bool has_other_clusters) {
     std::vector<Identity> identities;
     std::map<std::string, Indices> by_scope;
     Indices without_scope;
@@ -110,6 +123,9 @@ std::vector<Group> group_members(const Discovery& discovery,
     }
     for (std::size_t index = 0; index < discovery.members.size(); ++index) {
         identities.push_back(identity_of(discovery.members[index], observations[index]));
+        if (discovery.members[index].is_forgotten && !observations[index].answer) {
+            continue;
+        }
         const auto& scope = identities.back().scope;
         (scope.empty() ? without_scope : by_scope[scope]).push_back(index);
     }
@@ -117,7 +133,7 @@ std::vector<Group> group_members(const Discovery& discovery,
     for (const auto& [scope, indices] : by_scope) {
         group_scope(discovery, scope, indices, identities, groups);
     }
-    group_without_scope(groups, std::move(without_scope));
+    group_without_scope(groups, std::move(without_scope), has_other_clusters);
     std::sort(groups.begin(), groups.end(), [](const Group& a, const Group& b) {
         return std::tie(a.scope, a.system_identifier) < std::tie(b.scope, b.system_identifier);
     });

@@ -40,12 +40,14 @@ struct Group {
     bool ambiguous = false;
 };
 
-/// Assigns each member to a cluster, by its own response and the DCS. `observations` has one
+/// Assigns each member to a cluster, by its response, the DCS or the roster. `observations` has one
 /// element for each member of `discovery`. The result is sorted by scope and identifier.
 ///
 /// A member without an identifier joins the only cluster of its scope; a member without a scope
-/// joins the only cluster.
+/// joins the only cluster, unless the source `has_other_clusters` than those of `discovery`.
+/// Forgotten members are left out.
 std::vector<Group> group_members(const Discovery& discovery,
-                                 const std::vector<Observation>& observations);
+                                 const std::vector<Observation>& observations,
+                                 bool has_other_clusters = false);
 
 }  // namespace patroni::topology

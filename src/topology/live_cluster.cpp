@@ -2,10 +2,12 @@
 
 #include "base/earlier.hpp"
 #include "base/host.hpp"
+#include "base/own_name.hpp"
 #include "codec/fields.hpp"
 #include "codec/member_decoder.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
+#include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/possible_successor.hpp"
 #include "topology/selection.hpp"
@@ -162,7 +164,7 @@ void LiveCluster::on_cluster_changed(const Cluster* cluster, Time now) {
         stops_.set_plans({}, {}, now);
         return update(now);
     }
-    update_system_identifier(*cluster);
+    update_system_identifier(cluster->initialize.value_or(""));
     is_standby_cluster_ = cluster->standby_cluster;
     is_paused_ = cluster->paused == true;
     scheduled_switchover_ = cluster->scheduled_switchover;
@@ -204,8 +206,7 @@ void LiveCluster::find_failsafe_leader(const Cluster& cluster) {
     rules_.assume_last_leader(found->name);
 }
 
-void LiveCluster::update_system_identifier(const Cluster& cluster) {
-    const std::string identifier = cluster.initialize.value_or("");
+void LiveCluster::update_system_identifier(const std::string& identifier) {
     if (identifier.empty() || identifier == system_identifier_) {
         return;
     }
@@ -221,6 +222,7 @@ void LiveCluster::on_status(const ClusterStatus& status, const Overview& overvie
         return;
     }
     exists_ = true;
+    update_system_identifier(status.system_identifier.value_or(""));
     is_paused_ = status.paused.value_or(is_paused_);
     scheduled_switchover_ = status.scheduled_switchover;
     set_members(status);
@@ -232,7 +234,8 @@ void LiveCluster::on_status(const ClusterStatus& status, const Overview& overvie
         rules_.on_config_changed({.standby_cluster = is_standby_cluster_,
                                   .paused = is_paused_,
                                   .address_owner = owner_of_leader_address(members_, leader),
-                                  .is_lock_unknown = status.lock_source == FactSource::none},
+                                  .is_lock_unknown = status.lock_source == FactSource::none,
+                                  .is_leader_unlisted = leader && find(*leader) == nullptr},
                                  now);
     }
     if (lock || status.lock_source != FactSource::none) {
@@ -266,9 +269,17 @@ void LiveCluster::on_silent_poll(Time polled_at, Time now) {
 }
 
 void LiveCluster::reject_other_member(std::string_view name, Result<MemberStatus>& response) const {
-    const std::string_view expected = other_names_.contains(name) ? "" : name;
-    const std::string other =
-        response ? codec::identity_mismatch(*response, scope_, expected, "") : std::string();
+    if (!response) {
+        return;
+    }
+    const TopologyMember* member = find_by_own_name(*topology_, name);
+    const std::string expected = member != nullptr ? member->patroni_name : "";
+    std::string other = codec::identity_mismatch(*response, scope_, expected, "");
+    // A DCS lists its own members, and gets a new identifier only after them.
+    if (other.empty() && source_ != RouteRules::Source::store &&
+        !codec::identity_mismatch(*response, "", "", system_identifier_).empty()) {
+        other = "a cluster with the same name, but another system identifier";
+    }
     if (!other.empty()) {
         response = Error{.kind = ErrorKind::conflict, .message = other};
     }
@@ -350,21 +361,21 @@ void LiveCluster::set_members(std::vector<TopologyMember> members) {
 }
 
 void LiveCluster::set_members(const ClusterStatus& status) {
-    std::erase_if(other_names_, [&](const std::string& name) {
-        return name != rules_.last_leader();  // It is still probed if the status has no row for it.
-    });
     std::vector<TopologyMember> members;
     for (const MemberHealth* row : one_row_for_each_name(status)) {
-        TopologyMember& member = members.emplace_back(make_member(*row));
-        if (!patroni_name(row->discovered)) {
-            other_names_.insert(member.name);
+        // Another server can get its address. The leader's probes would notice that.
+        const bool is_leader = row->name == rules_.last_leader() || row->holds_lock == true;
+        if (is_missing_container(*row) && !is_leader) {
+            continue;
         }
+        TopologyMember& member = members.emplace_back(make_member(*row));
         const TopologyMember* before = find(member.name);
         if (before == nullptr) {
             continue;
         }
         member.pooler = before->pooler;
-        if (!member.postgres) {  // In failsafe mode, a primary outlives its member key.
+        // In failsafe mode, a primary outlives its member key.
+        if (!member.postgres && !is_container(row->discovered)) {
             member.postgres = before->postgres;
         }
         if (row->role_source == FactSource::none) {

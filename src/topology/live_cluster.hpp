@@ -14,7 +14,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -75,6 +74,8 @@ public:
 
     /// Never nullptr.
     const std::shared_ptr<const Topology>& topology() const noexcept { return topology_; }
+    /// Empty: unknown.
+    const std::string& system_identifier() const noexcept { return system_identifier_; }
     std::optional<Probe> probe() const;
     std::optional<Time> due() const;
     /// From this time on, a poll should have a `GET /cluster` that is not older.
@@ -82,7 +83,7 @@ public:
 
 private:
     void find_failsafe_leader(const Cluster& cluster);
-    void update_system_identifier(const Cluster& cluster);
+    void update_system_identifier(const std::string& identifier);
     void set_members(const ClusterStatus& status);
     void update_lock_expiry(const ClusterStatus& status, const Overview& overview,
                             const std::string& leader, Time polled_at);
@@ -107,8 +108,6 @@ private:
     bool is_paused_ = false;
     std::optional<ScheduledSwitchover> scheduled_switchover_;
     std::vector<TopologyMember> members_;  ///< Sorted by name.
-    /// Members whose source does not have the name that Patroni uses.
-    std::set<std::string, std::less<>> other_names_;
     ReportedLock reported_lock_;
     Addresses known_addresses_;
     /// The last leader. Its member key can expire while it remains primary: in failsafe mode, or

@@ -20,7 +20,7 @@ std::string choose_name(const DiscoveredMember& member, const Observation& obser
     if (published != nullptr) {
         return published->name;
     }
-    return member.display_name();
+    return patroni_name(member).value_or(member.display_name());
 }
 
 /// In `GET /patroni` a synchronous standby has the role of a replica. Patroni >= 3.0.2 adds a flag;
@@ -98,7 +98,7 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
     row.discovered = member;
     row.name = choose_name(member, observation, record);
     row.postgres = member.postgres;
-    if (!row.postgres && record != nullptr) {
+    if (!row.postgres && record != nullptr && !is_container(member)) {  // See roster/placement.
         row.postgres = record->postgres;
     }
     // A member without a record may be the lock holder under another name.
@@ -109,8 +109,10 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
     if (record != nullptr) {
         row.pod = record->pod;
         row.patroni_name = record->name;
-    } else if (observation.answer) {
-        row.patroni_name = observation.answer->name.value_or("");
+    } else if (observation.answer && observation.answer->name) {
+        row.patroni_name = *observation.answer->name;
+    } else {
+        row.patroni_name = patroni_name(member).value_or("");
     }
     row.is_postgres_hung = observation.is_postgres_hung;
     row.postgres_listens = observation.postgres_listens;
@@ -127,6 +129,10 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
         }
         if (record != nullptr) {
             set_published_values(row, *record, published.source());
+        } else if (is_missing_container(row)) {
+            row.role = Role::gone;
+            row.named_by = "an earlier run";
+            row.named_in = NamedIn::memory;
         }
     }
     return row;
@@ -136,6 +142,7 @@ MemberHealth describe_gone(const GoneMember& gone, const std::string& scope,
                            const PublishedView& published) {
     MemberHealth row;
     row.name = gone.name;
+    row.patroni_name = gone.name;
     row.discovered.name = gone.name;
     row.discovered.scope = scope;
     row.discovered.api = gone.api;
@@ -153,20 +160,15 @@ MemberHealth describe_gone(const GoneMember& gone, const std::string& scope,
     return row;
 }
 
-MemberHealth describe_missing_container(const DiscoveredMember& container,
-                                        const PublishedView& published) {
-    const GoneMember gone{.name = container.display_name(),
-                          .named_by = "an earlier run",
-                          .api = container.api,
-                          .postgres = container.postgres,
-                          .named_in = NamedIn::memory};
-    MemberHealth row = describe_gone(gone, container.scope.value_or(""), published);
-    row.discovered.alias = row.name;
-    return row;
+bool is_missing_container(const MemberHealth& member) {
+    return is_container(member.discovered) && member.discovered.seen_at && !member.observed_at;
 }
 
-bool is_missing_container(const MemberHealth& member) {
-    return member.role == Role::gone && !member.discovered.alias.empty();
+bool has_left(const MemberHealth& member) {
+    if (!is_missing_container(member)) {
+        return member.role == Role::gone;
+    }
+    return !member.discovered.api;
 }
 
 std::optional<bool> is_connection_of(const MemberHealth& member,

@@ -18,10 +18,11 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
 MemberHealth describe_gone(const GoneMember& gone, const std::string& scope,
                            const PublishedView& published);
 
-/// For a container that registrator no longer lists.
-MemberHealth describe_missing_container(const DiscoveredMember& container,
-                                        const PublishedView& published);
+/// True for a container that registrator no longer lists, and that does not respond.
 bool is_missing_container(const MemberHealth& member);
+/// True if its member key has expired, or its container has ended. A missing key of registrator
+/// proves neither.
+bool has_left(const MemberHealth& member);
 
 /// True if `standby`, which streams from `upstream`, is this member. Compares names and addresses,
 /// because members of a standby cluster can have the same names. nullopt: the name matches, but the

@@ -1,76 +1,45 @@
 #include "topology/member_identity.hpp"
 
 #include "base/text.hpp"
+#include "codec/member_names.hpp"
 #include "topology/member_health.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace patroni::topology {
+namespace {
+
+bool has_only_container_name(const MemberHealth& member) {
+    return member.patroni_name.empty() && is_container(member.discovered);
+}
+
+}  // namespace
 
 std::optional<std::string> patroni_name(const DiscoveredMember& member) {
-    return member.registrator || member.name == member.alias ? std::nullopt : member.name;
+    const bool is_from_registrator = member.registrator || !member.registrator_id.empty();
+    if (member.name && !is_from_registrator) {
+        return member.name;
+    }
+    if (member.notes.patroni_name.empty()) {
+        return std::nullopt;
+    }
+    return member.notes.patroni_name;
 }
 
-void add_published(std::map<Origin, DiscoveredMember>& published, const Discovery& discovery,
-                   const std::vector<DiscoveredMember>& records) {
-    std::multimap<HostPort, const DiscoveredMember*> by_address;
-    for (const DiscoveredMember& record : records) {
-        if (record.api) {
-            by_address.emplace(record.api->address, &record);
-        }
-        if (record.postgres && (!record.api || record.api->address != record.postgres)) {
-            by_address.emplace(*record.postgres, &record);
-        }
-    }
-    std::map<Origin, DiscoveredMember> updated;
-    for (const DiscoveredMember& member : discovery.members) {
-        if (!member.api) {
-            continue;
-        }
-        const bool has_api = by_address.contains(member.api->address) || !member.postgres;
-        const HostPort& address = has_api ? member.api->address : *member.postgres;
-        if (by_address.count(address) == 1) {
-            updated.emplace(*member.api, *by_address.find(address)->second);
-        } else if (auto earlier = published.extract(*member.api)) {
-            updated.insert(std::move(earlier));
-        }
-    }
-    published = std::move(updated);
+bool was_primary(const DiscoveredMember& member) {
+    return is_found_by_address(member) ? member.notes.was_primary : member.led_by == member.name;
 }
 
-Discovery with_identities(Discovery discovery, const std::vector<Observation>& observations,
-                          const std::map<Origin, DiscoveredMember>& published,
-                          bool replaces_containers) {
-    for (std::size_t index = 0; index < discovery.members.size(); ++index) {
-        DiscoveredMember& member = discovery.members[index];
-        const auto& response = observations[index].answer;
-        const auto record = member.api ? published.find(*member.api) : published.end();
-        std::optional<std::string> name = response ? response->name : std::nullopt;
-        if (record != published.end() && (!name || name == record->second.name)) {
-            name = record->second.name;
-            member.postgres = member.postgres ? member.postgres : record->second.postgres;
-        }
-        if (name && (!member.name || (replaces_containers && !patroni_name(member)))) {
-            member.name = name;
-            member.registrator.reset();
-            if (name == member.alias) {
-                member.alias.clear();
-            }
-        }
-    }
-    return discovery;
+bool is_only_remembered(const ClusterStatus& cluster) {
+    return !cluster.members.empty() && std::ranges::all_of(cluster.members, is_missing_container);
 }
 
-void complete_patroni_name(MemberHealth& member,
-                           const std::map<Origin, DiscoveredMember>& published) {
-    if (!member.patroni_name.empty()) {
-        return;
-    }
-    const auto& api = member.discovered.api;
-    const auto record = api ? published.find(*api) : published.end();
-    member.patroni_name =
-        patroni_name(record != published.end() ? record->second : member.discovered).value_or("");
+std::string name_beside_containers(const ClusterStatus& cluster, const std::string& name) {
+    const bool is_taken = std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        return member.name == name && is_container(member.discovered);
+    });
+    return is_taken ? name + codec::k_host_mark + '?' : name;
 }
 
 std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& status) {
@@ -79,9 +48,6 @@ std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& stat
     };
     std::vector<const MemberHealth*> rows;
     for (const MemberHealth& row : status.members) {
-        if (is_missing_container(row)) {  // Another server can get its address.
-            continue;
-        }
         if (rows.empty() || rows.back()->name != row.name) {
             rows.push_back(&row);
         } else if (rank(row) > rank(*rows.back())) {
@@ -96,12 +62,15 @@ const std::string& name_in_patroni(const MemberHealth& member) {
 }
 
 const MemberHealth* find_by_name_in_patroni(const ClusterStatus& cluster, std::string_view name) {
-    const auto found = std::ranges::find(cluster.members, name, name_in_patroni);
+    const auto found = std::ranges::find_if(cluster.members, [&](const MemberHealth& member) {
+        return !has_only_container_name(member) && name_in_patroni(member) == name;
+    });
     return found != cluster.members.end() ? &*found : nullptr;
 }
 
 bool has_name_of(const ReplicationConnection& standby, const MemberHealth& member) {
-    return equals_ignoring_case(standby.application_name, name_in_patroni(member));
+    return !has_only_container_name(member) &&
+           equals_ignoring_case(standby.application_name, name_in_patroni(member));
 }
 
 }  // namespace patroni::topology

@@ -1,11 +1,8 @@
 #pragma once
 
-#include "topology/grouping.hpp"
-
 #include <patroni/discovery.hpp>
 #include <patroni/status.hpp>
 
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,24 +10,29 @@
 
 namespace patroni::topology {
 
-/// The name that Patroni uses for the member, if the source has it. A list has no names, and
-/// registrator has those of containers. Only this name may be compared with a response.
+/// The name that Patroni uses for the member, if it is known. A list has no names, and registrator
+/// has those of containers. Only this name may be compared with a response.
 std::optional<std::string> patroni_name(const DiscoveredMember& member);
 
-/// Stores the record of each member of `discovery` that has an address in common with exactly one.
-/// `published` keeps only members of `discovery`, by the address of their REST API.
-void add_published(std::map<Origin, DiscoveredMember>& published, const Discovery& discovery,
-                   const std::vector<DiscoveredMember>& records);
+/// True if its source has only an address, so that the roster has learned its cluster and its name.
+inline bool is_found_by_address(const DiscoveredMember& member) {
+    return !member.notes.key.empty();
+}
 
-/// Completes names and PostgreSQL addresses from the responses and from `published`. With
-/// `replaces_containers`, a member from registrator gets Patroni's name if that is known.
-Discovery with_identities(Discovery discovery, const std::vector<Observation>& observations,
-                          const std::map<Origin, DiscoveredMember>& published,
-                          bool replaces_containers);
+/// True for such a member from registrator.
+inline bool is_container(const DiscoveredMember& member) {
+    return is_found_by_address(member) && !member.registrator_id.empty();
+}
 
-/// Sets `MemberHealth::patroni_name` if no response of this round has it.
-void complete_patroni_name(MemberHealth& member,
-                           const std::map<Origin, DiscoveredMember>& published);
+/// True if it ran as primary when it was last seen.
+bool was_primary(const DiscoveredMember& member);
+
+/// True if the source lists no member of the cluster, and none responds.
+bool is_only_remembered(const ClusterStatus& cluster);
+
+/// The name to show for a member that only Patroni knows. If a container has the same name, it
+/// gets an unknown host: "pg1@?".
+std::string name_beside_containers(const ClusterStatus& cluster, const std::string& name);
 
 /// Returns the rows that are members for routing. A seed with a wrong scheme has a second row with
 /// the name of its member.
@@ -40,7 +42,7 @@ std::vector<const MemberHealth*> one_row_for_each_name(const ClusterStatus& stat
 /// empty.
 const std::string& name_in_patroni(const MemberHealth& member);
 
-/// Returns the member whose `name_in_patroni` this is, or nullptr.
+/// Returns the member with this name in Patroni, or nullptr. A container's name is no evidence.
 const MemberHealth* find_by_name_in_patroni(const ClusterStatus& cluster, std::string_view name);
 
 /// True if the connection has the `application_name` of the member.

@@ -2,6 +2,7 @@
 
 #include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
+#include "topology/member_health.hpp"
 
 #include <patroni/problem_kind.hpp>
 
@@ -37,7 +38,7 @@ Successor find_successor(const ClusterStatus& cluster, std::string_view leader,
         found = Successor::unknown;
     }
     for (const MemberHealth& member : cluster.members) {
-        if (member.name == leader || member.role == Role::gone) {
+        if (member.name == leader || has_left(member)) {
             continue;
         }
         const bool has_responded = member.observed_at && member.role_source == FactSource::live;

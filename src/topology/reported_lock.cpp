@@ -42,7 +42,8 @@ std::optional<RouteRules::Lock> ReportedLock::find(const ClusterStatus& status,
     if (!lock || lock->holder != status.lock_holder || leader == nullptr) {
         return lock;
     }
-    if (find_by_own_name(status, lock->holder) != nullptr) {
+    const MemberHealth* holder = find_by_own_name(status, lock->holder);
+    if (holder != nullptr && holder->holds_lock == true) {
         on_leader_named(leader->name, lock->holder);
         return lock;
     }

@@ -281,6 +281,10 @@ void RouteRules::decide_leader(const std::string& name, Member& leader, Time now
     if (is_judged_by_port(leader) && now - leader.evidence_valid_from >= k_silent_leader_timeout) {
         return open(name, leader, now);
     }
+    if (config_.is_leader_unlisted) {
+        return hold_because(
+            "the source does not list it, or its entry does not respond. Run patctl status");
+    }
     hold_because(leader.probe_error ? "its status is unknown: " + leader.probe_error->message
                  : is_key_valid     ? leader.key.reason
                                     : "has not responded yet");

@@ -55,7 +55,8 @@ public:
         std::string unseen_leader = {};  ///< A former leader whose member key has expired.
         /// Another member whose PostgreSQL address the leader publishes as its own.
         std::string address_owner = {};
-        bool is_lock_unknown = false;  ///< No member has responded to `GET /cluster`.
+        bool is_lock_unknown = false;     ///< No member has responded to `GET /cluster`.
+        bool is_leader_unlisted = false;  ///< No member of the source is known to be the leader.
     };
 
     struct Lock {

@@ -9,6 +9,7 @@
 #include "topology/analysis/verdict.hpp"
 #include "topology/assign_responses.hpp"
 #include "topology/cluster_facts.hpp"
+#include "topology/container_problems.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
@@ -116,9 +117,8 @@ bool may_be_streaming(const MemberHealth& unnamed, const ClusterStatus& cluster)
 class ClusterReport {
 public:
     ClusterReport(const Group& group, const Discovery& discovery,
-                  const std::vector<Observation>& observations, const Overviews& overviews,
-                  const std::map<Origin, DiscoveredMember>& published)
-        : group_(group), discovery_(discovery), observations_(observations), published_(published) {
+                  const std::vector<Observation>& observations, const Overviews& overviews)
+        : group_(group), discovery_(discovery), observations_(observations) {
         if (const Cluster* cluster = stored_cluster(group, discovery)) {
             view_ = PublishedView(*cluster);
             return;
@@ -137,10 +137,10 @@ public:
         }
     }
 
-    ClusterStatus build(const std::vector<DiscoveredMember>& missing_containers) {
+    ClusterStatus build() {
         status_.scope = group_.scope;
         status_.system_identifier = group_.system_identifier;
-        add_members(missing_containers);
+        add_members();
         set_cluster_facts(status_, view_, responses(), is_store_silent());
         add_source_problems();
         const MemberHealth* leader = find_leader(status_);
@@ -170,14 +170,14 @@ public:
 private:
     // Members
 
-    void add_members(const std::vector<DiscoveredMember>& missing_containers) {
+    void add_members() {
         const auto preferred = preferred_addresses();
         std::vector<GoneMember> gone = view_.gone();
         status_.members.reserve(group_.members.size() + gone.size());
         for (const std::size_t index : group_.members) {
             const auto& member = discovery_.members[index];
             const auto& observation = observations_[index];
-            if (member.seen_at && !observation.answer) {
+            if (member.seen_at && !observation.answer && !is_container(member)) {
                 add_vanished(gone, member, observation);
                 continue;
             }
@@ -189,21 +189,17 @@ private:
                      "is listed twice: the same server also responds at " + other.api->text()});
                 continue;
             }
-            add_member(describe_member(member, observation, view_));
+            status_.members.push_back(describe_member(member, observation, view_));
             const PublishedMember* record = view_.find(member, observation);
             records_.try_emplace(status_.members.back().name, record);
-            listed_.insert(record);
+            if (record != nullptr || member.notes.patroni_name.empty()) {
+                listed_.insert(record);
+            }
         }
         add_gone_members(gone);
-        add_missing_containers(missing_containers);
         mark_possible_former_leaders();
         sort_by(status_.members,
                 [](const MemberHealth& row) { return std::tie(row.name, row.discovered.api); });
-    }
-
-    void add_member(MemberHealth member) {
-        complete_patroni_name(member, published_);
-        status_.members.push_back(std::move(member));
     }
 
     /// Returns the member with the lowest address for each server: one server can be listed under
@@ -241,58 +237,39 @@ private:
     void add_gone_members(const std::vector<GoneMember>& all) {
         for (const auto& gone : all) {
             const auto member = std::ranges::find_if(status_.members, [&](const MemberHealth& one) {
-                return one.name == gone.name || one.patroni_name == gone.name;
+                return one.patroni_name == gone.name ||
+                       (one.name == gone.name && !is_container(one.discovered));
             });
             if (member != status_.members.end()) {
                 // The source can list addresses that are not those of members.
                 member->may_have_led = gone.may_have_led && member->error.has_value();
             } else {
-                add_member(describe_gone(gone, group_.scope, view_));
+                MemberHealth row = describe_gone(gone, group_.scope, view_);
+                row.name = name_beside_containers(status_, row.name);
+                status_.members.push_back(std::move(row));
             }
         }
     }
 
-    /// Patroni may already report the same member under its own name: as a former leader, or
-    /// because its key has not yet expired. It then gets no second row.
-    void add_missing_containers(const std::vector<DiscoveredMember>& all) {
-        if (all.empty() || group_.contested) {
-            return;
-        }
-        auto former_leaders = std::ranges::count_if(status_.members, [&](const MemberHealth& row) {
-            return row.role == Role::gone &&
-                   std::ranges::count(all, row.name, &DiscoveredMember::name) == 0;
-        });
-        std::size_t unlisted = unlisted_members().size();
-        for (const DiscoveredMember& container : all) {
-            const bool has_row =
-                std::ranges::count(status_.members, container.name, &MemberHealth::name) > 0;
-            if (container.scope != group_.scope || has_row) {
-                continue;
-            }
-            if (container.led_by == container.name && former_leaders > 0) {
-                --former_leaders;
-            } else if (unlisted > 0) {
-                --unlisted;
-            } else {
-                status_.members.push_back(describe_missing_container(container, view_));
-            }
-        }
-    }
-
-    /// A list or registrator keeps the address of a member whose key has expired, but not its name
-    /// in Patroni. So it can be any former leader that is not accounted for.
+    /// A list or registrator keeps the address of a member whose key has expired. Unless the roster
+    /// has its name in Patroni, it can be any former leader that is not accounted for.
     void mark_possible_former_leaders() {
         const bool lists_all = std::ranges::all_of(
             view_.members(), [&](const PublishedMember& one) { return listed_.contains(&one); });
-        if (view_.source() != FactSource::cluster || !lists_all) {
+        if (view_.source() != FactSource::cluster) {
             return;
         }
         const bool has_leader_without_address =
             std::ranges::any_of(status_.members, [](const MemberHealth& one) {
-                return one.role == Role::gone && one.may_have_led && !one.postgres;
+                return one.role == Role::gone && one.may_have_led && !one.postgres &&
+                       !is_container(one.discovered);
             });
         for (MemberHealth& member : status_.members) {
             if (!member.error || member.role_source != FactSource::none) {
+                continue;
+            }
+            member.may_have_led |= member.discovered.notes.was_primary;
+            if (!lists_all || member.discovered.led_by == view_.lock_holder()) {
                 continue;
             }
             if (!member.patroni_name.empty()) {
@@ -390,8 +367,8 @@ private:
         }
     }
 
-    /// Members in `GET /cluster` that the source does not list. A listed member without a record
-    /// (nullptr) could be any of them.
+    /// Members in `GET /cluster` that the source does not list. A listed member without a known
+    /// name (nullptr) could be any of them.
     std::vector<std::string> unlisted_members() const {
         std::vector<std::string> names;
         if (view_.source() != FactSource::cluster || listed_.contains(nullptr)) {
@@ -399,7 +376,7 @@ private:
         }
         for (const auto& published : view_.members()) {
             if (!listed_.contains(&published)) {
-                names.push_back(published.name);
+                names.push_back(name_beside_containers(status_, published.name));
             }
         }
         return names;
@@ -435,7 +412,6 @@ private:
     const Group& group_;
     const Discovery& discovery_;
     const std::vector<Observation>& observations_;
-    const std::map<Origin, DiscoveredMember>& published_;
     PublishedView view_;
     const OverviewAnswer* failed_overview_ = nullptr;
     bool has_unknown_recent_leader_ = false;
@@ -450,8 +426,7 @@ private:
 StatusReport assemble_report(const Discovery& discovery,
                              const std::vector<Observation>& observations,
                              const std::vector<OverviewAnswer>& overviews,
-                             const std::map<Origin, DiscoveredMember>& published,
-                             const std::vector<DiscoveredMember>& missing_containers) {
+                             const ReportOptions& options) {
     StatusReport report;
     report.source = discovery.source;
     report.is_remembered = discovery.is_remembered;
@@ -462,9 +437,21 @@ StatusReport assemble_report(const Discovery& discovery,
     const auto& responses = assigned ? *assigned : observations;
     const auto by_member = index_by_member(overviews);
     std::string contested;
-    for (const auto& group : group_members(members, responses)) {
-        ClusterReport cluster(group, members, responses, by_member, published);
-        report.clusters.push_back(cluster.build(missing_containers));
+    for (Group& group : group_members(members, responses, options.has_other_clusters)) {
+        if (is_unplaced(group, members, responses)) {
+            for (const std::size_t index : group.members) {
+                add_unplaced(members.members[index], responses[index], report.problems);
+            }
+            continue;
+        }
+        if (!options.system_identifier.empty()) {
+            if (group.system_identifier != options.system_identifier) {
+                continue;
+            }
+            group.contested = false;
+        }
+        ClusterReport cluster(group, members, responses, by_member);
+        report.clusters.push_back(cluster.build());
         std::ranges::move(cluster.take_list_problems(), std::back_inserter(report.problems));
         if (group.contested && contested != group.scope) {
             contested = group.scope;
@@ -473,6 +460,7 @@ StatusReport assemble_report(const Discovery& discovery,
                                        "this name"});
         }
     }
+    add_unlisted_containers(report);
     return report;
 }
 

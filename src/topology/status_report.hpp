@@ -6,8 +6,8 @@
 #include <patroni/status.hpp>
 
 #include <cstddef>
-#include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace patroni::topology {
@@ -19,12 +19,16 @@ struct OverviewAnswer {
     bool has_unknown_recent_leader = false;  ///< By `GET /history`.
 };
 
+struct ReportOptions {
+    bool has_other_clusters = false;     ///< See `group_members`.
+    std::string system_identifier = {};  ///< Only the clusters with it; empty: all.
+};
+
 /// Makes the report of `Client::status`, without I/O or a clock. `observations` has one element for
-/// each member of `discovery`. `published` is the result of `add_published`.
+/// each member of `discovery`.
 StatusReport assemble_report(const Discovery& discovery,
                              const std::vector<Observation>& observations,
                              const std::vector<OverviewAnswer>& overviews,
-                             const std::map<Origin, DiscoveredMember>& published = {},
-                             const std::vector<DiscoveredMember>& missing_containers = {});
+                             const ReportOptions& options = {});
 
 }  // namespace patroni::topology

@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/json.hpp"
-#include "config/known_members.hpp"
+#include "codec/known_document.hpp"
 #include "console/pages/shapes.hpp"
 #include "topology/member_health.hpp"
 #include "topology/problem_kinds.hpp"
@@ -286,16 +286,18 @@ std::vector<PlannedWork> EventLog::planned_work(const std::string& store,
 void EventLog::on_vanished(const std::string& store, const WatchedCluster& cluster,
                            patroni::WallTime now) {
     const std::string name = cluster.name();
+    const auto members = cluster.vanished();
     end_vanished({store, name}, now, [&](const Key& key) {
-        return key[1] != name || cluster.vanished().contains(key[3]);
+        return key[1] != name ||
+               std::ranges::count(members, key[3], &patroni::DiscoveredMember::name) > 0;
     });
-    for (const auto& [member, vanished] : cluster.vanished()) {
+    for (const patroni::DiscoveredMember& vanished : members) {
         Event row{.at = now,
                   .store = store,
                   .cluster = name,
                   .kind = std::string(k_vanished),
-                  .member = member,
-                  .text = patroni::codec::to_json(patroni::config::row_of(vanished))};
+                  .member = *vanished.name,
+                  .text = patroni::codec::to_json(patroni::codec::known_row(vanished))};
         Event& known = vanished_[key_of(row)];
         if (known.text != row.text) {
             row.id = known.id != 0 ? known.id : ++last_id_;
@@ -310,7 +312,7 @@ std::vector<patroni::DiscoveredMember> EventLog::vanished(const std::string& sto
     for (auto row = vanished_.lower_bound({store, cluster});
          row != vanished_.end() && row->first[0] == store && row->first[1] == cluster; ++row) {
         if (const auto json = patroni::codec::parse_json(row->second.text)) {
-            members.push_back(patroni::config::member_of(*json));
+            members.push_back(patroni::codec::known_member(*json));
         }
     }
     return members;

@@ -3,8 +3,8 @@
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "codec/known_document.hpp"
 #include "codec/partnerships.hpp"
-#include "config/known_members.hpp"
 #include "console/api/api_documents.hpp"
 #include "settings/setting_value.hpp"
 
@@ -55,7 +55,7 @@ Value published_row(const Cluster& cluster) {
         member.name = published.name;
         member.api = published.api;
         member.postgres = published.postgres;
-        return patroni::config::row_of(member);
+        return patroni::codec::known_row(member);
     };
     return Value::object({{"scope", cluster.scope},
                           {"group", or_null(cluster.group)},
@@ -72,7 +72,7 @@ Cluster published_of(const Value& row) {
     cluster.config = object_field(row, "config");
     cluster.standby_cluster = cluster.config.find("standby_cluster") != nullptr;
     for (const Value& one : list_field(row, "members")) {
-        const patroni::DiscoveredMember member = patroni::config::member_of(one);
+        const patroni::DiscoveredMember member = patroni::codec::known_member(one);
         patroni::PublishedMember& published = cluster.members.emplace_back();
         published.name = member.display_name();
         published.api = member.api;

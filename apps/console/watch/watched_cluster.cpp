@@ -107,17 +107,19 @@ void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<Wal
 }
 
 void WatchedCluster::restore_vanished(const std::vector<patroni::DiscoveredMember>& members) {
+    patroni::Discovery stored = roster_.known();
     for (const patroni::DiscoveredMember& member : members) {
         if (!member.name || !member.seen_at) {
             continue;
         }
-        vanished_[*member.name] = member;
+        stored.members.emplace_back(member).scope = name();
         if (std::ranges::count(problems_, *member.name,
                                [](const auto& one) { return one.what.member; }) == 0) {
             ages_.remember({problem_kind::gone, *member.name, ""}, *member.seen_at,
                            *member.seen_at);
         }
     }
+    roster_.remember(std::move(stored));
 }
 
 void WatchedCluster::restore(ClusterMemory memory) {
@@ -164,10 +166,7 @@ bool WatchedCluster::can_forget(const std::string& member) const {
 }
 
 void WatchedCluster::forget(const std::string& member, WallTime now) {
-    patroni::DiscoveredMember& vanished = vanished_[member];
-    vanished.name = member;
-    vanished.seen_at = now;
-    vanished.is_forgotten = true;
+    roster_.forget_in_dcs(member, name(), now);
     std::erase_if(problems_, [&](const TimedProblem& one) { return one.what.member == member; });
 }
 
@@ -183,7 +182,10 @@ bool WatchedCluster::on_published(std::shared_ptr<const Cluster> now, WallTime a
     const bool was_remembered = std::exchange(is_remembered_, false);
     has_read_keys_ = true;
     leadership_.on_published(was_remembered ? nullptr : published_.get(), *now, at);
-    update_vanished(*now, at);
+    if (was_remembered && published_) {
+        roster_.on_cluster(*published_, at);
+    }
+    roster_.on_cluster(*now, at);
     const auto before = std::exchange(published_, std::move(now));
     const bool had_keys = !std::exchange(keys_lost_at_, std::nullopt);
     return before == nullptr || was_remembered || !had_keys ||
@@ -218,30 +220,6 @@ bool WatchedCluster::is_removed(WallTime now) const {
            (now - running_until_ >= k_stopped_after || now - *keys_lost_at_ >= k_expected);
 }
 
-void WatchedCluster::update_vanished(const Cluster& now, WallTime at) {
-    if (published_) {
-        for (const PublishedMember& member : published_->members) {
-            if (now.find(member.name) == nullptr) {
-                patroni::DiscoveredMember& vanished = vanished_[member.name];
-                vanished = discovered(member);
-                vanished.seen_at = at;
-                vanished.led_by = patroni::codec::leader_of(*published_, member.name);
-            }
-        }
-    }
-    std::erase_if(vanished_, [&](const auto& one) {
-        return now.find(one.first) != nullptr ||
-               (at - *one.second.seen_at > k_expected && !one.second.is_forgotten);
-    });
-    for (auto& [name, vanished] : vanished_) {
-        vanished.is_forgotten |= patroni::codec::is_renamed(vanished, now.members);
-    }
-    while (vanished_.size() > patroni::Discovery::k_most_vanished) {
-        vanished_.erase(std::ranges::min_element(
-            vanished_, {}, [](const auto& one) { return one.second.seen_at; }));
-    }
-}
-
 patroni::DiscoveredMember WatchedCluster::discovered(const PublishedMember& published) const {
     patroni::DiscoveredMember member;
     member.name = published.name;
@@ -257,9 +235,10 @@ std::vector<patroni::DiscoveredMember> WatchedCluster::members() const {
     for (const PublishedMember& published : published_->members) {
         members.push_back(discovered(published));
     }
-    for (const auto& [name, vanished] : vanished_) {
-        if (!vanished.is_forgotten) {
-            members.push_back(vanished);
+    for (patroni::DiscoveredMember& member : vanished()) {
+        if (!member.is_forgotten) {
+            member.silent_since = lost_since(*member.name);
+            members.push_back(std::move(member));
         }
     }
     return members;
@@ -271,8 +250,8 @@ void WatchedCluster::update_status(patroni::Discovery polled,
     polled.is_remembered = !has_keys;
     if (has_keys) {
         Cluster cluster = *published_;
-        for (const auto& [name, vanished] : vanished_) {
-            patroni::codec::add_vanished(cluster.gone, vanished, cluster.leader);
+        for (const patroni::DiscoveredMember& member : vanished()) {
+            patroni::codec::add_vanished(cluster.gone, member, cluster.leader);
         }
         polled.clusters.emplace(name(), std::move(cluster));
     } else {

@@ -4,6 +4,7 @@
 #include "console/watch/leadership.hpp"
 #include "console/watch/role_history.hpp"
 #include "console/watch/without_keys.hpp"
+#include "roster/roster.hpp"
 #include "topology/grouping.hpp"
 #include "topology/problem_ages.hpp"
 
@@ -139,13 +140,12 @@ public:
     const LagHistory* lag_history(const std::string& member) const;
     std::optional<patroni::WallTime> lost_since(const std::string& member) const;
     /// The members whose keys have expired within a day, and the forgotten ones.
-    const std::map<std::string, patroni::DiscoveredMember>& vanished() const { return vanished_; }
+    std::vector<patroni::DiscoveredMember> vanished() const { return roster_.missing(name()); }
     const RoleHistory& roles() const noexcept { return roles_; }
     const Leadership& leadership() const noexcept { return leadership_; }
     Leadership& leadership() noexcept { return leadership_; }
 
 private:
-    void update_vanished(const patroni::Cluster& now, patroni::WallTime at);
     patroni::DiscoveredMember discovered(const patroni::PublishedMember& published) const;
     void update_status(patroni::Discovery polled,
                        const std::vector<patroni::topology::Observation>& responses, bool has_keys);
@@ -167,7 +167,7 @@ private:
     std::optional<patroni::WallTime> keys_lost_at_;
     patroni::WallTime running_until_{};
     /// Members whose keys have expired. PostgreSQL may still run there if Patroni is hung.
-    std::map<std::string, patroni::DiscoveredMember> vanished_;
+    patroni::roster::Roster roster_;
     patroni::ClusterStatus status_;
     std::optional<patroni::WallTime> checked_at_;
     std::vector<TimedProblem> problems_;

@@ -193,7 +193,7 @@ int run_dsn(const Options& options, Terminal& terminal) {
     if (!selection) {
         return report_no_member(selection.error(), access, terminal);
     }
-    save_known_members(seeds, {&selection->topology, 1}, terminal.environment);
+    save_known_members(seeds, monitor.known(), terminal.environment);
     if (const std::lock_guard lock(source_error->mutex); !source_error->reason.empty()) {
         access.warn_of_unresponsive_source(
             source_error->reason + "; the members that it listed earlier were queried instead");

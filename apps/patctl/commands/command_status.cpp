@@ -10,6 +10,7 @@
 #include "patctl/source/partner_source.hpp"
 #include "patctl/source/source.hpp"
 #include "topology/analysis/partner_problems.hpp"
+#include "topology/container_problems.hpp"
 
 #include <patroni/client.hpp>
 
@@ -45,7 +46,9 @@ int worst_code(const StatusReport& report) {
     }
     const bool lacks_partner =
         std::ranges::count(report.problems, "partner_unread", &patroni::Problem::kind) > 0;
-    int worst = lacks_partner ? check_unknown : check_ok;
+    const bool lacks_container =
+        std::ranges::any_of(report.problems, patroni::topology::hides_container);
+    int worst = lacks_partner || lacks_container ? check_unknown : check_ok;
     for (const auto& cluster : report.clusters) {
         const int code =
             has_no_single_primary(cluster) ? int{check_no_leader} : check_code(cluster.verdict);
@@ -80,7 +83,8 @@ int exit_code(const StatusReport& report) {
     // Members may be missing.
     const bool entries_lost =
         std::any_of(report.problems.begin(), report.problems.end(), [](const auto& problem) {
-            return problem.kind == "not_host_port" || problem.kind == "seed_failed";
+            return problem.kind == "not_host_port" || problem.kind == "seed_failed" ||
+                   patroni::topology::hides_container(problem);
         });
     return silent > 0 || entries_lost ? exit_partly : exit_done;
 }
@@ -162,16 +166,17 @@ void print_problems(const StatusReport& report, Terminal& terminal) {
     }
 }
 
+/// Throws Failure (config) for a name that fits several members.
 void forget_names(const Options& options, ResolvedSource& source, Terminal& terminal) {
+    patroni::Client client(source.seeds, source.client);
     StatusReport report;
     try {
-        report = patroni::Client(source.seeds, source.client).status(options.timeout);
+        report = client.status(options.timeout);
     } catch (const patroni::Failure&) {
         report = {};  // Known members can be removed without a report.
     }
     for (const std::string& name : options.forgotten) {
-        bool is_known =
-            forget_member(name, options.scope, source.seeds, report, terminal.environment);
+        bool is_known = client.forget(name, options.scope.value_or(""));
         for (const patroni::ClusterStatus& cluster : report.clusters) {
             if (is_wanted(cluster.scope, options) &&
                 forget_partner(name, cluster, source.seeds, terminal.environment)) {
@@ -183,7 +188,8 @@ void forget_names(const Options& options, ResolvedSource& source, Terminal& term
                          "\n");
         }
     }
-    source.client.known = load_known_members(source.seeds, terminal.environment);
+    source.client.known = client.known();
+    save_forgotten_members(source.seeds, source.client.known, terminal.environment);
     source.client.partners.known = load_partnerships(terminal.environment);
 }
 
@@ -247,7 +253,7 @@ private:
     int show(patroni::Client& client, const Screen& screen) {
         StatusReport report = client.status(options_.timeout);
         waiting_.clear();
-        save_known_members(source_.seeds, report, terminal_.environment);
+        save_known_members(source_.seeds, client.known(), terminal_.environment);
         save_new_partnerships(report);
         select_cluster(report);
         if (style_.format == Format::tsv) {
@@ -330,7 +336,11 @@ int run_status(const Options& options, Terminal& terminal) {
     }
     source->client.partners.known = load_partnerships(terminal.environment);
     if (!options.forgotten.empty()) {
-        forget_names(options, *source, terminal);
+        try {
+            forget_names(options, *source, terminal);
+        } catch (const patroni::Failure& failure) {
+            return report_read_failure(failure.error(), options, terminal);
+        }
     }
     source->client.partners.are_read = true;
     source->client.partners.named = *std::move(partner);

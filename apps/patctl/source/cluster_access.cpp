@@ -121,8 +121,10 @@ Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
     patroni::Seeds seeds = source_.seeds;
     seeds.scope = cluster.substr(0, cluster.find('/'));
     try {
-        auto report = client_of(seeds).status(std::min(limit, time_left().value_or(limit)));
-        on_status(seeds, report, source_.client.uses_member_names);
+        patroni::Client client = client_of(seeds);
+        auto report = client.status(std::min(limit, time_left().value_or(limit)));
+        save_known_members(seeds, client.known(), terminal_.environment);
+        on_status(report);
         return patroni::select_cluster(std::move(report.clusters), cluster);
     } catch (const patroni::Failure& failure) {
         return failure.error();
@@ -143,8 +145,11 @@ patroni::Maintenance ClusterAccess::maintenance() {
     const auto load_known = [this](const patroni::Seeds& seeds) {
         return load_known_members(seeds, terminal_.environment);
     };
-    const auto remember = [this](const patroni::Seeds& seeds, const patroni::StatusReport& report) {
-        on_status(seeds, report, true);
+    const auto save_known = [this](const patroni::Seeds& seeds, const patroni::Discovery& known) {
+        save_known_members(seeds, known, terminal_.environment);
+    };
+    const auto check_source = [this](const patroni::Seeds&, const patroni::StatusReport& report) {
+        on_status(report);
     };
     const auto remember_partner = [this](const patroni::Partnership& partnership) {
         save_partnerships({partnership}, terminal_.environment);
@@ -153,9 +158,10 @@ patroni::Maintenance ClusterAccess::maintenance() {
                                 {.member = member_options_,
                                  .known = source_.client.known,
                                  .load_known = load_known,
-                                 .on_status = remember,
+                                 .on_status = check_source,
                                  .known_partners = load_partnerships(terminal_.environment),
-                                 .on_partner = remember_partner});
+                                 .on_partner = remember_partner,
+                                 .save_known = save_known});
 }
 
 patroni::RunOptions ClusterAccess::run_options(OnStep on_step) {
@@ -187,12 +193,7 @@ std::optional<milliseconds> ClusterAccess::time_left() const {
     return std::max(milliseconds(1), options_.timeout - used);
 }
 
-void ClusterAccess::on_status(const patroni::Seeds& seeds, const patroni::StatusReport& report,
-                              bool may_have_member_names) {
-    // The cache of a registrator has the names of containers.
-    if (!may_have_member_names || seeds.kind != patroni::Seeds::Kind::registrator) {
-        save_known_members(seeds, report, terminal_.environment);
-    }
+void ClusterAccess::on_status(const patroni::StatusReport& report) {
     if (report.is_remembered) {
         const patroni::Problem& problem = report.problems.front();
         warn_of_unresponsive_source(problem.where + ": " + problem.message);

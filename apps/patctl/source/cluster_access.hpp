@@ -88,8 +88,7 @@ private:
     std::stop_token stop_token() const { return terminal_.stop.value_or(stop_.get_token()); }
     /// nullopt without --timeout.
     std::optional<std::chrono::milliseconds> time_left() const;
-    void on_status(const patroni::Seeds& seeds, const patroni::StatusReport& report,
-                   bool may_have_member_names);
+    void on_status(const patroni::StatusReport& report);
 
     const Options& options_;
     Terminal& terminal_;

@@ -8,6 +8,7 @@
 #include "settings/member_tags.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
+#include "topology/member_identity.hpp"
 #include "topology/selection.hpp"
 
 #include <string>
@@ -60,8 +61,8 @@ public:
                        "has no pod: it was deleted, or the cluster was scaled down");
         } else if (is_missing_container(member_)) {
             add_reason(problem_kind::gone,
-                       "was listed by registrator within the last day, and is not there now: the "
-                       "container or its registrator has stopped, or the member was removed");
+                       "was listed by registrator, but is not there now, and does not respond: the "
+                       "container has stopped, or the member was removed");
         } else if (member_.role == Role::gone) {
             add_reason(problem_kind::gone,
                        codec::is_key(member_.named_in)
@@ -124,7 +125,7 @@ private:
         if (member_.error) {
             add_mismatch("");
         }
-        if (member_.discovered.seen_at) {
+        if (member_.discovered.seen_at && !is_container(member_.discovered)) {
             add_reason(
                 problem_kind::gone,
                 "responds, but its member key has expired: its Patroni cannot reach the DCS, "

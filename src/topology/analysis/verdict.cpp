@@ -40,7 +40,7 @@ bool has_unknown_role(const MemberHealth& member) {
 
 bool may_be_primary(const MemberHealth& member) {
     return has_responded(member) ? has_unknown_role(member)
-                                 : member.role != Role::gone && !has_no_patroni(member);
+                                 : !has_left(member) && !has_no_patroni(member);
 }
 
 /// PostgreSQL replays all received WAL before its promotion is complete.

@@ -191,7 +191,7 @@ public:
     /// Returns its cost. With `source_error`, the known members are queried.
     std::size_t next(std::chrono::milliseconds timeout, std::optional<Error> source_error = {}) {
         discovery::Request request{seeds_, nullptr, std::chrono::steady_clock::now() + timeout};
-        request.known = known_;
+        request.roster = roster_;
         if (source_error) {
             memory_->listed.reset();
             request.listed = *source_error;
@@ -210,7 +210,7 @@ private:
     Seeds seeds_;
     boost::asio::io_context context_;
     transport::HttpClient http_{context_};
-    std::shared_ptr<Discovery> known_ = std::make_shared<Discovery>();
+    std::shared_ptr<roster::Roster> roster_ = std::make_shared<roster::Roster>();
     std::shared_ptr<RoundMemory> memory_ = std::make_shared<RoundMemory>();
 };
 

@@ -1,5 +1,7 @@
 #include "config/known_members.hpp"
 
+#include "base/wall_now.hpp"
+#include "roster/roster.hpp"
 #include "support/test_with_folder.hpp"
 
 #include <gmock/gmock.h>
@@ -21,24 +23,29 @@ protected:
         };
     }
 
-    static MemberHealth member_of(const std::string& name, Role role = Role::replica) {
-        MemberHealth member;
-        member.name = member.discovered.name.emplace(name);
-        member.discovered.scope = "demo";
-        member.role = role;
-        if (role != Role::gone) {
-            member.discovered.api = Origin{false, {"127.0.0.1", 8008}};
-        }
-        return member;
+    static Discovery listing(const std::string& name, const std::string& host = "127.0.0.1") {
+        Discovery listed;
+        listed.found_at = wall_now();
+        listed.members.push_back({.name = name,
+                                  .scope = "demo",
+                                  .api = Origin{false, {host, 8008}},
+                                  .postgres = {},
+                                  .registrator = {}});
+        return listed;
     }
 
-    static StatusReport report_of(std::vector<MemberHealth> members) {
+    /// `gone` is the member that the last report had without a response.
+    bool forget(const Seeds& source, const std::string& name, const std::string& gone) const {
         StatusReport report;
-        report.clusters.emplace_back().scope = "demo";
-        report.clusters.back().members = std::move(members);
-        report.observed_at =
-            std::chrono::time_point_cast<WallTime::duration>(std::chrono::system_clock::now());
-        return report;
+        ClusterStatus& cluster = report.clusters.emplace_back();
+        cluster.scope = "demo";
+        MemberHealth& row = cluster.members.emplace_back();
+        row.discovered.name = row.name = gone;
+        roster::Roster roster(patroni::config::load_known_members(source, around_));
+        roster.on_report(report);
+        const bool is_forgotten = roster.forget(name, "demo", wall_now()).value();
+        patroni::config::save_forgotten_members(source, roster.known(), around_);
+        return is_forgotten;
     }
 
     std::vector<std::string> known(const Seeds& source) const {
@@ -50,7 +57,7 @@ protected:
     }
 
     void save(const Seeds& source, const std::string& name) const {
-        patroni::config::save_known_members(source, report_of({member_of(name)}), around_);
+        patroni::config::save_known_members(source, listing(name), around_);
     }
 
     config::Environment around_;
@@ -103,13 +110,9 @@ TEST_F(KnownMembers, FilesOfTheFirstReleaseAreRead) {
 
 TEST_F(KnownMembers, AForgottenMemberStaysForgotten) {
     const Seeds source = *Seeds::etcd3("127.0.0.1:2379", "demo");
-    const auto report = report_of({member_of("pg1"), member_of("pg2", Role::gone)});
-    const auto forget = [&](const std::string& name) {
-        return patroni::config::forget_member(name, "demo", source, report, around_);
-    };
-    patroni::config::save_known_members(source, report, around_);
-    EXPECT_TRUE(forget("pg2")) << "only its slot names it";
-    EXPECT_FALSE(forget("pg9"));
+    save(source, "pg1");
+    EXPECT_TRUE(forget(source, "pg2", "pg2")) << "only its slot names it";
+    EXPECT_FALSE(forget(source, "pg9", "pg2"));
     EXPECT_THAT(known(source), ElementsAre("pg1", "pg2 forgotten"));
     save(source, "pg1");
     EXPECT_THAT(known(source), ElementsAre("pg1", "pg2 forgotten"));
@@ -121,12 +124,9 @@ TEST_F(KnownMembers, AMemberOfTheSameNameElsewhereIsNotForgotten) {
     const Seeds other_cluster = *Seeds::etcd3("127.0.0.3:2379", "demo");
     save(source, "pg2");
     save(same_cluster, "pg2");
-    auto report = report_of({member_of("pg2")});
-    report.clusters[0].members[0].discovered.api = Origin{false, {"127.0.0.9", 8008}};
-    patroni::config::save_known_members(other_cluster, report, around_);
-    EXPECT_FALSE(patroni::config::forget_member("pg2", {}, source, report, around_))
-        << "it is there";
-    EXPECT_TRUE(patroni::config::forget_member("pg2", {}, source, report_of({}), around_));
+    patroni::config::save_known_members(other_cluster, listing("pg2", "127.0.0.9"), around_);
+    EXPECT_FALSE(forget(source, "pg2", "pg3")) << "it is there";
+    EXPECT_TRUE(forget(source, "pg2", "pg2"));
     EXPECT_THAT(known(source), ElementsAre("pg2 forgotten"));
     EXPECT_THAT(known(same_cluster), ElementsAre("pg2 forgotten"));
     EXPECT_THAT(known(other_cluster), ElementsAre("pg2"));
@@ -135,21 +135,22 @@ TEST_F(KnownMembers, AMemberOfTheSameNameElsewhereIsNotForgotten) {
 TEST_F(KnownMembers, AnotherStoreAtTheSameAddressHasOtherMembers) {
     const Seeds source = *Seeds::etcd3("127.0.0.1:2379", "demo");
     for (const char* store : {"1", "2"}) {
-        auto report = report_of({member_of(std::string("pg") + store)});
-        report.store.id = store;
-        patroni::config::save_known_members(source, report, around_);
+        Discovery listed = listing(std::string("pg") + store);
+        listed.store.id = store;
+        patroni::config::save_known_members(source, listed, around_);
     }
     EXPECT_THAT(known(source), ElementsAre("pg2"));
 }
 
 TEST_F(KnownMembers, OfAConfigurationOnlyTheSynchronousModeIsKept) {
     const Seeds source = *Seeds::etcd3("127.0.0.1:2379", "demo");
-    auto report = report_of({member_of("pg1")});
-    report.clusters[0].lock_source = FactSource::dcs;
-    report.clusters[0].sync.emplace().quorum_mode = true;
-    patroni::config::save_known_members(source, report, around_);
+    Discovery listed = listing("pg1");
+    listed.configs["demo"] =
+        Value::object({{"synchronous_mode", "quorum"}, {"password", "secret"}});
+    patroni::config::save_known_members(source, listed, around_);
     const auto configs = patroni::config::load_known_members(source, around_).configs;
     EXPECT_EQ(*configs.at("demo").find("synchronous_mode"), Value("quorum"));
+    EXPECT_EQ(configs.at("demo").find("password"), nullptr);
 }
 
 }  // namespace

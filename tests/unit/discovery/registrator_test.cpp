@@ -1,5 +1,6 @@
 #include "discovery/registrator.hpp"
 
+#include "codec/registrator_id.hpp"
 #include "dcs/etcd2/etcd2_dialogues.hpp"
 #include "support/store_samples.hpp"
 
@@ -9,9 +10,9 @@
 namespace patroni::testing {
 namespace {
 
+using codec::parse_registrator_id;
 using dcs::Snapshot;
 using discovery::members_of_registrator;
-using discovery::parse_registrator_id;
 using discovery::postgres_sibling;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;

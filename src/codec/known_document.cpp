@@ -1,0 +1,201 @@
+#include "codec/known_document.hpp"
+
+#include "base/wall_now.hpp"
+#include "codec/document_values.hpp"
+#include "codec/fields.hpp"
+#include "codec/json.hpp"
+#include "codec/registrator_id.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+
+namespace patroni::codec {
+namespace {
+
+constexpr const char* k_synchronous_mode = "synchronous_mode";
+
+std::optional<std::string> if_any(std::string text) {
+    return text.empty() ? std::nullopt : std::optional(std::move(text));
+}
+
+/// A wrong clock must not keep members for years.
+std::optional<WallTime> past_time_field(const Value& row, std::string_view key) {
+    const auto stamp = timestamp_field(row, key);
+    if (!stamp || !stamp->time) {
+        return std::nullopt;
+    }
+    return std::min(*stamp->time, wall_now());
+}
+
+FactSource source_field(const Value& row, std::string_view key) {
+    const std::string text = text_field(row, key);
+    for (const FactSource source : {FactSource::live, FactSource::cluster, FactSource::dcs}) {
+        if (text == to_string(source)) {
+            return source;
+        }
+    }
+    return FactSource::none;
+}
+
+DiscoveredMember::Notes notes_of(const Value& row) {
+    return {.key = text_field(row, "key"),
+            .patroni_name = text_field(row, "patroni_name"),
+            .was_primary = flag_field(row, "was_primary"),
+            .cluster_source = source_field(row, "cluster_source"),
+            .name_source = source_field(row, "name_source"),
+            .postgres_source = source_field(row, "postgres_source"),
+            .responded_at = past_time_field(row, "responded_at"),
+            .forgotten_at = past_time_field(row, "forgotten_at")};
+}
+
+void add_notes(Value& row, const DiscoveredMember::Notes& notes) {
+    // With microseconds, because a member can be forgotten right after a response.
+    if (notes.responded_at) {
+        row.set("responded_at", Timestamp{.text = {}, .time = notes.responded_at}.iso());
+    }
+    if (notes.forgotten_at) {
+        row.set("forgotten_at", Timestamp{.text = {}, .time = notes.forgotten_at}.iso());
+    }
+    if (notes.key.empty()) {
+        return;
+    }
+    row.set("key", notes.key);
+    row.set("patroni_name", notes.patroni_name);
+    row.set("was_primary", notes.was_primary);
+    row.set("cluster_source", to_string(notes.cluster_source));
+    row.set("name_source", to_string(notes.name_source));
+    row.set("postgres_source", to_string(notes.postgres_source));
+}
+
+}  // namespace
+
+DiscoveredMember known_member(const Value& row) {
+    DiscoveredMember member;
+    member.name = if_any(text_field(row, "name"));
+    member.scope = if_any(text_field(row, "scope"));
+    if (auto api = parse_origin(text_field(row, "api_url"), 8008)) {
+        member.api = *std::move(api);
+    }
+    if (auto postgres = parse_host_port(text_field(row, "postgres"), 5432)) {
+        member.postgres = *std::move(postgres);
+    }
+    member.seen_at = past_time_field(row, "seen_at");
+    member.led_by = text_field(row, "led_by");
+    member.silent_since = past_time_field(row, "silent_since");
+    member.system_identifier = text_field(row, "system_identifier");
+    member.is_forgotten = flag_field(row, "forgotten");
+    if (const std::string id = text_field(row, "registrator_id"); !id.empty()) {
+        set_registrator_id(member, id);
+    }
+    member.notes = notes_of(row);
+    return member;
+}
+
+Value known_row(const DiscoveredMember& member) {
+    Value row =
+        Value::object({{"name", member.name.value_or("")},
+                       {"scope", member.scope.value_or("")},
+                       {"api_url", or_null(member.api)},
+                       {"postgres", member.postgres ? Value(member.postgres->text()) : Value()},
+                       {"seen_at", or_null(member.seen_at)},
+                       {"led_by", member.led_by},
+                       {"silent_since", or_null(member.silent_since)},
+                       {"system_identifier", member.system_identifier}});
+    if (member.is_forgotten) {
+        row.set("forgotten", true);
+    }
+    if (!member.registrator_id.empty()) {
+        row.set("registrator_id", member.registrator_id);
+    }
+    add_notes(row, member.notes);
+    return row;
+}
+
+Discovery known_of(const Value& document) {
+    Discovery known;
+    const auto found_at = past_time_field(document, "found_at");
+    if (!found_at) {
+        return known;
+    }
+    known.found_at = *found_at;
+    for (const Value& row : list_field(document, "members")) {
+        DiscoveredMember member = known_member(row);
+        const bool is_ended_container = member.seen_at && !member.notes.key.empty();
+        if (member.api || member.is_forgotten || is_ended_container) {
+            known.members.push_back(std::move(member));
+        }
+    }
+    for (const Value& cluster : list_field(document, "clusters")) {
+        known.configs[text_field(cluster, "scope")] = cluster;
+    }
+    for (const Value& due : list_field(document, "promotions_due")) {
+        if (const auto since = timestamp_field(due, "since"); since && since->time) {
+            known.promotions_due[text_field(due, "scope")] = *since->time;
+        }
+    }
+    known.store.id = text_field(document, "store_id");
+    for (const Value& node : list_field(document, "store_nodes")) {
+        const std::string* url = node.if_string();
+        if (auto origin = parse_origin(url != nullptr ? *url : "", 2379)) {
+            known.store.nodes.push_back(*std::move(origin));
+        }
+    }
+    return known;
+}
+
+Value known_document(const Discovery& known) {
+    Value rows = Value::array();
+    std::set<std::string> scopes;
+    for (const DiscoveredMember& member : known.members) {
+        rows.push_back(known_row(member));
+        scopes.insert(member.scope.value_or(""));
+    }
+    Value clusters = Value::array();
+    for (const auto& [scope, config] : known.configs) {
+        // Other settings are not needed, and can be secret.
+        const Value* mode = config.find(k_synchronous_mode);
+        if (!config.is_null() && scopes.contains(scope)) {
+            clusters.push_back(Value::object(
+                {{"scope", scope}, {k_synchronous_mode, mode != nullptr ? *mode : Value(false)}}));
+        }
+    }
+    Value nodes = Value::array();
+    for (const Origin& node : known.store.nodes) {
+        nodes.push_back(node.text());
+    }
+    Value due = Value::array();
+    for (const auto& [scope, since] : known.promotions_due) {
+        due.push_back(Value::object({{"scope", scope}, {"since", to_iso(since)}}));
+    }
+    return Value::object({{"found_at", to_iso(known.found_at)},
+                          {"members", std::move(rows)},
+                          {"clusters", std::move(clusters)},
+                          {"promotions_due", std::move(due)},
+                          {"store_id", known.store.id},
+                          {"store_nodes", std::move(nodes)}});
+}
+
+}  // namespace patroni::codec
+
+namespace patroni {
+
+std::string known_to_json(const Discovery& known) {
+    return codec::to_json(codec::known_document(known));
+}
+
+Result<Discovery> known_from_json(std::string_view text) {
+    const auto document = codec::parse_json(text);
+    if (document && codec::past_time_field(*document, "found_at") &&
+        document->find("members") != nullptr) {
+        return codec::known_of(*document);
+    }
+    const std::string cause =
+        document ? "it has no list of members with a time" : document.error().message;
+    return Error{.kind = ErrorKind::decode,
+                 .message = "the known members cannot be read: " + cause +
+                            ". Save them again, or start without them"};
+}
+
+}  // namespace patroni

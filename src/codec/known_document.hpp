@@ -1,0 +1,17 @@
+// What a client remembers, as JSON: in the cache of patctl, in the history of the console, and for
+// `known_to_json`. Fields can be added, but never changed.
+#pragma once
+
+#include <patroni/discovery.hpp>
+#include <patroni/value.hpp>
+
+namespace patroni::codec {
+
+Value known_row(const DiscoveredMember& member);
+DiscoveredMember known_member(const Value& row);
+
+Value known_document(const Discovery& known);
+/// Returns no members if the document is of another kind.
+Discovery known_of(const Value& document);
+
+}  // namespace patroni::codec

@@ -1,0 +1,39 @@
+#pragma once
+
+#include "roster/placement.hpp"
+
+#include <patroni/discovery.hpp>
+#include <patroni/result.hpp>
+#include <patroni/seeds.hpp>
+
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace patroni {
+
+/// Patroni's own keys are often in the DCS that registrator writes to. They have the cluster of a
+/// silent container, and the names that Patroni before 1.6.1 does not report. This class decides
+/// when they are read: once for each container that lacks one of these facts.
+class KeySearch {
+public:
+    /// Returns the sources to read now. `members` are the indices of those that matter. A change
+    /// `needs_names` enough to look in every round.
+    std::vector<Seeds> sources(const Seeds& registrator, const Discovery& polled,
+                               const roster::Observations& observations,
+                               const std::vector<std::size_t>& members, bool needs_names);
+    void on_read(const Result<Discovery>& stored);
+
+    /// True if a cluster without member keys is none of these. Any silent container can be its own.
+    bool has_stopped_cluster_beside(const std::vector<DiscoveredMember>& members) const;
+
+private:
+    std::set<std::pair<std::string, bool>> sought_;  ///< Keys, and whether the member responded.
+    std::set<std::string> stopped_;                  ///< Scopes.
+};
+
+/// The result points into `stored`.
+std::vector<roster::ClusterRecords> records_of(const Discovery& stored);
+
+}  // namespace patroni

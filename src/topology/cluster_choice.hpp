@@ -1,0 +1,57 @@
+#pragma once
+
+#include <patroni/error.hpp>
+#include <patroni/status.hpp>
+
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace patroni::topology {
+
+/// The clusters of one report that have the same scope.
+using Namesakes = std::vector<const ClusterStatus*>;
+
+/// An Error of kind `config` with their system identifiers.
+Error several_of_one_scope(const Namesakes& clusters);
+
+/// Lists scopes for a message. A source can have thousands.
+std::string some_scopes(std::vector<std::string> scopes);
+
+/// Decides which cluster of a scope a Monitor follows, if no DCS says so. The first choice is
+/// final. Only the cluster's own members can give it a new system identifier, as after
+/// `pg_upgrade`.
+class ClusterChoice {
+public:
+    /// Without an identifier, the first report must have only one cluster of the scope.
+    explicit ClusterChoice(std::string system_identifier = {})
+        : identifier_(std::move(system_identifier)) {}
+
+    /// Returns nullptr if none of them is the chosen cluster.
+    const ClusterStatus* choose(const Namesakes& clusters);
+
+    /// Empty before the choice.
+    const std::string& system_identifier() const noexcept { return identifier_; }
+    /// Why there is no choice, although the scope exists.
+    const std::optional<Error>& refusal() const noexcept { return refusal_; }
+    /// True if the cluster with this identifier can never be chosen.
+    bool is_excluded(const std::string& system_identifier) const {
+        return excluded_.contains(system_identifier);
+    }
+
+private:
+    const ClusterStatus* choose_first(const Namesakes& clusters);
+    const ClusterStatus* choose_again(const Namesakes& clusters);
+    bool is_own(const MemberHealth& member) const;
+    bool has_only_own_members(const ClusterStatus& cluster) const;
+    void note_members(const ClusterStatus& chosen, const Namesakes& clusters);
+
+    std::string identifier_;
+    std::optional<Error> refusal_;
+    std::set<std::string> members_;   ///< The keys of its own members.
+    std::set<std::string> excluded_;  ///< System identifiers.
+};
+
+}  // namespace patroni::topology
