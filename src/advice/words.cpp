@@ -1,5 +1,6 @@
 #include "advice/words.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 
 #include <algorithm>
@@ -31,13 +32,13 @@ std::string store_name(std::string_view source) {
 
 std::string command_text(std::string_view command, const std::string& options,
                          const std::string& cluster) {
-    const std::size_t slash = cluster.find('/');
+    const ClusterName name = ClusterName::parse(cluster);
     std::string text = "patctl " + std::string(command) + options;
     if (!cluster.empty()) {
-        text += " " + shell_word(cluster.substr(0, slash));
+        text += " " + shell_word(name.scope);
     }
-    if (slash != std::string::npos) {
-        text += " --group " + shell_word(cluster.substr(slash + 1));
+    if (name.group) {
+        text += " --group " + std::to_string(*name.group);
     }
     return text;
 }

@@ -13,6 +13,10 @@ ClusterName ClusterName::parse(std::string_view text) {
     return {std::string(text), std::nullopt};
 }
 
+bool selects_cluster(std::string_view wanted, std::string_view cluster) {
+    return wanted.empty() || cluster == wanted || ClusterName::parse(cluster).scope == wanted;
+}
+
 std::optional<int> group_number(std::string_view part) {
     const bool plain = part == "0" || !(part.starts_with('0') || part.starts_with('-'));
     return plain ? parse_integer<int>(part) : std::nullopt;

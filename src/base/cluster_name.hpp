@@ -21,6 +21,10 @@ struct ClusterName {
     friend auto operator<=>(const ClusterName&, const ClusterName&) = default;
 };
 
+/// True if a user who writes `wanted` means this cluster: "demo" selects all of its Citus groups,
+/// and "demo/1" only one. An empty name selects every cluster.
+bool selects_cluster(std::string_view wanted, std::string_view cluster);
+
 /// Returns nullopt unless the text is a Citus group. Patroni ignores those with leading zeros.
 std::optional<int> group_number(std::string_view part);
 

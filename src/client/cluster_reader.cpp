@@ -1,5 +1,6 @@
 #include "client/cluster_reader.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 
 #include <algorithm>
@@ -8,9 +9,8 @@
 namespace patroni {
 
 Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const std::string& name) {
-    std::erase_if(clusters, [&](const ClusterStatus& one) {
-        return !name.empty() && one.scope != name && !one.scope.starts_with(name + "/");
-    });
+    std::erase_if(clusters,
+                  [&](const ClusterStatus& one) { return !selects_cluster(name, one.scope); });
     const auto has_no_lock = [](const ClusterStatus& one) { return !one.lock_holder; };
     const bool have_one_name = std::ranges::all_of(
         clusters, [&](const ClusterStatus& one) { return one.scope == clusters.front().scope; });
@@ -65,7 +65,7 @@ void ClusterReader::forget_overview() {
 
 Seeds ClusterReader::seeds_of(const std::string& cluster) const {
     Seeds seeds = seeds_;
-    seeds.scope = cluster.substr(0, cluster.find('/'));
+    seeds.scope = ClusterName::parse(cluster).scope;
     return seeds;
 }
 

@@ -1,5 +1,6 @@
 #include "client/partner_check.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/operation_of.hpp"
 #include "codec/partnerships.hpp"
 #include "codec/source_name.hpp"
@@ -120,7 +121,7 @@ void PartnerCheck::add_named_partner(const Seeds& seeds, const FoundClusters& fo
             codec::add_partnership(options_.known, *partnership);
         }
         if (is_store(options_.named->kind)) {  // The next report needs no search.
-            options_.named->scope = partner.status.scope.substr(0, partner.status.scope.find('/'));
+            options_.named->scope = ClusterName::parse(partner.status.scope).scope;
         }
         return;
     }

@@ -1,5 +1,6 @@
 #include "client/record_reader.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "change/plan.hpp"
 #include "codec/dcs_values.hpp"
@@ -92,7 +93,7 @@ void RecordReader::read_store(const Name& name, Callback<void(Result<Cluster>)> 
                                                         .message = "the cluster has no name"}
                                                 : only.error());
                            }
-                           read_store({only->scope.substr(0, only->scope.find('/')), name.group},
+                           read_store({ClusterName::parse(only->scope).scope, name.group},
                                       std::move(done));
                        });
         return;

@@ -100,8 +100,7 @@ Discovery load_known_members(const Seeds& source, const Environment& environment
     all.scope.clear();
     Discovery known = load_known_members(all, environment);
     std::erase_if(known.members, [&](const DiscoveredMember& member) {
-        return member.scope && member.scope != source.scope &&
-               ClusterName::parse(*member.scope).scope != source.scope;
+        return member.scope && !selects_cluster(source.scope, *member.scope);
     });
     return known;
 }

@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "advice/words.hpp"
+#include "base/cluster_name.hpp"
 #include "base/deadline_after.hpp"
 #include "base/proxy.hpp"
 #include "base/start_task.hpp"
@@ -226,7 +227,7 @@ void check_servers(Client& client, const StatusReport& status, const Request& re
                    DoctorReport& report) {
     std::set<std::string> scopes;
     for (const auto& cluster : status.clusters) {
-        scopes.insert(cluster.scope.substr(0, cluster.scope.find('/')));
+        scopes.insert(ClusterName::parse(cluster.scope).scope);
     }
     if (scopes.size() > 1) {
         report.unexamined.push_back({.scope = {},
@@ -339,7 +340,7 @@ void retry_without_failed_endpoints(Request request, const DoctorReport& store, 
 /// The host of a member shows its trouble even if no source knows its cluster.
 void check_own_host(const Request& request, Deadline end, DoctorReport& report) {
     const auto scope = own_scope(request);
-    const bool is_asked_for = scope && scope->substr(0, scope->find('/')) == request.seeds.scope;
+    const bool is_asked_for = scope && ClusterName::parse(*scope).scope == request.seeds.scope;
     if (is_asked_for &&
         std::ranges::count(report.members, *scope, &DoctorReport::Member::scope) == 0 &&
         report.scope.found != true) {

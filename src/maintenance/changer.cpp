@@ -1,6 +1,7 @@
 #include "maintenance/changer.hpp"
 
 #include "advice/state_text.hpp"
+#include "base/cluster_name.hpp"
 #include "base/deadline_after.hpp"
 #include "base/text.hpp"
 #include "change/checks.hpp"
@@ -40,7 +41,7 @@ milliseconds status_timeout(const OperationPlan& plan, const RunOptions& options
 }
 
 std::string cluster_of(const OperationPlan& plan) {
-    return plan.group ? plan.scope + "/" + std::to_string(*plan.group) : plan.scope;
+    return ClusterName{plan.scope, plan.group}.text();
 }
 
 bool may_have_begun(const Outcome& outcome) {
@@ -64,13 +65,8 @@ void set_aliases(OperationResult& result, const Cluster& seen) {
 }  // namespace
 
 Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
-    const std::size_t slash = cluster.find('/');
-    if (slash != std::string::npos) {
-        if (const auto group = parse_integer<int>(std::string_view(cluster).substr(slash + 1))) {
-            return plan(cluster.substr(0, slash), group, std::move(action));
-        }
-    }
-    return plan(cluster, std::nullopt, std::move(action));
+    const ClusterName name = ClusterName::parse(cluster);
+    return plan(name.scope, name.group, std::move(action));
 }
 
 Result<OperationPlan> Changer::plan(const std::string& scope, std::optional<int> group,

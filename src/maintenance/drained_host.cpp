@@ -1,5 +1,6 @@
 #include "maintenance/drained_host.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/refused.hpp"
 #include "base/text.hpp"
 
@@ -7,14 +8,6 @@
 #include <utility>
 
 namespace patroni::maintenance {
-namespace {
-
-/// The groups of a Citus cluster belong to its scope.
-bool is_in_scope(const std::string& cluster, const std::string& scope) {
-    return cluster == scope || cluster.starts_with(scope + "/");
-}
-
-}  // namespace
 
 DrainedHost::DrainedHost(Session& session, Drain task, std::string named)
     : task_(std::move(task)), named_(std::move(named)) {
@@ -47,13 +40,13 @@ bool DrainedHost::has_managed_neighbours() const {
 }
 
 bool DrainedHost::is_named(const std::string& cluster) const {
-    return !named_.empty() && is_in_scope(cluster, named_);
+    return !named_.empty() && selects_cluster(named_, cluster);
 }
 
 /// Old members do not report their cluster.
 bool DrainedHost::is_selected(const std::string& cluster) const {
-    return (task_.cluster.empty() || cluster.empty() || is_in_scope(cluster, task_.cluster)) &&
-           (!task_.group || cluster.ends_with("/" + std::to_string(*task_.group)));
+    return (cluster.empty() || selects_cluster(task_.cluster, cluster)) &&
+           (!task_.group || ClusterName::parse(cluster).group == task_.group);
 }
 
 /// In Kubernetes, a host is a node, but members have the addresses of their pods. Returns why there

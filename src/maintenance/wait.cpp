@@ -163,13 +163,43 @@ Missing condition_of(const WaitFor& task, Changer& changer) {
     return [](const ClusterStatus& now) { return unless(advice::has_writable_primary(now)); };
 }
 
+/// Returns the groups of a Citus cluster, the coordinator last. For a member, only its own.
+std::vector<std::string> groups_to_await(Session& session, const WaitFor& task) {
+    const auto clusters = session.requests().read_groups(task.cluster);
+    std::vector<std::string> groups;
+    if (!clusters) {
+        return groups;
+    }
+    for (const Cluster& cluster : *clusters) {
+        const bool is_meant =
+            task.state != WaitFor::State::member_state || cluster.find(task.member) != nullptr;
+        if (cluster.group && is_meant) {
+            groups.insert(groups.begin(), cluster.scope);
+        }
+    }
+    return groups;
+}
+
 }  // namespace
 
 Result<ClusterStatus> wait_for(Changer& changer, const WaitFor& task) {
     if (auto checked = check_member_state(task); !checked) {
         return std::move(checked).error();
     }
-    return changer.session().await(task.cluster, condition_of(task, changer));
+    auto reached = changer.session().await(task.cluster, condition_of(task, changer));
+    if (reached || reached.error().kind != ErrorKind::config || !changer.session().has_dcs()) {
+        return reached;
+    }
+    // The name may be that of a Citus cluster. The result is the status of its coordinator.
+    for (const std::string& group : groups_to_await(changer.session(), task)) {
+        WaitFor of_group = task;
+        of_group.cluster = group;
+        reached = changer.session().await(group, condition_of(of_group, changer));
+        if (!reached) {
+            break;
+        }
+    }
+    return reached;
 }
 
 }  // namespace patroni::maintenance

@@ -195,9 +195,10 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
         error.delivery = is_complete_ ? Delivery::answered : Delivery::may_have_been_sent;
         error.message = !is_complete_              ? "did not list the members in time"
                         : !missing_reason_.empty() ? missing_reason_
-                        : scope.empty()            ? "no cluster found"
-                                                   : "no cluster " + in_quotes(scope) + " found" +
-                                              (store_ ? ". Check the namespace" : "");
+                        : scope.empty()
+                            ? "no cluster found"
+                            : "no cluster " + in_quotes(text_of({scope, selector.group})) +
+                                  " found" + (store_ ? ". Check the namespace" : "");
     }
     if (source_error_) {
         error.message += "\n  the source cannot be read: " + to_line(*source_error_);

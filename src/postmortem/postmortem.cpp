@@ -1,5 +1,6 @@
 #include "postmortem/postmortem.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "client/record_reader.hpp"
 #include "codec/dcs_values.hpp"
@@ -50,11 +51,9 @@ Source read_source(const doctor::Request& request) {
         }
         const auto clusters =
             Store(request.seeds)
-                .clusters(source.status.scope.substr(0, source.status.scope.find('/')),
-                          request.options.timeout);
+                .clusters(ClusterName::parse(source.status.scope).scope, request.options.timeout);
         for (const Cluster& one : clusters) {
-            const std::string group = one.group ? "/" + std::to_string(*one.group) : "";
-            source.published = one.scope + group == source.status.scope ? one : source.published;
+            source.published = one.scope == source.status.scope ? one : source.published;
         }
         const Value* failsafe = source.published.config.find("failsafe_mode");
         source.past.has_failsafe_mode =

@@ -1,5 +1,6 @@
 #include "status/partner_search.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/operation_of.hpp"
 #include "codec/partnerships.hpp"
 #include "codec/source_name.hpp"
@@ -12,7 +13,7 @@ namespace {
 
 /// Without the group of Citus.
 std::string plain_scope(const std::string& scope) {
-    return scope.substr(0, scope.find('/'));
+    return ClusterName::parse(scope).scope;
 }
 
 bool is_at_site(const FoundClusters::Found& found, const Partnership::Site& site) {

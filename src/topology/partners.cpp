@@ -1,5 +1,6 @@
 #include "topology/partners.hpp"
 
+#include "base/cluster_name.hpp"
 #include "codec/partnerships.hpp"
 #include "settings/upstream.hpp"
 #include "topology/member_identity.hpp"
@@ -124,7 +125,7 @@ std::vector<std::string> related_scopes(const Discovery& found, const ClusterSta
                                         std::string_view upstream) {
     std::vector<std::string> scopes;
     for (const auto& [name, cluster] : found.clusters) {
-        const std::string scope = name.substr(0, name.find('/'));
+        const std::string scope = ClusterName::parse(name).scope;
         if (std::ranges::count(scopes, scope) > 0) {
             continue;
         }

@@ -23,13 +23,13 @@ int show(Session& session, const Parsed& parsed, std::string_view format) {
         session.warn("Listing members: No cluster names were provided");
         return 0;
     }
-    const auto group = Session::group(parsed);
     Watch watch(session.streams(), watch_seconds(parsed), Watch::Screen::cleared);
     do {
         if (parsed.flag("timestamp")) {
             session.echo(session.timestamp(0));
         }
-        for (const auto& name : names) {
+        for (const auto& typed : names) {
+            const auto [name, group] = session.resolve(typed, Session::group(parsed));
             const auto cluster = session.read_cluster(name, group);
             print_members(session, cluster, name,
                           {.format = format, .extended = parsed.flag("extended"), .group = group});

@@ -1,5 +1,6 @@
 #include "patronictl/dcs_view.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/json.hpp"
@@ -83,13 +84,6 @@ DcsCluster cluster_of(std::string path, std::optional<int> group, Keys keys) {
     return cluster;
 }
 
-/// The Citus group of a directory name: 0, or a number without a leading zero.
-std::optional<int> group_of(std::string_view text) {
-    const bool plain = !text.empty() && (text == "0" || text.front() != '0') &&
-                       text.find_first_not_of("0123456789") == std::string_view::npos;
-    return plain ? patroni::parse_integer<int>(text) : std::nullopt;
-}
-
 }  // namespace
 
 std::string DcsMember::text(std::string_view field) const {
@@ -116,7 +110,8 @@ const DcsMember* DcsCluster::find(std::string_view name) const {
 bool DcsCluster::holds_groups() const {
     return std::any_of(keys.begin(), keys.end(), [](const auto& key) {
         const auto slash = key.first.find('/');
-        return slash != std::string::npos && group_of(std::string_view(key.first).substr(0, slash));
+        return slash != std::string::npos &&
+               patroni::group_number(std::string_view(key.first).substr(0, slash));
     });
 }
 
@@ -146,7 +141,7 @@ DcsCluster view_of(const std::map<std::string, StoredKey>& keys, const std::stri
         std::string folder;
         if (all_groups) {
             folder = std::string(name.substr(0, name.find('/')));
-            if (folder.size() == name.size() || !group_of(folder)) {
+            if (folder.size() == name.size() || !patroni::group_number(folder)) {
                 continue;
             }
             name.remove_prefix(folder.size() + 1);
@@ -160,7 +155,7 @@ DcsCluster view_of(const std::map<std::string, StoredKey>& keys, const std::stri
     folders.erase("0");
     for (auto& [folder, group_keys] : folders) {
         cluster.workers.push_back(
-            cluster_of(path + folder + "/", group_of(folder), std::move(group_keys)));
+            cluster_of(path + folder + "/", patroni::group_number(folder), std::move(group_keys)));
     }
     return cluster;
 }

@@ -217,7 +217,30 @@ std::chrono::milliseconds Session::store_timeout() const {
     return std::min(time_left(), patroni::Store::default_timeout);
 }
 
+patroni::ClusterName Session::resolve(std::string_view name, std::optional<int> group) const {
+    patroni::ClusterName parsed = patroni::ClusterName::parse(name);
+    if (is_patctl() && parsed.group) {
+        return parsed;
+    }
+    return {std::string(name), group};
+}
+
+/// patronictl needs a `citus` section or `--group`. patctl also recognizes Citus by its keys.
 DcsCluster Session::read_cluster(std::string_view scope, std::optional<int> group) {
+    if (!is_patctl()) {
+        return read_keys(scope, group);
+    }
+    const patroni::ClusterName name = resolve(scope, group);
+    citus_ = configured_group().has_value();
+    DcsCluster cluster = read_keys(name.scope, name.group);
+    if (citus_ || !cluster.members.empty() || !cluster.holds_groups()) {
+        return cluster;
+    }
+    citus_ = true;
+    return read_keys(name.scope, name.group);
+}
+
+DcsCluster Session::read_keys(std::string_view scope, std::optional<int> group) {
     if (settings_.store) {
         set_namespace_from_scope(settings_.store->seeds, scope);
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/cluster_name.hpp"
 #include "config/settings.hpp"
 #include "patronictl/click.hpp"
 #include "patronictl/dcs_view.hpp"
@@ -63,6 +64,9 @@ public:
     /// True if the configuration has a `citus` section, or a cluster was read with a group.
     bool is_citus() const noexcept { return citus_; }
 
+    /// As patctl, the name can have the group, which takes precedence: "demo/1".
+    patroni::ClusterName resolve(std::string_view name, std::optional<int> group) const;
+
     /// Reads one cluster from the DCS. Missing keys give an empty cluster. If the DCS does not
     /// respond to the first read, retries every 5 s while there is `time_left`, and logs each
     /// retry. Throws Fail.
@@ -103,6 +107,7 @@ private:
         return *part;
     }
     std::optional<int> configured_group() const;
+    DcsCluster read_keys(std::string_view scope, std::optional<int> group);
     /// Wraps a function that waits for the user or pauses, so that the time limit restarts after
     /// it.
     template <class Answer, class... Arguments>

@@ -1,4 +1,5 @@
 #include "advice/words.hpp"
+#include "base/cluster_name.hpp"
 #include "codec/fields.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
@@ -108,7 +109,7 @@ Page diagnosis_page(const Row& row, const Value& document) {
     }
     html << unexamined_card(document) << "<p class=lead>The same in a terminal:</p>"_html
          << command_box(without_file_options(patroni::advice::command_text(
-                "doctor", row.store->options, cluster.substr(0, cluster.find('/')))))
+                "doctor", row.store->options, patroni::ClusterName::parse(cluster).scope)))
          << "</main>"_html;
     return page;
 }

@@ -1,6 +1,7 @@
 #include "console/site/changes.hpp"
 
 #include "advice/words.hpp"
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
@@ -210,9 +211,9 @@ std::vector<std::string> Changes::arguments_for(const Change& change,
                                                 const std::vector<std::string>& mode) const {
     std::vector<std::string> arguments = settings_.command(change.kind->command, change.store);
     arguments.erase(arguments.begin());  // The program.
-    const auto slash = change.cluster.find('/');
-    if (slash != std::string::npos) {
-        arguments.push_back("--group=" + change.cluster.substr(slash + 1));
+    const auto cluster = patroni::ClusterName::parse(change.cluster);
+    if (cluster.group) {
+        arguments.push_back("--group=" + std::to_string(*cluster.group));
     }
     const bool has_candidate = change.kind->target == Target::candidate;
     if (change.kind->command == "switchover" && change.leader) {
@@ -236,7 +237,7 @@ std::vector<std::string> Changes::arguments_for(const Change& change,
         }
     }
     arguments.insert(arguments.end(), mode.begin(), mode.end());
-    arguments.insert(arguments.end(), {"--", change.cluster.substr(0, slash)});
+    arguments.insert(arguments.end(), {"--", cluster.scope});
     return arguments;
 }
 

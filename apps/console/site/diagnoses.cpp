@@ -1,5 +1,6 @@
 #include "console/site/diagnoses.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
@@ -86,8 +87,8 @@ const Diagnosis* Diagnoses::find(const Row& row) const {
 std::vector<std::string> Diagnoses::arguments_for(const Row& row) const {
     std::vector<std::string> arguments = settings_.command("doctor", row.store->name());
     const std::string cluster = row.cluster->name();
-    arguments.insert(arguments.end(),
-                     {"--timeout=2", "--format=json", "--", cluster.substr(0, cluster.find('/'))});
+    arguments.insert(arguments.end(), {"--timeout=2", "--format=json", "--",
+                                       patroni::ClusterName::parse(cluster).scope});
     return arguments;
 }
 

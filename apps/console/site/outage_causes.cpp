@@ -1,5 +1,6 @@
 #include "console/site/outage_causes.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
 #include "codec/fields.hpp"
@@ -73,7 +74,7 @@ void OutageCauses::start_next() {
     arguments.insert(
         arguments.end(),
         {"--since=" + patroni::to_iso(outage->facts.outage->began - k_limit), "--timeout=30",
-         "--format=json", "--", outage->cluster.substr(0, outage->cluster.find('/'))});
+         "--format=json", "--", patroni::ClusterName::parse(outage->cluster).scope});
     const auto run = patroni::serve::run_patctl(
         runtime_.impl().context, std::move(arguments),
         [this, alive = std::weak_ptr(alive_), outage = *std::move(outage)](const auto& ended) {

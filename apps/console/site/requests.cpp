@@ -3,6 +3,10 @@
 namespace console {
 
 std::optional<Row> find_row(const FleetMonitor& fleet, std::string_view path) {
+    if (path.ends_with(
+            '/')) {  // A link of the dashboard ends with the Citus group, if there is one.
+        path.remove_suffix(1);
+    }
     const auto slash = path.find('/');
     return slash == std::string_view::npos
                ? std::nullopt

@@ -1,4 +1,5 @@
 // The part of Site that changes clusters and registers planned work.
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
@@ -55,9 +56,11 @@ std::vector<Row> find_rows(const FleetMonitor& fleet, const std::string& store,
                            const std::string& cluster) {
     std::vector<Row> rows;
     for (const auto& one : fleet.stores()) {
-        const auto row = fleet.find(one->name(), cluster);
-        if (row && (store.empty() || store == one->name())) {
-            rows.push_back(*row);
+        for (const auto& [key, watched] : one->clusters()) {
+            if ((store.empty() || store == one->name()) &&
+                patroni::selects_cluster(cluster, watched->name())) {
+                rows.push_back(*fleet.find(one->name(), watched->name()));
+            }
         }
     }
     return rows;
@@ -195,8 +198,8 @@ Response Site::silence(const Request& request, const Visitor& visitor, bool ends
         patroni::wall_now() + std::chrono::seconds(static_cast<std::int64_t>(*seconds)),
         text_field(body, "reason")};
     const std::string store = text_field(body, "store");
-    const auto rows = find_rows(fleet_, store, cluster);
-    if (rows.size() > 1) {
+    auto rows = find_rows(fleet_, store, cluster);
+    if (!rows.empty() && rows.front().store != rows.back().store) {
         const auto store_of = [](const Row& row) { return row.store->name(); };
         return respond(409, "several DCSs have a cluster " + patroni::in_quotes(cluster) + ": " +
                                 patroni::joined(rows, ", ", store_of) +
@@ -206,15 +209,19 @@ Response Site::silence(const Request& request, const Visitor& visitor, bool ends
         return respond(400, "there is no cluster " + patroni::in_quotes(cluster) +
                                 (store.empty() ? "" : " in " + patroni::in_quotes(store)) + "\n");
     }
-    if (!ends && !has_member(*rows.front().cluster, work.member)) {
+    std::erase_if(rows,
+                  [&](const Row& row) { return !ends && !has_member(*row.cluster, work.member); });
+    if (rows.empty()) {
         return respond(400, patroni::in_quotes(cluster) + " has no member " +
                                 patroni::in_quotes(work.member) + "\n");
     }
-    audit_.on_silence(rows.front(), work);
-    fleet_.add_planned_work(rows.front(), work);
-    return json(
-        Value::object({{"until", patroni::to_iso(work.until)}, {"clusters", std::uint64_t{1}}}),
-        201);
+    for (const Row& group : rows) {
+        audit_.on_silence(group, work);
+        fleet_.add_planned_work(group, work);
+    }
+    return json(Value::object({{"until", patroni::to_iso(work.until)},
+                               {"clusters", std::uint64_t{rows.size()}}}),
+                201);
 }
 
 Response Site::stop(const std::string& id, const Visitor& visitor) {

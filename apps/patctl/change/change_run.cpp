@@ -1,6 +1,7 @@
 #include "patctl/change/change_run.hpp"
 
 #include "advice/cluster_state.hpp"
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "patctl/change/change_dialog.hpp"
 #include "patctl/change/config_edit.hpp"
@@ -51,8 +52,9 @@ private:
             return std::move(cluster).error();
         }
         cluster_ = *std::move(cluster);
-        report_.plan.scope = cluster_.substr(0, cluster_.find('/'));  // For an error in the checks.
-        report_.plan.group = options_.group;
+        report_.plan.scope =
+            patroni::ClusterName::parse(cluster_).scope;  // For an error in the checks.
+        report_.plan.group = patroni::ClusterName::parse(cluster_).group;
         if (make_action) {
             if (auto made = replace_action(action, make_action); !made) {
                 return made;

@@ -1,3 +1,4 @@
+#include "base/cluster_name.hpp"
 #include "base/host.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
@@ -30,7 +31,7 @@ constexpr milliseconds k_default_limit{2500};
 /// One WAL segment.
 constexpr std::uint64_t k_segment = 16'777'216;
 
-Selector selector_of(const Options& options, const std::string& scope) {
+Selector selector_of(const Options& options, const patroni::ClusterName& cluster) {
     const std::string role =
         options.role.value_or(options.members_named.empty() ? "leader" : "any");
     return {.target = role == "replica"          ? Selector::Target::replica
@@ -39,8 +40,8 @@ Selector selector_of(const Options& options, const std::string& scope) {
                                                  : Selector::Target::primary,
             .names = options.members_named,
             .or_primary = false,
-            .scope = scope,
-            .group = options.group};
+            .scope = cluster.scope,
+            .group = cluster.group};
 }
 
 /// Why the source does not respond, so that known members are queried; empty: it responds. The
@@ -175,7 +176,8 @@ int run_dsn(const Options& options, Terminal& terminal) {
     }
     const ResolvedSource& source = access.source();
     patroni::Seeds seeds = source.seeds;
-    seeds.scope = name->substr(0, name->find('/'));
+    const auto cluster = patroni::ClusterName::parse(*name);
+    seeds.scope = cluster.scope;
     patroni::Monitor monitor(seeds, {.member_tls = source.client.member_tls,
                                      .known = load_known_members(seeds, terminal.environment),
                                      .trace = source.client.trace});
@@ -188,7 +190,7 @@ int run_dsn(const Options& options, Terminal& terminal) {
     if (seeds.kind == patroni::Seeds::Kind::kubernetes && !options.has_timeout) {
         wanted.patience = options.patience.value_or(4 * k_default_limit);
     }
-    Selector selector = selector_of(wanted, seeds.scope);
+    Selector selector = selector_of(wanted, cluster);
     const auto selection = select_member(monitor, selector, wanted, access.reporter());
     if (!selection) {
         return report_no_member(selection.error(), access, terminal);

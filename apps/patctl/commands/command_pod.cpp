@@ -1,4 +1,5 @@
 // `psql` and `logs`, which hand over to kubectl.
+#include "base/cluster_name.hpp"
 #include "base/start_program.hpp"
 #include "base/text.hpp"
 #include "codec/kubectl.hpp"
@@ -55,7 +56,7 @@ patroni::Result<PodAccess> chosen_pod(const Options& options, Terminal& terminal
             "this command is for Kubernetes. Elsewhere, use psql \"$(patctl dsn)\" or patctl "
             "doctor --ssh");
     }
-    const auto found = access.discover(name->substr(0, name->find('/')));
+    const auto found = access.discover(patroni::ClusterName::parse(*name).scope);
     if (!found) {
         return found.error();
     }
@@ -65,11 +66,12 @@ patroni::Result<PodAccess> chosen_pod(const Options& options, Terminal& terminal
     }
     // Of a Citus cluster, the coordinator is the first group.
     const auto has_member = [&](const auto& one) {
-        return !names.empty() && one.second.find(names.front()) != nullptr;
+        return !names.empty() && patroni::selects_cluster(*name, one.first) &&
+               one.second.find(names.front()) != nullptr;
     };
     auto cluster = std::ranges::find_if(found->clusters, has_member);
     cluster = cluster != found->clusters.end() ? cluster : found->clusters.lower_bound(*name);
-    if (cluster == found->clusters.end()) {
+    if (cluster == found->clusters.end() || !patroni::selects_cluster(*name, cluster->first)) {
         return refused("there is no cluster " + patroni::in_quotes(*name));
     }
     const auto member = chosen_member(cluster->second, names, options.role.value_or("leader"));

@@ -1,5 +1,6 @@
 #include "patctl/options/completion.hpp"
 
+#include "base/cluster_name.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/options/options.hpp"
 #include "patctl/source/source.hpp"
@@ -82,7 +83,7 @@ Words names_of_source(std::string_view command, const Words& words, const Termin
         for (const auto& member : client.discover(k_patience).members) {
             const std::string scope = member.scope.value_or("");
             if (!wants_members) {
-                add(scope.substr(0, scope.find('/')));
+                add(patroni::ClusterName::parse(scope).scope);
             } else if (is_wanted(scope, *options)) {
                 add(member.display_name());
             }

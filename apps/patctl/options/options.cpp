@@ -1,6 +1,7 @@
 #include "patctl/options/options.hpp"
 
 #include "base/closest.hpp"
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/options/option_values.hpp"
@@ -248,8 +249,7 @@ std::size_t command_index(const std::vector<std::string>& arguments) {
 }
 
 bool is_wanted(const std::string& scope, const Options& options) {
-    return !options.scope || scope.empty() || scope == *options.scope ||
-           scope.starts_with(*options.scope + "/");
+    return scope.empty() || patroni::selects_cluster(options.scope.value_or(""), scope);
 }
 
 Result<Options> parse_options(std::string_view command, std::span<const std::string> arguments) {

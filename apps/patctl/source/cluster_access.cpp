@@ -1,6 +1,7 @@
 #include "patctl/source/cluster_access.hpp"
 
 #include "advice/words.hpp"
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "client/cluster_reader.hpp"
 #include "config/known_members.hpp"
@@ -66,7 +67,7 @@ Result<std::string> ClusterAccess::only_cluster() {
     }
     std::vector<std::string> names;
     for (const auto& [name, cluster] : found->clusters) {
-        const std::string scope = name.substr(0, name.find('/'));  // Without the group of Citus.
+        const std::string scope = patroni::ClusterName::parse(name).scope;
         if (names.empty() || names.back() != scope) {
             names.push_back(scope);
         }
@@ -94,7 +95,12 @@ Result<std::string> ClusterAccess::open_cluster(bool must_be_named) {
         }
         scope = *std::move(only);
     }
-    return options_.group ? scope + "/" + std::to_string(*options_.group) : scope;
+    const auto name = patroni::ClusterName::parse(scope);
+    if (name.group && options_.group && name.group != options_.group) {
+        return misuse("--group differs from the group in " + render::safe(scope) +
+                      ". Give only one");
+    }
+    return patroni::ClusterName{name.scope, name.group ? name.group : options_.group}.text();
 }
 
 patroni::Client ClusterAccess::client_of(const patroni::Seeds& seeds) const {
@@ -119,7 +125,7 @@ Result<patroni::Discovery> ClusterAccess::discover(const std::string& scope) {
 Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
                                                      milliseconds limit) {
     patroni::Seeds seeds = source_.seeds;
-    seeds.scope = cluster.substr(0, cluster.find('/'));
+    seeds.scope = patroni::ClusterName::parse(cluster).scope;
     try {
         patroni::Client client = client_of(seeds);
         auto report = client.status(std::min(limit, time_left().value_or(limit)));

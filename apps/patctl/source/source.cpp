@@ -1,5 +1,6 @@
 #include "patctl/source/source.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/named_file.hpp"
 #include "base/pem.hpp"
 #include "base/text.hpp"
@@ -362,8 +363,7 @@ void select_by_pod(ResolvedSource& source) {
     try {
         const auto found = patroni::Client(all).discover();
         for (const auto& [scope, cluster] : found.clusters) {
-            const std::string whole =
-                scope.substr(0, scope.find('/'));  // Without a group of Citus.
+            const std::string whole = patroni::ClusterName::parse(scope).scope;
             if (!found.clusters.contains(name) && whole.ends_with(name.substr(at)) &&
                 cluster.find(name.substr(0, at)) != nullptr) {
                 source.seeds.scope = whole;
