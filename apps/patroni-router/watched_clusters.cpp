@@ -91,6 +91,8 @@ void WatchedClusters::on_event(const std::string& cluster, const TopologyEvent& 
     if (event.kind == Kind::store_lost || (event.kind == Kind::current && event.now->store_lost)) {
         log_(name + "the source cannot be read" +
              (event.now->members.empty() ? ", and no member is known: " : ": ") + event.why);
+    } else if (event.kind == Kind::current && !event.why.empty()) {
+        log_(name + event.why);
     } else if (event.kind == Kind::current && event.now->kind == Topology::Kind::unknown) {
         log_(name + "the source has no cluster " + in_quotes(shown_word(event.now->scope)) +
              " yet. Check the name");

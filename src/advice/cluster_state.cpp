@@ -30,6 +30,15 @@ bool is_responding(const MemberHealth& member) {
     return member.role_source == FactSource::live;
 }
 
+bool is_only_remembered(const MemberHealth& member) {
+    return member.role == Role::gone && member.named_in == NamedIn::memory;
+}
+
+std::string forget_advice(const MemberHealth& member) {
+    return "If you have removed it for good, run patctl status with --forget " +
+           escape_untrusted(shell_word(member.name));
+}
+
 bool is_starting(const MemberHealth& member) {
     return member.state == "starting" || member.state == "restarting";
 }

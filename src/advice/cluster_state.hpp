@@ -65,4 +65,9 @@ bool has_dcs_problem(const ClusterStatus& cluster);
 /// Returns "The last promotion was 3 min ago"; empty if there was none within a day.
 std::string recent_promotion(const ClusterStatus& cluster, WallTime now);
 
+/// True for a missing member that neither the source nor Patroni names: only this client knows it.
+bool is_only_remembered(const MemberHealth& member);
+/// A sentence that names `--forget`, without a full stop. Untrusted text is escaped.
+std::string forget_advice(const MemberHealth& member);
+
 }  // namespace patroni::advice

@@ -120,6 +120,9 @@ std::string to_line(const ClusterStatus& cluster) {
         advice::verdict_text(cluster.verdict) + "  " +
         (cluster.scope.empty() ? "(unknown cluster)" : escape_untrusted(cluster.scope)) + "  " +
         leader_part(cluster) + "; " + second_primary_part(cluster) + replicas_part(cluster);
+    if (cluster.has_problem(problem_kind::two_system_identifiers) && cluster.system_identifier) {
+        line += "; system identifier " + escape_untrusted(*cluster.system_identifier);
+    }
     if (cluster.paused == true) {
         line += "; paused";
     }

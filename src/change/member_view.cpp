@@ -1,9 +1,10 @@
 #include "change/member_view.hpp"
 
-#include "base/text.hpp"
+#include "advice/cluster_state.hpp"
 #include "codec/dcs_values.hpp"
 #include "settings/dynamic_config.hpp"
 #include "settings/setting_value.hpp"
+#include "topology/cluster_choice.hpp"
 
 #include <algorithm>
 
@@ -55,7 +56,14 @@ Cluster cluster_of(const ClusterStatus& status) {
                                  status.sync->standbys, status.sync->quorum};
     }
     for (const MemberHealth& row : status.members) {
-        cluster.members.push_back(published(row, status.paused == true));
+        if (advice::is_only_remembered(row)) {
+            const std::string& shown =
+                row.discovered.alias.empty() ? row.name : row.discovered.alias;
+            cluster.gone.push_back(
+                {.name = shown, .named_by = row.named_by, .api = {}, .named_in = row.named_in});
+        } else {
+            cluster.members.push_back(published(row, status.paused == true));
+        }
     }
     return cluster;
 }
@@ -64,23 +72,14 @@ Cluster cluster_of(const ClusterStatus& status) {
 
 Result<std::vector<Cluster>> clusters_of_members(const StatusReport& report,
                                                  std::string_view scope) {
-    std::vector<Cluster> clusters;
-    for (const ClusterStatus& status : report.clusters) {
-        if (scope.empty() || status.scope == scope) {
-            clusters.push_back(cluster_of(status));
-        }
+    auto status = topology::select_cluster(report.clusters, std::string(scope));
+    if (status) {
+        return std::vector{cluster_of(*status)};
     }
-    if (clusters.size() > 1) {
-        return Error{.kind = ErrorKind::config,
-                     .message = scope.empty() ? "the source has several clusters; name one: " +
-                                                    joined(clusters, ", ",
-                                                           [](const Cluster& one) {
-                                                               return in_quotes(one.scope);
-                                                           })
-                                              : "several clusters are named " + in_quotes(scope) +
-                                                    "; use the DCS as the source"};
+    if (status.error().kind == ErrorKind::not_found) {
+        return std::vector<Cluster>();
     }
-    return clusters;
+    return std::move(status).error();
 }
 
 void add_config(Cluster& cluster, std::string_view text) {

@@ -25,6 +25,9 @@ std::vector<const PublishedMember*> leader_first(const Cluster& seen);
 Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
                      std::optional<int> group);
 
+/// For an action as the user has `requested` it. The library's own actions have Patroni's names.
+void refuse_ambiguous_names(OperationPlan& plan, Action requested);
+
 /// Makes `new_leader_alias` match `new_leader`.
 void set_new_leader_alias(Outcome& outcome, const Cluster& seen);
 

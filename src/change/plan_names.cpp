@@ -2,43 +2,74 @@
 #include "base/text.hpp"
 #include "change/plan.hpp"
 #include "change/plan_parts.hpp"
+#include "codec/member_names.hpp"
 
 #include <algorithm>
 
 namespace patroni::change {
 namespace {
 
-void resolve_alias(std::string& name, const Cluster& seen) {
-    const auto member = std::ranges::find(seen.members, name, &PublishedMember::alias);
-    if (!name.empty() && member != seen.members.end() && seen.find(name) == nullptr) {
-        name = member->name;
+template <class Function>
+void if_named(std::string& name, Function function) {
+    function(name);
+}
+
+template <class Function>
+void if_named(std::optional<std::string>& name, Function function) {
+    if (name) {
+        function(*name);
     }
 }
 
-void resolve_alias(std::optional<std::string>& name, const Cluster& seen) {
-    if (name) {
-        resolve_alias(*name, seen);
-    }
+template <class Function>
+void for_each_name(Action& any, Function function) {
+    std::visit(
+        [&](auto& action) {
+            if constexpr (requires { action.leader; }) {
+                if_named(action.leader, function);
+            }
+            if constexpr (requires { action.candidate; }) {
+                if_named(action.candidate, function);
+            }
+            if constexpr (requires { action.which; }) {
+                std::ranges::for_each(action.which.names, function);
+            }
+        },
+        any);
 }
 
 }  // namespace
 
 void resolve_aliases(OperationPlan& plan) {
-    std::visit(
-        [&plan](auto& action) {
-            if constexpr (requires { action.leader; }) {
-                resolve_alias(action.leader, plan.seen);
-            }
-            if constexpr (requires { action.candidate; }) {
-                resolve_alias(action.candidate, plan.seen);
-            }
-            if constexpr (requires { action.which; }) {
-                for (std::string& name : action.which.names) {
-                    resolve_alias(name, plan.seen);
-                }
-            }
-        },
-        plan.action);
+    for_each_name(plan.action, [&](std::string& name) {
+        if (plan.seen.find(name) != nullptr) {
+            return;
+        }
+        if (const PublishedMember* member = codec::find_by_any_name(plan.seen.members, name)) {
+            name = member->name;
+        }
+    });
+}
+
+void refuse_ambiguous_names(OperationPlan& plan, Action requested) {
+    std::vector<codec::MemberNames> members;
+    members.reserve(plan.seen.members.size());
+    for (const PublishedMember& member : plan.seen.members) {
+        members.push_back(codec::all_names(member));
+    }
+    for (const GoneMember& gone : plan.seen.gone) {
+        if (gone.named_in == NamedIn::memory) {
+            members.push_back({.shown = gone.name, .container = gone.name});
+        }
+    }
+    for_each_name(requested, [&](const std::string& name) {
+        if (auto checked = codec::check_unambiguous(members, name); !checked) {
+            refuse(plan, Reason::bad_request, std::move(checked).error().message);
+            plan.summary.clear();
+            plan.warnings.clear();
+            plan.leader_request.reset();
+        }
+    });
 }
 
 void set_new_leader_alias(Outcome& outcome, const Cluster& seen) {

@@ -1,35 +1,12 @@
 #include "client/cluster_reader.hpp"
 
 #include "base/cluster_name.hpp"
-#include "base/text.hpp"
+#include "topology/cluster_choice.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace patroni {
-
-Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const std::string& name) {
-    std::erase_if(clusters,
-                  [&](const ClusterStatus& one) { return !selects_cluster(name, one.scope); });
-    const auto has_no_lock = [](const ClusterStatus& one) { return !one.lock_holder; };
-    const bool have_one_name = std::ranges::all_of(
-        clusters, [&](const ClusterStatus& one) { return one.scope == clusters.front().scope; });
-    if (have_one_name && std::ranges::count_if(clusters, has_no_lock) + 1 == std::ssize(clusters)) {
-        std::erase_if(clusters, has_no_lock);
-    }
-    if (clusters.size() > 1) {
-        return Error{.kind = ErrorKind::config,
-                     .message = "several clusters match; name one: " +
-                                joined(clusters, ", ", [](const ClusterStatus& one) {
-                                    return escape_untrusted(one.scope);
-                                })};
-    }
-    if (clusters.empty()) {
-        return Error{.kind = ErrorKind::not_found,
-                     .message = "there is no cluster " + escape_untrusted(name)};
-    }
-    return std::move(clusters.front());
-}
 
 Operation ClusterReader::status(const std::string& cluster, std::chrono::milliseconds limit,
                                 const Cluster* published,
@@ -44,7 +21,7 @@ Operation ClusterReader::status(const std::string& cluster, std::chrono::millise
         if (options_.save_known) {
             options_.save_known(seeds_of(cluster), client_of(cluster).known());
         }
-        done(select_cluster(std::move(report->clusters), cluster));
+        done(topology::select_cluster(std::move(report->clusters), cluster));
     };
     // The other groups of a Citus cluster would seem to have vanished.
     if (published != nullptr && is_store(seeds_.kind) && !published->group) {

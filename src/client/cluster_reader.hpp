@@ -15,10 +15,6 @@ constexpr std::chrono::milliseconds k_status_timeout{2500};
 /// How long replicas may take to stream from a new leader.
 constexpr std::chrono::milliseconds k_reconnect_time{15'000};
 
-/// Returns the cluster of that name. If two have it, it is the one whose leader has the lock. The
-/// Error is `not_found` without such a cluster, and `config` with several.
-Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const std::string& name);
-
 /// Reads the status of single clusters by name: "demo", or "demo/0" for a group of Citus.
 class ClusterReader {
 public:

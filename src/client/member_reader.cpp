@@ -10,6 +10,7 @@
 #include "codec/json.hpp"
 #include "rest/member_api.hpp"
 #include "rest/send.hpp"
+#include "roster/listing.hpp"
 #include "status/status_round.hpp"
 #include "topology/dcs_contact.hpp"
 
@@ -32,9 +33,12 @@ public:
           scope_(std::move(scope)),
           done_(std::move(done)) {}
 
-    void start(const Seeds& seeds) {
+    void start(const Seeds& seeds, const Discovery& known) {
         discovery::Request request{seeds, access_.tls, access_.deadlines.total};
         request.uses_member_names = true;
+        if (seeds.kind == Seeds::Kind::registrator) {
+            request.roster->remember(roster::with_keys(known, seeds.kind));
+        }
         const auto round =
             std::make_shared<StatusRound>(http_, std::move(request), memory_,
                                           [self = shared_from_this()](Result<StatusReport> report) {
@@ -147,23 +151,23 @@ private:
 
 }  // namespace
 
-Operation read_from_members(transport::HttpClient& http, const Seeds& seeds,
+Operation read_from_members(transport::HttpClient& http, const Seeds& seeds, const Discovery& known,
                             rest::MemberAccess access, std::string scope,
                             Callback<void(Result<std::vector<Cluster>>)> done) {
     const auto reader =
         std::make_shared<MemberReader>(http, std::move(access), std::move(scope), std::move(done));
-    reader->start(seeds);
+    reader->start(seeds, known);
     return operation_of(reader);
 }
 
-Cluster read_from_members(const Seeds& seeds, const MemberOptions& options,
+Cluster read_from_members(const Seeds& seeds, const Discovery& known, const MemberOptions& options,
                           const std::string& scope, std::chrono::milliseconds timeout) {
     using Clusters = std::vector<Cluster>;
     const auto access = make_member_access({}, options).to({}, deadline_after(timeout));
     CallLoop loop(nullptr, {.log = log_of(options)});
     auto clusters = loop.block<Clusters>([&](Callback<void(Result<Clusters>)> done) {
         loop.begin<Clusters>(std::move(done), [&](Callback<void(Result<Clusters>)> next) {
-            return read_from_members(loop.http(), seeds, access, scope, std::move(next));
+            return read_from_members(loop.http(), seeds, known, access, scope, std::move(next));
         });
     });
     return change::pick_cluster(std::move(clusters), scope, std::nullopt);

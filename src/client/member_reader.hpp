@@ -5,6 +5,7 @@
 
 #include <patroni/callback.hpp>
 #include <patroni/cluster.hpp>
+#include <patroni/discovery.hpp>
 #include <patroni/member.hpp>
 #include <patroni/operation.hpp>
 #include <patroni/result.hpp>
@@ -20,14 +21,14 @@ namespace patroni {
 constexpr std::chrono::milliseconds k_members_timeout{2500};
 
 /// Reads a cluster and its dynamic configuration from the members, for a source without a DCS.
-/// `access` has the deadline.
-Operation read_from_members(transport::HttpClient& http, const Seeds& seeds,
+/// `access` has the deadline. `known` has containers that registrator may no longer list.
+Operation read_from_members(transport::HttpClient& http, const Seeds& seeds, const Discovery& known,
                             rest::MemberAccess access, std::string scope,
                             Callback<void(Result<std::vector<Cluster>>)> done);
 
 /// The same on an event loop of its own. Without a cluster of this name, the result has no members.
 /// Throws Failure.
-Cluster read_from_members(const Seeds& seeds, const MemberOptions& options,
+Cluster read_from_members(const Seeds& seeds, const Discovery& known, const MemberOptions& options,
                           const std::string& scope, std::chrono::milliseconds timeout);
 
 }  // namespace patroni

@@ -15,6 +15,8 @@
 #include "doctor/findings.hpp"
 #include "doctor/stalled_replicas.hpp"
 #include "doctor/store_check.hpp"
+#include "topology/cluster_choice.hpp"
+#include "topology/container_problems.hpp"
 #include "topology/member_health.hpp"
 
 #include <patroni/client.hpp>
@@ -64,13 +66,11 @@ DoctorReport::Member check_member(const ClusterStatus& cluster, const MemberHeal
         checked.error = "not_found";
         checked.advice =
             "If it should have one, kubectl describe statefulset shows why it has none.";
-    } else if (topology::is_missing_container(member)) {
-        checked.message = "is no longer listed by registrator";
+    } else if (topology::is_missing_container(member) || advice::is_only_remembered(member)) {
+        checked.message =
+            "was seen earlier, but is no longer listed. " + advice::forget_advice(member);
         checked.error = "not_found";
-        checked.advice =
-            "Check that this container and the registrator on its host are running. If you have "
-            "removed or replaced the container, run patctl status with --forget " +
-            shell_word(member.name) + ".";
+        checked.advice = "Otherwise check that its host and its Patroni are running.";
     } else if (member.role == Role::gone) {
         checked.message = "has no member key, but " + member.named_by + " still lists it";
         checked.error = "not_found";
@@ -108,7 +108,10 @@ void check_clusters(const StatusReport& status, const Request& request, DoctorRe
     auto& scope = report.scope;
     std::vector<std::string> faults;
     for (const auto& problem : status.problems) {
-        if (problem.kind == problem_kind::two_system_identifiers) {
+        const bool is_of_checked_cluster =
+            std::ranges::count(status.clusters, problem.where, &ClusterStatus::scope) > 0;
+        if ((problem.kind == problem_kind::two_system_identifiers && is_of_checked_cluster) ||
+            topology::hides_container(problem)) {
             faults.push_back(problem.where + ": " + problem.message);
         }
     }
@@ -262,6 +265,10 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
     try {
         Client client(request.seeds, request.options.client);
         auto status = client.status(request.options.timeout);
+        if (request.seeds.kind == Seeds::Kind::registrator && !request.seeds.scope.empty()) {
+            status.clusters = {
+                topology::select_cluster(std::move(status.clusters), request.seeds.scope).value()};
+        }
         // The hosts need the rest of the time.
         const auto latest_start = end - request.options.timeout;
         if (!mark_stalled_replicas(client, request.options.timeout / 4, latest_start, status)) {
@@ -277,7 +284,8 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
             }
         }
         for (const auto& problem : status.problems) {
-            if (problem.kind == problem_kind::certificate_expires) {
+            if (problem.kind == problem_kind::certificate_expires ||
+                problem.kind == "unlisted_container") {
                 report.findings.push_back(
                     {.kind = problem.kind, .cause = problem.where + ": " + problem.message});
             } else if (problem.kind == "not_queried") {

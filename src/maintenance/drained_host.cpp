@@ -3,6 +3,8 @@
 #include "base/cluster_name.hpp"
 #include "base/refused.hpp"
 #include "base/text.hpp"
+#include "codec/member_names.hpp"
+#include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -110,9 +112,14 @@ void DrainedHost::add_published_members(const Discovery& found) {
     }
 }
 
-/// Without a DCS, only the members of one cluster are known.
 void DrainedHost::add_reported_members(const StatusReport& report) {
     for (const auto& cluster : report.clusters) {
+        if (topology::is_only_remembered(cluster)) {
+            continue;
+        }
+        if (is_selected(cluster.scope)) {
+            codec::check_unambiguous(cluster.members, task_.host).value();
+        }
         if (const MemberHealth* named = cluster.find(task_.host);
             named != nullptr && named->discovered.api) {
             apis_.insert(named->discovered.api->address);  // It can be registrator's name.

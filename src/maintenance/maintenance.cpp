@@ -1,4 +1,5 @@
 #include "change/fingerprint.hpp"
+#include "change/plan.hpp"
 #include "client/inherited.hpp"
 #include "client/runtime_impl.hpp"
 #include "client/user_callback.hpp"
@@ -44,6 +45,7 @@ bool ask_user(Changer& changer, const Dialog<Report>& dialog, const Report& repo
 ChangeReport checked_plan(Changer& changer, const Change& task) {
     ChangeReport report;
     report.plan = changer.plan(task.cluster, task.action).value();
+    change::refuse_ambiguous_names(report.plan, task.action);
     if (task.restarts_any) {
         report.plan = changer.plan_any_restart(task.cluster, std::move(report.plan)).value();
     }

@@ -71,6 +71,7 @@ Step<OperationPlan> prepare_step(std::string_view scope, Action action, std::opt
         Changer changer(session);
         ChangeReport report;
         report.plan = changer.plan(scope, group, action).value();
+        change::refuse_ambiguous_names(report.plan, action);
         changer.check(report).value();
         return std::move(report.plan);
     }};
@@ -276,7 +277,9 @@ Operations& Operations::operator=(Operations&& other) noexcept {
 }
 
 OperationPlan Operations::plan(const Cluster& seen, Action action) {
-    return change::make_plan(seen, std::move(action));
+    OperationPlan made = change::make_plan(seen, action);
+    change::refuse_ambiguous_names(made, std::move(action));
+    return made;
 }
 
 OperationPlan Operations::prepare(std::string_view scope, Action action, std::optional<int> group) {

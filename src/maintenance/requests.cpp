@@ -56,10 +56,12 @@ rest::MemberAccess member_access(const MemberOptions& options, const RequestLimi
     return access;
 }
 
-Requests::Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, RequestLimits limits)
+Requests::Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, RequestLimits limits,
+                   Discovery known)
     : loop_(loop),
       calls_(&loop.runtime(), {.log = log_of(options)}),
       seeds_(std::move(seeds)),
+      known_(std::move(known)),
       limits_(std::move(limits)),
       access_(member_access(options, limits_)) {
     if (is_store(seeds_.kind)) {
@@ -73,7 +75,7 @@ Result<std::vector<Cluster>> Requests::read_groups(const std::string& scope) {
     if (!store_) {
         const auto deadline = deadline_after(std::min(k_members_timeout, limits_.store_timeout));
         return loop_.run<Clusters>([&](auto done) {
-            return read_from_members(calls_.http(), seeds_, access_.to({}, deadline), scope,
+            return read_from_members(calls_.http(), seeds_, known_, access_.to({}, deadline), scope,
                                      std::move(done));
         });
     }

@@ -6,6 +6,7 @@
 #include "rest/member_access.hpp"
 #include "rest/member_caller.hpp"
 
+#include <patroni/discovery.hpp>
 #include <patroni/history.hpp>
 #include <patroni/operation_plan.hpp>
 #include <patroni/store.hpp>
@@ -45,7 +46,8 @@ struct PolledMembers {
 class Requests {
 public:
     /// Throws Failure (config) if the DCS cannot be opened.
-    Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, RequestLimits limits);
+    Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, RequestLimits limits,
+             Discovery known = {});
 
     StepLoop& loop() { return loop_; }
     bool has_dcs() const { return store_.has_value(); }
@@ -86,6 +88,7 @@ private:
     StepLoop& loop_;
     CallLoop calls_;
     Seeds seeds_;
+    Discovery known_;
     RequestLimits limits_;
     rest::MemberAccess access_;
     std::optional<Store> store_;  ///< nullopt if the seeds name members.

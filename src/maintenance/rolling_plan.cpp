@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "change/checks.hpp"
 #include "change/fingerprint.hpp"
+#include "change/plan.hpp"
 #include "codec/document_values.hpp"
 #include "maintenance/announced_change.hpp"
 #include "maintenance/commit_check.hpp"
@@ -63,8 +64,8 @@ Result<void> RollingRestarter::plan() {
     };
     try {
         using Self = RollingRestarter;
-        run({&Self::read_cluster, &Self::check_responses, &Self::check_running, &Self::check_leader,
-             &Self::select_members});
+        run({&Self::read_cluster, &Self::check_remembered, &Self::check_responses,
+             &Self::check_running, &Self::check_leader, &Self::select_members});
         if (!report_.members.empty()) {
             run({&Self::check_approval, &Self::check_other_replicas, &Self::check_progress,
                  &Self::order_members, &Self::choose_candidate, &Self::check_files,
@@ -103,6 +104,27 @@ void RollingRestarter::read_cluster() {
             report_.aliases[member.name] = member.discovered.alias;
         }
     }
+}
+
+/// Another account would not know these members, so they must not prevent the restart for good.
+void RollingRestarter::check_remembered() {
+    for (const MemberHealth& member : before_.members) {
+        if (!advice::is_only_remembered(member)) {
+            continue;
+        }
+        const std::string problem =
+            escape_untrusted(member.name) + " was seen earlier, but is missing now";
+        if (!session_.loop().options().anyway) {
+            report_.findings.push_back(make_refusal(Finding::Kind::not_responding, member.name,
+                                                    problem + k_stops_second_member +
+                                                        "Check it first, or use --anyway. " +
+                                                        advice::forget_advice(member)));
+            return;
+        }
+        report_.findings.push_back(make_warning(Finding::Kind::not_responding, member.name,
+                                                problem + ". " + advice::forget_advice(member)));
+    }
+    std::erase_if(before_.members, advice::is_only_remembered);
 }
 
 void RollingRestarter::check_responses() {
@@ -168,7 +190,9 @@ void RollingRestarter::check_leader() {
 }
 
 void RollingRestarter::select_members() {
-    restart_ = changer_.plan(report_.cluster, RestartMembers{task_.which, task_.how}).value();
+    const RestartMembers requested{task_.which, task_.how};
+    restart_ = changer_.plan(report_.cluster, requested).value();
+    change::refuse_ambiguous_names(restart_, requested);
     std::erase(restart_.warnings, k_restarts_together);
     if (restart_.refusal && restart_.refusal->reason != Reason::nothing_to_do) {
         report_.findings.push_back(

@@ -30,6 +30,7 @@ public:
 private:
     // rolling_plan.cpp. Each step can add a refusal, and throws Failure.
     void read_cluster();
+    void check_remembered();
     void check_responses();
     void check_running();
     void check_leader();

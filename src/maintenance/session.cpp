@@ -105,7 +105,7 @@ Session::Session(const Seeds& seeds, Options options)
 Requests& Session::requests() {
     if (!requests_) {
         use_member_names();
-        requests_.emplace(loop_, seeds_, options_.member, limits_);
+        requests_.emplace(loop_, seeds_, options_.member, limits_, options_.known);
     }
     return *requests_;
 }

@@ -2,6 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
+#include "codec/member_names.hpp"
 #include "topology/lag.hpp"
 
 #include <algorithm>
@@ -119,8 +120,10 @@ Result<void> check_member_state(const WaitFor& task) {
                             "running, streaming or stopped"};
 }
 
+/// Throws Failure (config) for a name that fits two members.
 std::optional<std::string> missing_state(const ClusterStatus& cluster, const std::string& name,
                                          const std::string& state) {
+    codec::check_unambiguous(cluster.members, name).value();
     const MemberHealth* member = cluster.find(name);
     if (member == nullptr) {
         return "there is no member " + escape_untrusted(name);
@@ -146,10 +149,18 @@ std::optional<std::string> unless(bool holds) {
     return holds ? std::nullopt : std::optional<std::string>("");
 }
 
+std::optional<std::string> missing_health(const ClusterStatus& cluster) {
+    const auto member = std::ranges::find_if(cluster.members, advice::is_only_remembered);
+    if (member == cluster.members.end()) {
+        return unless(cluster.verdict == Verdict::ok);
+    }
+    return escape_untrusted(member->name) + " is missing. " + advice::forget_advice(*member);
+}
+
 Missing condition_of(const WaitFor& task, Changer& changer) {
     switch (task.state) {
         case WaitFor::State::healthy:
-            return [](const ClusterStatus& now) { return unless(now.verdict == Verdict::ok); };
+            return missing_health;
         case WaitFor::State::config_applied:
             changer.session().use_member_names();
             return ConfigApplied(changer, task.cluster);

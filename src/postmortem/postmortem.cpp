@@ -8,6 +8,7 @@
 #include "postmortem/incidents.hpp"
 #include "postmortem/log_sources.hpp"
 #include "settings/setting_value.hpp"
+#include "topology/cluster_choice.hpp"
 
 #include <patroni/client.hpp>
 #include <patroni/member.hpp>
@@ -38,11 +39,7 @@ Source read_source(const doctor::Request& request) {
     try {
         const auto report =
             Client(request.seeds, request.options.client).status(request.options.timeout);
-        if (report.clusters.size() != 1) {
-            throw Failure(Error{.kind = ErrorKind::config,
-                                .message = "the source has several clusters. Name one of them"});
-        }
-        source.status = report.clusters.front();
+        source.status = topology::select_cluster(report.clusters, request.seeds.scope).value();
         source.past.ttl = source.status.ttl;
         source.past.has_synchronous_mode = source.status.sync.has_value();
         if (!is_store(request.seeds.kind)) {

@@ -1,5 +1,6 @@
 #include "topology/cluster_choice.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "topology/member_identity.hpp"
 
@@ -34,8 +35,6 @@ std::string namesake_text(const ClusterStatus* cluster) {
            leader->discovered.api->address.text() + ")";
 }
 
-}  // namespace
-
 Error several_of_one_scope(const Namesakes& clusters) {
     std::string message = "several clusters are named " + in_quotes(clusters.front()->scope) +
                           ", with the system identifiers " +
@@ -51,6 +50,48 @@ Error several_of_one_scope(const Namesakes& clusters) {
         message += ". If one was removed, run patctl status with --forget for its members";
     }
     return Error{.kind = ErrorKind::config, .message = std::move(message)};
+}
+
+/// Erases the clusters with this property, unless all have it.
+template <class Predicate>
+void prefer_others(std::vector<ClusterStatus>& clusters, Predicate has_property) {
+    if (!std::ranges::all_of(clusters, has_property)) {
+        std::erase_if(clusters, has_property);
+    }
+}
+
+}  // namespace
+
+Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const std::string& name) {
+    std::erase_if(clusters,
+                  [&](const ClusterStatus& one) { return !selects_cluster(name, one.scope); });
+    if (clusters.empty()) {
+        return Error{.kind = ErrorKind::not_found,
+                     .message = "there is no cluster " + escape_untrusted(name)};
+    }
+    prefer_others(clusters, is_only_remembered);
+    std::set<std::string> scopes;
+    for (const ClusterStatus& cluster : clusters) {
+        scopes.insert(cluster.scope);
+    }
+    if (scopes.size() > 1) {
+        return Error{.kind = ErrorKind::config,
+                     .message = "the source has several clusters; name one: " +
+                                some_scopes({scopes.begin(), scopes.end()})};
+    }
+    prefer_others(clusters, [](const ClusterStatus& one) {
+        // With a member URL or a DCS, the other one is a member with the wrong data.
+        return !one.lock_holder &&
+               std::ranges::none_of(one.members, is_found_by_address, &MemberHealth::discovered);
+    });
+    if (clusters.size() == 1) {
+        return std::move(clusters.front());
+    }
+    Namesakes namesakes;
+    for (const ClusterStatus& cluster : clusters) {
+        namesakes.push_back(&cluster);
+    }
+    return several_of_one_scope(namesakes);
 }
 
 std::string some_scopes(std::vector<std::string> scopes) {

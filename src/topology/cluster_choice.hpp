@@ -1,6 +1,6 @@
 #pragma once
 
-#include <patroni/error.hpp>
+#include <patroni/result.hpp>
 #include <patroni/status.hpp>
 
 #include <optional>
@@ -14,8 +14,9 @@ namespace patroni::topology {
 /// The clusters of one report that have the same scope.
 using Namesakes = std::vector<const ClusterStatus*>;
 
-/// An Error of kind `config` with their system identifiers.
-Error several_of_one_scope(const Namesakes& clusters);
+/// Returns the cluster that a user has named; see `selects_cluster`. The Error is `not_found`
+/// without such a cluster, and `config` with several.
+Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const std::string& name);
 
 /// Lists scopes for a message. A source can have thousands.
 std::string some_scopes(std::vector<std::string> scopes);

@@ -355,7 +355,8 @@ private:
         if (group_.contested) {
             status_.problems.push_back({problem_kind::two_system_identifiers, "",
                                         "another cluster has the same name \"" + group_.scope +
-                                            "\", but another system identifier"});
+                                            "\". This one has the system identifier " +
+                                            group_.system_identifier.value_or("")});
         }
         if (group_.ambiguous) {
             status_.problems.push_back({problem_kind::ambiguous_cluster, "",

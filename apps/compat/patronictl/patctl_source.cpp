@@ -148,8 +148,9 @@ void use_members(PatctlSource& taken, const patctl::ResolvedSource& source) {
                                          .trace = source.client.trace};
     const auto timeout =
         std::min(taken.limit.value_or(patroni::k_members_timeout), patroni::k_members_timeout);
-    const auto read = [seeds = source.seeds, options, timeout](const std::string& scope) {
-        return read_from_members(seeds, options, scope, timeout);
+    const auto read = [seeds = source.seeds, known = source.client.known, options,
+                       timeout](const std::string& scope) {
+        return read_from_members(seeds, known, options, scope, timeout);
     };
     std::optional<patroni::Cluster> first;
     try {

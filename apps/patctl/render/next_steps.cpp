@@ -23,13 +23,24 @@ bool has_own_commands(const ClusterStatus& worst, bool is_only) {
     return is_only && !worst.scope.empty() && !worst.problems.empty();
 }
 
+/// Registrator keeps the key of a container whose host has died.
+bool may_be_removed(const MemberHealth& member) {
+    if (member.postgres_listens == true ||
+        (member.may_have_led && member.postgres_listens != false)) {
+        return false;
+    }
+    if (member.role == patroni::Role::gone) {
+        return !patroni::codec::is_key(member.named_in);
+    }
+    return !member.discovered.alias.empty() && member.role_source == patroni::FactSource::none;
+}
+
 /// For members and partners that are listed only because this host has seen them before. It is no
 /// next step, because it would hide a failure.
 std::string removal_hints(const ClusterStatus& cluster, const StatusStyle& style) {
     std::string hints;
     for (const MemberHealth& gone : cluster.members) {
-        if (gone.role == patroni::Role::gone && !gone.may_have_led &&
-            !patroni::codec::is_key(gone.named_in)) {
+        if (may_be_removed(gone)) {
             hints += "Only if you have removed " + safe(gone.name) + " for good: patctl status" +
                      safe(style.source) + " " + patroni::shell_word(cluster.scope) + " --forget " +
                      patroni::shell_word(gone.name) + "\n";

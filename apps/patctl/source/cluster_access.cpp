@@ -9,6 +9,7 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/member_choice.hpp"
+#include "topology/cluster_choice.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -131,7 +132,7 @@ Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
         auto report = client.status(std::min(limit, time_left().value_or(limit)));
         save_known_members(seeds, client.known(), terminal_.environment);
         on_status(report);
-        return patroni::select_cluster(std::move(report.clusters), cluster);
+        return patroni::topology::select_cluster(std::move(report.clusters), cluster);
     } catch (const patroni::Failure& failure) {
         return failure.error();
     }

@@ -336,7 +336,7 @@ Result<void> apply_options(const Options& options, Terminal& terminal, ResolvedS
     }
     seeds.kubernetes.uses_kubectl = options.uses_kubectl && seeds.kind == Seeds::Kind::kubernetes;
     source.client.accepts_published = options.accepts_published;
-    if (options.scope && is_store(seeds.kind)) {
+    if (options.scope && (is_store(seeds.kind) || seeds.kind == Seeds::Kind::registrator)) {
         seeds.scope = *options.scope;
         set_namespace_from_scope(seeds, seeds.scope);
     }
