@@ -230,11 +230,18 @@ Result<ClientRequest> parse_request(std::string_view line, Value& id) {
         request = Record{.kind = ask == "history" ? Record::Kind::history : Record::Kind::config,
                          .scope = fields.text("scope"),
                          .group = fields.group()};
+    } else if (ask == "known") {
+        request = Known{};
+    } else if (ask == "forget") {
+        request = Forget{.member = fields.text("member", true),
+                         .scope = fields.text("scope"),
+                         .group = fields.group()};
     } else if (ask == "cancel") {
         request = Cancel{};
     } else {
-        fields.expect(ask == "status", "ask",
-                      "select, report, cancel, status, history, config, prepare or execute");
+        fields.expect(
+            ask == "status", "ask",
+            "select, report, cancel, status, known, forget, history, config, prepare or execute");
     }
     if (std::string error = fields.error(); !error.empty()) {
         return patctl::misuse(std::move(error));

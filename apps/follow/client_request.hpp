@@ -36,6 +36,14 @@ struct Report {
 struct Cancel {};
 /// The document of `patctl status`.
 struct Status {};
+/// `known_to_json`, for `--known-file`.
+struct Known {};
+/// `Client::forget`, after a new status.
+struct Forget {
+    std::string member;
+    std::string scope;
+    std::optional<int> group;
+};
 /// "history" and "config".
 struct Record {
     enum class Kind { history, config };
@@ -55,7 +63,7 @@ struct Change {
     bool execute = false;
 };
 
-using ClientRequest = std::variant<Select, Report, Cancel, Status, Record, Change>;
+using ClientRequest = std::variant<Select, Report, Cancel, Status, Known, Forget, Record, Change>;
 
 /// Sets `id` as soon as it is known, even if the rest is invalid.
 patroni::Result<ClientRequest> parse_request(std::string_view line, patroni::Value& id);

@@ -1,6 +1,7 @@
 #include "follow/follow_command.hpp"
 
 #include "base/named_file.hpp"
+#include "base/text.hpp"
 #include "client/runtime_impl.hpp"
 #include "config/known_members.hpp"
 #include "follow/client_request.hpp"
@@ -13,11 +14,13 @@
 #include "patctl/failure.hpp"
 #include "patctl/source/source.hpp"
 #include "patctl/stop_signals.hpp"
+#include "roster/merge.hpp"
 #include "serve/listener.hpp"
 #include "serve/process.hpp"
 #include "serve/systemd.hpp"
 
 #include <csignal>
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <unistd.h>
@@ -113,11 +116,10 @@ int follow(const Options& options, const patctl::ResolvedSource& source, Termina
     const patctl::StopSignals signals(
         runtime, [&] { runtime.stop(); }, patctl::k_grace_of_change,
         patctl::StopSignals::Hangup::stops);
-    patroni::MonitorOptions how{
-        .known = patroni::config::load_known_members(source.seeds, terminal.environment)};
+    patroni::MonitorOptions how;
     how.lock_grace = options.lock_grace.value_or(how.lock_grace);
     std::optional<std::string> end;
-    Followed followed(runtime, source, std::move(how));
+    Followed followed(runtime, source, std::move(how), terminal.environment);
     patroni::keep_known_members(runtime, followed.monitor, source.seeds, terminal.environment);
     followed.monitor.start_events([&](const patroni::TopologyEvent& event) {
         if (event.kind == patroni::TopologyEvent::Kind::ended) {
@@ -150,6 +152,23 @@ patroni::Result<Options> with_credentials(Options options) {
     return options;
 }
 
+/// A file that does not exist is that of a first run. Throws Failure (config).
+patroni::Discovery known_members(const Options& options, const patroni::Seeds& seeds,
+                                 const Terminal& terminal) {
+    patroni::Discovery cached = patroni::config::load_known_members(seeds, terminal.environment);
+    std::error_code failed;
+    if (!options.known_file || (!std::filesystem::exists(*options.known_file, failed) && !failed)) {
+        return cached;
+    }
+    auto saved = patroni::known_from_json(patroni::read_text_file(*options.known_file).value());
+    if (!saved) {
+        throw patroni::Failure(patctl::misuse("--known-file " +
+                                              patroni::in_quotes(*options.known_file) + ": " +
+                                              saved.error().message));
+    }
+    return patroni::roster::merge(*std::move(saved), std::move(cached));
+}
+
 int follow_source(const Options& options, Terminal& terminal) {
     auto source = patctl::resolve_source(options, terminal);
     if (!source) {
@@ -159,6 +178,7 @@ int follow_source(const Options& options, Terminal& terminal) {
         source->seeds.scope = *options.scope;  // The URL of a member names only its own cluster.
     }
     try {
+        source->client.known = known_members(options, source->seeds, terminal);
         return follow(options, *source, terminal);
     } catch (const patroni::Failure& failure) {
         return patctl::report_failure(failure.error(), terminal, source->advice());

@@ -1,11 +1,13 @@
 #include "follow/follower.hpp"
 
 #include "advice/status_document.hpp"
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "client/runtime_impl.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
+#include "config/known_members.hpp"
 #include "follow/change_answer.hpp"
 #include "follow/output_lines.hpp"
 #include "patctl/failure.hpp"
@@ -31,6 +33,7 @@ constexpr std::size_t k_max_selects = 10'000;
 patroni::MonitorOptions with_access(patroni::MonitorOptions options,
                                     const patroni::ClientOptions& access) {
     options.member_tls = access.member_tls;
+    options.known = access.known;
     options.trace = access.trace;
     return options;
 }
@@ -38,12 +41,26 @@ patroni::MonitorOptions with_access(patroni::MonitorOptions options,
 }  // namespace
 
 Followed::Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
-                   patroni::MonitorOptions options)
+                   patroni::MonitorOptions options, patroni::config::Environment of_cache)
     : runtime(loop),
-      scope(source.seeds.scope),
+      seeds(source.seeds),
+      environment(std::move(of_cache)),
       monitor(loop, source.seeds, with_access(std::move(options), source.client)),
       client(loop, source.seeds, source.client),
       records(loop, source.seeds, source.client) {}
+
+void Followed::update_client() {
+    client.remember(monitor.known());
+    client.remember(patroni::config::load_known_members(seeds, environment));
+}
+
+bool Followed::forget(const std::string& member, const std::string& cluster) {
+    if (!client.forget(member, cluster)) {
+        return false;
+    }
+    patroni::config::save_forgotten_members(seeds, client.known(), environment);
+    return true;
+}
 
 Follower::Follower(Followed& followed, std::function<void(const std::string&)> print)
     : followed_(followed),
@@ -168,12 +185,48 @@ void Follower::handle(const Value& id, const Status&) {
     if (!begin_query(id)) {
         return;
     }
+    followed_.update_client();
     followed_.client.start_status(
         k_status_timeout, while_alive([this, id](const Result<patroni::StatusReport>& report) {
             --open_queries_;
             answer(id, report ? Result<Value>(patroni::advice::status_document(*report))
                               : Result<Value>(report.error()));
         }));
+}
+
+void Follower::handle(const Value& id, const Known&) {
+    followed_.update_client();
+    answer(id, Value::object({{"known", patroni::known_to_json(followed_.client.known())}}));
+}
+
+void Follower::handle(const Value& id, const Forget& forget) {
+    if (!followed_.change_arguments) {
+        return answer(
+            id, patroni::Error{
+                    .kind = patroni::ErrorKind::unsupported,
+                    .message = "a client of a shared socket cannot hide a member from the others. "
+                               "Run patctl status with --forget, as the user of that process"});
+    }
+    if (!begin_query(id)) {
+        return;
+    }
+    const patroni::ClusterName cluster{forget.scope.empty() ? followed_.seeds.scope : forget.scope,
+                                       forget.group};
+    const auto on_report = [this, id, forget,
+                            cluster](const Result<patroni::StatusReport>& report) {
+        --open_queries_;
+        if (!report) {
+            return answer(id, report.error());
+        }
+        try {
+            answer(id,
+                   Value::object({{"forgotten", followed_.forget(forget.member, cluster.text())}}));
+        } catch (const patroni::Failure& failure) {
+            answer(id, failure.error());
+        }
+    };
+    followed_.update_client();
+    followed_.client.start_status(k_status_timeout, while_alive(on_report));
 }
 
 void Follower::handle(const Value& id, Record record) {
@@ -220,7 +273,7 @@ void Follower::handle(const Value& id, const Change& change) {
 Follower::Name Follower::name_of(const std::string& scope, std::optional<int> group) const {
     const auto cluster = followed_.monitor.topology(scope, group);
     if (!cluster) {
-        return {scope.empty() ? followed_.scope : scope, group};
+        return {scope.empty() ? followed_.seeds.scope : scope, group};
     }
     return {scope.empty() ? cluster->scope : scope, group ? group : cluster->group};
 }
@@ -230,7 +283,7 @@ std::vector<std::string> Follower::arguments_for(const Change& change) const {
     // A host must be drained in every cluster and every group of Citus, unless one is named.
     const auto [scope, group] =
         command == "drain"
-            ? Name(change.scope.empty() ? followed_.scope : change.scope, change.group)
+            ? Name(change.scope.empty() ? followed_.seeds.scope : change.scope, change.group)
             : name_of(change.scope, change.group);
     std::vector<std::string> arguments{command};
     arguments.insert(arguments.end(), followed_.change_arguments->begin(),

@@ -28,10 +28,16 @@ namespace follow {
 struct Followed {
     /// `loop` must outlive this object. Throws Failure.
     Followed(patroni::Runtime& loop, const patctl::ResolvedSource& source,
-             patroni::MonitorOptions options);
+             patroni::MonitorOptions options, patroni::config::Environment of_cache = {});
+
+    /// Gives `client` what `monitor` and other processes have learned about the members.
+    void update_client();
+    /// Also changes the cache, which the changes read. Throws Failure like `Client::forget`.
+    bool forget(const std::string& member, const std::string& cluster);
 
     patroni::Runtime& runtime;
-    std::string scope;  ///< Empty: all clusters of the source.
+    patroni::Seeds seeds;  ///< Without a scope: all clusters of the source.
+    patroni::config::Environment environment;
     patroni::Monitor monitor;
     patroni::Client client;
     RecordQueue records;
@@ -72,6 +78,8 @@ private:
     void handle(const patroni::Value& id, const Report& report);
     void handle(const patroni::Value& id, const Cancel& cancel);
     void handle(const patroni::Value& id, const Status& status);
+    void handle(const patroni::Value& id, const Known& known);
+    void handle(const patroni::Value& id, const Forget& forget);
     void handle(const patroni::Value& id, Record record);
     void handle(const patroni::Value& id, const Change& change);
     /// Returns false, and answers with an error, if too many queries are open.

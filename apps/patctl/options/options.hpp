@@ -88,6 +88,7 @@ struct QueryOptions {
     std::optional<std::string> data;     ///< File of the body; "-": standard input.
     std::vector<std::string> explained;  ///< Settings of `edit-config --explain`.
     std::optional<std::chrono::milliseconds> lock_grace;  ///< Of `follow`.
+    std::optional<std::string> known_file;                ///< Of `follow`.
     bool follows = false;
     bool previous = false;
     std::optional<std::string> tail;
