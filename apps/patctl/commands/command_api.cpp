@@ -99,7 +99,8 @@ public:
         }
         how_ = *std::move(how);
         begun_ = std::chrono::steady_clock::now();
-        auto members = find_members(source_, options_);
+        const auto& names = options_.members_named;
+        auto members = find_members(source_, options_, names.empty() ? "" : names.back());
         if (!members) {
             return std::move(members).error();
         }

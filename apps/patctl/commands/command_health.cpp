@@ -194,7 +194,7 @@ int run_health(const Options& options, Terminal& terminal) {
         return report_failure(source.error(), terminal);
     }
     const auto deadline = steady_clock::now() + options.timeout;
-    auto members = find_members(*source, options);
+    auto members = find_members(*source, options, options.words[0]);
     if (!members) {
         return report_failure(members.error(), terminal);
     }

@@ -1,9 +1,11 @@
 #include "patctl/source/member_choice.hpp"
 
 #include "base/text.hpp"
+#include "codec/member_names.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/passwords.hpp"
+#include "topology/cluster_choice.hpp"
 
 #include <patroni/client.hpp>
 
@@ -37,24 +39,33 @@ void read_names(const ResolvedSource& source, std::chrono::milliseconds timeout,
     }
 }
 
-}  // namespace
-
-std::string names_of(const std::vector<ChosenMember>& members) {
-    std::set<std::string> sorted;
-    for (const auto& member : members) {
-        sorted.insert(render::safe(member.name));
+/// Only a status has the cluster of a container, and both of its names. Throws Failure.
+std::vector<ChosenMember> find_containers(const ResolvedSource& source, const Options& options,
+                                          std::string_view name) {
+    auto clusters =
+        patroni::Client(source.seeds, source.client).status(options.timeout / 2).clusters;
+    if (options.scope || name.empty()) {
+        clusters = {
+            patroni::topology::select_cluster(std::move(clusters), options.scope.value_or(""))
+                .value()};
     }
-    return patroni::joined(sorted);
+    std::vector<patroni::codec::MemberNames> names;
+    std::vector<ChosenMember> members;
+    for (const patroni::ClusterStatus& cluster : clusters) {
+        for (const patroni::MemberHealth& row : cluster.members) {
+            names.push_back(patroni::codec::all_names(row));
+            if (row.discovered.api && row.role != patroni::Role::gone) {
+                members.push_back({row.name, *row.discovered.api, row.patroni_name, cluster.scope});
+            }
+        }
+    }
+    patroni::codec::check_unambiguous(std::move(names), name).value();
+    return members;
 }
 
-Result<std::vector<ChosenMember>> find_members(ResolvedSource& source, const Options& options) {
-    patroni::Discovery discovery;
-    try {
-        patroni::Client client(source.seeds, source.client);
-        discovery = client.discover(options.timeout);
-    } catch (const patroni::Failure& failure) {
-        return failure.error();
-    }
+/// Throws Failure.
+std::vector<ChosenMember> find_listed(const ResolvedSource& source, const Options& options) {
+    const auto discovery = patroni::Client(source.seeds, source.client).discover(options.timeout);
     std::vector<ChosenMember> members;
     std::set<std::string> scopes;
     for (const auto& member : discovery.members) {
@@ -65,15 +76,38 @@ Result<std::vector<ChosenMember>> find_members(ResolvedSource& source, const Opt
             scopes.insert(render::safe(*member.scope));
         }
         if (member.api) {
-            // A registrator has names of containers.
             members.push_back({.name = member.display_name(),
                                .api = *member.api,
-                               .own_name = member.registrator ? "" : member.name.value_or(""),
+                               .own_name = member.name.value_or(""),
                                .scope = member.scope.value_or("")});
         }
     }
     if (scopes.size() > 1) {
-        return misuse("the source has several clusters; name one: " + patroni::joined(scopes));
+        throw patroni::Failure(
+            misuse("the source has several clusters; name one: " + patroni::joined(scopes)));
+    }
+    return members;
+}
+
+}  // namespace
+
+std::string names_of(const std::vector<ChosenMember>& members) {
+    std::set<std::string> sorted;
+    for (const auto& member : members) {
+        sorted.insert(render::safe(member.name));
+    }
+    return patroni::joined(sorted);
+}
+
+Result<std::vector<ChosenMember>> find_members(ResolvedSource& source, const Options& options,
+                                               std::string_view name) {
+    std::vector<ChosenMember> members;
+    try {
+        members = source.seeds.kind == patroni::Seeds::Kind::registrator
+                      ? find_containers(source, options, name)
+                      : find_listed(source, options);
+    } catch (const patroni::Failure& failure) {
+        return failure.error();
     }
     if (members.empty()) {
         return Error{.kind = ErrorKind::not_found,

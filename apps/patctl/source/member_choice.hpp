@@ -24,9 +24,11 @@ struct ChosenMember {
 };
 
 /// Returns the members of the selected cluster. Error `config` if the source has several clusters
-/// and there is no SCOPE, `not_found` if no member has an address.
+/// and there is no SCOPE, `not_found` if no member has an address. With registrator, the `name` of
+/// a member can replace SCOPE, and must fit only one.
 patroni::Result<std::vector<ChosenMember>> find_members(ResolvedSource& source,
-                                                        const Options& options);
+                                                        const Options& options,
+                                                        std::string_view name);
 
 /// Returns the member with this name, HOST:PORT or URL. If the source has no names, the members are
 /// queried for them, and `members` gets them. Error `config` lists the members that exist.
