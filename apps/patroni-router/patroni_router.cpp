@@ -113,7 +113,7 @@ Result<RouterSettings> settings_of(const std::string& source, const std::string&
         return std::move(seeds).error();
     }
     // If a member belongs to another cluster, the port reports that.
-    if (is_store(seeds->kind)) {
+    if (seeds->kind != patroni::Seeds::Kind::api) {
         seeds->scope = scope;
     }
     RouterSettings settings;
