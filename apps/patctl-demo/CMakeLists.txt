@@ -12,6 +12,7 @@ endforeach()
 
 # scripts/demo FILE.cpp builds the file as demo-program, and runs it with cluster-demo.
 add_executable(cluster-demo cluster_demo.cpp)
+target_include_directories(cluster-demo PRIVATE "${PROJECT_SOURCE_DIR}/apps")
 target_link_libraries(cluster-demo PRIVATE patroni::simulator patroni_compiler)
 set_target_properties(cluster-demo PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 if(DEFINED ENV{PATRONI_DEMO_SOURCE})

@@ -1,4 +1,6 @@
 // Runs a program with the URL of a simulated cluster as its argument; see scripts/demo.
+#include "patctl-demo/demo_directory.hpp"
+
 #include <patroni/simulator.hpp>
 
 #include <array>
@@ -9,15 +11,25 @@
 #include <system_error>
 #include <unistd.h>
 
+namespace {
+
+std::string start_cluster(patroni::Simulator& simulator) {
+    simulator.add_cluster({.scope = "batman", .members = {"pg1", "pg2", "pg3"}});
+    simulator.lag("pg3", 5U << 20);
+    return "http://" + simulator.api("pg1").text();
+}
+
+}  // namespace
+
 int main(int argc, char** argv) try {
-    if (argc != 2) {
-        std::cerr << "usage: cluster-demo PROGRAM\n";
+    const bool uses_registrator = argc == 3 && std::string(argv[2]) == "--registrator";
+    if (argc != 2 && !uses_registrator) {
+        std::cerr << "usage: cluster-demo PROGRAM [--registrator]\n";
         return 2;
     }
     patroni::Simulator simulator{{.time = patroni::SimulatedTime::real}};
-    simulator.add_cluster({.scope = "batman", .members = {"pg1", "pg2", "pg3"}});
-    simulator.lag("pg3", 5U << 20);
-    std::string url = "http://" + simulator.api("pg1").text();
+    std::string url =
+        uses_registrator ? demo::start_directory(simulator) : start_cluster(simulator);
     const std::array<char*, 3> words{argv[1], url.data(), nullptr};
     pid_t program = 0;
     if (const int code = posix_spawn(&program, argv[1], nullptr, nullptr, words.data(), environ)) {

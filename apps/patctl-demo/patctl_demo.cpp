@@ -1,3 +1,4 @@
+#include "patctl-demo/demo_directory.hpp"
 #include "patctl/program.hpp"
 
 #include <patroni/simulator.hpp>
@@ -79,25 +80,22 @@ int main(int argc, char** argv) {
                    {"-f", "pretty"});  // Also for a file; a later -f takes precedence.
 
     patroni::Simulator sim;
-    sim.add_cluster({.scope = "batman", .patroni_version = "0.90"});
-    sim.register_in_etcd("dingo-postgresql95");
-    const std::string etcd = sim.etcd().text();
-    const Words registrator{"--registrator", "etcd://" + etcd + "/dingo-postgresql95-8008"};
+    const std::string url = demo::start_directory(sim);
     Show show(std::move(commands), std::move(options));
 
-    show.scene("Three members of Patroni 0.90 that registrator put into etcd.", registrator);
-    sim.write(16384);
-    sim.lag("pg3", 1300000, 2400000);
+    show.scene("Three clusters under the one key that registrator has in etcd.",
+               {"--registrator", url});
+    show.scene("One of them: Patroni 4.1 in synchronous mode, with a replica that is behind.",
+               {"--registrator", url, "robin"}, false);
+    const Words batman{"--registrator", url, "batman"};
+    show.scene("Another one: Patroni 0.90, whose members do not report their names.", batman,
+               false);
     sim.kill("pg1");
-    show.scene("The primary was killed; pg3 had been behind.", registrator, false);
+    show.scene("Its primary was killed.", batman, false);
     sim.expire();
     sim.promote("pg2");
-    show.scene("The leader lock expired and pg2 was promoted.", registrator, false);
-
-    sim.add_cluster({.scope = "robin", .members = {"db1", "db2", "db3"}});
-    sim.sync_mode(patroni::SimulatedSync::sync, "robin");
-    sim.lag("db3", 65536);
-    show.scene("Another cluster: Patroni 4.1 with its keys in etcd v3, synchronous mode.",
-               {"--etcd3", etcd, "robin"});
+    show.scene("The leader lock expired and pg2 was promoted.", batman, false);
+    show.scene("The third cluster, read from Patroni's own keys in etcd v3.",
+               {"--etcd3", sim.etcd().text(), "joker"}, false);
     return show.failure();
 }
