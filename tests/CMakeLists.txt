@@ -96,7 +96,7 @@ endif()
 add_dependencies(test_unit compat)
 foreach(source IN LISTS compat_examples)
     file(READ "${source}" text)
-    if(text MATCHES "include <(pqxx|libpq|boost)")
+    if(text MATCHES "include <(pqxx|libpq|boost|patroni/drivers)")
         continue() # What else they need is not always here.
     endif()
     string(REGEX REPLACE ".*/([^/]+)/examples/([^/]+)\\.cpp$" "compat_\\1_\\2" program "${source}")

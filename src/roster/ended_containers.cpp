@@ -97,9 +97,6 @@ private:
         if (!old.seen_at || next.seen_at) {
             return false;
         }
-        if (!next.scope) {
-            return next.alias == old.alias;
-        }
         return next.scope == old.scope && !differ(old.system_identifier, next.system_identifier) &&
                !differ(old.notes.patroni_name, next.notes.patroni_name);
     }

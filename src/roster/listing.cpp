@@ -125,6 +125,7 @@ std::string make_key() {
 
 Discovery with_keys(Discovery known, Seeds::Kind source) {
     if (!lists_addresses(source)) {
+        std::erase_if(known.members, topology::is_found_by_address);  // They are of another source.
         return known;
     }
     std::map<std::optional<std::string>, std::vector<DiscoveredMember*>> primaries;

@@ -392,6 +392,12 @@ Result<StatusReport> StatusRound::make_report() {
         topology::assemble_report(members_.discovery(), members_.observations(), overviews_,
                                   {.has_other_clusters = has_other_clusters(),
                                    .system_identifier = seeds_.system_identifier});
+    if (report.clusters.empty() && !seeds_.system_identifier.empty()) {
+        report.problems.push_back({std::string(to_string(ErrorKind::not_found)), seeds_.directory,
+                                   "no cluster there is known to have the system identifier " +
+                                       seeds_.system_identifier +
+                                       ". To see all clusters, omit it"});
+    }
     if (accepts_published_) {
         topology::set_verdicts_from_pods(members_.discovery(), wall_now(), report);
     }

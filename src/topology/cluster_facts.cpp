@@ -28,8 +28,9 @@ std::optional<std::string> lock_holder(const ClusterStatus& cluster,
         return holder->name;
     }
     const MemberHealth* namesake = find_by_own_name(cluster, *name);
-    const bool is_other = namesake != nullptr && !namesake->patroni_name.empty();
-    return is_other ? name_beside_containers(cluster, *name) : *name;
+    const bool may_be_holder = namesake != nullptr && namesake->patroni_name.empty() &&
+                               (is_live_primary(*namesake) || is_live_standby_leader(*namesake));
+    return may_be_holder ? *name : name_beside_containers(cluster, *name);
 }
 
 /// Sets `paused` and `failsafe`. The members' own responses take precedence over published values.

@@ -107,7 +107,7 @@ void WatchedCluster::restore(std::vector<TimedProblem> problems, std::vector<Wal
 }
 
 void WatchedCluster::restore_vanished(const std::vector<patroni::DiscoveredMember>& members) {
-    patroni::Discovery stored = roster_.known();
+    patroni::Discovery stored = roster_->known();
     for (const patroni::DiscoveredMember& member : members) {
         if (!member.name || !member.seen_at) {
             continue;
@@ -119,7 +119,7 @@ void WatchedCluster::restore_vanished(const std::vector<patroni::DiscoveredMembe
                            *member.seen_at);
         }
     }
-    roster_.remember(std::move(stored));
+    roster_->remember(std::move(stored));
 }
 
 void WatchedCluster::restore(ClusterMemory memory) {
@@ -166,7 +166,7 @@ bool WatchedCluster::can_forget(const std::string& member) const {
 }
 
 void WatchedCluster::forget(const std::string& member, WallTime now) {
-    roster_.forget_in_dcs(member, name(), now);
+    roster_->forget_in_dcs(member, name(), now);
     std::erase_if(problems_, [&](const TimedProblem& one) { return one.what.member == member; });
 }
 
@@ -183,9 +183,9 @@ bool WatchedCluster::on_published(std::shared_ptr<const Cluster> now, WallTime a
     has_read_keys_ = true;
     leadership_.on_published(was_remembered ? nullptr : published_.get(), *now, at);
     if (was_remembered && published_) {
-        roster_.on_cluster(*published_, at);
+        roster_->on_cluster(*published_, at);
     }
-    roster_.on_cluster(*now, at);
+    roster_->on_cluster(*now, at);
     const auto before = std::exchange(published_, std::move(now));
     const bool had_keys = !std::exchange(keys_lost_at_, std::nullopt);
     return before == nullptr || was_remembered || !had_keys ||

@@ -140,7 +140,7 @@ public:
     const LagHistory* lag_history(const std::string& member) const;
     std::optional<patroni::WallTime> lost_since(const std::string& member) const;
     /// The members whose keys have expired within a day, and the forgotten ones.
-    std::vector<patroni::DiscoveredMember> vanished() const { return roster_.missing(name()); }
+    std::vector<patroni::DiscoveredMember> vanished() const { return roster_->missing(name()); }
     const RoleHistory& roles() const noexcept { return roles_; }
     const Leadership& leadership() const noexcept { return leadership_; }
     Leadership& leadership() noexcept { return leadership_; }
@@ -167,7 +167,7 @@ private:
     std::optional<patroni::WallTime> keys_lost_at_;
     patroni::WallTime running_until_{};
     /// Members whose keys have expired. PostgreSQL may still run there if Patroni is hung.
-    patroni::roster::Roster roster_;
+    std::unique_ptr<patroni::roster::Roster> roster_ = std::make_unique<patroni::roster::Roster>();
     patroni::ClusterStatus status_;
     std::optional<patroni::WallTime> checked_at_;
     std::vector<TimedProblem> problems_;

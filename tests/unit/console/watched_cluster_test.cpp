@@ -565,7 +565,7 @@ TEST(WatchedCluster, RecoversWithItsKeys) {
     ClusterScript later = healthy_cluster();
     script.remove_keys();
     script.advance();
-    later.cluster = script.cluster;
+    later.cluster = std::move(script.cluster);
     EXPECT_TRUE(later.advance(seconds(7))) << "its members are polled immediately";
     later.advance(seconds(10));
     EXPECT_THAT(later.cluster.problems(), IsEmpty());
