@@ -53,7 +53,7 @@ protected:
         std::vector<std::string> names;
         for (const ClusterStatus& cluster : client.status(30s).clusters) {
             for (const MemberHealth& member : cluster.members) {
-                if (member.role == Role::gone) {
+                if (member.has_reason(problem_kind::gone)) {
                     names.push_back(member.name);
                 }
             }
@@ -94,7 +94,7 @@ TEST_F(EndedContainers, AreNoticedByAClientThatHasSeenThem) {
     Client client(Seeds::registrator(url_).value());
     EXPECT_THAT(gone_members(client), IsEmpty());
     sim_.kill("pg3");
-    EXPECT_THAT(gone_members(client), IsEmpty()) << "it is still listed, but reports no cluster";
+    EXPECT_THAT(gone_members(client), IsEmpty()) << "it is still listed";
     end_container_of("pg3");
     sim_.advance(40s);
     EXPECT_THAT(gone_members(client), ElementsAre("container-pg3"));
@@ -103,7 +103,9 @@ TEST_F(EndedContainers, AreNoticedByAClientThatHasSeenThem) {
 TEST_F(EndedContainers, AreNotReportedASecondTimeUnderTheirNameInPatroni) {
     ASSERT_THAT(status().out, StartsWith("OK"));
     end_container_of("pg1");
-    EXPECT_THAT(status().out, Not(HasSubstr("container-pg1"))) << "it still has a member key";
+    EXPECT_THAT(status().out,
+                AllOf(HasSubstr("2 of 3 members"), HasSubstr("container-pg1 has the leader lock")))
+        << "it still has a member key";
     sim_.advance(40s);
     sim_.promote("pg2");
     EXPECT_THAT(status().out, AllOf(StartsWith("DEGRADED"), HasSubstr("1 of 2 replicas")));
@@ -160,7 +162,8 @@ TEST_F(EndedContainers, BelongOnlyToTheirOwnCluster) {
     Client client(Seeds::registrator(url_).value());
     EXPECT_THAT(gone_members(client), IsEmpty());
     end_container_of("other1");
-    EXPECT_THAT(gone_members(client), IsEmpty());
+    EXPECT_THAT(gone_members(client), ElementsAre("container-other1"));
+    EXPECT_EQ(client.status(30s).clusters.at(0).verdict, Verdict::ok);
 }
 
 }  // namespace

@@ -139,16 +139,19 @@ TEST(AnnouncedSwitchover, HoldsTheWritesToAContainer) {
                 ::testing::ThrowsMessage<Failure>(::testing::HasSubstr("is about to stop")));
 }
 
-TEST(SwappedNames, TheNameOfTheSourceSelectsOnlyItsOwnMember) {
+TEST(SwappedNames, ANameThatFitsTwoMembersSelectsNeither) {
     Simulator sim{{.time = SimulatedTime::real, .time_scale = 10}};
     sim.add_cluster({});
     sim.put(SimulatedStore::etcd2, "/other/pg2", sim.api("pg1").text());
     sim.put(SimulatedStore::etcd2, "/other/pg3", sim.api("pg2").text());
     Monitor monitor{Seeds::registrator("etcd://" + sim.etcd().text() + "/other").value()};
-    for (int turn = 0; turn < 20; ++turn) {
-        const Selection found = monitor.select({.target = Selector::Target::any, .names = {"pg2"}});
-        EXPECT_EQ(found.member.patroni_name, "pg1");
-    }
+    const auto select = [&](const std::string& name) {
+        return monitor.select({.target = Selector::Target::any, .names = {name}}).member;
+    };
+    EXPECT_EQ(select(sim.api("pg1").text()).patroni_name, "pg1");
+    EXPECT_EQ(select("pg3").patroni_name, "pg2");
+    EXPECT_THAT([&] { select("pg2"); },
+                ::testing::ThrowsMessage<Failure>(::testing::HasSubstr("fits 2 members")));
 }
 
 TEST(WithoutMemberNames, AStatusLooksAgainAfterAFailedRead) {

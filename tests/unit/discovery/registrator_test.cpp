@@ -174,7 +174,7 @@ TEST(Registrator, PostgresAddressesBelongToTheSameHostAndContainer) {
         {{"/s-5432/h2:cf-1:5432", "10.0.0.2:5432", 3}, {"/s-5432/h3:cf-1:5432", "rubbish", 3}}};
     EXPECT_THAT(
         rows_of_registrator(members_of_registrator("/s-8008", rest, postgres)),
-        ElementsAre("cf-1 http://10.0.0.1:8008", "cf-1 http://10.0.0.2:8008 10.0.0.2:5432"));
+        ElementsAre("cf-1@h1 http://10.0.0.1:8008", "cf-1@h2 http://10.0.0.2:8008 10.0.0.2:5432"));
 }
 
 }  // namespace

@@ -1,0 +1,100 @@
+#include "topology/cluster_choice.hpp"
+#include "unit/roster/directory_fixture.hpp"
+
+namespace patroni::testing {
+namespace {
+
+using namespace std::chrono_literals;
+
+class MonitorOfContainers : public TwoClustersUnderOneKey {
+protected:
+    /// Waits for a poll that has begun after this call.
+    void await_poll(Monitor& monitor) {
+        const std::string tag = std::to_string(++polls_);
+        sim_.tags("a3", Value::object({{"poll", tag}}));
+        monitor.select({.target = Selector::Target::any, .tags = {{"poll", tag}}}, 2 * k_limit);
+    }
+
+    int polls_ = 0;
+};
+
+TEST_F(MonitorOfContainers, KeepsItsPrimaryBesideATwinAndWithoutKeys) {
+    Monitor monitor(seeds("a"));
+    const Selection first = monitor.select({}, k_limit);
+    const std::size_t requests = sim_.traffic("b1").requests;
+    add_twin();
+    for (const char* member : {"a1", "a2", "a3"}) {
+        unlist(member);
+    }
+    await_poll(monitor);
+    const Selection later = monitor.select({}, k_limit);
+    EXPECT_EQ(later.postgres, sim_.postgres("a1"));
+    EXPECT_EQ(later.member.generation, first.member.generation);
+    EXPECT_GT(twin_.traffic("a1").requests, 0U);
+    EXPECT_EQ(sim_.traffic("b1").requests, requests) << "it is in another cluster";
+}
+
+TEST_F(MonitorOfContainers, KeepsTheNameOfItsPrimaryWhenANamesakeJoins) {
+    unlist("a2");
+    unlist("a3");
+    Monitor monitor(seeds("a"));
+    EXPECT_EQ(monitor.select({}, k_limit).member.name, "patroni");
+    list("a3");
+    await_poll(monitor);
+    EXPECT_EQ(monitor.topology()->writable, "patroni");
+    EXPECT_EQ(monitor.topology()->find("a3")->name, "patroni@a3");
+}
+
+TEST_F(MonitorOfContainers, WithoutAScopeChoosesNoneOfSeveral) {
+    EXPECT_THAT([&] { Monitor(seeds()).select({}, k_limit); },
+                ::testing::ThrowsMessage<Failure>(::testing::HasSubstr("several clusters")));
+}
+
+/// The first member is the primary. The keys of the members are their names.
+ClusterStatus running_cluster(const std::string& identifier, const std::vector<std::string>& keys) {
+    ClusterStatus cluster;
+    cluster.system_identifier = identifier;
+    cluster.primary = keys.front();
+    for (const std::string& key : keys) {
+        MemberHealth& member = cluster.members.emplace_back();
+        member.name = member.discovered.notes.key = key;
+        member.state = "running";
+        member.observed_at = WallTime();
+    }
+    return cluster;
+}
+
+class ChosenCluster : public ::testing::Test {
+protected:
+    ChosenCluster() { choice_.choose({&own_}); }
+
+    ClusterStatus own_ = running_cluster("1", {"x", "y"});
+    topology::ClusterChoice choice_;
+};
+
+TEST_F(ChosenCluster, GetsANewIdentifierFromItsOwnMembers) {
+    const ClusterStatus upgraded = running_cluster("2", {"x"});
+    ClusterStatus old = running_cluster("1", {"y"});
+    old.primary.reset();
+    EXPECT_EQ(choice_.choose({&old, &upgraded}), &old) << "a replica can still be promoted";
+    old.members[0].state = "stopped";
+    EXPECT_EQ(choice_.choose({&old, &upgraded}), &upgraded);
+    EXPECT_EQ(choice_.system_identifier(), "2");
+}
+
+TEST_F(ChosenCluster, IsNotReplacedByOtherMembers) {
+    for (const ClusterStatus& other :
+         {running_cluster("2", {"z"}), running_cluster("3", {"x", "z"})}) {
+        EXPECT_EQ(choice_.choose({&other}), nullptr);
+    }
+}
+
+TEST_F(ChosenCluster, IsNotReplacedByOneThatHasRunBesideIt) {
+    const ClusterStatus own = running_cluster("1", {"x"});
+    const ClusterStatus at_old_port = running_cluster("2", {"y"});
+    EXPECT_EQ(choice_.choose({&own, &at_old_port}), &own);
+    EXPECT_EQ(choice_.choose({&at_old_port}), nullptr);
+}
+
+}  // namespace
+}  // namespace patroni::testing

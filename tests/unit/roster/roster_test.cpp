@@ -1,0 +1,115 @@
+#include "base/wall_now.hpp"
+#include "discovery/registrator.hpp"
+#include "unit/roster/directory_fixture.hpp"
+
+namespace patroni::testing {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::ElementsAre;
+using ::testing::Field;
+using ::testing::HasSubstr;
+
+using RememberedMembers = TwoClustersUnderOneKey;
+
+TEST_F(RememberedMembers, OfAStoppedClusterAreFoundInItsKeys) {
+    sim_.kill("b1");
+    sim_.kill("b2");
+    StatusReport report = Client(seeds()).status(k_limit);
+    ASSERT_EQ(report.clusters.size(), 2U);
+    EXPECT_EQ(report.clusters[1].members.at(0).patroni_name, "b1");
+    sim_.expire();
+    report = Client(seeds()).status(k_limit);
+    EXPECT_EQ(report.clusters.at(0).members.size(), 3U) << "they do not join the other cluster";
+    EXPECT_EQ(report.problems.size(), 2U);
+}
+
+TEST_F(RememberedMembers, KeepTheirAddressAfterAFailedRead) {
+    sim_.put(SimulatedStore::etcd2, "/pg-5432/a1:patroni:5432", "127.0.0.1:1");
+    Client client(seeds());
+    client.status(k_limit);
+    sim_.fault_etcd(Fault::garbage().on("/v2/keys/pg-5432"));
+    EXPECT_EQ(client.status(k_limit).clusters.at(0).leader()->postgres.value().port, 1);
+    const StatusReport first = Client(seeds()).status(k_limit);
+    EXPECT_EQ(first.clusters.at(0).leader()->postgres, std::nullopt);
+    EXPECT_THAT(first.problems, ElementsAre(Field(&Problem::kind, "postgres_unread")));
+}
+
+TEST_F(RememberedMembers, OfADcsCanBeForgottenBeforeTheirKeyExpires) {
+    const Seeds dcs = Seeds::etcd3(sim_.etcd().text(), "a").value();
+    Client client(dcs);
+    sim_.kill("a3");
+    client.status(k_limit);
+    EXPECT_FALSE(client.forget("a2")) << "it responds";
+    EXPECT_TRUE(client.forget("a3"));
+    client.status(k_limit);
+    sim_.expire();
+    Client next(dcs, {.known = known_from_json(known_to_json(client.known())).value()});
+    EXPECT_EQ(next.status(k_limit).clusters.at(0).find("a3"), nullptr);
+}
+
+TEST_F(RememberedMembers, StayForgottenWhenAnotherProcessSavesLater) {
+    Client router(seeds());
+    Client user(seeds());
+    user.status(k_limit);
+    router.status(k_limit);
+    sim_.kill("a3");
+    sim_.kill("b2");
+    user.status(k_limit);
+    EXPECT_THROW(user.forget("patroni"), Failure);
+    ASSERT_TRUE(user.forget("patroni", "a"));
+    router.status(k_limit);
+    user.remember(router.known());
+    EXPECT_EQ(user.known().members.size(), 5U);
+    EXPECT_EQ(user.status(k_limit).clusters.at(0).verdict, Verdict::ok);
+}
+
+TEST_F(RememberedMembers, OfAnEarlierReleaseAreNotCountedTwice) {
+    Discovery old = Client(seeds()).discover(k_limit);
+    for (DiscoveredMember& member : old.members) {
+        member = {.name = "patroni",
+                  .scope = member.registrator->host.substr(0, 1),
+                  .api = member.api,
+                  .postgres = member.postgres,
+                  .registrator = {},
+                  .led_by = "patroni"};
+    }
+    old.found_at = wall_now();
+    sim_.kill("a3");
+    sim_.expire();
+    const StatusReport report = Client(seeds(), {.known = old}).status(k_limit);
+    EXPECT_THAT(report.problems, ElementsAre());
+    EXPECT_EQ(report.clusters.at(0).members.size(), 3U);
+    EXPECT_FALSE(report.clusters.at(0).find("patroni@a3")->may_have_led);
+}
+
+TEST(SavedMembers, OfAnotherKindAreAnError) {
+    for (const char* text : {"", "[]", R"({"members": []})"}) {
+        EXPECT_EQ(known_from_json(text).error().kind, ErrorKind::decode) << text;
+    }
+    EXPECT_TRUE(known_from_json(known_to_json({})));
+}
+
+TEST(ListedPorts, WithoutTheAddressOfTheHostAreNotCalledStale) {
+    const auto found =
+        discovery::members_of_registrator("/s-8008",
+                                          {{{"/s-8008/one:pg:8008", "127.0.1.1:8008", 3},
+                                            {"/s-8008/two:pg:8008", "127.0.1.1:8008", 4}}},
+                                          {});
+    ASSERT_THAT(found.problems, ElementsAre(Field(&Problem::kind, "local_address")));
+    EXPECT_THAT(found.problems[0].message, HasSubstr("-ip"));
+}
+
+TEST(ListedPorts, WithOneIdOnTwoNodesAreMatchedByTheirHost) {
+    const auto found = discovery::members_of_registrator(
+        "/s-8008", {{{"/s-8008/pg", "127.0.0.2:8008", 3}, {"/s-8008/pg", "127.0.0.3:8008", 4}}},
+        {{{"/s-5432/pg", "127.0.0.3:5432", 5}, {"/s-5432/pg", "127.0.0.2:5432", 6}}});
+    ASSERT_EQ(found.members.size(), 2U);
+    for (const DiscoveredMember& member : found.members) {
+        EXPECT_EQ(member.postgres.value().host, member.api->address.host);
+        EXPECT_EQ(member.name, "pg@" + member.api->address.host);
+    }
+}
+
+}  // namespace
+}  // namespace patroni::testing
