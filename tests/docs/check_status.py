@@ -28,9 +28,9 @@ report = Report("check_status")
 
 for what, header, name in (("verdict", "status.hpp", "Verdict"), ("role", "member_status.hpp", "Role")):
     report.same(what, enumerators(header, name), rows(section(document, what.capitalize() + "s")).keys()
-                - {word for word in enumerators("status.hpp", "FactSource") if what == "role"})
-sources = rows(section(document, "Roles")).keys() & set(enumerators("status.hpp", "FactSource"))
-report.same("source", set(enumerators("status.hpp", "FactSource")) - {"none"}, sources)
+                - {word for word in enumerators("discovery.hpp", "FactSource") if what == "role"})
+sources = rows(section(document, "Roles")).keys() & set(enumerators("discovery.hpp", "FactSource"))
+report.same("source", set(enumerators("discovery.hpp", "FactSource")) - {"none"}, sources)
 
 reasons, problems, rated = kinds_in_source(REASON), kinds_in_source(PROBLEM), re.findall(r"ProblemKind\{\s*(\w+),", TABLE)
 if len(reasons) < 5 or len(problems) < 5:
