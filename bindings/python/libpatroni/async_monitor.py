@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+import os
 from collections.abc import AsyncIterator, Coroutine, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from .atomic_file import replace_file
 from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
 from .changes import Changes
 from .model import Event, Outcome, Selection
@@ -75,6 +77,15 @@ class AsyncMonitor(BaseMonitor, Changes[Coroutine[Any, Any, Outcome]]):
     async def config(self, *, scope: str | None = None, group: int | None = None) -> Config:
         """Like `Monitor.config`."""
         return await self._wait(self._record("config", Config.from_fields, scope, group), QUERY_LIMIT)
+
+    async def forget(self, member: str, *, scope: str | None = None, group: int | None = None) -> bool:
+        """Like `Monitor.forget`."""
+        return await self._wait(self._forget(member, scope, group), QUERY_LIMIT)
+
+    async def save_known(self, path: str | os.PathLike[str]) -> None:
+        """Like `Monitor.save_known`."""
+        text = await self._wait(self._known(), QUERY_LIMIT)
+        await asyncio.to_thread(replace_file, path, text)
 
     async def prepare(self, command: Command, *, scope: str | None = None, **options: Unpack[ChangeOptions]) -> AsyncPlan:
         """Like `Monitor.prepare`."""

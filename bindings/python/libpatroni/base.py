@@ -9,6 +9,7 @@ import sys
 import weakref
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
+from pathlib import Path
 from typing import Any, Callable, TypeVar
 
 from .channel import UNIX, SharedSocket, socket_path
@@ -43,11 +44,15 @@ class BaseMonitor:
     those for etcd or ZooKeeper, and `consul_token` is for Consul. The Monitor passes them to patctl through a pipe, so they do not appear in
     its arguments or its environment. `api_user` and `api_password_file` in a single call take precedence.
 
+    `known_file` is a file from `save_known`. patctl reads it at each start, in addition to its cache. A missing file means a first run, and an
+    invalid file raises ConfigurationError.
+
     The source `unix:/PATH` is the socket of a shared `patctl follow --listen unix:/PATH`. The Monitor then starts no process, and refuses
-    `options`, `program` and credentials. It connects again if the socket is missing or closed. Changes are not supported there.
+    `options`, `program`, `known_file` and credentials. It connects again if the socket is missing or closed. Changes and `forget` are not
+    supported there.
 
     The source `postgres://HOST:PORT` is one server without Patroni, for development. It needs no patctl. Every selection returns that server,
-    and its status is `unknown`. `options`, `program` and credentials are ignored.
+    and its status is `unknown`. `options`, `program`, `known_file` and credentials are ignored.
 
     Read connections are closed when patctl finds that their server is hung. `hung_read_limit` closes them as soon as the server has not responded
     for this many seconds. Long statements on a healthy server continue. A read connection has any target but `primary`.
@@ -60,7 +65,7 @@ class BaseMonitor:
     _is_async = False
 
     def __init__(self, source: str | os.PathLike[str] | None, scope: str | None = None, *, options: Iterable[str] = (),
-                 program: str | None = None, hung_read_limit: float | None = None,
+                 program: str | None = None, hung_read_limit: float | None = None, known_file: str | os.PathLike[str] | None = None,
                  api_user: str | None = None, api_password: str | None = None,
                  dcs_user: str | None = None, dcs_password: str | None = None, consul_token: str | None = None) -> None:
         credentials = Credentials(api_user=api_user, api_password=api_password,
@@ -77,6 +82,8 @@ class BaseMonitor:
             socket_path(source)
             if list(options) or program:
                 raise ConfigurationError(f"options and program have no effect with {source}. Pass them to the shared `patctl follow`", "config")
+            if known_file:
+                raise ConfigurationError(f"known_file has no effect with {source}. Pass --known-file to the shared `patctl follow`", "config")
             if credentials:
                 raise ConfigurationError(f"credentials have no effect with {source}. Pass them to the shared `patctl follow`", "config")
             self._follower = Follower(source, partial(SharedSocket, source), scope=scope, hung_read_limit=hung_read_limit,
@@ -85,6 +92,8 @@ class BaseMonitor:
             self._follower = Follower(source, partial(SingleServer, server_address(source), scope), hung_read_limit=hung_read_limit)
         else:
             arguments, variables = _arguments(source, scope, options)
+            if known_file:  # The working directory can change before a restart of patctl.
+                arguments.insert(0, f"--known-file={Path(known_file).absolute()}")
             if credentials:  # An older patctl does not have this option.
                 credentials.check_types()
                 arguments.insert(0, "--credentials-on-stdin")
@@ -142,6 +151,12 @@ class BaseMonitor:
 
     def _record(self, ask: str, read: Callable[[Mapping[str, Any]], T], scope: str | None, group: int | None) -> Request[T]:
         return Request(ask, read, scope=scope or self._follower.scope, group=group)
+
+    def _forget(self, member: str, scope: str | None, group: int | None) -> Request[bool]:
+        return Request("forget", lambda answer: answer["forgotten"], member=member, scope=scope, group=group)
+
+    def _known(self) -> Request[str]:
+        return Request("known", lambda answer: answer["known"])
 
     def _overdue(self, wait: float) -> PatroniTimeout:
         reason = self._follower.last_error

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import concurrent.futures
+import os
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from .atomic_file import replace_file
 from .base import QUERY_LIMIT, RESPONSE_MARGIN, BaseMonitor
 from .changes import Changes
 from .model import Event, Outcome, Selection
@@ -75,6 +77,20 @@ class Monitor(BaseMonitor, Changes[Outcome]):
     def config(self, *, scope: str | None = None, group: int | None = None) -> Config:
         """Returns the dynamic configuration of a cluster."""
         return self._wait(self._record("config", Config.from_fields, scope, group), QUERY_LIMIT)
+
+    def forget(self, member: str, *, scope: str | None = None, group: int | None = None) -> bool:
+        """Stops reporting a member that you have removed for good, until it responds again. `member` is any of its names, or `host:port` of its
+        REST API.
+
+        Queries the members first, and returns False if this one is unknown or responds. Raises ConfigurationError if the name fits two unreachable
+        members. The call does not change the cluster, and is safe to repeat. An interrupted call can still take effect.
+        """
+        return self._wait(self._forget(member, scope, group), QUERY_LIMIT)
+
+    def save_known(self, path: str | os.PathLike[str]) -> None:
+        """Saves what the Monitor remembers about the members, for `known_file`. Replaces the file atomically, with mode 0600, or raises
+        ConfigurationError. The file has no secrets."""
+        replace_file(path, self._wait(self._known(), QUERY_LIMIT))
 
     def prepare(self, command: Command, *, scope: str | None = None, **options: Unpack[ChangeOptions]) -> Plan:
         """Returns what a patctl command would do: `prepare("switchover", candidate="pg2")`. Changes nothing."""

@@ -45,6 +45,8 @@ for line in sys.stdin:
     elif request["ask"] == "select":
         answer = {"scope": "demo", "group": None, "postgres": postgres, "generation": 1, "member": member, "new_field": 1}
         send(event="answer", id=request["id"], answer=answer)
+    if request["ask"] == "known":
+        send(event="answer", id=request["id"], answer={"known": '"ü"\n' * 300_000})
     if request["ask"] == "report":
         in_use = request["sqlstate"] == "57P01"
         send(event="clear", scope="demo", clear={"target": "primary", "postgres": request["postgres"], "generation": request["generation"],

@@ -60,6 +60,7 @@ def test_the_answers_match_the_schemas(simulator, patctl):
         follow = schema_of("follow")["$defs"]
         for answer, schema in ((ask("execute", command=["switchover"])["result"], follow["result"]),
                                (ask("execute", command=["failover"])["failure"], follow["failure"]),
+                               (ask("forget", member="pg3"), follow["forget"]), (ask("known"), follow["known"]),
                                (ask("history"), schema_of("history")), (ask("config"), schema_of("config"))):
             assert (errors(answer, schema), answer.keys()) == ([], schema["properties"].keys())
     with Monitor("postgres://localhost") as monitor:

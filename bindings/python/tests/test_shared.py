@@ -105,3 +105,16 @@ def test_wrong_arguments(tmp_path):
     for source in ("unix:follow", "unix:", f"unix:{tmp_path}/{'x' * 108}"):
         with pytest.raises(ConfigurationError, match="absolute path"):
             Monitor(source)
+
+
+def test_a_worker_can_save_the_members_but_not_change_them(server, tmp_path):
+    server.start()
+    with Monitor(server.source, "demo") as monitor:
+        monitor.select()
+        monitor.save_known(tmp_path / "known")
+        assert "pg3" in (tmp_path / "known").read_text()
+        with pytest.raises(PatroniError) as caught:
+            monitor.forget("pg3")
+        assert caught.value.kind == "unsupported"
+    with pytest.raises(ConfigurationError):
+        Monitor(server.source, known_file=tmp_path / "known")
