@@ -256,7 +256,7 @@ func (p *process) send(ctx context.Context, r request) (line, bool, error) {
 	case <-ctx.Done():
 	}
 	cancel := request{ID: r.ID, Ask: "cancel"}
-	delivery := NotSent // Only "execute" can change anything.
+	delivery := NotSent // Only "execute" can change a cluster.
 	if r.Ask == "execute" {
 		if received, ok := p.stopChange(cancel, answer); ok {
 			return received, true, stoppedError(ctx, received)

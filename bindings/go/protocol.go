@@ -36,6 +36,7 @@ type request struct {
 	Ask         string            `json:"ask"`
 	Scope       string            `json:"scope,omitempty"`
 	Group       *int              `json:"group,omitempty"`
+	Member      string            `json:"member,omitempty"`
 	Target      Target            `json:"target,omitempty"`
 	MaxLagBytes *uint64           `json:"max_lag_bytes,omitempty"`
 	Tags        map[string]string `json:"tags,omitempty"`

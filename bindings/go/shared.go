@@ -16,6 +16,9 @@ func socketPath(source string, settings watchSettings) (string, error) {
 	case settings.program != "" || len(settings.arguments) > 0:
 		message := "Program and Arguments do not apply to the source " + source + ". Pass the options to patctl follow --listen instead"
 		return "", &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
+	case settings.knownFile != "":
+		message := "KnownFile does not apply to the source " + source + ". Pass --known-file to patctl follow --listen instead"
+		return "", &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}
 	case settings.credentials.areGiven():
 		message := "credentials do not apply to the source " + source + ". Pass them to patctl follow --listen instead"
 		return "", &Error{Kind: ErrConfig, Message: message, Delivery: NotSent}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"os"
+	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -54,12 +55,13 @@ func keyOf(scope string, group *int) clusterKey {
 }
 
 // WatchOption is an option of Watch: Scope, APICredentials, DCSCredentials, ConsulToken, Logger,
-// Program or Arguments.
+// KnownFile, Program or Arguments.
 type WatchOption interface{ watch(*watchSettings) }
 
 type watchSettings struct {
 	program     string
 	arguments   []string
+	knownFile   string
 	credentials credentials
 	socket      string   // The path of a shared patctl follow, or empty for a child process.
 	server      *Address // Of the source postgres://, or nil.
@@ -93,11 +95,11 @@ func (s Scope) choose(r *request)             { r.Scope = string(s) }
 // The source is a URL ("etcd3://10.0.0.1", "http://10.0.0.1:8008", "registrator+etcd://10.0.0.1/DIRECTORY"), the path of a Patroni configuration
 // file, or "" for the file that patctl finds by default.
 //
-// The source "unix:/PATH" connects to a shared `patctl follow SOURCE --listen unix:/PATH` instead of starting patctl. Program, Arguments and
-// credentials are then an error, and changes return ErrUnsupported. A lost connection counts as a restart of patctl.
+// The source "unix:/PATH" connects to a shared `patctl follow SOURCE --listen unix:/PATH` instead of starting patctl. Program, Arguments,
+// KnownFile and credentials are then an error. Changes and Forget return ErrUnsupported. A lost connection counts as a restart of patctl.
 //
 // The source "postgres://HOST:PORT" is one server without Patroni, for development. It needs no patctl. Every selection returns that server, and its
-// status is "unknown". Program, Arguments and credentials are ignored.
+// status is "unknown". Program, Arguments, KnownFile and credentials are ignored.
 func Watch(ctx context.Context, source string, options ...WatchOption) (*Watcher, error) {
 	settings := watchSettings{maxSilence: defaultSilence}
 	for _, option := range options {
@@ -141,6 +143,13 @@ func commandFor(source string, settings watchSettings) (command, variables []str
 			return nil, nil, err
 		}
 		command = append(command, "--credentials-on-stdin")
+	}
+	if settings.knownFile != "" {
+		path, err := filepath.Abs(settings.knownFile) // The working directory can change before a restart of patctl.
+		if err != nil {
+			return nil, nil, &Error{Kind: ErrConfig, Message: "KnownFile: " + err.Error() + ". Use an absolute path", Delivery: NotSent}
+		}
+		command = append(command, "--known-file="+path)
 	}
 	command = append(command, settings.arguments...)
 	var positional []string
@@ -261,7 +270,7 @@ var errClosed = &Error{Kind: ErrClosed, Message: "the Watcher was closed", Deliv
 // ask sends a request. If the process ends before its response, and the request can be repeated, it is sent to the next process. ask also returns
 // the number of the process.
 func (w *Watcher) ask(ctx context.Context, r request, canRepeat bool) (line, uint64, error) {
-	if r.Scope == "" && r.Ask != "status" { // That question has no scope.
+	if r.Scope == "" && r.Ask != "status" && r.Ask != "known" { // These questions have no scope.
 		r.Scope = w.sharedScope()
 	}
 	for {
