@@ -1,11 +1,11 @@
 package patroni
 
 // Member returns the member with this Name, or else with this PatroniName or Alias. It returns nil
-// if there is none.
+// if there is none, or if there are several.
 func (c Cluster) Member(name string) *Member { return findMember(c.Members, name) }
 
 // Member returns the member with this Name, or else with this PatroniName or Alias. It returns nil
-// if there is none.
+// if there is none, or if there are several.
 func (c ClusterStatus) Member(name string) *MemberStatus { return findMember(c.Members, name) }
 
 type memberNames struct{ name, patroniName, alias string }
@@ -22,10 +22,14 @@ func findMember[M interface{ names() memberNames }](members []M, name string) *M
 			return &members[i]
 		}
 	}
+	var found *M
 	for i, member := range members {
 		if names := member.names(); names.patroniName == name || names.alias == name {
-			return &members[i]
+			if found != nil {
+				return nil
+			}
+			found = &members[i]
 		}
 	}
-	return nil
+	return found
 }

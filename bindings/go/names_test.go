@@ -1,14 +1,14 @@
 package patroni
 
 import (
+	"errors"
 	"testing"
 	"time"
 )
 
 func TestBothNamesWithRegistrator(t *testing.T) {
 	s := startSimulator(t)
-	s.do("register postgres")
-	w := watch(t, "registrator+etcd://"+s.address+"/postgres-8008")
+	w := watch(t, s.register())
 	ctx := within(t, time.Minute)
 	cluster := onlyCluster(t, w)
 	for _, name := range []string{"pg2", "container-pg2"} {
@@ -63,6 +63,44 @@ func TestLookupPrefersTheName(t *testing.T) {
 	for _, name := range []string{"", "d"} {
 		if cluster.Member(name) != nil || status.Member(name) != nil {
 			t.Errorf("%q is a member", name)
+		}
+	}
+}
+
+func TestLookupOfASharedAlias(t *testing.T) {
+	cluster := Cluster{Members: []Member{{Name: "patroni@host1", Alias: "patroni"}, {Name: "patroni@host2", Alias: "patroni"}}}
+	if member := cluster.Member("patroni"); member != nil {
+		t.Error(member)
+	}
+}
+
+func TestSourceWithSystemIdentifier(t *testing.T) {
+	source, ctx := startSimulator(t).register(), within(t, time.Minute)
+	identifier := onlyCluster(t, watch(t, source)).SystemIdentifier
+	if _, err := watch(t, source+"?system_identifier="+identifier, Scope("demo")).Select(ctx, Primary); err != nil {
+		t.Error(err)
+	}
+	if _, err := watch(t, source+"?system_identifier=1", Scope("demo")).Select(ctx, Primary); !errors.Is(err, ErrNotFound) {
+		t.Error(err)
+	}
+}
+
+func TestAddressIdentifiesAContainerAfterARestart(t *testing.T) {
+	address := Address{"127.0.0.1", 1}
+	old := Selection{
+		Generation: 1, Member: Member{Name: "patroni", Alias: "patroni"}, Scope: "demo",
+		run: 1, pool: poolKey{keyOf("demo", nil), true, address},
+	}
+	for mustCut, primary := range map[bool]Member{
+		false: {Name: "patroni@host1", Alias: "patroni", Postgres: &address},
+		true:  {Name: "patroni", Alias: "patroni", Postgres: &Address{"127.0.0.1", 2}},
+	} {
+		w, isCut := newWatcher(nil, nil, watchSettings{logger: quiet}), false
+		w.OnCut(old, func() { isCut = true })
+		cluster := &Cluster{Writable: primary.Name, Members: []Member{primary}}
+		w.handle(newProcess(2, defaultSilence), line{Event: "current", Scope: "demo", Cluster: cluster})
+		if isCut != mustCut {
+			t.Error(primary.Name, isCut)
 		}
 	}
 }

@@ -50,6 +50,7 @@ func Tag(name, value string) SelectOption {
 }
 
 // Names excludes all other members. With registrator, both names of a member are accepted.
+// So is host:port of its REST API. A name that fits two members is ErrConfig.
 func Names(members ...string) SelectOption {
 	return selectOption(func(r *request) { r.Names = append(r.Names, members...) })
 }

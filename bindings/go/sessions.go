@@ -41,7 +41,16 @@ func (w *Watcher) isLostInUse(selection Selection) bool {
 	}
 	// patctl does not report stale connections from before its restart, so they are compared with the current primary.
 	cluster := w.clusters[keyOf(selection.Scope, selection.Group)]
-	return selection.pool.isForWrites && cluster != nil && cluster.Writable != "" && cluster.Writable != selection.Member.Name
+	return selection.pool.isForWrites && cluster != nil && hasOtherPrimary(cluster, selection)
+}
+
+func hasOtherPrimary(cluster *Cluster, selection Selection) bool {
+	if selection.Member.Alias != "" { // Each patctl process can give a container another name.
+		if primary := cluster.Member(cluster.Writable); primary != nil && primary.Postgres != nil {
+			return *primary.Postgres != selection.pool.postgres
+		}
+	}
+	return cluster.Writable != "" && cluster.Writable != selection.Member.Name
 }
 
 // HasEnded reports whether the server has closed an idle connection, as it does when it shuts down. Call it before you hand out the connection.

@@ -80,7 +80,7 @@ type Synchronous struct {
 
 // MemberStatus is the health of a member. docs/reference/status.md explains roles, reasons and lag.
 type MemberStatus struct {
-	Name    string   `json:"name"`  // With registrator, the name of its container.
+	Name    string   `json:"name"`  // With registrator, the name of its container. Equal names in a cluster become NAME@HOST.
 	Role    string   `json:"role"`  // "primary", "standby_leader", "sync_standby", "quorum_standby", "replica", "gone", "unknown", ...
 	State   string   `json:"state"` // Of its PostgreSQL: "running", "stopped", ...
 	Healthy bool     `json:"healthy"`

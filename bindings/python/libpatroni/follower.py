@@ -213,7 +213,13 @@ class Follower:
 
     def _has_other_primary(self, selection: Selection) -> bool:
         cluster = self.clusters.get((selection.scope, selection.group))
-        return selection.is_for_writes and cluster is not None and cluster.writable not in (None, selection.member.name)
+        if not selection.is_for_writes or cluster is None or cluster.writable is None:
+            return False
+        if selection.member.alias:  # Each patctl process can give a container another name.
+            primary = cluster.find(cluster.writable)
+            if primary and primary.postgres:
+                return (primary.postgres.host, primary.postgres.port) != (selection.host, selection.port)
+        return cluster.writable != selection.member.name
 
     def _close_connections(self, is_stale: Callable[[Selection], bool]) -> None:
         closed = [one.selection for one in self._all(self._watched)

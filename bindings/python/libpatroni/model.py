@@ -127,7 +127,7 @@ class Cluster:
     members: tuple[Member, ...] = ()
 
     def find(self, member: str | None) -> Member | None:
-        """The member with this `name`, otherwise the member with this `patroni_name` or `alias`, or None."""
+        """The member with this `name`, otherwise the only member with this `patroni_name` or `alias`, or None."""
         return find_member(self.members, member)
 
     @property
@@ -222,10 +222,8 @@ def find_member(members: Sequence[M], name: str | None) -> M | None:
     for member in members:
         if member.name == name:
             return member
-    for member in members:
-        if name in (member.patroni_name, member.alias):
-            return member
-    return None
+    found = [member for member in members if name in (member.patroni_name, member.alias)]
+    return found[0] if len(found) == 1 else None
 
 
 def time_from(text: str | None) -> datetime | None:

@@ -48,7 +48,7 @@ class Container:
 class MemberStatus:
     """The health of a member. docs/reference/status.md explains roles, reasons and lag."""
 
-    #: With registrator, the name of its container.
+    #: With registrator, the name of its container. Equal names in a cluster become NAME@HOST.
     name: str
     #: `primary`, `standby_leader`, `sync_standby`, `quorum_standby`, `replica`, `gone`, `unknown` and so on.
     role: MemberRole = "unknown"
@@ -209,7 +209,7 @@ class ClusterStatus:
     partners: tuple[Partner, ...] = ()
 
     def find(self, member: str | None) -> MemberStatus | None:
-        """The member with this `name`, otherwise the member with this `patroni_name` or `alias`, or None."""
+        """The member with this `name`, otherwise the only member with this `patroni_name` or `alias`, or None."""
         return find_member(self.members, member)
 
     @classmethod
