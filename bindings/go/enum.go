@@ -246,6 +246,10 @@ const (
 	ProblemSeedWithoutCluster ProblemKind = "seed_without_cluster"
 	ProblemSameMember         ProblemKind = "same_member"
 	ProblemConfigUnread       ProblemKind = "config_unread"
+	ProblemUnplacedContainer  ProblemKind = "unplaced_container"
+	ProblemUnlistedContainer  ProblemKind = "unlisted_container"
+	ProblemLocalAddress       ProblemKind = "local_address"
+	ProblemPostgresUnread     ProblemKind = "postgres_unread"
 )
 
 func (k ProblemKind) Value() ProblemKind { return k }
