@@ -1,8 +1,13 @@
 // What users have stored with a release opens today, whole. Its own programs wrote these files;
 // the oldest ones of `patctl serve --history` are in tests/data/history.
+#include "base/wall_now.hpp"
 #include "check_patroni/state_file.hpp"
+#include "codec/source_name.hpp"
 #include "config/known_members.hpp"
+#include "config/known_partners.hpp"
 #include "console/history/event_history.hpp"
+#include "console/history/events.hpp"
+#include "console/history/memory_codec.hpp"
 #include "console/site/access.hpp"
 #include "support/own_file.hpp"
 
@@ -10,6 +15,10 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
 
 namespace {
 
@@ -28,19 +37,31 @@ void PrintTo(const Release& release, std::ostream* out) {
 }
 
 /// A copy of what a release stored, because some files are opened for writing.
-class StoredFiles : public ::testing::TestWithParam<Release> {
+class StoredCopy : public ::testing::Test {
 protected:
-    StoredFiles() {
+    explicit StoredCopy(const std::string& commit) {
         fs::remove_all(folder_);
-        fs::copy(
-            fs::path(PATRONI_TEST_DATA).parent_path() / "compat" / GetParam().commit / "stored",
-            folder_, fs::copy_options::recursive);
+        fs::copy(fs::path(PATRONI_TEST_DATA).parent_path() / "compat" / commit / "stored", folder_,
+                 fs::copy_options::recursive);
     }
-    ~StoredFiles() override { fs::remove_all(folder_); }
+    ~StoredCopy() override { fs::remove_all(folder_); }
 
     std::string file(const std::string& name) const { return folder_ / name; }
 
+    patroni::config::Environment with_cache() const {
+        patroni::config::Environment environment;
+        environment.variable = [this](const std::string& name) {
+            return name == "XDG_CACHE_HOME" ? std::optional(file("cache")) : std::nullopt;
+        };
+        return environment;
+    }
+
     const fs::path folder_ = patroni::testing::own_file("stored");
+};
+
+class StoredFiles : public StoredCopy, public ::testing::WithParamInterface<Release> {
+protected:
+    StoredFiles() : StoredCopy(GetParam().commit) {}
 };
 
 TEST_P(StoredFiles, TellWhatTheChecksRemember) {
@@ -58,12 +79,8 @@ TEST_P(StoredFiles, TellWhoMayComeToTheConsole) {
 }
 
 TEST_P(StoredFiles, TellWhichMembersWereFoundLast) {
-    patroni::config::Environment environment;
-    environment.variable = [this](const std::string& name) {
-        return name == "XDG_CACHE_HOME" ? std::optional(file("cache")) : std::nullopt;
-    };
     const auto known = patroni::config::load_known_members(
-        patroni::Seeds::etcd3("127.0.0.1:2379", "demo").value(), environment);
+        patroni::Seeds::etcd3("127.0.0.1:2379", "demo").value(), with_cache());
     std::vector<std::string> names;
     for (const auto& member : known.members) {
         names.push_back(member.name.value() + " " + member.api.value().text() + " " +
@@ -110,6 +127,156 @@ TEST(StoredHistory, KeepsOutagesAndReasons) {
     EXPECT_EQ(outage.limits.at_least.count(), 0);
     EXPECT_EQ(outage.limits.at_most, outage.length);
     EXPECT_TRUE((*history)->read_states().contains({"eu1", "demo"}));
+}
+
+/// The files describe three real clusters: "shop", whose containers are all named "patroni",
+/// "east", and its standby cluster "west". The console saw a failover after shop1 was killed.
+class StoredBy44b8e4a5 : public StoredCopy {
+protected:
+    StoredBy44b8e4a5() : StoredCopy("44b8e4a5") {}
+
+    std::unique_ptr<console::EventHistory> open_history() const {
+        return console::EventHistory::open(file("history.db"),
+                                           [](const std::string& line) { ADD_FAILURE() << line; })
+            .value();
+    }
+};
+
+constexpr const char* k_shop_identifier = "7725529784178797970";
+constexpr const char* k_east_identifier = "7725529811357126166";
+
+std::vector<std::string> lines_of(const std::vector<patroni::DiscoveredMember>& members) {
+    std::vector<std::string> lines;
+    for (const auto& member : members) {
+        lines.push_back(member.scope.value() + " " + member.name.value() + " " +
+                        member.api.value().text() + " " + member.postgres.value().text());
+    }
+    return lines;
+}
+
+patroni::Partnership east_and_west(const std::string& source) {
+    const auto api = [](const char* url) { return patroni::parse_origin(url, 8008).value(); };
+    return {
+        .system_identifier = k_east_identifier,
+        .upstream = {"east", source, {api("http://127.0.0.1:8004"), api("http://127.0.0.1:8005")}},
+        .follower = {"west", source, {api("http://127.0.0.1:8006")}}};
+}
+
+/// A time in the future is read as the present, and the clock of this machine can be behind.
+void expect_past_time(patroni::WallTime time, const std::string& stored) {
+    if (patroni::to_iso(patroni::wall_now()) > stored) {
+        EXPECT_EQ(patroni::to_iso(time), stored);
+    }
+}
+
+TEST_F(StoredBy44b8e4a5, CacheKeepsContainersWithEqualAndUniqueNames) {
+    const auto known = patroni::config::load_known_members(
+        patroni::Seeds::registrator("etcd://127.0.0.1:2379/patroni-8008").value(), with_cache());
+
+    EXPECT_THAT(lines_of(known.members),
+                ElementsAre("east db1 http://127.0.0.1:8004 127.0.0.1:5404",
+                            "east db2 http://127.0.0.1:8005 127.0.0.1:5405",
+                            "shop patroni http://127.0.0.1:8001 127.0.0.1:5401",
+                            "shop patroni http://127.0.0.1:8002 127.0.0.1:5402",
+                            "shop patroni http://127.0.0.1:8003 127.0.0.1:5403"));
+    expect_past_time(known.found_at, "2026-12-31T18:01:30.662Z");
+    std::set<std::string> keys;
+    for (const auto& member : known.members) {
+        SCOPED_TRACE(member.api.value().text());
+        EXPECT_EQ(member.system_identifier,
+                  member.scope == "shop" ? k_shop_identifier : k_east_identifier);
+        EXPECT_EQ(member.alias, member.name.value());
+        EXPECT_FALSE(member.seen_at || member.silent_since || member.is_forgotten);
+        // The file has only the name of each leader, which fits all containers of "shop".
+        EXPECT_EQ(member.notes.was_primary, member.name == "db1");
+        keys.insert(member.notes.key);
+    }
+    EXPECT_EQ(keys.size(), known.members.size());
+}
+
+TEST_F(StoredBy44b8e4a5, CacheKeepsTheDcsOfAStandbyCluster) {
+    const auto known = patroni::config::load_known_members(
+        patroni::Seeds::etcd3("127.0.0.1:2379", "west").value(), with_cache());
+
+    ASSERT_THAT(lines_of(known.members),
+                ElementsAre("west west1 http://127.0.0.1:8006 127.0.0.1:5406"));
+    EXPECT_EQ(known.members.front().led_by, "west1");
+    EXPECT_EQ(known.members.front().system_identifier, k_east_identifier);
+    EXPECT_THAT(known.configs.at("west").find("synchronous_mode"),
+                ::testing::Pointee(patroni::Value(false)));
+    EXPECT_EQ(known.store.id, "17487600843014386348");
+    ASSERT_EQ(known.store.nodes.size(), 1U);
+    EXPECT_EQ(known.store.nodes.front().text(), "http://127.0.0.1:2379");
+}
+
+TEST_F(StoredBy44b8e4a5, CacheAndHistoryKeepPartners) {
+    const auto source = patroni::Seeds::etcd3("127.0.0.1:2379", "west").value();
+    EXPECT_THAT(patroni::config::load_partnerships(with_cache()),
+                ElementsAre(east_and_west(patroni::codec::source_of_site(source))));
+
+    const auto states = open_history()->read_states();
+    EXPECT_THAT(console::decode_partnerships(states.at({"", "partners"})),
+                ElementsAre(east_and_west("etcd3")));
+}
+
+TEST_F(StoredBy44b8e4a5, HistoryKeepsTheLimitsOfAnOutage) {
+    const auto outages = open_history()->read_outages({}, 10);
+
+    ASSERT_EQ(outages.size(), 1U);
+    const console::Event& event = outages.front();
+    EXPECT_EQ(event.store, "etcd3");
+    EXPECT_EQ(event.cluster, "shop");
+    EXPECT_EQ(event.kind, "leader");
+    EXPECT_EQ(event.member, "shop3");
+    EXPECT_TRUE(event.facts.is_failover);
+    EXPECT_FALSE(event.facts.is_switchover);
+    const console::Outage outage = event.facts.outage.value();
+    EXPECT_EQ(patroni::to_iso(outage.began), "2026-12-31T18:01:44.982Z");
+    EXPECT_EQ(outage.old_leader, "shop1");
+    EXPECT_FALSE(outage.is_planned.value() || outage.is_crash || outage.is_estimate);
+    EXPECT_EQ(outage.length.value().count(), 21'076);
+    EXPECT_EQ(outage.limits.at_least.count(), 18'549);
+    EXPECT_EQ(outage.limits.at_most.value().count(), 21'076);
+}
+
+TEST_F(StoredBy44b8e4a5, HistoryKeepsAVanishedMember) {
+    console::EventLog log;
+    log.set_history(open_history());
+    const auto vanished = log.vanished("etcd3", "shop");
+
+    ASSERT_THAT(lines_of(vanished), ElementsAre("shop shop1 http://127.0.0.1:8001 127.0.0.1:5401"));
+    EXPECT_EQ(vanished.front().led_by, "shop1");
+    expect_past_time(vanished.front().seen_at.value(), "2026-12-31T18:02:05.697Z");
+    expect_past_time(vanished.front().silent_since.value(), "2026-12-31T18:01:47.311Z");
+    EXPECT_EQ(log.all().size(), 1U);  // The failover.
+}
+
+TEST_F(StoredBy44b8e4a5, HistoryKeepsTheStateOfEachCluster) {
+    const auto states = open_history()->read_states();
+
+    EXPECT_EQ(states.size(), 5U);
+    EXPECT_EQ(console::decode_store_memory(states.at({"etcd3", ""})).selection,
+              " etcd3://127.0.0.1:2379 service ");
+    const auto east = console::decode_cluster_memory(states.at({"etcd3", "east"}));
+    EXPECT_EQ(east.leadership.leader, "east1");
+    const auto west = console::decode_cluster_memory(states.at({"etcd3", "west"}));
+    EXPECT_TRUE(west.published->standby_cluster);
+
+    const auto shop = console::decode_cluster_memory(states.at({"etcd3", "shop"}));
+    EXPECT_EQ(patroni::to_iso(shop.watched_until), "2026-12-31T18:02:31.146Z");
+    EXPECT_EQ(shop.published->initialize, k_shop_identifier);
+    EXPECT_EQ(shop.leadership.leader, "shop3");
+    EXPECT_EQ(shop.roles.size(), 7U);
+    ASSERT_EQ(shop.problems.size(), 1U);
+    EXPECT_EQ(shop.problems.front().what.kind, "gone");
+    EXPECT_EQ(shop.problems.front().what.member, "shop1");
+    std::vector<std::string> members;
+    for (const auto& member : shop.published->members) {
+        members.push_back(member.name + " " + member.api.value().text() + " " +
+                          member.postgres.value().text());
+    }
+    EXPECT_THAT(members, ElementsAre("shop2 http://127.0.0.1:8002 127.0.0.1:5402",
+                                     "shop3 http://127.0.0.1:8003 127.0.0.1:5403"));
 }
 
 }  // namespace
