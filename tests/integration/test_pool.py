@@ -6,14 +6,13 @@ $POOL_TOUR names another build of pool_tour, such as one with another libpqxx. $
 import contextlib
 import os
 import pathlib
-import subprocess
 
-from lab import cluster, parts
+from lab import cluster
 from lab.etcd import Etcd
+from lab.pool_tour import LOGIN, PoolTour
 from lab.testcase import LabTestCase
 from lab.waiting import wait_until
 
-LOGIN = "dbname=postgres user=app password=app-pass"
 INSTALLED = ("libpq", "libpqxx")
 COPIED = ("copied-libpq", "copied-libpqxx")
 SCHEMA = """
@@ -34,32 +33,6 @@ SCHEMA = """
     CREATE FOREIGN TABLE remote (n int) SERVER gone;
     GRANT ALL ON written, deferred, remote TO app
 """
-
-
-class PoolTour:
-    """A running pool_tour. A timeout of 0 is that of the pool."""
-
-    def __init__(self, driver, source, login=LOGIN, environment=None):
-        program = os.environ.get("POOL_TOUR") or parts.built("pool_tour")
-        self.process = subprocess.Popen([program, driver, source, "demo", login], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                        stderr=subprocess.DEVNULL, text=True, env=os.environ | (environment or {}))
-
-    def __call__(self, command, text="", timeout_ms=0):
-        print(command, timeout_ms, text, file=self.process.stdin, flush=True)
-        line = self.process.stdout.readline().rstrip("\n")
-        if not line:
-            raise AssertionError(f"pool_tour has ended with {self.process.wait()}")
-        return dict(field.split("=", 1) for field in line.split("\t"))
-
-    def write(self, n):
-        return self("write", f"INSERT INTO written VALUES ({n})")["position"]
-
-    def read(self, position, n, timeout_ms=0):
-        return self("read", f"{position} SELECT count(*) FROM written WHERE n = {n}", timeout_ms)
-
-    def close(self):
-        self.process.kill()
-        self.process.communicate()
 
 
 class PoolTestCase(LabTestCase):

@@ -121,7 +121,7 @@ def story(options: Options) -> list[Step]:
 
 def products(options: Options) -> list[Step]:
     """one module of the part servers for each product: changes, doctor, the console, the router, the pool, registrator"""
-    modules = ("test_changes", "test_serve", "test_pool", "test_live_topology", "test_registrator", "test_router", "test_doctor")
+    modules = ("test_changes", "test_many_clusters", "test_serve", "test_pool", "test_live_topology", "test_registrator", "test_router", "test_doctor")
     return [integration_step(module, options) for module in modules]
 
 

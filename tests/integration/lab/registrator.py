@@ -15,16 +15,16 @@ SERVICE = "dingo-postgresql95"
 class Registration:
     """A container with a Patroni and its PostgreSQL."""
 
-    def __init__(self, number, member):
+    def __init__(self, number, member, container=None):
         self.member = member
         self.host = HOST.format(number=number)
-        self.container = f"cf-95520c98-2b1c-4a5c-8d3a-{number:012x}"
+        self.container = container or f"cf-95520c98-2b1c-4a5c-8d3a-{number:012x}"
         self.rest_address = f"127.0.0.1:{member.rest_port}"
         self.postgres_address = f"127.0.0.1:{member.postgres_port}"
 
-    def write(self, etcd, prefix=""):
-        etcd.v2_set(f"{prefix}/{SERVICE}-8008/{self.host}:{self.container}:8008", self.rest_address)
-        etcd.v2_set(f"{prefix}/{SERVICE}-5432/{self.host}:{self.container}:5432", self.postgres_address)
+    def write(self, etcd, prefix="", ttl=None):
+        etcd.v2_set(f"{prefix}/{SERVICE}-8008/{self.host}:{self.container}:8008", self.rest_address, ttl)
+        etcd.v2_set(f"{prefix}/{SERVICE}-5432/{self.host}:{self.container}:5432", self.postgres_address, ttl)
 
     def write_to_consul(self, consul, prefix):
         """Writes both forms: keys below `prefix`, and services of the agent."""
