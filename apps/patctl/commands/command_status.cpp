@@ -289,6 +289,10 @@ private:
         std::erase_if(report.clusters, [&](const patroni::ClusterStatus& cluster) {
             return !is_wanted(cluster.scope, options_);
         });
+        std::erase_if(report.problems, [&](const patroni::Problem& problem) {
+            return problem.kind == problem_kind::two_system_identifiers &&
+                   !is_wanted(problem.where, options_);
+        });
         if (report.clusters.empty() && options_.scope) {
             report.problems.push_back({"not_found", std::string(patroni::trim(source_.described)),
                                        "has no cluster " + patroni::in_quotes(*options_.scope) +

@@ -39,8 +39,13 @@ bool has_unknown_role(const MemberHealth& member) {
 }
 
 bool may_be_primary(const MemberHealth& member) {
-    return has_responded(member) ? has_unknown_role(member)
-                                 : !has_left(member) && !has_no_patroni(member);
+    if (has_responded(member)) {
+        return has_unknown_role(member);
+    }
+    if (member.discovered.notes.was_primary && runs_without_patroni(member)) {
+        return true;
+    }
+    return !has_left(member) && !has_no_patroni(member);
 }
 
 /// PostgreSQL replays all received WAL before its promotion is complete.

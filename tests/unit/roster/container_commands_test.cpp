@@ -53,6 +53,7 @@ TEST_F(ContainerCommands, StayInTheNamedCluster) {
 
 TEST_F(ContainerCommands, NeedTheIdentifierOfARepeatedScope) {
     add_twin();
+    EXPECT_EQ(run({"status", "b"}).err, "");
     EXPECT_THAT(run({"dsn", "a"}).err, HasSubstr("?system_identifier="));
     EXPECT_THAT(run({"pause", "a", "--dry-run"}).err, HasSubstr("?system_identifier="));
     url_ += "?system_identifier=9";

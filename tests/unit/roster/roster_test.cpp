@@ -24,6 +24,14 @@ TEST_F(RememberedMembers, OfAStoppedClusterAreFoundInItsKeys) {
     EXPECT_EQ(report.problems.size(), 2U);
 }
 
+TEST_F(RememberedMembers, OfPatroni090MayBeAPrimaryWithoutIt) {
+    sim_.add_cluster({.scope = "c", .patroni_version = "0.90", .members = {"c1", "c2"}});
+    list("c1");
+    list("c2");
+    sim_.fault("c1", Fault::refuse());
+    EXPECT_EQ(Client(seeds()).status(k_limit).clusters.at(2).verdict, Verdict::unknown);
+}
+
 TEST_F(RememberedMembers, KeepTheirAddressAfterAFailedRead) {
     sim_.put(SimulatedStore::etcd2, "/pg-5432/a1:patroni:5432", "127.0.0.1:1");
     Client client(seeds());
