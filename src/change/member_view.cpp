@@ -74,7 +74,15 @@ Result<std::vector<Cluster>> clusters_of_members(const StatusReport& report,
                                                  std::string_view scope) {
     auto status = topology::select_cluster(report.clusters, std::string(scope));
     if (status) {
-        return std::vector{cluster_of(*status)};
+        Cluster cluster = cluster_of(*status);
+        for (const ClusterStatus& other : report.clusters) {
+            if (std::string warning = topology::namesake_warning(*status, other);
+                !warning.empty()) {
+                cluster.problems.push_back(
+                    {problem_kind::two_system_identifiers, cluster.scope, std::move(warning)});
+            }
+        }
+        return std::vector{std::move(cluster)};
     }
     if (status.error().kind == ErrorKind::not_found) {
         return std::vector<Cluster>();

@@ -1,5 +1,6 @@
 #include "change/plan.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "change/plan_parts.hpp"
 #include "rest/command_outcome.hpp"
@@ -125,7 +126,7 @@ void plan_action(OperationPlan& plan, const RemoveCluster& action) {
 OperationPlan make_plan(const Cluster& seen, Action action) {
     OperationPlan plan;
     plan.action = std::move(action);
-    plan.scope = seen.group ? seen.scope.substr(0, seen.scope.rfind('/')) : seen.scope;
+    plan.scope = seen.group ? ClusterName::parse(seen.scope).scope : seen.scope;
     plan.group = seen.group;
     plan.seen = seen;
     resolve_aliases(plan);

@@ -28,6 +28,10 @@ Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
 /// For an action as the user has `requested` it. The library's own actions have Patroni's names.
 void refuse_ambiguous_names(OperationPlan& plan, Action requested);
 
+/// The user may mean another cluster of the same name, which does not respond. That is a refusal
+/// for a change that can lose data or stop writes, unless `anyway` is set, and otherwise a warning.
+void check_silent_namesake(OperationPlan& plan, bool anyway);
+
 /// Makes `new_leader_alias` match `new_leader`.
 void set_new_leader_alias(Outcome& outcome, const Cluster& seen);
 

@@ -4,6 +4,8 @@
 #include "change/plan_parts.hpp"
 #include "codec/member_names.hpp"
 
+#include <patroni/problem_kind.hpp>
+
 #include <algorithm>
 
 namespace patroni::change {
@@ -38,6 +40,13 @@ void for_each_name(Action& any, Function function) {
         any);
 }
 
+void withdraw(OperationPlan& plan, std::string message) {
+    refuse(plan, Reason::bad_request, std::move(message));
+    plan.summary.clear();
+    plan.warnings.clear();
+    plan.leader_request.reset();
+}
+
 }  // namespace
 
 void resolve_aliases(OperationPlan& plan) {
@@ -64,12 +73,27 @@ void refuse_ambiguous_names(OperationPlan& plan, Action requested) {
     }
     for_each_name(requested, [&](const std::string& name) {
         if (auto checked = codec::check_unambiguous(members, name); !checked) {
-            refuse(plan, Reason::bad_request, std::move(checked).error().message);
-            plan.summary.clear();
-            plan.warnings.clear();
-            plan.leader_request.reset();
+            withdraw(plan, std::move(checked).error().message);
         }
     });
+}
+
+void check_silent_namesake(OperationPlan& plan, bool anyway) {
+    const auto& problems = plan.seen.problems;
+    const auto namesake =
+        std::ranges::find(problems, problem_kind::two_system_identifiers, &Problem::kind);
+    if (namesake == problems.end() || plan.refusal) {
+        return;
+    }
+    const Action& action = plan.action;
+    const bool is_mild = std::holds_alternative<SetPause>(action) ||
+                         std::holds_alternative<ReloadMembers>(action) ||
+                         std::holds_alternative<CancelRestarts>(action) ||
+                         std::holds_alternative<CancelScheduledSwitchover>(action);
+    if (anyway || is_mild) {
+        return warn(plan, namesake->message);
+    }
+    withdraw(plan, namesake->message + ". To change this cluster, use --anyway");
 }
 
 void set_new_leader_alias(Outcome& outcome, const Cluster& seen) {

@@ -21,7 +21,7 @@ Operation ClusterReader::status(const std::string& cluster, std::chrono::millise
         if (options_.save_known) {
             options_.save_known(seeds_of(cluster), client_of(cluster).known());
         }
-        done(topology::select_cluster(std::move(report->clusters), cluster));
+        done(topology::select_cluster(report->clusters, cluster));
     };
     // The other groups of a Citus cluster would seem to have vanished.
     if (published != nullptr && is_store(seeds_.kind) && !published->group) {

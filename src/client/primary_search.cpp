@@ -4,6 +4,7 @@
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "client/cluster_reader.hpp"
+#include "topology/cluster_choice.hpp"
 
 #include <algorithm>
 #include <set>
@@ -18,28 +19,6 @@ using std::chrono::steady_clock;
 constexpr milliseconds k_retry_delay{150};
 /// With less time, members may respond too late, so the last error says more.
 constexpr milliseconds k_min_status_timeout{500};
-
-Result<const ClusterStatus*> find_cluster(const StatusReport& report, std::string_view scope) {
-    std::vector<const ClusterStatus*> found;
-    for (const ClusterStatus& cluster : report.clusters) {
-        if (scope.empty() || cluster.scope == scope) {
-            found.push_back(&cluster);
-        }
-    }
-    if (found.empty()) {
-        return Error{.kind = ErrorKind::not_found,
-                     .message = "the source has no cluster" +
-                                (scope.empty() ? std::string() : " " + in_quotes(scope))};
-    }
-    if (found.size() > 1) {
-        return Error{
-            .kind = ErrorKind::config,
-            .message = "several clusters match: choose one (" +
-                       joined(found, ", ", [](const auto* one) { return in_quotes(one->scope); }) +
-                       ")"};
-    }
-    return found.front();
-}
 
 std::string describe(const MemberHealth& member) {
     return in_quotes(member.name) +
@@ -60,11 +39,11 @@ std::string_view summary_of(const ClusterStatus& cluster) {
 }
 
 Result<WritablePrimary> primary_of(const StatusReport& report, std::string_view scope) {
-    const auto chosen = find_cluster(report, scope);
+    const auto chosen = topology::select_cluster(report.clusters, std::string(scope));
     if (!chosen) {
         return chosen.error();
     }
-    const ClusterStatus& cluster = **chosen;
+    const ClusterStatus& cluster = *chosen;
     // A former leader may still run as primary. Then the leader lock decides.
     const auto holder = std::ranges::find_if(cluster.members, [&](const MemberHealth& member) {
         return member.holds_lock == true &&
@@ -140,11 +119,11 @@ private:
     }
 
     void remember_locks(const StatusReport& report) {
-        const auto cluster = find_cluster(report, scope_);
+        const auto cluster = topology::select_cluster(report.clusters, scope_);
         if (!cluster) {
             return;
         }
-        for (const MemberHealth& member : (*cluster)->members) {
+        for (const MemberHealth& member : cluster->members) {
             if (member.holds_lock == false && member.role == Role::primary) {
                 without_lock_.insert(member.name);
             } else if (member.holds_lock) {

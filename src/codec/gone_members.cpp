@@ -114,7 +114,7 @@ void add_vanished(std::vector<GoneMember>& gone, const DiscoveredMember& before,
     }
     if (member == gone.end()) {
         gone.push_back({.name = *before.name,
-                        .named_by = "an earlier run",
+                        .named_by = k_named_by_memory,
                         .api = {},
                         .postgres = {},
                         .may_have_led = before.led_by == before.name,

@@ -18,6 +18,9 @@ namespace patroni::codec {
 /// Returns when the promotion was; nullopt if Patroni has not recorded it.
 std::optional<WallTime> time_of(const HistoryEntry& entry);
 
+/// `named_by` for `NamedIn::memory`.
+constexpr const char* k_named_by_memory = "an earlier run";
+
 /// True if a key of the DCS names the member.
 constexpr bool is_key(NamedIn place) {
     return place != NamedIn::history && place != NamedIn::memory;

@@ -267,7 +267,7 @@ void check_members(const Request& request, Deadline end, DoctorReport& report) {
         auto status = client.status(request.options.timeout);
         if (request.seeds.kind == Seeds::Kind::registrator && !request.seeds.scope.empty()) {
             status.clusters = {
-                topology::select_cluster(std::move(status.clusters), request.seeds.scope).value()};
+                topology::select_cluster(status.clusters, request.seeds.scope).value()};
         }
         // The hosts need the rest of the time.
         const auto latest_start = end - request.options.timeout;

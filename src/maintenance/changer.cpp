@@ -85,6 +85,7 @@ Result<OperationPlan> Changer::plan(const std::string& scope, std::optional<int>
     if (planned->refusal && planned->refusal->reason == Reason::no_cluster && !group) {
         planned->refusal->message += session_.missing_cluster_hint(planned->scope);
     }
+    change::check_silent_namesake(*planned, run_options().anyway);
     if (run_options().announce) {
         plan_announcement(*planned, *run_options().announce);
     }

@@ -112,13 +112,31 @@ void DrainedHost::add_published_members(const Discovery& found) {
     }
 }
 
-void DrainedHost::add_reported_members(const StatusReport& report) {
-    for (const auto& cluster : report.clusters) {
-        if (topology::is_only_remembered(cluster)) {
+/// A name can fit one member of each cluster, if all of them are on one host.
+void DrainedHost::check_name(const StatusReport& report) const {
+    std::vector<codec::MemberNames> named;
+    std::set<std::string> hosts;
+    for (const ClusterStatus& cluster : report.clusters) {
+        if (!is_selected(cluster.scope) || topology::has_only_missing_containers(cluster)) {
             continue;
         }
-        if (is_selected(cluster.scope)) {
-            codec::check_unambiguous(cluster.members, task_.host).value();
+        codec::check_unambiguous(cluster.members, task_.host).value();
+        if (const MemberHealth* member = cluster.find(task_.host);
+            member != nullptr && member->discovered.api) {
+            named.push_back(codec::all_names(*member));
+            hosts.insert(member->discovered.api->address.host);
+        }
+    }
+    if (hosts.size() > 1) {
+        codec::check_unambiguous(std::move(named), task_.host).value();
+    }
+}
+
+void DrainedHost::add_reported_members(const StatusReport& report) {
+    check_name(report);
+    for (const auto& cluster : report.clusters) {
+        if (topology::has_only_missing_containers(cluster)) {
+            continue;
         }
         if (const MemberHealth* named = cluster.find(task_.host);
             named != nullptr && named->discovered.api) {

@@ -52,6 +52,7 @@ private:
     bool is_selected(const std::string& cluster) const;
     std::string find_pods(Session& session);
     void add_published_members(const Discovery& found);
+    void check_name(const StatusReport& report) const;
     void add_reported_members(const StatusReport& report);
     void add(DrainedMember member, const std::optional<Origin>& api,
              const std::optional<HostPort>& postgres);

@@ -274,7 +274,7 @@ void ClusterWatcher::publish_changes(ClusterEntry& cluster) {
     for (TopologyEvent event : events) {
         if (event.kind == TopologyEvent::Kind::store_lost ||
             event.kind == TopologyEvent::Kind::current) {
-            event.why = why_remembered(*event.now);
+            event.why = source_remark(*event.now);
         }
         notify_listeners(event);
     }
@@ -310,10 +310,10 @@ void ClusterWatcher::update_requests(ClusterEntry& cluster) {
     }
 }
 
-std::string ClusterWatcher::why_remembered(const Topology& now) const {
+std::string ClusterWatcher::source_remark(const Topology& now) const {
     if (const auto choice = choices_.find({now.scope, now.group});
-        choice != choices_.end() && choice->second.refusal()) {
-        return choice->second.refusal()->message;
+        choice != choices_.end() && !choice->second.remark().empty()) {
+        return choice->second.remark();
     }
     return now.store_lost && source_error_ ? to_line(*source_error_) : source_problem_;
 }
@@ -338,7 +338,7 @@ int ClusterWatcher::add(Listener listener) {
     for_each_cluster([&](const Name&, ClusterEntry& cluster) {
         if (cluster.live.has_events() && listeners_.contains(number)) {
             const auto& now = cluster.live.topology();
-            (*shared)({TopologyEvent::Kind::current, now, now, "", why_remembered(*now)});
+            (*shared)({TopologyEvent::Kind::current, now, now, "", source_remark(*now)});
         }
     });
     return number;

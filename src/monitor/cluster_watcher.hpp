@@ -145,7 +145,7 @@ private:
     void update_requests(ClusterEntry& cluster);
     void notify_listeners(const TopologyEvent& event);
     /// Empty if the source has just listed the members, and they are those of one cluster.
-    std::string why_remembered(const Topology& now) const;
+    std::string source_remark(const Topology& now) const;
     TopologyEvent end_event() const;
     template <class Function>
     void report(const Selector& pool, const HostPort& postgres, Function function);
@@ -200,6 +200,7 @@ private:
     static constexpr std::chrono::milliseconds k_poll_timeout{2000};
     /// Short for a poll at the start, because a selection may be pending. Not for the first one
     /// after the loss of the DCS: its checks for a hang would get too little time to connect.
+    /// Nor with registrator.
     std::chrono::milliseconds poll_timeout_{300};
     std::shared_ptr<RoundMemory> poll_memory_ = std::make_shared<RoundMemory>(
         RoundMemory{.reader = OverviewSchedule::Reader::monitor,
@@ -213,6 +214,7 @@ private:
     /// Without a DCS, a choice outlives its cluster, so that no other one takes its place.
     std::map<Name, topology::ClusterChoice> choices_;
     std::set<std::string> unlisted_members_;  ///< Of the requested cluster, in the last poll.
+    bool has_queried_all_ = false;            ///< Every container, even those of other clusters.
     std::size_t probed_clusters_ = 0;
     bool is_complete_ = false;    ///< The initial state of all clusters is known.
     std::string missing_reason_;  ///< Why the requested cluster is missing.

@@ -25,6 +25,12 @@ bool is_unreachable(const ClusterStatus& cluster) {
         cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
 }
 
+bool has_leader(const StatusReport& report, const std::string& scope) {
+    return std::ranges::any_of(report.clusters, [&](const ClusterStatus& cluster) {
+        return cluster.scope == scope && cluster.leader() != nullptr;
+    });
+}
+
 /// A standby cluster has the identifier of its upstream. Returns an empty text unless one fits.
 std::string only_scope_with(const std::string& system_identifier, const StatusReport& report) {
     const auto field = &ClusterStatus::system_identifier;
@@ -36,9 +42,10 @@ std::string only_scope_with(const std::string& system_identifier, const StatusRe
 
 }  // namespace
 
-/// The first poll queries every container, and must not miss a second cluster of the same scope.
+/// The first poll gets the whole time, so that it does not miss a second cluster of the same scope.
 void ClusterWatcher::prepare_polls_of_containers() {
     poll_timeout_ = k_poll_timeout;
+    poll_memory_->poll.queries_all = roster_->members_of(seeds_.scope).empty();
     poll_memory_->poll.is_wanted = [weak = weak_from_this()](const std::string& scope,
                                                              const std::string& identifier) {
         const auto self = weak.lock();
@@ -171,7 +178,9 @@ void ClusterWatcher::on_report(const StatusReport& report, Time started_at) {
                           ? report.problems.front().where + ": " + report.problems.front().message
                           : "";
     is_complete_ = has_polled_ = true;
-    poll_memory_->poll.queries_all = false;
+    // What an earlier run knew of the other containers can be out of date.
+    has_queried_all_ = has_queried_all_ || poll_memory_->poll.queries_all;
+    poll_memory_->poll.queries_all = !has_queried_all_ && !has_leader(report, seeds_.scope);
     poll_memory_->poll.outlasts_directory = true;
     if (seeds_.scope.empty() && !seeds_.system_identifier.empty()) {
         seeds_.scope = only_scope_with(seeds_.system_identifier, report);
@@ -216,7 +225,7 @@ bool ClusterWatcher::is_followed(const ClusterStatus& status) const {
         return false;
     }
     return !seeds_.scope.empty() || clusters_.contains(name_of(status.scope)) ||
-           !topology::is_only_remembered(status);
+           !topology::has_only_missing_containers(status);
 }
 
 /// Returns false if none of the clusters is the one that this Monitor follows.
@@ -253,7 +262,7 @@ void ClusterWatcher::look_for_unlisted_members(const ClusterStatus& status) {
             unlisted_members_.insert(problem.member);
         }
     }
-    poll_memory_->poll.queries_all = !std::ranges::includes(earlier, unlisted_members_);
+    poll_memory_->poll.queries_all |= !std::ranges::includes(earlier, unlisted_members_);
 }
 
 /// Returns an empty text if the requested cluster may still appear in the next poll.

@@ -18,6 +18,8 @@ namespace {
 
 /// The file has all clusters of the source, and thousands of them change all the time.
 constexpr std::chrono::seconds k_write_interval{2};
+/// A reader ignores missing members that were last seen a day ago.
+constexpr std::chrono::hours k_refresh_interval{1};
 
 bool has_same_members(const Topology& left, const Topology& right) {
     const auto stored = [](const TopologyMember& member) {
@@ -57,6 +59,7 @@ private:
         is_due_ = false;
         written_at_ = std::chrono::steady_clock::now();
         config::save_known_members(source_, monitor_.known(), environment_);
+        timer_.start(written_at_ + k_refresh_interval, [this] { write(); });
     }
 
     const Monitor& monitor_;

@@ -16,14 +16,13 @@ public:
         : members_(members), observations_(observations), now_(now) {}
 
     void release_postgres_ports(const Members& skipped) {
-        std::set<HostPort> listed;
-        std::set<HostPort> responding;
+        std::multimap<HostPort, const DiscoveredMember*> users;
         const auto add_ports = [&](const DiscoveredMember& member) {
-            if (!member.seen_at) {
-                add_ports_of(member, listed);
+            if (member.api) {
+                users.emplace(member.api->address, &member);
             }
-            if (!member.silent_since) {
-                add_ports_of(member, responding);
+            if (member.postgres) {
+                users.emplace(*member.postgres, &member);
             }
         };
         std::ranges::for_each(members_, add_ports);
@@ -33,8 +32,9 @@ public:
             if (!member.silent_since || !member.postgres) {
                 continue;
             }
-            if (responding.contains(*member.postgres) ||
-                (member.seen_at && listed.contains(*member.postgres))) {
+            const auto [begin, end] = users.equal_range(*member.postgres);
+            if (std::any_of(begin, end,
+                            [&](const auto& user) { return is_later(*user.second, member); })) {
                 member.postgres.reset();
                 observations_[index].postgres_listens = false;
             }
@@ -61,13 +61,12 @@ public:
     }
 
 private:
-    static void add_ports_of(const DiscoveredMember& member, std::set<HostPort>& ports) {
-        if (member.api) {
-            ports.insert(member.api->address);
+    static bool is_later(const DiscoveredMember& other, const DiscoveredMember& silent) {
+        if (other.notes.responded_at) {
+            const bool is_new = !silent.notes.responded_at && (other.seen_at || other.silent_since);
+            return !is_new && other.notes.responded_at > silent.notes.responded_at;
         }
-        if (member.postgres) {
-            ports.insert(*member.postgres);
-        }
+        return silent.seen_at && !other.seen_at;
     }
 
     static std::tuple<std::optional<std::string>, std::string> name_in_cluster(

@@ -183,7 +183,7 @@ void add_known(Discovery& listed, Discovery known, Seeds::Kind source, WallTime 
 
 Discovery recall(Discovery known) {
     std::erase_if(known.members, [](const DiscoveredMember& member) {
-        return member.is_forgotten && !topology::is_container(member);
+        return member.is_forgotten && member.seen_at && !topology::is_container(member);
     });
     for (DiscoveredMember& member : known.members) {
         if (!topology::is_container(member)) {

@@ -20,6 +20,7 @@ using topology::is_found_by_address;
 
 /// Members that are missing for longer were removed on purpose.
 constexpr std::chrono::hours k_missed{24};
+constexpr std::chrono::minutes k_longest_ttl{5};
 /// If registrator stops, the keys of all its containers expire.
 constexpr std::size_t k_most_missing_containers = 10'000;
 
@@ -145,7 +146,7 @@ Members still_expected(Members missing, const Members& listed, WallTime listed_a
     return missing;
 }
 
-void add_older_facts(DiscoveredMember& member, DiscoveredMember&& older) {
+void add_older_facts(DiscoveredMember& member, DiscoveredMember&& older, WallTime now) {
     const auto responded_at = std::max(member.notes.responded_at, older.notes.responded_at);
     const auto forgotten_at = std::max(member.notes.forgotten_at, older.notes.forgotten_at);
     const bool is_listed_again = older.seen_at && !member.seen_at;
@@ -158,7 +159,10 @@ void add_older_facts(DiscoveredMember& member, DiscoveredMember&& older) {
     } else if (!is_found_by_address(member) && member.led_by.empty()) {
         member.led_by = std::move(older.led_by);
     }
-    member.is_forgotten = was_forgotten && responded_at <= forgotten_at;
+    // A watch of the DCS sees no responses, but only a running Patroni keeps its key that long.
+    const bool keeps_key = !is_found_by_address(member) && !member.seen_at &&
+                           !member.silent_since && forgotten_at < now - k_longest_ttl;
+    member.is_forgotten = was_forgotten && !keeps_key && responded_at <= forgotten_at;
     member.notes.responded_at = responded_at;
     member.notes.forgotten_at = forgotten_at;
 }
@@ -188,7 +192,10 @@ Members match_members(Members& newer, Members older, WallTime listed_at, WallTim
 }
 
 Members merge_members(Members newer, Members older, WallTime listed_at, WallTime now) {
-    Members missing = match_members(newer, std::move(older), listed_at, now, add_older_facts);
+    const auto complete = [now](DiscoveredMember& member, DiscoveredMember&& before) {
+        add_older_facts(member, std::move(before), now);
+    };
+    Members missing = match_members(newer, std::move(older), listed_at, now, complete);
     std::ranges::move(missing, std::back_inserter(newer));
     return newer;
 }

@@ -141,7 +141,7 @@ void Roster::on_cluster(const Cluster& cluster, WallTime now) {
     Members& members = by_scope_[cluster.scope];
     members = merge_members(std::move(listed), std::move(members), now, now);
     facts_.found_at = now;
-    facts_.configs.erase(cluster.scope);  // It may be out of date.
+    facts_.configs.erase(cluster.scope);  // It must not replace a newer one in the cache.
     if (cluster.leader) {
         facts_.promotions_due.erase(cluster.scope);
     }

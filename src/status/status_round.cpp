@@ -367,8 +367,8 @@ void StatusRound::end_step() {
 
 void StatusRound::finish(Result<StatusReport> report) {
     memory_->requests = members_.requests();
-    if (seeds_.kind !=
-        Seeds::Kind::registrator) {  // Its other containers are not a cluster's cost.
+    // No cluster pays for the containers that are not placed.
+    if (seeds_.kind != Seeds::Kind::registrator) {
         memory_->other_requests = memory_->all_requests() -
                                   (report ? requests_to(report->clusters, memory_->requests) : 0);
     }

@@ -2,6 +2,7 @@
 
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
+#include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
 
 #include <patroni/problem_kind.hpp>
@@ -25,6 +26,35 @@ bool has_running_member(const ClusterStatus& cluster) {
     });
 }
 
+bool has_no_response(const ClusterStatus& cluster) {
+    return std::ranges::none_of(
+        cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
+}
+
+/// A listed container that is only slow or unreachable may be running.
+bool has_stopped(const ClusterStatus& cluster) {
+    return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
+        const bool is_refused = member.error && member.error->kind == ErrorKind::connect_refused;
+        return is_container(member.discovered) && member.postgres_listens != true &&
+               (is_missing_container(member) || is_refused);
+    });
+}
+
+/// A DCS or a member URL lists one cluster of a scope. Another one is a member with the wrong data.
+bool is_stray(const ClusterStatus& cluster) {
+    return !cluster.lock_holder &&
+           std::ranges::none_of(cluster.members, is_found_by_address, &MemberHealth::discovered);
+}
+
+std::string removal_advice(const ClusterStatus& cluster) {
+    const auto option = [](const MemberHealth& member) {
+        const auto& api = member.discovered.api;
+        return "--forget " + escape_untrusted(shell_word(api ? api->address.text() : member.name));
+    };
+    return "If " + shown_word(cluster.system_identifier.value_or("it")) +
+           " was removed, run patctl status with " + joined(cluster.members, " ", option);
+}
+
 std::string namesake_text(const ClusterStatus* cluster) {
     const std::string identifier = shown_word(cluster->system_identifier.value_or("unknown"));
     const MemberHealth* leader = cluster->leader();
@@ -45,53 +75,61 @@ Error several_of_one_scope(const Namesakes& clusters) {
     message += has_containers
                    ? "To choose one, append ?system_identifier=NUMBER to registrator's URL"
                    : "Use a source that has the members of only one";
-    if (!std::ranges::all_of(clusters,
-                             [](const ClusterStatus* one) { return has_running_member(*one); })) {
-        message += ". If one was removed, run patctl status with --forget for its members";
+    for (const ClusterStatus* cluster : clusters) {
+        if (has_containers && has_no_response(*cluster)) {
+            message += ". " + removal_advice(*cluster);
+        }
     }
     return Error{.kind = ErrorKind::config, .message = std::move(message)};
 }
 
 /// Erases the clusters with this property, unless all have it.
-template <class Predicate>
-void prefer_others(std::vector<ClusterStatus>& clusters, Predicate has_property) {
-    if (!std::ranges::all_of(clusters, has_property)) {
-        std::erase_if(clusters, has_property);
+void prefer_others(Namesakes& clusters, bool (*has_property)(const ClusterStatus&)) {
+    const auto has_it = [&](const ClusterStatus* cluster) { return has_property(*cluster); };
+    if (!std::ranges::all_of(clusters, has_it)) {
+        std::erase_if(clusters, has_it);
     }
 }
 
 }  // namespace
 
-Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const std::string& name) {
-    std::erase_if(clusters,
-                  [&](const ClusterStatus& one) { return !selects_cluster(name, one.scope); });
-    if (clusters.empty()) {
+Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
+                                     const std::string& name) {
+    Namesakes selected;
+    for (const ClusterStatus& cluster : clusters) {
+        if (selects_cluster(name, cluster.scope)) {
+            selected.push_back(&cluster);
+        }
+    }
+    if (selected.empty()) {
         return Error{.kind = ErrorKind::not_found,
                      .message = "there is no cluster " + escape_untrusted(name)};
     }
-    prefer_others(clusters, is_only_remembered);
+    prefer_others(selected, has_only_missing_containers);
     std::set<std::string> scopes;
-    for (const ClusterStatus& cluster : clusters) {
-        scopes.insert(cluster.scope);
+    for (const ClusterStatus* cluster : selected) {
+        scopes.insert(cluster->scope);
     }
     if (scopes.size() > 1) {
         return Error{.kind = ErrorKind::config,
                      .message = "the source has several clusters; name one: " +
                                 some_scopes({scopes.begin(), scopes.end()})};
     }
-    prefer_others(clusters, [](const ClusterStatus& one) {
-        // With a member URL or a DCS, the other one is a member with the wrong data.
-        return !one.lock_holder &&
-               std::ranges::none_of(one.members, is_found_by_address, &MemberHealth::discovered);
-    });
-    if (clusters.size() == 1) {
-        return std::move(clusters.front());
+    prefer_others(selected, is_stray);
+    prefer_others(selected, has_no_response);
+    if (selected.size() > 1) {
+        return several_of_one_scope(selected);
     }
-    Namesakes namesakes;
-    for (const ClusterStatus& cluster : clusters) {
-        namesakes.push_back(&cluster);
+    return *selected.front();
+}
+
+std::string namesake_warning(const ClusterStatus& chosen, const ClusterStatus& other) {
+    if (other.scope != chosen.scope || other.system_identifier == chosen.system_identifier ||
+        !has_no_response(other) || is_stray(other)) {
+        return {};
     }
-    return several_of_one_scope(namesakes);
+    return in_quotes(chosen.scope) + " now means the cluster " + namesake_text(&chosen) +
+           ", because another one of that name does not respond. " + removal_advice(other);
 }
 
 std::string some_scopes(std::vector<std::string> scopes) {
@@ -111,7 +149,7 @@ const ClusterStatus* ClusterChoice::choose(const Namesakes& clusters) {
         return nullptr;
     }
     refusal_.reset();
-    if (chosen->system_identifier && !is_only_remembered(*chosen)) {
+    if (chosen->system_identifier && !has_stopped(*chosen)) {
         identifier_ = *chosen->system_identifier;
     }
     note_members(*chosen, clusters);
@@ -121,14 +159,23 @@ const ClusterStatus* ClusterChoice::choose(const Namesakes& clusters) {
 /// After a refusal, the failure of one cluster must not decide for the other one.
 const ClusterStatus* ClusterChoice::choose_first(const Namesakes& clusters) {
     Namesakes candidates = clusters;
-    std::erase_if(candidates, [this](const ClusterStatus* cluster) {
-        return !cluster->system_identifier || (!refusal_ && is_only_remembered(*cluster));
-    });
+    prefer_others(candidates,
+                  [](const ClusterStatus& cluster) { return !cluster.system_identifier; });
+    prefer_others(candidates, is_stray);
+    if (!refusal_) {
+        prefer_others(candidates, has_stopped);
+    }
     if (candidates.size() > 1) {
         refusal_ = several_of_one_scope(candidates);
         return nullptr;
     }
-    return candidates.empty() ? clusters.front() : candidates.front();
+    warning_.clear();
+    for (const ClusterStatus* other : clusters) {
+        if (warning_.empty()) {
+            warning_ = namesake_warning(*candidates.front(), *other);
+        }
+    }
+    return candidates.front();
 }
 
 const ClusterStatus* ClusterChoice::choose_again(const Namesakes& clusters) {
@@ -144,8 +191,8 @@ const ClusterStatus* ClusterChoice::choose_again(const Namesakes& clusters) {
         if (!is_own(*other->leader()) || (own != nullptr && own->leader() != nullptr)) {
             excluded_.insert(*other->system_identifier);
         }
-        const bool has_stopped = own == nullptr || !has_running_member(*own);
-        if (has_stopped && !is_excluded(*other->system_identifier) &&
+        const bool is_own_down = own == nullptr || !has_running_member(*own);
+        if (is_own_down && !is_excluded(*other->system_identifier) &&
             has_only_own_members(*other)) {
             return other;
         }

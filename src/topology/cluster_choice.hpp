@@ -16,7 +16,11 @@ using Namesakes = std::vector<const ClusterStatus*>;
 
 /// Returns the cluster that a user has named; see `selects_cluster`. The Error is `not_found`
 /// without such a cluster, and `config` with several.
-Result<ClusterStatus> select_cluster(std::vector<ClusterStatus> clusters, const std::string& name);
+Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
+                                     const std::string& name);
+
+/// Returns a text if `other` has the same name, and was passed over because it does not respond.
+std::string namesake_warning(const ClusterStatus& chosen, const ClusterStatus& other);
 
 /// Lists scopes for a message. A source can have thousands.
 std::string some_scopes(std::vector<std::string> scopes);
@@ -37,6 +41,8 @@ public:
     const std::string& system_identifier() const noexcept { return identifier_; }
     /// Why there is no choice, although the scope exists.
     const std::optional<Error>& refusal() const noexcept { return refusal_; }
+    /// The text of `refusal`, or the `namesake_warning` of the first choice. Usually empty.
+    const std::string& remark() const noexcept { return refusal_ ? refusal_->message : warning_; }
     /// True if the cluster with this identifier can never be chosen.
     bool is_excluded(const std::string& system_identifier) const {
         return excluded_.contains(system_identifier);
@@ -51,6 +57,7 @@ private:
 
     std::string identifier_;
     std::optional<Error> refusal_;
+    std::string warning_;
     std::set<std::string> members_;   ///< The keys of its own members.
     std::set<std::string> excluded_;  ///< System identifiers.
 };

@@ -1,6 +1,7 @@
 #include "topology/member_health.hpp"
 
 #include "base/host.hpp"
+#include "codec/gone_members.hpp"
 #include "topology/member_identity.hpp"
 
 #include <set>
@@ -131,7 +132,7 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
             set_published_values(row, *record, published.source());
         } else if (is_missing_container(row)) {
             row.role = Role::gone;
-            row.named_by = "an earlier run";
+            row.named_by = codec::k_named_by_memory;
             row.named_in = NamedIn::memory;
         }
     }

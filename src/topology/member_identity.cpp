@@ -31,7 +31,7 @@ bool was_primary(const DiscoveredMember& member) {
     return is_found_by_address(member) ? member.notes.was_primary : member.led_by == member.name;
 }
 
-bool is_only_remembered(const ClusterStatus& cluster) {
+bool has_only_missing_containers(const ClusterStatus& cluster) {
     return !cluster.members.empty() && std::ranges::all_of(cluster.members, is_missing_container);
 }
 

@@ -28,7 +28,7 @@ inline bool is_container(const DiscoveredMember& member) {
 bool was_primary(const DiscoveredMember& member);
 
 /// True if the source lists no member of the cluster, and none responds.
-bool is_only_remembered(const ClusterStatus& cluster);
+bool has_only_missing_containers(const ClusterStatus& cluster);
 
 /// The name to show for a member that only Patroni knows. If a container has the same name, it
 /// gets an unknown host: "pg1@?".

@@ -1,6 +1,7 @@
 #include "topology/status_report.hpp"
 
 #include "base/sort_by.hpp"
+#include "codec/gone_members.hpp"
 #include "settings/dynamic_config.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/failover_candidates.hpp"
@@ -223,7 +224,7 @@ private:
         auto gone = std::ranges::find(all, *member.name, &GoneMember::name);
         if (gone == all.end()) {
             gone = all.insert(gone, {.name = *member.name,
-                                     .named_by = "an earlier run",
+                                     .named_by = codec::k_named_by_memory,
                                      .api = member.api,
                                      .postgres = member.postgres,
                                      .may_have_led = member.led_by == *member.name,

@@ -3,8 +3,8 @@
 namespace console {
 
 std::optional<Row> find_row(const FleetMonitor& fleet, std::string_view path) {
-    if (path.ends_with(
-            '/')) {  // A link of the dashboard ends with the Citus group, if there is one.
+    // A link of the dashboard ends with the Citus group, which can be empty.
+    if (path.ends_with('/')) {
         path.remove_suffix(1);
     }
     const auto slash = path.find('/');

@@ -44,7 +44,7 @@ Selector selector_of(const Options& options, const patroni::ClusterName& cluster
             .group = cluster.group};
 }
 
-/// Why the source does not respond, so that known members are queried; empty: it responds. The
+/// Why the source does not respond, or which other cluster has the same name; usually empty. The
 /// thread of the Monitor writes it.
 struct SourceError {
     std::mutex mutex;
@@ -59,6 +59,9 @@ std::shared_ptr<SourceError> watch_source(patroni::Monitor& monitor) {
             event.kind == Kind::store_back) {
             const std::lock_guard lock(error->mutex);
             error->reason = event.why;
+            if (event.now->store_lost && !event.why.empty()) {
+                error->reason += "; the members that it listed earlier were queried instead";
+            }
         }
     });
     return error;
@@ -197,8 +200,7 @@ int run_dsn(const Options& options, Terminal& terminal) {
     }
     save_known_members(seeds, monitor.known(), terminal.environment);
     if (const std::lock_guard lock(source_error->mutex); !source_error->reason.empty()) {
-        access.warn_of_unresponsive_source(
-            source_error->reason + "; the members that it listed earlier were queried instead");
+        access.warn_of_unresponsive_source(source_error->reason);
     }
     warn_of_hung_patroni(selection->member, source, terminal);
     if (options.pooler && !selection->member.pooler) {

@@ -132,7 +132,7 @@ Result<patroni::ClusterStatus> ClusterAccess::status(const std::string& cluster,
         auto report = client.status(std::min(limit, time_left().value_or(limit)));
         save_known_members(seeds, client.known(), terminal_.environment);
         on_status(report);
-        return patroni::topology::select_cluster(std::move(report.clusters), cluster);
+        return patroni::topology::select_cluster(report.clusters, cluster);
     } catch (const patroni::Failure& failure) {
         return failure.error();
     }

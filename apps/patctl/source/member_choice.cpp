@@ -46,8 +46,7 @@ std::vector<ChosenMember> find_containers(const ResolvedSource& source, const Op
         patroni::Client(source.seeds, source.client).status(options.timeout / 2).clusters;
     if (options.scope || name.empty()) {
         clusters = {
-            patroni::topology::select_cluster(std::move(clusters), options.scope.value_or(""))
-                .value()};
+            patroni::topology::select_cluster(clusters, options.scope.value_or("")).value()};
     }
     std::vector<patroni::codec::MemberNames> names;
     std::vector<ChosenMember> members;

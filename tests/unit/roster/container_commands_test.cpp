@@ -64,6 +64,23 @@ TEST_F(ContainerCommands, NeedTheIdentifierOfARepeatedScope) {
     EXPECT_THAT(run({"status"}).err, HasSubstr("only ?system_identifier=NUMBER"));
 }
 
+TEST_F(ContainerCommands, DoNotTakeTheTwinOfAStoppedClusterSilently) {
+    add_twin();
+    ASSERT_EQ(run({"status"}).code, 0);
+    for (const char* member : {"a1", "a2", "a3"}) {
+        sim_.kill(member);
+    }
+    unlist("a1");
+    const auto names_forget = HasSubstr("--forget " + sim_.api("a2").text());
+    const Printed refused = run({"reinit", "a", "a2", "--dry-run", "-fjson"});
+    EXPECT_EQ(refused.code, 1);
+    EXPECT_THAT(refused.out, names_forget);
+    EXPECT_EQ(run({"reinit", "a", "a2", "--dry-run", "--anyway"}).code, 0);
+    const Printed dsn = run({"dsn", "a"});
+    EXPECT_EQ(dsn.code, 0);
+    EXPECT_THAT(dsn.err, names_forget);
+}
+
 TEST_F(ContainerCommands, AreIncompleteUntilAnUnplacedContainerIsForgotten) {
     sim_.kill("a3");
     sim_.expire();

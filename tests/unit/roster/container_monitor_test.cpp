@@ -45,6 +45,14 @@ TEST_F(MonitorOfContainers, KeepsTheNameOfItsPrimaryWhenANamesakeJoins) {
     EXPECT_EQ(monitor.topology()->find("a3")->name, "patroni@a3");
 }
 
+TEST_F(MonitorOfContainers, SkipsTheKnownContainersOfOtherClusters) {
+    Client earlier(seeds());
+    earlier.status(k_limit);
+    const std::size_t requests = sim_.traffic("b1").requests;
+    Monitor(seeds("a"), {.known = earlier.known()}).select({}, k_limit);
+    EXPECT_EQ(sim_.traffic("b1").requests, requests);
+}
+
 TEST_F(MonitorOfContainers, WithoutAScopeChoosesNoneOfSeveral) {
     EXPECT_THAT([&] { Monitor(seeds()).select({}, k_limit); },
                 ::testing::ThrowsMessage<Failure>(::testing::HasSubstr("several clusters")));
@@ -62,6 +70,14 @@ ClusterStatus running_cluster(const std::string& identifier, const std::vector<s
         member.observed_at = WallTime();
     }
     return cluster;
+}
+
+TEST(FirstChoice, IgnoresAMemberWithOtherDataThatASeedLists) {
+    ClusterStatus own = running_cluster("2", {"x"});
+    ClusterStatus stray = running_cluster("1", {"y"});
+    own.members[0].discovered.notes = stray.members[0].discovered.notes = {};
+    own.lock_holder = "x";
+    EXPECT_EQ(topology::ClusterChoice().choose({&stray, &own}), &own);
 }
 
 class ChosenCluster : public ::testing::Test {

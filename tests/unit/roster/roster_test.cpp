@@ -1,5 +1,6 @@
 #include "base/wall_now.hpp"
 #include "discovery/registrator.hpp"
+#include "roster/placement.hpp"
 #include "unit/roster/directory_fixture.hpp"
 
 namespace patroni::testing {
@@ -89,6 +90,34 @@ TEST_F(RememberedMembers, OfAnEarlierReleaseAreNotCountedTwice) {
     EXPECT_THAT(report.problems, ElementsAre());
     EXPECT_EQ(report.clusters.at(0).members.size(), 3U);
     EXPECT_FALSE(report.clusters.at(0).find("patroni@a3")->may_have_led);
+}
+
+TEST_F(RememberedMembers, ThatWereForgottenTooEarlyAreFoundWithoutTheDcs) {
+    Client client(Seeds::etcd3(sim_.etcd().text(), "a").value());
+    sim_.kill("a3");
+    client.status(k_limit);
+    ASSERT_TRUE(client.forget("a3"));
+    sim_.start("a3");
+    sim_.promote("a3");
+    sim_.fault_etcd(Fault::reset_after_request());
+    EXPECT_EQ(client.status(k_limit).clusters.at(0).primary, "a3");
+}
+
+TEST(ReusedPort, BelongsToTheContainerThatHasRespondedLast) {
+    const WallTime now = wall_now();
+    DiscoveredMember primary;
+    primary.registrator_id = primary.notes.key = "primary";
+    primary.postgres = HostPort{"127.0.0.1", 5432};
+    primary.notes.responded_at = now - 1min;
+    DiscoveredMember skipped = primary;
+    primary.silent_since = now;
+    for (const WallTime responded_at : {now - 1h, now}) {
+        skipped.notes.responded_at = responded_at;
+        roster::Members members{primary};
+        roster::Observations observations{{.answer = Error{.kind = ErrorKind::connect_refused}}};
+        roster::settle_ended_containers(members, observations, {skipped}, now);
+        EXPECT_EQ(members[0].postgres.has_value(), responded_at < now);
+    }
 }
 
 TEST(SavedMembers, OfAnotherKindAreAnError) {
