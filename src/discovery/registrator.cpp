@@ -103,7 +103,7 @@ std::vector<const Port*> newest_ports(std::string_view directory, const std::vec
             std::string message = "the newer key " + newer->entry->key + " has the same address " +
                                   port.address.text();
             if (port.is_on_other_host(*newer)) {
-                message += ". If both containers are running, start registrator with -ip";
+                message += ", or start registrator with -ip if these are two running containers";
             }
             problems.push_back({"stale_entry", port.entry->key, std::move(message)});
         }

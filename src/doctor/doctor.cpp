@@ -70,7 +70,8 @@ DoctorReport::Member check_member(const ClusterStatus& cluster, const MemberHeal
         checked.message =
             "was seen earlier, but is no longer listed. " + advice::forget_advice(member);
         checked.error = "not_found";
-        checked.advice = "Otherwise check that its host and its Patroni are running.";
+        checked.advice =
+            "If it is still a member, check that its host and its Patroni are running.";
     } else if (member.role == Role::gone) {
         checked.message = "has no member key, but " + member.named_by + " still lists it";
         checked.error = "not_found";

@@ -9,6 +9,7 @@
 #include "maintenance/findings.hpp"
 #include "maintenance/server_files.hpp"
 #include "maintenance/stalled_replicas.hpp"
+#include "topology/cluster_choice.hpp"
 #include "topology/lag.hpp"
 
 #include <patroni/diagnosis.hpp>
@@ -65,6 +66,17 @@ void Drainer::check_source() {
             make_warning(Finding::Kind::not_checked, "",
                          "other clusters with a primary on " + host_->name() +
                              " are not listed, because the source is not a DCS"));
+    }
+    if (seeds.kind == Seeds::Kind::registrator && !host_->unlisted_leaders().empty()) {
+        Finding finding =
+            make_warning(Finding::Kind::not_checked, "",
+                         "the leader of " + topology::some_scopes(host_->unlisted_leaders()) +
+                             " was not found, and may be on " + host_->name() +
+                             ". Check that registrator lists it");
+        if (!session_.loop().options().anyway) {
+            finding.severity = Finding::Severity::refusal;
+        }
+        report_.findings.push_back(std::move(finding));
     }
     if (!host_->partial_view().empty()) {
         report_.findings.push_back(make_warning(Finding::Kind::not_checked, "",

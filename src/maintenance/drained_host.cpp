@@ -1,15 +1,32 @@
 #include "maintenance/drained_host.hpp"
 
+#include "advice/cluster_state.hpp"
 #include "base/cluster_name.hpp"
 #include "base/refused.hpp"
 #include "base/text.hpp"
 #include "codec/member_names.hpp"
+#include "topology/container_problems.hpp"
 #include "topology/member_identity.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace patroni::maintenance {
+namespace {
+
+/// Before Patroni 1.6.1, the leader lock is unknown.
+bool has_unlisted_leader(const ClusterStatus& cluster) {
+    if (cluster.leader() != nullptr) {
+        return false;
+    }
+    if (cluster.lock_source == FactSource::none) {
+        return std::ranges::all_of(cluster.members, advice::is_responding);
+    }
+    return cluster.lock_holder &&
+           std::ranges::count(cluster.members, true, &MemberHealth::holds_lock) == 0;
+}
+
+}  // namespace
 
 DrainedHost::DrainedHost(Session& session, Drain task, std::string named)
     : task_(std::move(task)), named_(std::move(named)) {
@@ -134,9 +151,16 @@ void DrainedHost::check_name(const StatusReport& report) const {
 
 void DrainedHost::add_reported_members(const StatusReport& report) {
     check_name(report);
+    if (const auto hidden = std::ranges::find_if(report.problems, topology::hides_container);
+        hidden != report.problems.end()) {
+        partial_view_ = escape_untrusted(hidden->where + ": " + hidden->message);
+    }
     for (const auto& cluster : report.clusters) {
         if (topology::has_only_missing_containers(cluster)) {
             continue;
+        }
+        if (is_selected(cluster.scope) && has_unlisted_leader(cluster)) {
+            unlisted_leaders_.push_back(cluster.scope);
         }
         if (const MemberHealth* named = cluster.find(task_.host);
             named != nullptr && named->discovered.api) {

@@ -31,6 +31,8 @@ public:
     const std::set<std::string>& skipped_clusters() const { return skipped_; }
     /// Why the source may not show all clusters; empty: it does.
     const std::string& partial_view() const { return partial_view_; }
+    /// Clusters whose leader the source does not list, so that it can be on this host.
+    const std::vector<std::string>& unlisted_leaders() const { return unlisted_leaders_; }
     /// The names and addresses of this host.
     const std::set<std::string>& addresses() const { return addresses_; }
     /// True if Patroni manages a member elsewhere, which would notice a lost DCS.
@@ -68,6 +70,7 @@ private:
     std::vector<DrainedMember> members_;
     std::set<std::string> skipped_;
     std::string partial_view_;
+    std::vector<std::string> unlisted_leaders_;
     bool exists_ = false;
 };
 

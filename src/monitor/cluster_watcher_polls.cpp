@@ -240,6 +240,7 @@ bool ClusterWatcher::on_namesakes(const Name& name, const topology::Namesakes& c
         steady_clock::now());
     // The outage of another cluster may have set the pace. That must not delay later polls.
     cluster.budget.limit_debt();
+    cluster.live.set_outlived(choice.is_outlived());
     if (status == nullptr && !choice.refusal()) {
         return false;
     }

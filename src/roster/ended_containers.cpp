@@ -77,7 +77,7 @@ private:
     static bool has_moved(const DiscoveredMember& old, const DiscoveredMember& next) {
         const bool is_newer = !next.silent_since || (old.seen_at && !next.seen_at);
         return is_newer && !old.notes.patroni_name.empty() &&
-               !differ(old.system_identifier, next.system_identifier);
+               old.system_identifier == next.system_identifier;
     }
 
     static bool was_restarted(const DiscoveredMember& old, const DiscoveredMember& next) {
@@ -96,7 +96,7 @@ private:
         if (!old.seen_at || next.seen_at) {
             return false;
         }
-        return next.scope == old.scope && !differ(old.system_identifier, next.system_identifier) &&
+        return next.scope == old.scope && old.system_identifier == next.system_identifier &&
                !differ(old.notes.patroni_name, next.notes.patroni_name);
     }
 

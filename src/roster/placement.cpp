@@ -137,7 +137,8 @@ public:
         const std::string& name = member.notes.patroni_name;
         // The address of a silent member may be that of a sibling by now.
         const bool keeps_name = member.notes.name_source == FactSource::live || member.silent_since;
-        if (member.scope && !name.empty() && keeps_name) {
+        // Without data, it can be the first member of another cluster with the same names.
+        if (member.scope && !member.system_identifier.empty() && !name.empty() && keeps_name) {
             return find_in(by_name_, ScopeAndName(*member.scope, name), member);
         }
         const Record* found = find_in(by_api_, key_of(member.api->address), member);

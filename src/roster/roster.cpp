@@ -25,6 +25,24 @@ bool is_meant(const DiscoveredMember& member, std::string_view name, std::string
     return codec::all_names(member).has(name) || (!name.empty() && member.registrator_id == name);
 }
 
+/// `members` have one scope. Returns false if a container of each system identifier responds.
+bool forget_silent_clusters(Members& members, WallTime now) {
+    std::set<std::string> running;
+    for (const DiscoveredMember& member : members) {
+        if (topology::is_container(member) && !member.silent_since) {
+            running.insert(member.system_identifier);
+        }
+    }
+    bool has_forgotten = false;
+    for (DiscoveredMember& member : members) {
+        if (topology::is_container(member) && !running.contains(member.system_identifier)) {
+            mark_forgotten(member, now);
+            has_forgotten = true;
+        }
+    }
+    return has_forgotten;
+}
+
 Error several_are_meant(std::string_view name, const std::vector<DiscoveredMember*>& members) {
     std::vector<codec::MemberNames> choices;
     choices.reserve(members.size());
@@ -178,7 +196,10 @@ Result<bool> Roster::forget(std::string_view name, std::string_view scope, WallT
         }
     }
     if (meant.empty()) {
-        return is_already_forgotten;
+        const auto cluster = by_scope_.find(std::string(name));
+        const bool is_cluster =
+            !name.empty() && cluster != by_scope_.end() && (scope.empty() || scope == name);
+        return (is_cluster && forget_silent_clusters(cluster->second, now)) || is_already_forgotten;
     }
     if (meant.size() > 1) {
         return several_are_meant(name, meant);

@@ -26,6 +26,10 @@ bool has_running_member(const ClusterStatus& cluster) {
     });
 }
 
+bool has_no_data(const ClusterStatus& cluster) {
+    return !cluster.system_identifier;
+}
+
 bool has_no_response(const ClusterStatus& cluster) {
     return std::ranges::none_of(
         cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
@@ -47,12 +51,9 @@ bool is_stray(const ClusterStatus& cluster) {
 }
 
 std::string removal_advice(const ClusterStatus& cluster) {
-    const auto option = [](const MemberHealth& member) {
-        const auto& api = member.discovered.api;
-        return "--forget " + escape_untrusted(shell_word(api ? api->address.text() : member.name));
-    };
     return "If " + shown_word(cluster.system_identifier.value_or("it")) +
-           " was removed, run patctl status with " + joined(cluster.members, " ", option);
+           " was removed, run patctl status with --forget " +
+           escape_untrusted(shell_word(cluster.scope));
 }
 
 std::string namesake_text(const ClusterStatus* cluster) {
@@ -117,6 +118,7 @@ Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
     }
     prefer_others(selected, is_stray);
     prefer_others(selected, has_no_response);
+    prefer_others(selected, has_no_data);
     if (selected.size() > 1) {
         return several_of_one_scope(selected);
     }
@@ -143,6 +145,7 @@ std::string some_scopes(std::vector<std::string> scopes) {
 }
 
 const ClusterStatus* ClusterChoice::choose(const Namesakes& clusters) {
+    is_outlived_ = false;
     const ClusterStatus* chosen =
         identifier_.empty() ? choose_first(clusters) : choose_again(clusters);
     if (chosen == nullptr) {
@@ -159,8 +162,7 @@ const ClusterStatus* ClusterChoice::choose(const Namesakes& clusters) {
 /// After a refusal, the failure of one cluster must not decide for the other one.
 const ClusterStatus* ClusterChoice::choose_first(const Namesakes& clusters) {
     Namesakes candidates = clusters;
-    prefer_others(candidates,
-                  [](const ClusterStatus& cluster) { return !cluster.system_identifier; });
+    prefer_others(candidates, has_no_data);
     prefer_others(candidates, is_stray);
     if (!refusal_) {
         prefer_others(candidates, has_stopped);
@@ -197,6 +199,7 @@ const ClusterStatus* ClusterChoice::choose_again(const Namesakes& clusters) {
             return other;
         }
     }
+    is_outlived_ = !excluded_.empty() && (own == nullptr || has_no_response(*own));
     return own;
 }
 
@@ -218,8 +221,9 @@ void ClusterChoice::note_members(const ClusterStatus& chosen, const Namesakes& c
     std::set<std::string> members;
     for (const ClusterStatus* cluster : clusters) {
         for (const MemberHealth& member : cluster->members) {
-            // An address without a response or a name is in the cluster only by a guess.
-            const bool is_placed = member.observed_at || !member.patroni_name.empty();
+            // An address without an identifier is in the cluster only by a guess.
+            const bool is_placed = !is_found_by_address(member.discovered) ||
+                                   !member.discovered.system_identifier.empty();
             if (is_own(member) || (cluster == &chosen && chosen.system_identifier && is_placed)) {
                 members.insert(member_key(member));
             }

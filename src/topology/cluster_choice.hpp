@@ -43,6 +43,8 @@ public:
     const std::optional<Error>& refusal() const noexcept { return refusal_; }
     /// The text of `refusal`, or the `namesake_warning` of the first choice. Usually empty.
     const std::string& remark() const noexcept { return refusal_ ? refusal_->message : warning_; }
+    /// True if no member of the chosen cluster responds, and another one has had its scope.
+    bool is_outlived() const noexcept { return is_outlived_; }
     /// True if the cluster with this identifier can never be chosen.
     bool is_excluded(const std::string& system_identifier) const {
         return excluded_.contains(system_identifier);
@@ -58,6 +60,7 @@ private:
     std::string identifier_;
     std::optional<Error> refusal_;
     std::string warning_;
+    bool is_outlived_ = false;
     std::set<std::string> members_;   ///< The keys of its own members.
     std::set<std::string> excluded_;  ///< System identifiers.
 };

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 namespace patroni::topology {
 namespace {
@@ -54,6 +55,16 @@ bool is_key_wrong(const Discovery& discovery, const std::string& scope,
            });
 }
 
+/// True for a container with the member name of one of the others. It may be creating a second
+/// cluster of this scope.
+bool has_namesake(const Discovery& discovery, std::size_t index, const Indices& others) {
+    const std::string& name = discovery.members[index].notes.patroni_name;
+    return is_container(discovery.members[index]) && !name.empty() &&
+           std::ranges::any_of(others, [&](std::size_t other) {
+               return discovery.members[other].notes.patroni_name == name;
+           });
+}
+
 void group_scope(const Discovery& discovery, const std::string& scope, const Indices& indices,
                  const std::vector<Identity>& identities, std::vector<Group>& groups) {
     std::map<std::string, Indices> by_identifier;
@@ -70,8 +81,9 @@ void group_scope(const Discovery& discovery, const std::string& scope, const Ind
     if (by_identifier.size() == 1 || (!by_identifier.empty() && initialized)) {
         auto& owner =
             by_identifier.size() == 1 ? by_identifier.begin()->second : by_identifier[*initialized];
-        owner.insert(owner.end(), unidentified.begin(), unidentified.end());
-        unidentified.clear();
+        for (const std::size_t index : std::exchange(unidentified, {})) {
+            (has_namesake(discovery, index, owner) ? unidentified : owner).push_back(index);
+        }
     }
     const auto is_missing = [&](std::size_t index) {
         const DiscoveredMember& member = discovery.members[index];

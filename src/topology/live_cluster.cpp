@@ -458,6 +458,11 @@ Topology LiveCluster::build() const {
     topology.split = route.split;
     topology.writable = route.writable;
     topology.why_not_writable = route.why_not_writable;
+    if (is_outlived_ && !route.writable) {
+        topology.why_not_writable =
+            "no member responds, and the other cluster of this name has another system identifier. "
+            "If it has replaced this one, restart this program";
+    }
     topology.scheduled_switchover = scheduled_switchover_;
     topology.members = members_;
     add_unlisted_members(topology);

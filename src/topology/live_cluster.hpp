@@ -40,6 +40,8 @@ public:
     using Addresses = std::map<std::string, HostPort>;  ///< Of PostgreSQL, by member name.
     /// From an earlier run, for a primary whose member key has already expired.
     void set_known_addresses(Addresses addresses) { known_addresses_ = std::move(addresses); }
+    /// See `ClusterChoice::is_outlived`. It only explains why no member is writable.
+    void set_outlived(bool is_outlived) { is_outlived_ = is_outlived; }
     void set_clock(WallTime clock, Time now);
     void set_source(RouteRules::Source source, Time now);
     /// The DCS has new data; nullptr: it has no key of this cluster.
@@ -104,6 +106,7 @@ private:
     RouteRules::Source source_ = RouteRules::Source::store;
     std::string system_identifier_;
     bool exists_ = false;
+    bool is_outlived_ = false;
     bool is_standby_cluster_ = false;
     bool is_paused_ = false;
     std::optional<ScheduledSwitchover> scheduled_switchover_;

@@ -6,6 +6,7 @@
 #include "patctl/source/source.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace patctl {
 namespace {
@@ -25,6 +26,27 @@ int exit_code(const patroni::Discovery& discovery) {
                : exit_partly;
 }
 
+/// Only the containers themselves know their cluster. Sets the scope of each.
+void keep_placed_containers(patroni::Discovery& discovery, const patroni::StatusReport& report) {
+    std::map<std::optional<patroni::Origin>, std::string> scopes;
+    for (const patroni::ClusterStatus& cluster : report.clusters) {
+        for (const patroni::MemberHealth& member : cluster.members) {
+            scopes.emplace(member.discovered.api, cluster.scope);
+        }
+    }
+    std::erase_if(discovery.members,
+                  [&](const auto& member) { return !scopes.contains(member.api); });
+    for (patroni::DiscoveredMember& member : discovery.members) {
+        if (const std::string& scope = scopes.at(member.api); !scope.empty()) {
+            member.scope = scope;
+        }
+    }
+    discovery.problems = report.problems;
+    std::erase_if(discovery.problems, [](const patroni::Problem& problem) {
+        return problem.kind == patroni::problem_kind::two_system_identifiers;
+    });
+}
+
 }  // namespace
 
 int run_discover(const Options& options, Terminal& terminal) {
@@ -35,8 +57,12 @@ int run_discover(const Options& options, Terminal& terminal) {
     const auto format = options.format_for(terminal.out_is_terminal);
     const std::string kind(to_string(source->seeds.kind));
     try {
-        patroni::Client client(std::move(source->seeds), std::move(source->client));
+        patroni::Client client(source->seeds, std::move(source->client));
         auto discovery = client.discover(options.timeout);
+        if (source->seeds.kind == patroni::Seeds::Kind::registrator &&
+            (options.scope || !source->seeds.system_identifier.empty())) {
+            keep_placed_containers(discovery, client.status(options.timeout));
+        }
         // A source that is no DCS can list several clusters.
         std::erase_if(discovery.members, [&](const patroni::DiscoveredMember& member) {
             return !is_wanted(member.scope.value_or(""), options);

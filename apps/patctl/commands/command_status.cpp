@@ -184,8 +184,9 @@ void forget_names(const Options& options, ResolvedSource& source, Terminal& term
             }
         }
         if (!is_known) {
-            terminal.err("patctl: no partner and no missing member is named " + render::safe(name) +
-                         "\n");
+            terminal.err(
+                "patctl: nothing was forgotten: no partner and no missing member is named " +
+                render::safe(name) + "\n");
         }
     }
     source.client.known = client.known();

@@ -5,6 +5,7 @@
 #include "codec/gone_members.hpp"
 #include "patctl/render/words.hpp"
 
+#include <algorithm>
 #include <vector>
 
 namespace patctl::render {
@@ -35,9 +36,24 @@ bool may_be_removed(const MemberHealth& member) {
     return !member.discovered.alias.empty() && member.role_source == patroni::FactSource::none;
 }
 
+bool has_only_removed_containers(const ClusterStatus& cluster) {
+    return !cluster.scope.empty() && !cluster.members.empty() &&
+           std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
+               return !member.discovered.alias.empty() && may_be_removed(member);
+           });
+}
+
 /// For members and partners that are listed only because this host has seen them before. It is no
 /// next step, because it would hide a failure.
-std::string removal_hints(const ClusterStatus& cluster, const StatusStyle& style) {
+std::string removal_hints(const ClusterStatus& cluster, bool is_only, const StatusStyle& style) {
+    if (has_only_removed_containers(cluster)) {
+        return "Only if you have removed the cluster " + safe(cluster.scope) +
+               " that does not respond: patctl status" + safe(style.source) + " --forget " +
+               patroni::shell_word(cluster.scope) + "\n";
+    }
+    if (!is_only) {
+        return {};
+    }
     std::string hints;
     for (const MemberHealth& gone : cluster.members) {
         if (may_be_removed(gone)) {
@@ -88,7 +104,7 @@ std::string next_steps(const ClusterStatus& worst, bool is_only, const StatusSty
         const bool is_list = style.source.starts_with(" --members ");
         steps.push_back((is_list ? "patctl doctor" : "patctl discover") + named_source(style));
     }
-    std::string hints = is_only ? removal_hints(worst, style) : "";
+    std::string hints = removal_hints(worst, is_only, style);
     if (steps.empty()) {
         return hints;
     }

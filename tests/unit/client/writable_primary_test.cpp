@@ -179,7 +179,7 @@ TEST(WritablePrimary, SeveralClustersNeedAScope) {
     Client client{listed(sim, {"batman/pg1", "batman/pg2", "robin/pg1", "robin/pg2"})};
     const auto error = failure_of([&] { client.writable_primary(); });
     EXPECT_EQ(error.kind, ErrorKind::config);
-    EXPECT_THAT(error.message, HasSubstr("(\"batman\", \"robin\")"));
+    EXPECT_THAT(error.message, HasSubstr("\"batman\", \"robin\""));
     EXPECT_EQ(client.writable_primary(seconds(5), "robin").api->address, sim.api("robin/pg1"));
     EXPECT_EQ(failure_of([&] { client.writable_primary(seconds(2), "joker"); }).kind,
               ErrorKind::not_found);

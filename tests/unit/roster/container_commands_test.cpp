@@ -45,6 +45,8 @@ TEST_F(ContainerCommands, AcceptEachUniqueNameAndTheAddress) {
 }
 
 TEST_F(ContainerCommands, StayInTheNamedCluster) {
+    EXPECT_THAT(run({"discover", "b"}).out,
+                AllOf(HasSubstr("patroni@b1"), Not(HasSubstr("patroni@a1"))));
     EXPECT_THAT(run({"api", "GET", "/cluster"}).err, HasSubstr("several clusters"));
     EXPECT_THAT(run({"api", "GET", "/cluster", "b"}).out, HasSubstr("b1"));
     EXPECT_THAT(run({"doctor", "b"}).out,
@@ -71,7 +73,7 @@ TEST_F(ContainerCommands, DoNotTakeTheTwinOfAStoppedClusterSilently) {
         sim_.kill(member);
     }
     unlist("a1");
-    const auto names_forget = HasSubstr("--forget " + sim_.api("a2").text());
+    const auto names_forget = HasSubstr("--forget a");
     const Printed refused = run({"reinit", "a", "a2", "--dry-run", "-fjson"});
     EXPECT_EQ(refused.code, 1);
     EXPECT_THAT(refused.out, names_forget);
@@ -79,6 +81,26 @@ TEST_F(ContainerCommands, DoNotTakeTheTwinOfAStoppedClusterSilently) {
     const Printed dsn = run({"dsn", "a"});
     EXPECT_EQ(dsn.code, 0);
     EXPECT_THAT(dsn.err, names_forget);
+}
+
+TEST_F(ContainerCommands, ForgetARemovedClusterByItsName) {
+    add_twin();
+    ASSERT_EQ(run({"status"}).code, 0);
+    EXPECT_THAT(run({"status", "--forget", "a"}).err, HasSubstr("nothing was forgotten"));
+    twin_.kill("a1");
+    twin_.kill("a2");
+    EXPECT_THAT(run({"status", "-fpretty"}).out, HasSubstr("--forget a\n"));
+    const Printed printed = run({"status", "--forget", "a", "--check"});
+    EXPECT_EQ(printed.code, 0);
+    EXPECT_THAT(printed.out, HasSubstr("patroni@a1"));
+}
+
+TEST_F(ContainerCommands, DrainNoHostWhileALeaderIsNotListed) {
+    unlist("b1");
+    const Printed printed = run({"drain", "a3", "--dry-run", "-fpretty"});
+    EXPECT_EQ(printed.code, 1);
+    EXPECT_THAT(printed.out + printed.err, HasSubstr("the leader of \"b\""));
+    EXPECT_EQ(run({"drain", "a3", "--dry-run", "--anyway"}).code, 0);
 }
 
 TEST_F(ContainerCommands, AreIncompleteUntilAnUnplacedContainerIsForgotten) {

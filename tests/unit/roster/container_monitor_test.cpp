@@ -53,6 +53,23 @@ TEST_F(MonitorOfContainers, SkipsTheKnownContainersOfOtherClusters) {
     EXPECT_EQ(sim_.traffic("b1").requests, requests);
 }
 
+TEST_F(MonitorOfContainers, SaysWhyItDoesNotFollowANewClusterOfItsName) {
+    Monitor monitor(seeds("a"));
+    monitor.select({}, k_limit);
+    add_twin();
+    for (const char* member : {"a1", "a2", "a3"}) {
+        sim_.kill(member);
+    }
+    monitor.start_select({.tags = {{"never", "set"}}}, k_limit, [](const Result<Selection>&) {});
+    twin_.run_real_time();
+    EXPECT_TRUE(twin_.wait_until(
+        [&] {
+            return monitor.topology()->why_not_writable.find("restart this program") !=
+                   std::string::npos;
+        },
+        k_limit));
+}
+
 TEST_F(MonitorOfContainers, WithoutAScopeChoosesNoneOfSeveral) {
     EXPECT_THAT([&] { Monitor(seeds()).select({}, k_limit); },
                 ::testing::ThrowsMessage<Failure>(::testing::HasSubstr("several clusters")));
@@ -66,6 +83,7 @@ ClusterStatus running_cluster(const std::string& identifier, const std::vector<s
     for (const std::string& key : keys) {
         MemberHealth& member = cluster.members.emplace_back();
         member.name = member.discovered.notes.key = key;
+        member.discovered.system_identifier = identifier;
         member.state = "running";
         member.observed_at = WallTime();
     }

@@ -1,6 +1,7 @@
 #include "base/wall_now.hpp"
 #include "discovery/registrator.hpp"
 #include "roster/placement.hpp"
+#include "topology/cluster_choice.hpp"
 #include "unit/roster/directory_fixture.hpp"
 
 namespace patroni::testing {
@@ -101,6 +102,23 @@ TEST_F(RememberedMembers, ThatWereForgottenTooEarlyAreFoundWithoutTheDcs) {
     sim_.promote("a3");
     sim_.fault_etcd(Fault::reset_after_request());
     EXPECT_EQ(client.status(k_limit).clusters.at(0).primary, "a3");
+}
+
+TEST_F(RememberedMembers, AreNotMistakenForANamesakeWithoutData) {
+    Client client(seeds());
+    const std::string key = client.status(k_limit).clusters.at(0).leader()->discovered.notes.key;
+    twin_.add_cluster({.scope = "a", .members = {"first"}, .system_identifier = "9"});
+    twin_.add_member("a1");
+    put("twin:patroni", twin_, "a1");
+    const auto own = [&] {
+        return topology::select_cluster(client.status(k_limit).clusters, "a").value();
+    };
+    EXPECT_EQ(own().lock_holder, "patroni@a1");
+    sim_.kill("a1");
+    unlist("a1");
+    const DiscoveredMember ended = own().members.at(0).discovered;
+    EXPECT_EQ(ended.notes.key, key);
+    EXPECT_EQ(ended.api.value().address, sim_.api("a1"));
 }
 
 TEST(ReusedPort, BelongsToTheContainerThatHasRespondedLast) {
