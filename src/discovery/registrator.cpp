@@ -1,5 +1,6 @@
 #include "discovery/registrator.hpp"
 
+#include "base/by_address.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "codec/registrator_id.hpp"
@@ -12,7 +13,6 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
-#include <map>
 #include <unordered_map>
 
 namespace patroni::discovery {
@@ -87,7 +87,7 @@ std::vector<const Port*> newest_ports(std::string_view directory, const std::vec
                                 ", so members are missing or unreachable. Start registrator with "
                                 "-ip and the address of its host"});
     }
-    std::map<HostPort, const Port*> newest;
+    ByAddress<const Port*> newest;
     for (const Port& port : ports) {
         const Port*& kept = newest[port.address];
         if (kept == nullptr || port.entry->revision > kept->entry->revision) {

@@ -1,5 +1,6 @@
 #include "roster/merge.hpp"
 
+#include "base/by_address.hpp"
 #include "base/sort_by.hpp"
 #include "codec/gone_members.hpp"
 #include "topology/member_identity.hpp"
@@ -104,7 +105,7 @@ private:
     std::unordered_map<std::string_view, std::size_t> by_key_;
     std::unordered_multimap<std::string_view, std::size_t> by_id_;
     std::map<NameAndScope, std::size_t> by_name_;
-    std::map<HostPort, std::size_t> by_api_;
+    ByAddress<std::size_t> by_api_;
 };
 
 WallTime last_sighting(const DiscoveredMember& member) {

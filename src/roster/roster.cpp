@@ -77,9 +77,18 @@ void Roster::set(Discovery known) {
     facts_.promotions_due = std::move(known.promotions_due);
 }
 
+std::size_t Roster::size() const {
+    std::size_t count = 0;
+    for (const auto& [scope, members] : by_scope_) {
+        count += members.size();
+    }
+    return count;
+}
+
 Discovery Roster::known() const {
     const std::lock_guard lock(mutex_);
     Discovery known = facts_;
+    known.members.reserve(size());
     for (const auto& [scope, members] : by_scope_) {
         known.members.insert(known.members.end(), members.begin(), members.end());
     }
@@ -118,6 +127,7 @@ Value Roster::config_of(const std::string& scope) const {
 void Roster::remember(Discovery found) {
     const std::lock_guard lock(mutex_);
     Discovery before = std::exchange(facts_, {});
+    before.members.reserve(size());
     for (auto& [scope, members] : std::exchange(by_scope_, {})) {
         std::ranges::move(members, std::back_inserter(before.members));
     }

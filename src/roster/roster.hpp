@@ -47,6 +47,7 @@ public:
 
 private:
     void set(Discovery known);
+    std::size_t size() const;
     DiscoveredMember& entry_of(const std::string& name, const std::string& scope, WallTime now);
 
     mutable std::mutex mutex_;

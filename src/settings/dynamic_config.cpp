@@ -94,11 +94,12 @@ constexpr std::array<std::string_view, 4> k_sections = {
     "standby_cluster", "postgresql", "postgresql.parameters", "postgresql.recovery_conf"};
 
 const Value* find_below(const Value& config, std::string_view name) {
-    const Value* value = &config;
-    for (const std::string_view part : split(name, '.')) {
-        value = value != nullptr ? value->find(part) : nullptr;
+    const std::size_t dot = name.find('.');
+    const Value* value = config.find(name.substr(0, dot));
+    if (value == nullptr || dot == std::string_view::npos) {
+        return value;
     }
-    return value;
+    return find_below(*value, name.substr(dot + 1));
 }
 
 }  // namespace

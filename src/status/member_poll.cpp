@@ -369,6 +369,9 @@ void MemberPoll::end(std::optional<Error> error) {
         if (request_.store != nullptr) {
             discovery_.store = request_.store->known();
         }
+        if (!is_cancelled_) {
+            operations_.clear();  // Each handle keeps the memory of its finished request.
+        }
         done(std::move(error));
     }
 }

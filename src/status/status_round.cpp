@@ -387,6 +387,7 @@ Result<StatusReport> StatusRound::make_report() {
     if (seeds_.kind == Seeds::Kind::api) {
         remember_list();
     }
+    queries_.clear();  // Each handle keeps the memory of its finished query.
     update_roster();
     StatusReport report =
         topology::assemble_report(members_.discovery(), members_.observations(), overviews_,

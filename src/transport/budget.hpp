@@ -1,17 +1,18 @@
 #pragma once
 
+#include "base/by_address.hpp"
+
 #include <patroni/error.hpp>
 #include <patroni/url.hpp>
 
 #include <chrono>
 #include <cstddef>
-#include <map>
 #include <optional>
 
 namespace patroni::transport {
 
 using SteadyTime = std::chrono::steady_clock::time_point;
-using RequestCounts = std::map<HostPort, std::size_t>;
+using RequestCounts = ByAddress<std::size_t>;
 
 /// Limits one operation of a user, however many requests it takes: time, received bytes and stored
 /// entries. With a limit for each response alone, a server could send pages until the memory is

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/by_address.hpp"
 #include "base/logging.hpp"
 #include "transport/http_call.hpp"
 #include "transport/http_client.hpp"
@@ -69,7 +70,7 @@ private:
     boost::asio::io_context& context_;
     HttpClient::Options options_;
     std::shared_ptr<SharedParts> shared_;
-    std::map<HostPort, Host> hosts_;
+    ByAddress<Host> hosts_;
     std::deque<HostPort> ready_;  ///< Hosts with waiting calls and none active.
     std::size_t active_ = 0;
     std::uint64_t last_number_ = 0;

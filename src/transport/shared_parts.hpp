@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/by_address.hpp"
 #include "transport/resolver.hpp"
 #include "transport/tls_context_cache.hpp"
 #include "transport/unanswered_calls.hpp"
@@ -9,7 +10,6 @@
 #include <boost/asio/io_context.hpp>
 
 #include <list>
-#include <map>
 #include <memory>
 #include <span>
 #include <vector>
@@ -54,7 +54,7 @@ private:
     };
 
     boost::asio::io_context& context_;
-    std::map<HostPort, Queue> queues_;  ///< Only hosts in use.
+    ByAddress<Queue> queues_;  ///< Only hosts in use.
     std::shared_ptr<Resolver> resolver_;
     TlsContextCache tls_contexts_;
     UnansweredCalls unanswered_;
