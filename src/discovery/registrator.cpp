@@ -101,7 +101,7 @@ std::vector<const Port*> newest_ports(std::string_view directory, const std::vec
             kept.push_back(&port);
         } else if (port.address.host != local) {
             std::string message = "the newer key " + newer->entry->key + " has the same address " +
-                                  port.address.text();
+                                  port.address.text() + ". Delete the older key";
             if (port.is_on_other_host(*newer)) {
                 message += ", or start registrator with -ip if these are two running containers";
             }
