@@ -214,7 +214,6 @@ private:
     /// Without a DCS, a choice outlives its cluster, so that no other one takes its place.
     std::map<Name, topology::ClusterChoice> choices_;
     std::set<std::string> unlisted_members_;  ///< Of the requested cluster, in the last poll.
-    bool has_queried_all_ = false;            ///< Every container, even those of other clusters.
     std::size_t probed_clusters_ = 0;
     bool is_complete_ = false;    ///< The initial state of all clusters is known.
     std::string missing_reason_;  ///< Why the requested cluster is missing.

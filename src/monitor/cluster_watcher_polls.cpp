@@ -20,11 +20,6 @@ constexpr milliseconds k_min_poll_interval{500};
 /// With more clusters than this, only their primaries are probed while the DCS does not respond.
 constexpr std::size_t k_max_polled_clusters = 20;
 
-bool is_unreachable(const ClusterStatus& cluster) {
-    return std::ranges::none_of(
-        cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
-}
-
 bool has_leader(const StatusReport& report, const std::string& scope) {
     return std::ranges::any_of(report.clusters, [&](const ClusterStatus& cluster) {
         return cluster.scope == scope && cluster.leader() != nullptr;
@@ -177,10 +172,10 @@ void ClusterWatcher::on_report(const StatusReport& report, Time started_at) {
     source_problem_ = !store_ && report.is_remembered
                           ? report.problems.front().where + ": " + report.problems.front().message
                           : "";
-    is_complete_ = has_polled_ = true;
     // What an earlier run knew of the other containers can be out of date.
-    has_queried_all_ = has_queried_all_ || poll_memory_->poll.queries_all;
-    poll_memory_->poll.queries_all = !has_queried_all_ && !has_leader(report, seeds_.scope);
+    const bool relies_on_earlier_run = !has_polled_ && !poll_memory_->poll.queries_all;
+    poll_memory_->poll.queries_all = relies_on_earlier_run && !has_leader(report, seeds_.scope);
+    is_complete_ = has_polled_ = true;
     poll_memory_->poll.outlasts_directory = true;
     if (seeds_.scope.empty() && !seeds_.system_identifier.empty()) {
         seeds_.scope = only_scope_with(seeds_.system_identifier, report);
@@ -190,7 +185,7 @@ void ClusterWatcher::on_report(const StatusReport& report, Time started_at) {
     for (const ClusterStatus& status : report.clusters) {
         const Name name = name_of(status.scope);
         // An unreachable member cannot be assigned to a cluster.
-        if (name.first.empty() && !clusters_.contains(name) && is_unreachable(status)) {
+        if (name.first.empty() && !clusters_.contains(name) && topology::has_no_response(status)) {
             unreachable = status.members.empty() ? std::nullopt : status.members.front().error;
         } else if (is_followed(status)) {
             by_name[name].push_back(&status);

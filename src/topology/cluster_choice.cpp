@@ -30,11 +30,6 @@ bool has_no_data(const ClusterStatus& cluster) {
     return !cluster.system_identifier;
 }
 
-bool has_no_response(const ClusterStatus& cluster) {
-    return std::ranges::none_of(
-        cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
-}
-
 /// A listed container that is only slow or unreachable may be running.
 bool has_stopped(const ClusterStatus& cluster) {
     return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
@@ -93,6 +88,11 @@ void prefer_others(Namesakes& clusters, bool (*has_property)(const ClusterStatus
 }
 
 }  // namespace
+
+bool has_no_response(const ClusterStatus& cluster) {
+    return std::ranges::none_of(
+        cluster.members, [](const MemberHealth& member) { return member.observed_at.has_value(); });
+}
 
 Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
                                      const std::string& name) {

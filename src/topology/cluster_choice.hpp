@@ -14,6 +14,8 @@ namespace patroni::topology {
 /// The clusters of one report that have the same scope.
 using Namesakes = std::vector<const ClusterStatus*>;
 
+bool has_no_response(const ClusterStatus& cluster);
+
 /// Returns the cluster that a user has named; see `selects_cluster`. The Error is `not_found`
 /// without such a cluster, and `config` with several.
 Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,

@@ -49,7 +49,11 @@ TEST_F(MonitorOfContainers, SkipsTheKnownContainersOfOtherClusters) {
     Client earlier(seeds());
     earlier.status(k_limit);
     const std::size_t requests = sim_.traffic("b1").requests;
-    Monitor(seeds("a"), {.known = earlier.known()}).select({}, k_limit);
+    Monitor monitor(seeds("a"), {.known = earlier.known()});
+    monitor.select({}, k_limit);
+    sim_.kill("a1");
+    await_poll(monitor);
+    await_poll(monitor);
     EXPECT_EQ(sim_.traffic("b1").requests, requests);
 }
 
