@@ -120,9 +120,9 @@ public:
     /// Adds what another Client or a Monitor of the same source knows. The newer facts are kept.
     void remember(Discovery known);
     /// Stops reporting a member that was removed for good, until it responds again. `member` is any
-    /// of its names, or `host:port` of its REST API. An empty `scope` means any cluster. Returns
-    /// false unless the last `status` had such a member without a response. Throws Failure (config)
-    /// if it had several.
+    /// of its names, `host:port` of its REST API, or the name of a cluster that was removed as a
+    /// whole. An empty `scope` means any cluster. Returns false unless the last `status` had such
+    /// a member without a response. Throws Failure (config) if it had several.
     bool forget(std::string_view member, std::string_view scope = {});
 
     /// Waits for a primary in the cluster `scope`. Empty: `Seeds::scope`, or the only cluster. Each
