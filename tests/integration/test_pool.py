@@ -148,9 +148,21 @@ class Drivers(PoolTestCase):
         self.each(INSTALLED, lambda tour: self.assert_has(tour("settings"), port=self.cluster.primary().postgres_port),
                   environment={"PGHOSTADDR": "127.0.0.9", "PGPORT": "1"})
 
+    def test_a_host_in_the_options_is_ignored(self):
+        services = self.workspace.write("old-services", "[old]\nhost=127.0.0.9\nhostaddr=127.0.0.9\nport=1\n")
+        for login in (LOGIN + " host=127.0.0.9", LOGIN + " hostaddr=127.0.0.9 port=1", LOGIN + " service=old",
+                      "postgresql://app:app-pass@127.0.0.9:1/postgres", "postgresql://app:app-pass@127.0.0.8,127.0.0.9/postgres"):
+            self.each(INSTALLED, lambda tour: self.assert_has(tour("settings"), host="127.0.0.1", port=self.cluster.primary().postgres_port),
+                      login=login, environment={"PGSERVICEFILE": str(services)})
+
 
 class OwnWrites(PoolTestCase):
     SIZE = 3
+
+    def test_a_port_without_a_host_is_used(self):
+        port = self.cluster.replicas()[0].postgres_port
+        for login in (f"{LOGIN} port={port}", f"postgresql://app:app-pass@:{port}/postgres"):
+            self.each(INSTALLED, lambda tour: self.assert_has(tour("settings"), port=port), login=login)
 
     def read_from_replica(self, tour, position, n):
         """Reads until a replica responds. Each read must see the row."""

@@ -56,7 +56,18 @@ inline std::string setting(std::string_view name, std::string_view value) {
     return text + "' ";
 }
 
-/// Converts keywords or a URI to keywords.
+inline bool has_host(const PQconninfoOption* settings) {
+    for (const PQconninfoOption* one = settings; one->keyword != nullptr; ++one) {
+        const std::string_view name = one->keyword;
+        if ((name == "host" || name == "hostaddr") && one->val != nullptr && *one->val != '\0') {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Converts keywords or a URI to keywords. Leaves out a port that belongs to a host. A port by
+/// itself applies to every member, as that of a PgBouncer does.
 inline std::string as_keywords(const std::string& options) {
     // libpq's message can contain the password.
     const Settings parsed(PQconninfoParse(options.c_str(), nullptr), &PQconninfoFree);
@@ -65,9 +76,10 @@ inline std::string as_keywords(const std::string& options) {
                             .message = "libpq rejects the options of the driver. Use its keywords "
                                        "(dbname=app user=app) or a URI (postgresql://app@/app)"});
     }
+    const bool keeps_port = !has_host(parsed.get());
     std::string text;
     for (const PQconninfoOption* one = parsed.get(); one->keyword != nullptr; ++one) {
-        if (one->val != nullptr) {
+        if (one->val != nullptr && (keeps_port || std::string_view(one->keyword) != "port")) {
             text += setting(one->keyword, one->val);
         }
     }
@@ -100,12 +112,12 @@ inline std::string missing_limits(const std::string& keywords) {
     return text;
 }
 
-/// libpq uses the last value of a keyword, so `options` take precedence. The empty `hostaddr`
-/// overrides that of the environment or a service file, which would replace the host unnoticed.
+/// libpq uses the last value of a keyword, so the host of `server` always wins. The empty
+/// `hostaddr` also overrides that of the environment or a service file.
 inline std::string connection_text(const HostPort& server, const std::string& options) {
-    const std::string keywords = setting("host", server.host) +
-                                 setting("port", std::to_string(server.port)) +
-                                 setting("hostaddr", "") + as_keywords(options);
+    const std::string keywords = setting("port", std::to_string(server.port)) +
+                                 as_keywords(options) + setting("host", server.host) +
+                                 setting("hostaddr", "");
     return missing_limits(keywords) + keywords;
 }
 
