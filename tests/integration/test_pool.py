@@ -78,6 +78,12 @@ class Drivers(PoolTestCase):
                 self.assertEqual(self.rows(), ["1", "2"])
         self.each(INSTALLED + COPIED, check)
 
+    def test_a_lease_that_returns_in_pipeline_mode(self):
+        def check(tour):
+            self.assert_has(tour("pipeline"), result="ok")
+            self.assert_has(tour("transaction", "SELECT 1"), result="ok", runs=1)
+        self.each(INSTALLED, check)
+
     def test_errors_of_statements_leave_the_pool_alone(self):
         def check(tour):
             tour("fill")

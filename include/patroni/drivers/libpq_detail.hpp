@@ -162,10 +162,19 @@ inline std::string server_of(const PGconn* connection) {
     return std::string(PQhost(connection)) + ":" + PQport(connection);
 }
 
+inline bool is_in_pipeline_mode([[maybe_unused]] const PGconn* connection) {
+#ifdef LIBPQ_HAS_PIPELINING
+    return PQpipelineStatus(connection) != PQ_PIPELINE_OFF;
+#else
+    return false;
+#endif
+}
+
 inline PoolSessionState state(const PGconn* connection) {
     switch (PQtransactionStatus(connection)) {
         case PQTRANS_IDLE:
-            return PoolSessionState::idle;
+            return is_in_pipeline_mode(connection) ? PoolSessionState::busy
+                                                   : PoolSessionState::idle;
         case PQTRANS_UNKNOWN:
             return PoolSessionState::closed;
         default:

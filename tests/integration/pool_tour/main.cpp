@@ -147,17 +147,21 @@ private:
             const std::string value = Driver::query_value(*lease, rest_of(words).c_str());
             std::cout << "server=" << lease.endpoint() << "\tvalue=" << value << '\t';
         } else if (command == "settings") {
-            print_settings(*writes_.acquire());
+            print_settings(handle_of(*writes_.acquire()));
+        } else if (command == "pipeline") {
+            PQenterPipelineMode(handle_of(*writes_.acquire()));
         }
     }
 
-    static void print_settings(typename Driver::Connection& connection) {
-        PGconn* handle = nullptr;
+    static PGconn* handle_of(typename Driver::Connection& connection) {
         if constexpr (std::is_same_v<Driver, patroni::Libpqxx>) {
-            handle = patroni::libpq_detail::handle_of(connection);
+            return patroni::libpq_detail::handle_of(connection);
         } else {
-            handle = connection.get();
+            return connection.get();
         }
+    }
+
+    static void print_settings(PGconn* handle) {
         const patroni::libpq_detail::Settings settings(PQconninfo(handle), &PQconninfoFree);
         for (const PQconninfoOption* one = settings.get(); one->keyword != nullptr; ++one) {
             std::cout << one->keyword << '=' << (one->val != nullptr ? one->val : "") << '\t';
