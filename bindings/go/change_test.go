@@ -126,6 +126,20 @@ func TestRejectedChangeIsAnError(t *testing.T) {
 	expect(ErrRejected, "conflict")(plan.Apply(ctx))
 }
 
+func TestDoubtfulPlanHasARefusal(t *testing.T) {
+	s := startSimulator(t)
+	w := s.watch()
+	ctx := within(t, time.Minute)
+	if plan, err := w.Plan(ctx, Switchover{Candidate: "nosuch"}); err != nil || plan.Refusal == "" || plan.IsDoubtful {
+		t.Error(plan, err)
+	}
+	s.do("run 0.01") // The key of the member must not expire.
+	s.do("kill pg2")
+	if plan, err := w.Plan(ctx, Restart{}); err != nil || plan.Refusal == "" || !plan.IsDoubtful {
+		t.Error(plan, err)
+	}
+}
+
 func TestDurationsKeepTheirUnit(t *testing.T) {
 	command, err := EditConfig{
 		Settings:   map[string]any{"ttl": 40 * time.Second, "postgresql": map[string]any{"parameters": map[string]time.Duration{"lock_timeout": time.Minute}}},

@@ -3,6 +3,7 @@ package patroni
 import (
 	"context"
 	"slices"
+	"strings"
 )
 
 // Step is a change to one cluster.
@@ -34,8 +35,8 @@ type Result struct {
 // Plan is a change that has not been carried out.
 type Plan struct {
 	Steps   []Step
-	Refusal string // Why the change is impossible, or empty.
-	// The change is possible, but may fail or do harm: read the warnings. patctl --dry-run fails then.
+	Refusal string // Why the change is impossible or doubtful, or empty.
+	// Despite the Refusal, Apply can make the change, but it may fail or do harm: read the warnings.
 	IsDoubtful bool
 
 	watcher *Watcher
@@ -90,9 +91,20 @@ func (w *Watcher) prepare(ctx context.Context, change request) (*Plan, error) {
 				plan.Refusal = step.Error.Message
 			}
 		}
-		plan.IsDoubtful = plan.Refusal == ""
+		if plan.Refusal == "" {
+			plan.Refusal, plan.IsDoubtful = doubtsOf(outcome), true
+		}
 	}
 	return plan, nil
+}
+
+func doubtsOf(plan *Outcome) string {
+	doubts := []string{"the change may fail or do harm"}
+	for _, step := range plan.Steps {
+		doubts = append(doubts, step.Notices...)
+		doubts = append(doubts, step.Warnings...)
+	}
+	return strings.Join(doubts, "; ")
 }
 
 // conditionsOf returns the options with which patctl refuses every other plan.

@@ -28,6 +28,9 @@ func printPlan(ctx context.Context, source string, command []string) error {
 	if err != nil {
 		return err
 	}
+	if plan.IsDoubtful { // The other entries have only warnings for such a plan.
+		plan.Refusal = ""
+	}
 	var warnings, notes []string
 	for _, step := range plan.Steps {
 		warnings = append(append(warnings, step.Notices...), step.Warnings...)
