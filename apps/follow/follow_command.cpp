@@ -72,7 +72,9 @@ patroni::Result<void> check_options(const Options& options) {
 /// stops its changes and withdraws their announcements.
 bool serve_standard_input(Followed& followed, const patroni::Descriptor& input,
                           const Options& options, Terminal& terminal) {
-    followed.change_context = {terminal.environment, options.credentials};
+    followed.change_context = {.environment = terminal.environment,
+                               .credentials = options.credentials,
+                               .is_for_program = true};
     followed.change_arguments = options.source_words;
     if (options.url) {
         followed.change_arguments->push_back(*options.url);

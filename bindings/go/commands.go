@@ -111,7 +111,7 @@ func (c Drain) command() (arguments, error) {
 type Reinit struct {
 	Member     string // Required.
 	FromLeader bool   // Needs Patroni 4.1.
-	Anyway     bool
+	Anyway     bool   // Even if the member is busy, or may have commits that the leader lacks.
 }
 
 func (c Reinit) command() (arguments, error) {
@@ -134,9 +134,13 @@ type Pause struct{}
 func (Pause) command() (arguments, error) { return arguments{"pause"}, nil }
 
 // Resume is the Change of Watcher.Resume.
-type Resume struct{}
+type Resume struct {
+	Anyway bool // Even if a second primary loses its writes. Pass such a change to Watcher.Plan.
+}
 
-func (Resume) command() (arguments, error) { return arguments{"resume"}, nil }
+func (c Resume) command() (arguments, error) {
+	return arguments{"resume"}.flag("anyway", c.Anyway), nil
+}
 
 // EditConfig is the argument of Watcher.EditConfig. The value nil removes a setting. A time.Duration keeps its unit.
 type EditConfig struct {

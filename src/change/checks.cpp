@@ -239,7 +239,7 @@ std::vector<Finding> check_change(const OperationPlan& plan, const ClusterStatus
     for (Finding& finding : change.findings) {
         if (finding.loses_data && !accepts_data_loss(plan.action)) {
             finding.severity = Finding::Severity::refusal;
-            finding.message += ". To continue anyway, set accept_data_loss";
+            finding.message += ". To accept the loss, set anyway (in C++: accept_data_loss)";
         }
         findings.push_back(std::move(finding));
         if (findings.back().severity == Finding::Severity::refusal) {

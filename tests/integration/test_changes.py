@@ -8,8 +8,9 @@ import signal
 import subprocess
 import sys
 import time
+from unittest import mock
 
-from lab import cluster, psql
+from lab import cluster, parts, psql
 from lab.etcd import Etcd
 from lab.terminal import Terminal
 from lab.testcase import LabTestCase
@@ -18,6 +19,8 @@ from lab.writer import Writer
 
 ROOT = pathlib.Path(__file__).parents[2]
 sys.path.append(str(ROOT / "tests" / "docs"))
+sys.path.append(str(ROOT / "bindings" / "python"))
+import libpatroni
 from json_schema import errors
 
 SETTING_SCHEMA = json.loads((ROOT / "docs" / "schema" / "setting-1.json").read_text(encoding="utf-8"))
@@ -341,6 +344,33 @@ class ChangesOf41(Changes):
         self.cluster.stop()
         self.assert_outcome(self.change("remove", self.store, "demo", "--yes", "--anyway"), "done")
         self.assert_outcome(self.change("remove", self.store, "demo", "--yes", code=1), "rejected", "no_cluster")
+
+
+class SecondPrimary(Changes):
+
+    @classmethod
+    def prepare(cls):
+        cls.etcd = cls.started(Etcd(cls.workspace))
+        cls.cluster = cls.started_cluster(cluster.modern_cluster(cls.workspace, cls.etcd, size=2))
+        cls.store = f"etcd3://{cls.etcd.address}"
+        cls.login = cls.login_of_members()
+
+    def test_a_program_must_consent_to_the_loss_of_its_writes(self):
+        second = self.cluster.replicas()[0]
+        self.assert_outcome(self.change("pause", self.store, "demo", "--yes"), "done")
+        second.sql("SELECT pg_promote()")
+        self.assertIsNone(self.change("resume", self.store, "demo", "--dry-run", code=1)["outcome"], "a person gets only a warning")
+        login = {"api_user": self.login[1], "api_password_file": self.login[3]}
+        with mock.patch.dict(os.environ, XDG_CACHE_HOME=str(self.workspace.path)):
+            monitor = libpatroni.Monitor(self.store, "demo", program=str(parts.patctl()))
+        with monitor:
+            with self.assertRaisesRegex(libpatroni.ChangeError, "set anyway"):
+                monitor.resume(**login)
+            with self.assertRaisesRegex(libpatroni.ChangeError, "set anyway"):
+                monitor.reinit(second.name, **login)
+            self.assertEqual(second.sql("SELECT pg_is_in_recovery()"), "f")
+            self.assertIsNone(monitor.prepare("reinit", member=second.name, anyway=True).refusal)
+            self.assertEqual(monitor.resume(anyway=True, **login).kind, "done")
 
 
 class ChangesOf090(Changes):

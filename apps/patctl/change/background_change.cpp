@@ -15,8 +15,8 @@
 namespace patctl {
 namespace {
 
-int parse_and_run(const std::vector<std::string>& arguments, const Credentials& credentials,
-                  Terminal& terminal) {
+int parse_and_run(const std::vector<std::string>& arguments,
+                  const BackgroundChange::Context& context, Terminal& terminal) {
     const std::string& command = arguments.front();
     auto options = parse_options(command, {arguments.begin() + 1, arguments.end()});
     if (!options) {
@@ -27,7 +27,8 @@ int parse_and_run(const std::vector<std::string>& arguments, const Credentials& 
                               terminal);
     }
     options->format = Format::json;  // Then warnings and refusals are part of the reports.
-    options->credentials = credentials;
+    options->credentials = context.credentials;
+    options->is_for_program = context.is_for_program;
     const auto rows = command_rows();
     return std::ranges::find(rows, command, &CommandRow::name)->run(*options, terminal);
 }
@@ -44,7 +45,7 @@ CommandResult run_without_user(const std::vector<std::string>& arguments,
     Terminal terminal = unguarded.guarded();
     CommandResult result;
     try {
-        result.exit_code = parse_and_run(arguments, context.credentials, terminal);
+        result.exit_code = parse_and_run(arguments, context, terminal);
     } catch (const patroni::Failure& failure) {
         result.exit_code = report_failure(failure.error(), terminal);
     } catch (const std::exception& failure) {

@@ -48,6 +48,7 @@ public:
     struct Context {
         patroni::config::Environment environment;
         Credentials credentials = {};
+        bool is_for_program = false;  ///< No person sees the warnings before the change.
     };
 
     /// `arguments` begin with a command for which `is_change` is true. Throws Failure (limit).

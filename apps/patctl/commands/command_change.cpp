@@ -8,6 +8,14 @@
 #include <utility>
 
 namespace patctl {
+namespace {
+
+/// A person consents by confirming the warning.
+bool accepts_data_loss(const Options& options) {
+    return options.anyway || !options.is_for_program;
+}
+
+}  // namespace
 
 int run_switchover(const Options& options, Terminal& terminal) {
     if (options.announced && options.scheduled) {
@@ -35,7 +43,7 @@ int run_reinit(const Options& options, Terminal& terminal) {
                       patroni::ReinitializeMembers{
                           .which = selected_members(options),
                           .how = {.force = options.anyway, .from_leader = options.from_leader},
-                          .accept_data_loss = true},
+                          .accept_data_loss = accepts_data_loss(options)},
                       options, terminal);
 }
 
@@ -49,8 +57,9 @@ int run_pause(const Options& options, Terminal& terminal) {
 }
 
 int run_resume(const Options& options, Terminal& terminal) {
-    return run_change("resume", patroni::SetPause{.on = false, .accept_data_loss = true}, options,
-                      terminal);
+    return run_change(
+        "resume", patroni::SetPause{.on = false, .accept_data_loss = accepts_data_loss(options)},
+        options, terminal);
 }
 
 int run_edit_config(const Options& options, Terminal& terminal) {

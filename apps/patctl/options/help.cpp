@@ -58,6 +58,7 @@ std::string_view option_help(std::string_view command, const OptionSpec& option)
         {"follow", "timeout", "limit for each change (default: 5min)"},
         {"postmortem", "timeout", "limit for a request (default: 2.5); a host gets 24 times that"},
         {"restart", "announce", "announce it this long before, at least loop_wait + 1 s"},
+        {"resume", "anyway", "for clients of follow: accept the loss of a second primary's writes"},
         {"switchover", "anyway", "override checks: server files, leader that does not respond"},
         {"wait", "timeout", "limit for the whole command (default: 5min)"},
     };

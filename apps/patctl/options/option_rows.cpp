@@ -252,8 +252,8 @@ constexpr std::array k_rows = {
     Row{&put<&Options::anyway>,
         {"anyway", "--anyway", k_switch,
          "override checks: values, busy member, running cluster, lag, quorum", "", "", k_change,
-         "edit-config,reinit,remove,failover,restart,switchover,drain,demote-cluster,promote-"
-         "cluster"}},
+         "edit-config,reinit,remove,failover,restart,resume,switchover,drain,demote-cluster,"
+         "promote-cluster"}},
     Row{&put<&Options::group>,
         {"group", "--group", k_group, "group of a Citus cluster", "", "", k_change, k_changes}},
     Row{&put<&Options::leader>,

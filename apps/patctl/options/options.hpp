@@ -114,6 +114,7 @@ struct ChangeOptions {
     std::optional<std::string> replace_file;
     std::vector<std::string> approved_plans;  ///< Fingerprints; empty: any plan.
     bool anyway = false;
+    bool is_for_program = false;  ///< See BackgroundChange::Context.
     bool yes = false;
     bool dry_run = false;
     bool no_wait = false;

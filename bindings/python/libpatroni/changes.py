@@ -61,7 +61,7 @@ class Changes(abc.ABC, Generic[R]):
         return self._change("drain", options, host=host, announce=announce, anyway=anyway)
 
     def reinit(self, member: str, *, from_leader: bool = False, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
-        """Deletes the data directory of a replica, and copies the data again."""
+        """Deletes the data directory of a replica, and copies the data again. Needs `anyway` if it may have commits that the leader lacks."""
         return self._change("reinit", options, member=member, from_leader=from_leader, anyway=anyway)
 
     def reload(self, members: Sequence[str] | None = None, *, role: Role | None = None, **options: Unpack[CallOptions]) -> R:
@@ -72,9 +72,9 @@ class Changes(abc.ABC, Generic[R]):
         """Pauses automatic failover."""
         return self._change("pause", options)
 
-    def resume(self, **options: Unpack[CallOptions]) -> R:
-        """Resumes automatic failover."""
-        return self._change("resume", options)
+    def resume(self, *, anyway: bool = False, **options: Unpack[CallOptions]) -> R:
+        """Resumes automatic failover. Needs `anyway` if a second primary would lose its writes."""
+        return self._change("resume", options, anyway=anyway)
 
     def edit_config(self, settings: Mapping[str, Any] | None = None, *, parameters: Mapping[str, str | float | bool | timedelta | None] | None = None,
                     anyway: bool = False, **options: Unpack[CallOptions]) -> R:

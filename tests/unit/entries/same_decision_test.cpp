@@ -104,7 +104,7 @@ protected:
         return {situation_.command, "--" + std::string(member_field()) + "=" + situation_.member};
     }
 
-    /// The programs accept a loss of data, because their user sees the warning.
+    /// Only the command `failover` accepts a loss of data through every entry.
     Action action() const {
         const std::string& member = situation_.member;
         const WhichMembers which{.names = member.empty() ? Words() : Words{member}};
@@ -113,9 +113,9 @@ protected:
              SwitchLeader{.candidate = member.empty() ? std::nullopt : std::optional(member)}},
             {"failover", FailOver{member, true, true, true}},
             {"restart", RestartMembers{which}},
-            {"reinit", ReinitializeMembers{.which = which, .accept_data_loss = true}},
+            {"reinit", ReinitializeMembers{.which = which}},
             {"pause", SetPause{}},
-            {"resume", SetPause{.on = false, .accept_data_loss = true}}};
+            {"resume", SetPause{.on = false}}};
         return actions.at(situation_.command);
     }
 
