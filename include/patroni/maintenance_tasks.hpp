@@ -66,8 +66,10 @@ struct ChangeReport {
 
 namespace detail {
 
-/// Returns a switchover. The compiler warns where a `Change` is made without an action.
+/// Returns a switchover. The compiler can warn where a `Change` is made without an action.
+#ifdef LIBPATRONI_EXTRA_WARNINGS
 [[gnu::warning("a Change without an action is a switchover: write Change{SwitchLeader{}}")]]
+#endif
 Action default_action();
 
 }  // namespace detail

@@ -15,6 +15,14 @@
 #include <string_view>
 #include <vector>
 
+/// @cond
+#ifdef LIBPATRONI_EXTRA_WARNINGS
+#define LIBPATRONI_SUPERSEDED(advice) deprecated(advice)
+#else
+#define LIBPATRONI_SUPERSEDED(advice)
+#endif
+/// @endcond
+
 namespace [[gnu::visibility("default")]] patroni {
 
 /// The credentials and limits of an Operations object.
@@ -72,7 +80,7 @@ public:
     /// The checks are those of Maintenance, and their results are in `OperationPlan::findings`. For
     /// a leader change they wait up to 15 s for a streaming candidate, and 10 s until it has caught
     /// up.
-    [[deprecated("use Maintenance::run")]]
+    [[LIBPATRONI_SUPERSEDED("use Maintenance::run")]]
     OperationPlan prepare(std::string_view scope, Action action,
                           std::optional<int> group = std::nullopt);
 
@@ -85,14 +93,14 @@ public:
     /// would affect other members or settings. Throws Failure only if nothing was sent, for example
     /// if the cluster cannot be read. A leader change first waits again until the candidate has
     /// caught up.
-    [[deprecated("use Maintenance::run")]]
+    [[LIBPATRONI_SUPERSEDED("use Maintenance::run")]]
     OperationResult execute(const OperationPlan& plan);
 
     /// Reads the cluster, at most once per second, until the plan has succeeded or become
     /// impossible, or the timeout has passed. `unknown` becomes `done` if the effect is visible.
     /// `done` becomes `unknown` (Reason::no_answer) if it is not visible in time, or if the cluster
     /// cannot be read.
-    [[deprecated("use Maintenance::run")]]
+    [[LIBPATRONI_SUPERSEDED("use Maintenance::run")]]
     Outcome verify(const OperationPlan& plan, const OperationResult& result,
                    std::chrono::milliseconds timeout);
 
@@ -113,20 +121,20 @@ public:
     /// within these functions. It is dropped if the object is destroyed first. Cancelling an
     /// operation after something was sent gives an `unknown` outcome. They throw Failure (config)
     /// without a Runtime.
-    [[deprecated("use Maintenance::start")]]
+    [[LIBPATRONI_SUPERSEDED("use Maintenance::start")]]
     Operation start_prepare(std::string_view scope, Action action, std::optional<int> group,
                             Callback<void(Result<OperationPlan>)> done);
     /// Asynchronous version of `execute`; see `start_prepare`.
-    [[deprecated("use Maintenance::start")]]
+    [[LIBPATRONI_SUPERSEDED("use Maintenance::start")]]
     Operation start_execute(const OperationPlan& plan,
                             Callback<void(Result<OperationResult>)> done);
     /// Asynchronous version of `verify`; see `start_prepare`.
-    [[deprecated("use Maintenance::start")]]
+    [[LIBPATRONI_SUPERSEDED("use Maintenance::start")]]
     Operation start_verify(const OperationPlan& plan, const OperationResult& result,
                            std::chrono::milliseconds timeout, Callback<void(Result<Outcome>)> done);
     /// Calls `on_change` with the plan's cluster in the DCS, and with each later state, until the
     /// watch is cancelled. No effect if the source is not a DCS.
-    [[deprecated("use Maintenance::start")]]
+    [[LIBPATRONI_SUPERSEDED("use Maintenance::start")]]
     Operation start_watch(const OperationPlan& plan,
                           Callback<void(std::shared_ptr<const Cluster>)> on_change);
     /// Asynchronous version of `change_leader`.
@@ -143,3 +151,5 @@ private:
 };
 
 }  // namespace patroni
+
+#undef LIBPATRONI_SUPERSEDED
