@@ -114,7 +114,7 @@ private:
     void on_report(const StatusReport& report, Time started_at);
     bool is_followed(const ClusterStatus& status) const;
     bool on_namesakes(const Name& name, const topology::Namesakes& clusters, Time started_at);
-    void look_for_unlisted_members(const ClusterStatus& status);
+    void check_unlisted_members(const ClusterStatus& status);
     std::string why_missing(const StatusReport& report) const;
     void on_silent_poll(const std::set<Name>& reported, Time started_at);
     void remove_unlisted(const std::set<Name>& reported);

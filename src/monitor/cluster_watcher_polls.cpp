@@ -240,7 +240,7 @@ bool ClusterWatcher::on_namesakes(const Name& name, const topology::Namesakes& c
         return false;
     }
     if (status != nullptr) {
-        look_for_unlisted_members(*status);
+        check_unlisted_members(*status);
         cluster.live.on_status(*status, overview_of(*status), started_at, steady_clock::now());
     }
     publish_changes(cluster);
@@ -248,7 +248,7 @@ bool ClusterWatcher::on_namesakes(const Name& name, const topology::Namesakes& c
 }
 
 /// A new member can have the key and the address of a container that was in another cluster.
-void ClusterWatcher::look_for_unlisted_members(const ClusterStatus& status) {
+void ClusterWatcher::check_unlisted_members(const ClusterStatus& status) {
     if (seeds_.scope.empty() || status.lock_source == FactSource::none) {
         return;
     }

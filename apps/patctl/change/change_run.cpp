@@ -52,9 +52,9 @@ private:
             return std::move(cluster).error();
         }
         cluster_ = *std::move(cluster);
-        report_.plan.scope =
-            patroni::ClusterName::parse(cluster_).scope;  // For an error in the checks.
-        report_.plan.group = patroni::ClusterName::parse(cluster_).group;
+        const auto cluster_name = patroni::ClusterName::parse(cluster_);
+        report_.plan.scope = cluster_name.scope;  // For an error in the checks.
+        report_.plan.group = cluster_name.group;
         if (make_action) {
             if (auto made = replace_action(action, make_action); !made) {
                 return made;
