@@ -140,6 +140,15 @@ func TestDoubtfulPlanHasARefusal(t *testing.T) {
 	}
 }
 
+func TestResumeAcceptsALossOnlyWithAnyway(t *testing.T) {
+	for _, anyway := range []bool{false, true} {
+		command, err := Resume{Anyway: anyway}.command()
+		if err != nil || slices.Contains(command, "--anyway") != anyway {
+			t.Error(anyway, command, err)
+		}
+	}
+}
+
 func TestDurationsKeepTheirUnit(t *testing.T) {
 	command, err := EditConfig{
 		Settings:   map[string]any{"ttl": 40 * time.Second, "postgresql": map[string]any{"parameters": map[string]time.Duration{"lock_timeout": time.Minute}}},

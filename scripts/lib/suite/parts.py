@@ -17,7 +17,7 @@ TOURS = "$PWD/build/test-results/tours"
 EVERYTHING = ("*",)
 LAB_FILES = ("tests/integration/lab/*",)
 UNIT_FILES = ("README.md", "docs/*", "fuzz/*", "tests/compat/*", "tests/docs/*", "tests/support/*", "tests/unit/*")
-INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "tests/compat/*", "tests/docs/*", "tests/hosts/*", "tests/integration/*.py")
+INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "bindings/python/libpatroni/*", "tests/compat/*", "tests/docs/*", "tests/hosts/*", "tests/integration/*.py")
 HOST_FILES = (*LAB_FILES, "bindings/*", "tests/hosts/*")
 PACKAGED_FILES = ("README.md", "bindings/*", "conanfile.py", "scripts/lib/*.bash", "scripts/package*", "tests/conan/*", "tests/examples/*")
 
