@@ -27,7 +27,6 @@ class Status(NamedTuple):
     problems: list  # their kinds
     writable: str | None = None  # the primary that "accepts writes"
     promotion_within: int | None = None
-    standby_lags: tuple = ()  # the receive lag of each synchronous standby
     next_commands: tuple = ()
 
     @classmethod
@@ -38,9 +37,7 @@ class Status(NamedTuple):
         [cluster] = document["clusters"]
         problems += [problem["kind"] for problem in cluster["problems"]]
         writable = cluster["primary"] if cluster["accepts_writes"] else None
-        lags = [member["receive_lag_bytes"] for member in cluster["members"] if member["role"] in ("sync_standby", "quorum_standby")]
-        return cls(begin, cluster["verdict"], sorted(set(problems)), writable, cluster["promotion_within_seconds"], tuple(lags),
-                   tuple(cluster["next_commands"]))
+        return cls(begin, cluster["verdict"], sorted(set(problems)), writable, cluster["promotion_within_seconds"], tuple(cluster["next_commands"]))
 
     def __str__(self):
         parts = [self.verdict, *self.problems]

@@ -92,27 +92,6 @@ class Cut(NamedTuple):
         return self.source == "admin" or (self.target == "all hosts" and self.what in ("one direction", "both directions"))
 
     @property
-    def separates_standbys(self):
-        """Whether WAL no longer gets from the primary to any replica."""
-        if (self.source, self.target) == ("all replicas", "the primary"):
-            return self.what not in ("REST API", "DCS")
-        is_from_primary = self.source == "the primary" and self.target in ("all replicas", "all hosts")
-        return is_from_primary and self.what in ("one direction", "both directions")
-
-    def leads(self, source, target, roles):
-        return source in hosts_of(self.source, roles) and target in hosts_of(self.target, roles)
-
-    def loses_only_confirmations(self, primary, standby, roles):
-        """Whether the standby can still receive WAL, although the primary receives nothing from it."""
-        return self.what in ("one direction", "PostgreSQL") and self.leads(standby, primary, roles)
-
-    def cuts_replication(self, primary, standby, roles):
-        """The standby connects to the port of the primary."""
-        if self.what in ("one direction", "both directions"):
-            return self.leads(primary, standby, roles) or self.leads(standby, primary, roles)
-        return self.what == "PostgreSQL" and self.leads(standby, primary, roles)
-
-    @property
     def hides_all_of_dcs(self):
         return self.hides_dcs and (self.source, self.target) == ("admin", "all members")
 

@@ -1,11 +1,9 @@
-"""The invariant "true postmortem". The faults and the witnesses judge what `patctl postmortem` reads in the logs."""
+"""The faults and the witnesses judge what `patctl postmortem` reads in the logs."""
 
 from faults import MEMBERS, Cut, FullVolume, PowerLoss, ServiceFault
 from hosts.observer import BLOCKED, WRITABLE, moments
-from invariants import invariant, is_hang_of_postgres
+from invariants import accuracy, is_hang_of_postgres
 from limits import LAST_HEARTBEAT, LOOP_WAIT
-
-MISSES_FAIL = False  # The switch. False: the outages whose cause postmortem has missed are only counted.
 
 WITHOUT_DCS = {"dcs_down", "dcs_unreachable_from_leader"}
 OF_SERVICE = {
@@ -48,17 +46,6 @@ def true_causes(record, played):
     return causes | {"no_failover_lag"} if causes else causes
 
 
-def overlapping_failures(record):
-    """Returns what has happened to the primary in each round with two faults. A report names only one failure, but may choose any."""
-    found = []
-    for played in record.rounds[1:]:
-        own = [fault for _, fault in played.faults if isinstance(fault, (ServiceFault, PowerLoss)) and fault.group == "the primary"]
-        if own and len(played.faults) > 1:
-            causes = sorted(set().union(*map(causes_of, own)))
-            found.append({"from": played.begin - LAST_HEARTBEAT, "until": played.repaired, "causes": causes})
-    return found
-
-
 def had_outage(record, played):
     """True if the primary of the round's beginning has stopped, or was replaced. Commits that only wait leave no trace in a log."""
     old = record.postgres.writable(played.begin)
@@ -72,7 +59,7 @@ def incidents_in(record, played):
     return [one for one in record.incidents if played.begin - LAST_HEARTBEAT <= one.began < played.end - LAST_HEARTBEAT]
 
 
-@invariant("true postmortem")
+@accuracy("a wrong cause in postmortem")
 def postmortem_names_no_wrong_cause(record):
     for played in record.rounds[1:]:
         truth = true_causes(record, played)
@@ -81,8 +68,9 @@ def postmortem_names_no_wrong_cause(record):
                 yield played.begin, f"postmortem names {incident.cause}, but the causes are {sorted(truth)}"
 
 
-def count_misses(record):
-    """Returns of how many outages with a single fault postmortem has missed the cause, and the number of these outages."""
-    outages = [played for played in record.rounds[1:] if len(played.faults) == 1 and had_outage(record, played)]
-    missed = [played for played in outages if not true_causes(record, played) & {one.cause for one in incidents_in(record, played)}]
-    return len(missed), len(outages)
+@accuracy("a single fault whose outage postmortem has not explained")
+def postmortem_finds_the_cause(record):
+    for played in record.rounds[1:]:
+        truth = true_causes(record, played)
+        if len(played.faults) == 1 and had_outage(record, played) and not truth & {one.cause for one in incidents_in(record, played)}:
+            yield played.begin, f"postmortem names none of {sorted(truth)}"

@@ -4,7 +4,6 @@ import collections
 import functools
 import itertools
 import math
-import traceback
 
 import budget
 import limits
@@ -17,27 +16,25 @@ from witnesses import NOBODY, LivenessObserver
 CONSOLE_ADVICE = "useful advice of the console"
 DETECTION = limits.OUTDATED + PRECISION
 
-ALL = {}
+SAFETY = {}  # {name: checks} whose findings fail a run
+ACCURACY = {}  # {name: checks} whose findings are only counted
+HARM = ("no harm", "no silent loss")  # A second run cannot excuse these.
 
 
-def invariant(name):
+def registered_in(checks, name):
     def register(function):
-        ALL.setdefault(name, []).append(function)
+        checks.setdefault(name, []).append(function)
         return function
     return register
 
 
-def violations_of(check, record):
-    """A check that raises an exception, as for a missing field, has failed."""
-    try:
-        return list(check(record))
-    except (LookupError, TypeError, ValueError):
-        return [(record.begin, f"the run cannot be judged: {traceback.format_exc()}")]
+invariant = functools.partial(registered_in, SAFETY)
+accuracy = functools.partial(registered_in, ACCURACY)
 
 
-def violations(record):
-    """Returns each (time, invariant, text), in order."""
-    return sorted((at, name, text) for name, checks in ALL.items() for check in checks for at, text in violations_of(check, record))
+def findings(record, checks):
+    """Returns each (time, name, text), in order. A missing field raises an exception, which fails the run."""
+    return sorted((at, name, text) for name, group in checks.items() for check in group for at, text in check(record))
 
 
 def whole_run(record):

@@ -1,4 +1,4 @@
-"""The invariants "no missing page", "no false page" and "no doubled page"."""
+"""Finds missing, false and doubled pages."""
 
 import itertools
 
@@ -6,6 +6,7 @@ from claims import is_silenced
 from faults import ClientKilled, Cut, hosts_of
 from hosts.observer import DOWN, moments
 from invariants import (
+    accuracy,
     faults_at,
     invariant,
     primaries,
@@ -43,7 +44,7 @@ def outages_page(record):
                 break
 
 
-@invariant("no missing page")
+@accuracy("a late or missing alert")
 def critical_alerts_page(record):
     """Most outages are too short for `outages_page`."""
     scrapes = record.alerts.between(*whole_run(record))
@@ -102,7 +103,7 @@ def troubles(record):
     return found
 
 
-@invariant("no false page")
+@accuracy("a false or doubled alert")
 def pages_have_a_cause(record):
     times, pages = troubles(record), record.pages.between(*whole_run(record))
     record.results.append(f"pages: {len(pages)}")
@@ -128,7 +129,7 @@ def are_of_two_clusters(first, second):
     return first.scope and second.scope and first.scope != second.scope and not is_of_partners
 
 
-@invariant("no doubled page")
+@accuracy("a false or doubled alert")
 def one_cause_pages_once(record):
     """Split brain may have a page of its own, and so may a second cluster that the same fault has hit."""
     for begin, end in troubles(record):

@@ -5,9 +5,10 @@ import claims
 import hindsight
 import invariants
 import limits
+import outages
 import paging
-from documents import Incident, Status
-from faults import Cut, ServiceFault
+from documents import Incident, Operation, Status
+from faults import ServiceFault
 from hosts.machines import DB_HOSTS
 from hosts.observer import History, moments
 from planting import insert, is_allowed_by, overwrite, remove, violates
@@ -178,6 +179,13 @@ def a_switchover_reports_its_loss(calm):
     calm.add_change(data_lost=True)
 
 
+@violates(invariants.commands_report_their_loss)
+def a_promoted_site_lacks_a_row(calm):
+    calm.lose_row()
+    calm.promote_replica()
+    insert(calm.record.changes, calm.at + 5, Change(calm.at - 1, calm.at + 5, "promote-cluster west", None, 0, [Operation(False, None, [], 0)]))
+
+
 def lose_row_after_expiry(calm, seconds, source="dcs", dcs=None):
     """With `dcs`, one of its nodes is frozen."""
     calm.record.has_failsafe = False
@@ -217,98 +225,29 @@ def a_row_comes_9_s_after_the_expiry_without_a_node_of_zookeeper(calm):
 # ---- true status, true forecasts
 
 
-@violates(claims.claims_of_writes_are_true)
+@violates(claims.claims_of_writes_agree_with_patroni, claims.claims_of_writes_are_true)
 def status_claims_that_a_replica_accepts_writes(calm):
     calm.add_status(Status(0, "ok", [], writable=calm.replica))
 
 
-def claim_writes_after_the_loss_of_a_standby(calm, seconds_after_loss, is_named):
-    calm.stop_writes(40, seconds_later=-20)
-    calm.lose_synchronous_standby(-seconds_after_loss, is_named)
+def claim_writes_after_the_loss_of_a_standby(calm, seconds_after_loss):
+    calm.stop_writes(60, seconds_later=-30)
+    calm.lose_synchronous_standby(-seconds_after_loss)
     calm.add_status(Status(0, "degraded", ["not_synchronous"], writable=calm.primary))
 
 
-@is_allowed_by(claims.claims_of_writes_are_true)
-def status_misses_the_loss_of_an_unnamed_standby(calm):
-    claim_writes_after_the_loss_of_a_standby(calm, 2, is_named=False)
-
-
+@is_allowed_by(claims.claims_of_writes_agree_with_patroni)
 @violates(claims.claims_of_writes_are_true)
-def status_misses_the_loss_of_a_named_standby(calm):
-    claim_writes_after_the_loss_of_a_standby(calm, 2, is_named=True)
+def status_claims_writes_soon_after_the_loss_of_a_standby(calm):
+    claim_writes_after_the_loss_of_a_standby(calm, limits.TTL - 2)
 
 
-@violates(claims.claims_of_writes_are_true)
-def status_claims_writes_long_after_the_loss_of_an_unnamed_standby(calm):
-    claim_writes_after_the_loss_of_a_standby(calm, 10, is_named=False)
+@violates(claims.claims_of_writes_agree_with_patroni)
+def status_claims_writes_long_after_the_loss_of_a_standby(calm):
+    claim_writes_after_the_loss_of_a_standby(calm, limits.TTL + 2)
 
 
-def claim_writes_before_the_first_commit(calm, mode, seconds):
-    """PostgreSQL has just started."""
-    calm.record.mode = mode
-    overwrite(calm.record.postgres._states[calm.primary], calm.at - 10, calm.at - 0.5, None)
-    overwrite(calm.record.synchronous_standbys[calm.primary], calm.begin, calm.end, [calm.replica])
-    calm.stop_writes(20, seconds_later=seconds - 20)
-    calm.add_status(Status(0, "ok", [], writable=calm.primary))
-
-
-@is_allowed_by(claims.claims_of_writes_are_true)
-def status_sees_a_primary_during_the_login_of_the_observer(calm):
-    claim_writes_before_the_first_commit(calm, "asynchronous", 1.5)
-
-
-@violates(claims.claims_of_writes_are_true)
-def status_claims_writes_long_before_the_first_commit(calm):
-    claim_writes_before_the_first_commit(calm, "asynchronous", 3)
-
-
-@violates(claims.claims_of_writes_are_true)
-def status_claims_writes_just_before_a_running_primary_commits_again(calm):
-    calm.record.mode = "asynchronous"
-    calm.stop_writes(20, seconds_later=1.5 - 20)
-    calm.add_status(Status(0, "ok", [], writable=calm.primary))
-
-
-@violates(claims.claims_of_writes_are_true)
-def status_claims_writes_just_before_a_promoted_primary_commits(calm):
-    overwrite(calm.record.postgres._states[calm.primary], calm.at - 10, calm.at - 0.5, (True, None))
-    status_claims_writes_just_before_a_running_primary_commits_again(calm)
-
-
-@violates(claims.claims_of_writes_are_true)
-def status_claims_writes_just_before_a_standby_confirms(calm):
-    claim_writes_before_the_first_commit(calm, "synchronous", 1.5)
-
-
-def claim_writes_after_a_repair(calm, seconds_later):
-    calm.resend_wal(calm.replica)
-    at = calm.at + seconds_later
-    insert(calm.record.statuses, at, Status(at, "ok", [], writable=calm.primary))
-
-
-@is_allowed_by(claims.claims_of_writes_are_true)
-def status_claims_writes_when_the_standby_has_its_wal_again(calm):
-    claim_writes_after_a_repair(calm, 16)
-
-
-@violates(claims.claims_of_writes_are_true)
-def status_claims_writes_before_the_standby_has_its_wal_again(calm):
-    claim_writes_after_a_repair(calm, 13)
-
-
-@violates(claims.claims_of_writes_are_true)
-def status_claims_writes_long_after_tcp_has_resent_the_confirmations(calm):
-    calm.stop_writes(40)
-    claim_writes_after_a_repair(calm, 25)
-
-
-@violates(claims.claims_of_writes_are_true)
-def status_claims_writes_after_the_repair_of_a_link_between_replicas(calm):
-    claim_writes_after_a_repair(calm, 16)
-    calm.record.rounds[-1].faults[:] = [(calm.at, Cut("replica 1", "replica 2", "both directions"))]
-
-
-@violates(claims.claims_of_writes_are_true)
+@violates(claims.second_primaries_are_reported)
 def status_misses_a_second_primary(calm):
     calm.promote_replica()
     calm.add_status(Status(0, "ok", [], writable=calm.primary), 10)
@@ -410,7 +349,41 @@ def one_outage_pages_twice(calm):
     insert(calm.record.pages, calm.at + 25, PAGE._replace(problem="leader_unseen"))
 
 
-# ---- true postmortem, recovery
+# ---- outages
+
+
+@violates(outages.outages_are_recorded)
+def an_outage_has_no_entry(calm):
+    calm.stop_writes(10)
+
+
+@is_allowed_by(outages.outages_are_recorded)
+@is_allowed_by(outages.outages_are_within_their_limits)
+def an_outage_lies_between_its_limits(calm):
+    calm.stop_writes(10)
+    calm.add_outage_entry(0, 30)
+
+
+@violates(outages.outages_are_within_their_limits)
+def the_lower_limit_is_too_high(calm):
+    calm.stop_writes(10)
+    calm.add_outage_entry(12, 30)
+
+
+@violates(outages.outages_are_within_their_limits)
+def the_upper_limit_is_too_low(calm):
+    calm.stop_writes(10)
+    calm.add_outage_entry(0, 8)
+
+
+# ---- postmortem, recovery
+
+
+@violates(hindsight.postmortem_finds_the_cause)
+def postmortem_misses_a_failover(calm):
+    calm.add_fault(ServiceFault("Patroni", "killed", "the primary"))
+    calm.record.rounds[-1] = calm.record.rounds[-1]._replace(healed=calm.end)
+    calm.promote_replica()
 
 
 @violates(hindsight.postmortem_names_no_wrong_cause)

@@ -4,13 +4,13 @@ import datetime
 import math
 
 from documents import Operation
-from faults import MEMBERS, Cut
+from faults import MEMBERS
 from hosts.machines import DB_HOSTS
 from hosts.observer import moments
 from record import Change, Row
 
 CASES = []  # (check, function that plants a violation)
-EXCUSED = []  # (check, function that plants what a limit of the manual allows)
+EXCUSED = []  # (check, function that plants what a limit allows)
 
 
 def violates(*checks, cases=CASES):
@@ -70,23 +70,11 @@ class Calm:
         for writer in self.record.clients_of("writer"):
             remove(writer.rows, begin, begin + seconds)
 
-    def lose_synchronous_standby(self, seconds_later, is_named=False):
+    def lose_synchronous_standby(self, seconds_later):
         self.record.mode = "synchronous"
         standbys = self.record.synchronous_standbys[self.primary]
         overwrite(standbys, self.begin, self.at + seconds_later, [self.replica])
         overwrite(standbys, self.at + seconds_later, self.end, [])
-        for named in self.record.dcs._named_standbys.values():
-            overwrite(named, self.begin, self.end, self.replica if is_named else None)
-
-    def resend_wal(self, standby):
-        """Commits wait for 20 s because of a cut link. It is repaired after 10 s, and this standby replays WAL 5 s later."""
-        self.lose_synchronous_standby(seconds_later=30)
-        self.stop_writes(20)
-        cut = Cut("the primary", "all replicas", "both directions")
-        self.record.rounds[-1] = self.record.rounds[-1]._replace(faults=[(self.at, cut)], repaired=self.at + 10)
-        for host in (self.replica, self.other_replica):
-            overwrite(self.record.replayed_commits[host], self.at, self.end, self.at - 1)
-        overwrite(self.record.replayed_commits[standby], self.at + 15, self.end, self.at)
 
     def promote_replica(self):
         overwrite(self.record.postgres._states[self.replica], self.at + 1, self.end, (False, None))
@@ -108,7 +96,7 @@ class Calm:
         for at in moments(self.at, self.at + seconds):
             insert(self.record.statuses, at + 0.1, status._replace(begin=at))
 
-    def add_outage_entry(self, at_least, at_most, seconds_later=0):
-        began = datetime.datetime.fromtimestamp(self.at + seconds_later, datetime.UTC).isoformat()
+    def add_outage_entry(self, at_least, at_most):
+        began = datetime.datetime.fromtimestamp(self.at, datetime.UTC).isoformat()
         self.record.outages.insert(0, {"began": began, "at_least_seconds": at_least, "at_most_seconds": at_most,
                                        "old_leader": self.primary, "new_leader": self.primary, "planned": None, "cause": None})

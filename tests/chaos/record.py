@@ -88,9 +88,7 @@ class Record:
     # The servers.
     postgres: PostgresRecord
     synchronous_standbys: dict  # {host: History}, as its PostgreSQL lists them
-    replayed_commits: dict  # {host: History} of the time of its last one
     dcs: DcsRecord  # of the site that was promoted last
-    are_all_standbys: History  # of two sites: whether the DCS has both as standby clusters
     other_leaders: History  # of the other site
     is_healthy: History
     liveness_responses: dict  # {host: History}

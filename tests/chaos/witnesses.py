@@ -104,8 +104,8 @@ NODES = {"etcd": EtcdNode, "zookeeper": ZooKeeperNode, "consul": ConsulNode}
 class DcsRecord:
     """What the DCS has reported. Each argument has a History for each node."""
 
-    def __init__(self, reads, named_standbys, logins, own_logins):
-        self._reads, self._named_standbys, self._logins, self._own_logins = reads, named_standbys, logins, own_logins
+    def __init__(self, reads, logins, own_logins):
+        self._reads, self._logins, self._own_logins = reads, logins, own_logins
 
     def serving(self, at):
         """Returns the nodes that have a quorum."""
@@ -114,11 +114,6 @@ class DcsRecord:
     def holder(self, at):
         """Returns the member with the leader lock, NOBODY, or None if the DCS does not work."""
         return max(self._reads[host].last(at) for host in DB_HOSTS)[1] if self.serving(at) else None
-
-    def names_no_standby(self, at):
-        """Whether the key `sync` has been read, and named none at its last read."""
-        read_at, names = max((history.last(at) for history in self._named_standbys.values()), key=lambda read: read[0])
-        return read_at > 0 and not names
 
     def reads(self, begin, end):
         """Returns each (time, holder)."""
@@ -131,22 +126,22 @@ class DcsRecord:
 
 
 class DcsObserver(Threads, DcsRecord):
-    """Reads the leader lock and the key `sync` of the active site from each node twice a second, and counts the logins."""
+    """Reads the leader lock of the active site from each node twice a second, and counts the logins."""
 
     def __init__(self, lab, sites):
         super().__init__()
         self.namespace, self.sites = lab.setup.namespace, sites
         self.nodes = {host: NODES[lab.setup.dcs](lab, host) for host in DB_HOSTS}
         self._sites_lock = threading.Lock()
-        reads, named_standbys, logins = ({host: History() for host in DB_HOSTS} for _ in range(3))
-        DcsRecord.__init__(self, reads, named_standbys, logins, {host: node.own_logins for host, node in self.nodes.items()})
+        reads, logins = ({host: History() for host in DB_HOSTS} for _ in range(2))
+        DcsRecord.__init__(self, reads, logins, {host: node.own_logins for host, node in self.nodes.items()})
         for host, node in self.nodes.items():
             node.new_logins()
             self.repeat(0.5, self._read, host)
             self.repeat(5, lambda host=host, node=node: self._logins[host].add(node.new_logins()))
 
     def record(self):
-        return DcsRecord(self._reads, self._named_standbys, self._logins, self._own_logins)
+        return DcsRecord(self._reads, self._logins, self._own_logins)
 
     def _read(self, host):
         def read_key(scope, name):
@@ -157,8 +152,6 @@ class DcsObserver(Threads, DcsRecord):
             return
         if scope == self.sites.active:
             self._reads[host].add(holder)
-        if (sync := read_key(scope, "sync")) is not None:
-            self._named_standbys[host].add(json.loads(sync or "{}").get("sync_standby"))
         if self.sites.other and self._sites_lock.acquire(blocking=False):
             self.sites.read(read_key)
             self._sites_lock.release()

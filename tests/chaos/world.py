@@ -2,12 +2,12 @@
 
 import contextlib
 import json
+import shutil
 import threading
 import time
 import traceback
 
 import faults
-import saved_logs
 from clients import Clients
 from documents import Incident, time_of
 from hosts.machines import DB_HOSTS, call
@@ -244,10 +244,10 @@ class World(Threads):
         return Record(
             title=f"seed {self.plan.seed}: {self.plan}", begin=self.timeline.begin, mode=self.plan.mode, has_failsafe=self.plan.has_failsafe,
             dcs_kind=self.lab.setup.dcs, shape=self.shape, rounds=self.rounds, errors=self.errors,
-            are_all_standbys=self.sites.are_all_standbys, other_leaders=self.sites.other_leaders,
+            other_leaders=self.sites.other_leaders,
             postgres=self.postgres.record(), dcs=self.dcs.record(), is_healthy=self.is_healthy, liveness_responses=self.liveness.responses,
             liveness_waits=self.liveness.waits, requests=requests_to_members(self.lab), kept_rows=self._kept_rows(),
-            synchronous_standbys=self.sync.standbys, replayed_commits=self.sync.replayed,
+            synchronous_standbys=self.sync.standbys,
             clients={name: client.record() for name, client in clients.by_name.items()}, statuses=clients.statuses,
             alerts=clients.console.alerts, outages=outages, pages=self.pager.pages, firing=self.pager.firing,
             incidents=[incident for site in self.shape.sites for incident in self._incidents(site)],
@@ -259,8 +259,16 @@ class World(Threads):
         tables = {row.table for writer in self.clients.writers for _, row in writer.rows.between(0, time.time())}
         return {table: set(map(int, self.lab.sql(primary, f"SELECT n FROM {table}", "app").split())) for table in tables}
 
+    def _saved_logs(self, host):
+        """Returns a directory with a copy, because a data directory ends with the lab."""
+        folder = self.lab.folder / "recordings" / host
+        folder.mkdir(parents=True)
+        for directory in ("/var/log/patroni", self.lab.setup.log_dir):
+            for file in self.lab.path(host, directory).glob("*"):
+                shutil.copyfile(file, folder / file.name)
+        return folder
+
     def _incidents(self, hosts):
-        recording = saved_logs.save(self.lab, hosts)
-        logs = [f"--logs={recording / host}" for host in hosts]
+        logs = [f"--logs={self._saved_logs(host)}" for host in hosts]
         document = json.loads(call(self.lab.folder / "bin/patctl", "postmortem", *logs, "-f", "json", timeout=60))
         return [Incident.read(incident) for incident in document["incidents"]]

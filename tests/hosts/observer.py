@@ -2,7 +2,6 @@
 
 import bisect
 import contextlib
-import itertools
 import threading
 import time
 
@@ -111,16 +110,6 @@ class PostgresRecord:
     def commits(self, begin, end):
         """Returns (time, host) of each row that this observer has committed."""
         return sorted((at, host) for host in self._commits for at, has_committed in self._commits[host].between(begin, end) if has_committed)
-
-    def seconds_of_standstill(self, begin, end):
-        """Returns the longest time in which the observers of all hosts were late, although none has failed. Then the machine stood still."""
-        if not all(history.between(end - INTERVAL, end + STALE) for history in self._states.values()):
-            return 0  # An observer that has not continued proves nothing.
-        results = [result for history in self._states.values() for result in history.between(begin, end + STALE)]
-        if any(row is None for _, row in results):
-            return 0
-        times = sorted([begin, end, *(at for at, _ in results if at < end)])
-        return max(until - since for since, until in itertools.pairwise(times)) - INTERVAL
 
     def writable(self, at):
         return [host for host in self._states if self.state(host, at) == WRITABLE]
