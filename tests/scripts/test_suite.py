@@ -13,7 +13,7 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "scripts/lib/suite"))
 
-from inputs import SAVED_RESULTS
+from inputs import KNOWN_FINDINGS, SAVED_RESULTS
 from jobs import Job, Load, Step
 from results import Verdict, judge
 from schedule import fits
@@ -146,6 +146,32 @@ class Runs(unittest.TestCase):
         self.last_line_of(step)
         self.assertTrue(Session().print_status([step]))
         self.assertIn("1 of its 2 runs failed", self.output.getvalue())
+
+    def passes_the_gate(self, command, *others):
+        step = Step("a", command, Load.LAB, plays_faults=True)
+        Session().run_missing([step, *others], can_install=True, processors=2)
+        return Session().print_status([step])
+
+    def test_a_failure_is_played_again_after_the_other_steps(self):
+        other = Step("b", "until [ -d build/ran ]; do sleep 0.1; done; touch build/quiet", Load.LAB)
+        self.assertTrue(self.passes_the_gate("! mkdir build/ran && test -f build/quiet", other))
+
+    def test_harm_blocks_even_if_it_does_not_recur(self):
+        self.assertFalse(self.passes_the_gate("if mkdir build/ran; then echo FAIL HARM: lost rows; false; fi"))
+
+    def test_a_recurring_failure_blocks_unless_the_last_release_has_it(self):
+        self.assertFalse(self.passes_the_gate("echo FAIL late; false"))
+        pathlib.Path(KNOWN_FINDINGS).parent.mkdir()
+        pathlib.Path(KNOWN_FINDINGS).write_text("a: *late\n")
+        self.assertTrue(self.passes_the_gate("echo FAIL late; false"))
+        self.assertFalse(self.passes_the_gate("echo FAIL late; echo FAIL new; false"))
+        self.assertFalse(self.passes_the_gate("echo FAIL HARM: late; false"))
+
+    def test_accuracy_is_added_up_and_blocks_nothing(self):
+        steps = [Step(str(found), f"echo COUNT {found} of 5 rounds", Load.WAITS) for found in (1, 2)]
+        self.last_line_of(*steps)
+        self.assertTrue(Session().print_status(steps))
+        self.assertIn("accuracy: 3 of 10 rounds", self.output.getvalue())
 
     def test_a_damaged_record_proves_nothing(self):
         step = Step("a", "true", Load.WAITS)

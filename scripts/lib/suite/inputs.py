@@ -9,7 +9,9 @@ import subprocess
 
 from jobs import Job, Step
 
-SAVED_RESULTS = "tests/results.json"  # No step depends on it.
+# No step depends on these two.
+SAVED_RESULTS = "tests/results.json"
+KNOWN_FINDINGS = "tests/known-findings.txt"
 
 # Only a step that names one of these files depends on it. Every step depends on all other files.
 # So a new directory causes needless runs at worst. In a pattern, * also matches a slash.
@@ -20,7 +22,7 @@ SPECIFIC = (
     "tests/browser/*", "tests/chaos/*", "tests/compat/*", "tests/conan/*", "tests/distributions/*", "tests/docs/check_*", "tests/examples/*",
     "tests/golden/*", "tests/headers/*", "tests/hosts/*", "tests/incidents/*", "tests/installs/*", "tests/integration/lab/*",
     "tests/integration/test_*", "tests/lease/*", "tests/oracle/*", "tests/packages/*", "tests/postmortem/*", "tests/scripts/*", "tests/support/*",
-    "tests/truth/*", "tests/unit/*",
+    "tests/release/*", "tests/systemd/*", "tests/truth/*", "tests/tsan.supp", "tests/unit/*",
 )
 
 
@@ -50,7 +52,7 @@ class Sources:
 
     def __init__(self, root: pathlib.Path) -> None:
         listed = subprocess.run(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], cwd=root, stdout=subprocess.PIPE, check=True)
-        paths = sorted(set(os.fsdecode(listed.stdout).split("\0")) - {SAVED_RESULTS})
+        paths = sorted(set(os.fsdecode(listed.stdout).split("\0")) - {SAVED_RESULTS, KNOWN_FINDINGS})
         self._hashes = {path: content_hash(root / path) for path in paths if (root / path).is_file() or (root / path).is_symlink()}
         self._changed_at = {path: (root / path).lstat().st_ctime_ns for path in self._hashes}
 

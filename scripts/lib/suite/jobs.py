@@ -28,6 +28,7 @@ class Step(Job):
 
     reads: tuple[str, ...] = ()  # patterns of the files in inputs.SPECIFIC on which its result depends
     may_skip: tuple[str, ...] = ()  # patterns of the tests that do not apply to this step
+    plays_faults: bool = False  # Its servers can fail by themselves on a busy machine, so a failure is played again.
 
     @property
     def part(self) -> str:

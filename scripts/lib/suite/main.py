@@ -54,8 +54,6 @@ def install_packages(names: list[str]) -> bool:
     groups = ["build", "test"]
     if wanted - {part.__name__ for part in parts.DEFAULT}:
         groups += ["full", "docs"]
-    if "installs" in wanted:
-        groups.append("cross")
     return subprocess.run(["scripts/install-dependencies", *groups], stdin=subprocess.DEVNULL, check=False).returncode == 0
 
 
@@ -95,9 +93,10 @@ def main() -> int:
     if not arguments.full:
         session.run(steps, can_install, processors)
         return 0 if session.print_summary() else 1
-    session.run([step for step in steps if not session.has_passed(step)], can_install, processors)
+    session.run_missing(steps, can_install, processors)
     is_complete = Session().print_status(steps)  # The sources may have changed during the run.
-    return 0 if session.print_summary() and is_complete else 1
+    session.print_summary()
+    return 0 if is_complete else 1
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 """The parts of scripts/test, and their steps. The first line of a part's docstring is its help text."""
 
 import itertools
+import pathlib
 import subprocess
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -83,7 +84,7 @@ def source(_options: Options) -> list[Step]:
     files = ("scripts/*", "tests/scripts/*")
     return [Step("source/scripts", "tests/scripts/run", Load.WAITS, reads=files),
             Step("source/suite", "/usr/bin/python3 -B tests/scripts/test_suite.py", Load.WAITS, reads=files),
-            Step("source/chaos", "tests/chaos/self_test", Load.WAITS, reads=("*.md", *HOST_FILES, "tests/chaos/*")),
+            Step("source/chaos", "tests/chaos/self_test", Load.WAITS, reads=(*HOST_FILES, "tests/chaos/*")),
             Step("source/layers", "tools/check_layers && tools/check_layers --self-test", Load.WAITS, reads=EVERYTHING)]
 
 
@@ -270,7 +271,7 @@ def incidents(_options: Options) -> list[Step]:
         if needs.OLDER_PATRONI in variant:
             major = min(major, "17")  # Patroni 3.3 does not support later versions.
         steps.append(Step(f"incidents/{name}", f"{offline_with('dev')} tests/incidents/run --postgres {major} {variant} {name}", Load.LAB,
-                          (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/incidents/*")))
+                          (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/incidents/*"), plays_faults=True))
     return steps
 
 
@@ -296,10 +297,11 @@ def lease(_options: Options) -> list[Step]:
 
 
 def chaos(_options: Options) -> list[Step]:
-    """six seeds of random faults on four hosts, which are new after each change in src; needs micromamba"""
-    seeds = "$((16#$(git rev-parse HEAD:src | cut -c1-5))){1..6}"  # A seed that has failed comes again until the library changes.
-    return [Step("chaos", f"tests/chaos/run --bindir build/dev/bin -j 2 --seed {seeds}", Load.TWO_LABS,
-                 (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/chaos/*", "tests/postmortem/*"))]
+    """six seeds of random faults on four hosts, which are new after each release; needs micromamba"""
+    last_release = pathlib.Path("scripts/lib/released").read_text(encoding="utf-8")
+    seeds = [int(last_release[:5], 16) * 10 + number for number in range(1, 7)]
+    return [Step(f"chaos/{seed}", f"tests/chaos/run --bindir build/dev/bin --seed {seed}", Load.LAB,
+                 (needs.PROGRAMS, needs.HOSTS), (*HOST_FILES, "tests/chaos/*"), plays_faults=True) for seed in seeds]
 
 
 def failover(_options: Options) -> list[Step]:

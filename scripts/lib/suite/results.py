@@ -12,6 +12,9 @@ from inputs import matches
 COUNTS = re.compile(r"^(\d+) passed, (\d+) failed, (\d+) skipped$", re.MULTILINE)
 # A skipped test in the output of our own scripts, of pytest -rs, and of go test -v.
 SKIPPED_TEST = re.compile(r"^(?:SKIP +|SKIPPED \[\d+\] | *--- SKIP: )(.*)$", re.MULTILINE)
+# A count of inaccurate results, which fails no test: "COUNT   1 of 5 rounds with a wrong forecast".
+INACCURACY = re.compile(r"^COUNT +(\d+) of (\d+) (.*)$", re.MULTILINE)
+HARM = "HARM: "  # marks a failure that neither a second run nor an earlier release excuses
 
 
 class Verdict(enum.StrEnum):
@@ -29,6 +32,11 @@ class Result:
     failed: int = 0
     skipped: int = 0
     reasons: tuple[str, ...] = ()  # why it has not passed
+    inaccuracies: dict[str, list[int]] = dataclasses.field(default_factory=dict)  # {what: [found, of how many]}
+
+    @property
+    def has_harm(self) -> bool:
+        return any(HARM in reason for reason in self.reasons)
 
 
 def not_run(reason: str) -> Result:
@@ -44,7 +52,8 @@ def judge(code: int, output: str, may_skip: tuple[str, ...] = ()) -> Result:
     unexpected = [skip for skip in skips if not matches(skip, may_skip)]
     if skipped > len(skips):
         unexpected.append(f"{skipped - len(skips)} tests, which the output does not name")
-    result = Result(Verdict.PASSED, passed=passed, failed=failed, skipped=max(skipped, len(skips)))
+    inaccuracies = {what: [int(found), int(total)] for found, total, what in INACCURACY.findall(output)}
+    result = Result(Verdict.PASSED, passed=passed, failed=failed, skipped=max(skipped, len(skips)), inaccuracies=inaccuracies)
 
     if failed or code != 0:
         failures = re.findall(r"^FAIL +(.*)$", output, re.MULTILINE)
@@ -80,10 +89,6 @@ class Records:
             return [Result(**one | {"verdict": Verdict(one["verdict"]), "reasons": tuple(one["reasons"])}) for one in stored]
         except (ValueError, TypeError, KeyError):
             return []
-
-    def has_passed(self, inputs: str) -> bool:
-        results = self.of(inputs)
-        return bool(results) and results[-1].verdict is Verdict.PASSED
 
     def add(self, inputs: str, result: Result) -> None:
         self._folder.mkdir(parents=True, exist_ok=True)

@@ -7,6 +7,7 @@ import signal
 import time
 from collections.abc import Iterator
 
+import gate
 from inputs import SAVED_RESULTS, Sources
 from jobs import Job, Load, Step, with_needs
 from results import Records, Result, Verdict, not_run
@@ -55,22 +56,41 @@ class Session:
         self._sources = Sources(pathlib.Path.cwd())
         self._records = Records(FOLDER / "records", pathlib.Path(SAVED_RESULTS))
         self._results: dict[Job, Result] = {}
+        self._is_interrupted = False
         self._printed_at = time.monotonic()
 
     def has_passed(self, step: Step) -> bool:
-        return self._records.has_passed(self._sources.hash_for(step))
+        return gate.allows_release(step, self._recorded(step))
 
     def print_status(self, steps: list[Step]) -> bool:
         """Returns whether every step has passed for these sources."""
         print(f"{'part':14}{'steps':>9}{'time':>8}{'processor':>11}")
         for part in dict.fromkeys(step.part for step in steps):
             self._print_status_of(part, [step for step in steps if step.part == part])
+        self.print_accuracy(steps)
         missing = [step for step in steps if not self.has_passed(step)]
         if missing:
             print(f"{len(missing)} of {len(steps)} steps have not passed for these sources. To run them: scripts/test --full")
         else:
             print(f"All {len(steps)} steps have passed for these sources.")
         return not missing
+
+    def print_accuracy(self, steps: list[Step]) -> None:
+        """Adds up the counts of the last run of each step."""
+        counted = [results[-1].inaccuracies for results in map(self._recorded, steps) if results]
+        for what in dict.fromkeys(what for one in counted for what in one):
+            pairs = [one[what] for one in counted if what in one]
+            print(f"accuracy: {sum(found for found, _ in pairs)} of {sum(total for _, total in pairs)} {what}")
+
+    def run_missing(self, steps: list[Step], can_install: bool, processors: int) -> None:
+        """Runs the steps that have not passed. Then it plays each failure of a lab with faults again, alone."""
+        def missing(is_replay: bool) -> list[Step]:
+            return [step for step in steps if not self.has_passed(step) and gate.needs_quiet_machine(step, self._recorded(step)) == is_replay]
+
+        self.run(missing(is_replay=False), can_install, processors)
+        for step in missing(is_replay=True):
+            if not self._is_interrupted:
+                self.run([step], can_install, processors)
 
     def save(self, steps: list[Step]) -> None:
         """Writes the results for these sources to a file that can be committed."""
@@ -89,6 +109,7 @@ class Session:
                 if time.monotonic() > self._printed_at + PROGRESS:
                     self._print("running  " + ", ".join(map(progress_of, schedule.running)))
         if signals:
+            self._is_interrupted = True
             self.note_failure("scripts/test", f"{signals[0].name} ended the run before all steps were done")
 
     def note_failure(self, name: str, reason: str) -> None:
@@ -103,6 +124,9 @@ class Session:
         counted = [result for job, result in self._results.items() if isinstance(job, Step) or result.failed]
         print(counts(counted))
         return not any(result.failed for result in counted)
+
+    def _recorded(self, step: Step) -> list[Result]:
+        return self._records.of(self._sources.hash_for(step))
 
     def _note(self, job: Job, result: Result, log: pathlib.Path) -> None:
         if isinstance(job, Step):
@@ -129,17 +153,17 @@ class Session:
         self._printed_at = time.monotonic()
 
     def _print_status_of(self, part: str, steps: list[Step]) -> None:
-        recorded = {step: self._records.of(self._sources.hash_for(step)) for step in steps}
+        recorded = {step: self._recorded(step) for step in steps}
         last = [results[-1] for results in recorded.values() if results]
-        passed = sum(result.verdict is Verdict.PASSED for result in last)
+        passed = sum(map(self.has_passed, steps))
         seconds, processor_seconds = sum(one.seconds for one in last), sum(one.processor_seconds for one in last)
         print(f"{part:14}{f'{passed} of {len(steps)}':>9}{duration(seconds):>8}{duration(processor_seconds):>11}")
         for step, results in recorded.items():
-            failures = sum(result.verdict is Verdict.FAILED for result in results)
+            failures = [result for result in results if result.verdict is Verdict.FAILED]
             if not results:
                 if last:  # Otherwise the whole part is missing, and its line says so.
                     print(f"    not run  {step.name}")
             elif results[-1].verdict is not Verdict.PASSED:
                 print(f"    {results[-1].verdict:9}{step.name}: {results[-1].reasons[0]}")
             elif failures:
-                print(f"    passed   {step.name}, but {failures} of its {len(results)} runs failed")
+                print(f"    passed   {step.name}, but {len(failures)} of its {len(results)} runs failed: {failures[0].reasons[0]}")
