@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "settings/member_tags.hpp"
 #include "topology/analysis/severity.hpp"
+#include "topology/problem_ages.hpp"
 
 #include <algorithm>
 
@@ -129,6 +130,32 @@ bool accepts_writes(const ClusterStatus& cluster) {
     }
     const MemberHealth* primary = cluster.leader();
     return primary == nullptr || primary->role_source != FactSource::dcs;
+}
+
+bool stops_writes(const ClusterStatus& cluster, const ClusterProblem& problem) {
+    if (problem.kind == problem_kind::nobody_answered) {
+        return std::ranges::all_of(cluster.members, [](const MemberHealth& member) {
+            return member.postgres_listens == false;
+        });
+    }
+    return problem.kind == problem_kind::writes_wait ||
+           (cluster.verdict == Verdict::no_leader &&
+            topology::ProblemAges::identity(problem).first == problem_kind::no_leader);
+}
+
+Writes writes_of(const ClusterStatus& cluster) {
+    if (accepts_writes(cluster)) {
+        return Writes::accepted;
+    }
+    const auto may_be_primary = [](const MemberHealth& member) {
+        return !is_responding(member) && member.postgres_listens == true;
+    };
+    if (!cluster.primary && std::ranges::any_of(cluster.members, may_be_primary)) {
+        return Writes::unknown;
+    }
+    const bool is_refused = std::ranges::any_of(
+        cluster.problems, [&](const auto& problem) { return stops_writes(cluster, problem); });
+    return is_refused ? Writes::refused : Writes::unknown;
 }
 
 /// An unreachable standby with a member key is no reason to wait, because that may never change.

@@ -56,6 +56,15 @@ bool may_block_commits(const ClusterStatus& cluster);
 /// and nothing is known to block its commits or to misdirect its clients.
 bool accepts_writes(const ClusterStatus& cluster);
 
+/// True if this problem proves that the leader of the cluster accepts no writes.
+bool stops_writes(const ClusterStatus& cluster, const ClusterProblem& problem);
+
+enum class Writes { accepted, refused, unknown };
+
+/// What one status shows about writes. An unreachable primary is `unknown`, because its clients
+/// may still reach it.
+Writes writes_of(const ClusterStatus& cluster);
+
 /// True if the primary has the leader lock, and nothing is known to block its commits.
 bool has_writable_primary(const ClusterStatus& cluster);
 

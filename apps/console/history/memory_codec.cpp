@@ -91,18 +91,11 @@ Value leadership_row(const Leadership::Memory& memory) {
                           {"down_since", or_null(memory.writes.down_since)},
                           {"planned", or_null(memory.writes.is_planned)},
                           {"writing", memory.writes.is_writing},
-                          {"busy", memory.writes.is_busy},
-                          {"estimate", memory.writes.is_estimate},
-                          {"confirmed_write_at", or_null(memory.writes.confirmed_write_at)},
-                          {"quiet_since", or_null(memory.writes.quiet_since)},
-                          {"busy_at", or_null(memory.writes.busy_at)},
                           {"unseen_since", or_null(memory.writes.unseen_since)},
                           {"unseen_ms", std::int64_t{memory.writes.unseen.count()}},
-                          {"unseen_until", to_iso(memory.writes.unseen_until)},
-                          {"proven_from", to_iso(memory.writes.proven.from)},
-                          {"proven_until", to_iso(memory.writes.proven.until)},
-                          {"standbys", array_of(memory.writes.standbys)},
-                          {"clock_lag", std::int64_t{memory.writes.clock_lag.count()}}});
+                          {"proven_from", to_iso(memory.writes.longest_refusal.from)},
+                          {"proven_until", to_iso(memory.writes.longest_refusal.until)},
+                          {"standbys", array_of(memory.writes.standbys)}});
 }
 
 Leadership::Memory leadership_of(const Value& row) {
@@ -110,28 +103,23 @@ Leadership::Memory leadership_of(const Value& row) {
     for (const Value& name : list_field(row, "standbys")) {
         standbys.push_back(patroni::settings::scalar_text(name));
     }
-    return {.leader = string_field(row, "leader"),
-            .leaderless_since = read_time(row, "leaderless_since"),
-            .is_switchover = patroni::codec::flag_field(row, "switchover"),
-            .writes = {.primary = text_field(row, "primary"),
-                       .primary_started_at = read_time(row, "primary_started_at"),
-                       .last_write_at = read_time(row, "last_write_at"),
-                       .down_since = read_time(row, "down_since"),
-                       .is_planned = patroni::codec::bool_field(row, "planned"),
-                       .is_writing = patroni::codec::flag_field(row, "writing"),
-                       .clock_lag = std::chrono::seconds(
-                           patroni::codec::int_field(row, "clock_lag").value_or(0)),
-                       .standbys = std::move(standbys),
-                       .is_busy = patroni::codec::flag_field(row, "busy"),
-                       .is_estimate = patroni::codec::flag_field(row, "estimate"),
-                       .confirmed_write_at = read_time(row, "confirmed_write_at"),
-                       .quiet_since = read_time(row, "quiet_since"),
-                       .busy_at = read_time(row, "busy_at"),
-                       .proven = {time_in(row, "proven_from"), time_in(row, "proven_until")},
-                       .unseen_since = read_time(row, "unseen_since"),
-                       .unseen = std::chrono::milliseconds(std::max<std::int64_t>(
-                           patroni::codec::int_field(row, "unseen_ms").value_or(0), 0)),
-                       .unseen_until = time_in(row, "unseen_until")}};
+    // 44b8e4a5 stored it if `last_write_at` was only an estimate.
+    const auto confirmed = read_time(row, "confirmed_write_at");
+    return {
+        .leader = string_field(row, "leader"),
+        .leaderless_since = read_time(row, "leaderless_since"),
+        .is_switchover = patroni::codec::flag_field(row, "switchover"),
+        .writes = {.primary = text_field(row, "primary"),
+                   .primary_started_at = read_time(row, "primary_started_at"),
+                   .standbys = std::move(standbys),
+                   .last_write_at = confirmed ? confirmed : read_time(row, "last_write_at"),
+                   .is_writing = patroni::codec::flag_field(row, "writing"),
+                   .down_since = read_time(row, "down_since"),
+                   .longest_refusal = {time_in(row, "proven_from"), time_in(row, "proven_until")},
+                   .is_planned = patroni::codec::bool_field(row, "planned"),
+                   .unseen_since = read_time(row, "unseen_since"),
+                   .unseen = std::chrono::milliseconds(std::max<std::int64_t>(
+                       patroni::codec::int_field(row, "unseen_ms").value_or(0), 0))}};
 }
 
 Value parsed(std::string_view json) {

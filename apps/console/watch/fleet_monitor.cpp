@@ -3,7 +3,6 @@
 #include "base/certificate_expiry.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
-#include "console/watch/poll_pace.hpp"
 
 #include <algorithm>
 #include <array>
@@ -272,7 +271,7 @@ void FleetMonitor::update_alerts() {
 void FleetMonitor::save_outages(patroni::WallTime now) {
     for (const auto& store : stores_) {
         for (const auto& [name, cluster] : store->clusters()) {
-            if (is_measuring_outage(*cluster, now) && cluster->checked_at() > outages_saved_at_) {
+            if (cluster->leadership().down_since() && cluster->checked_at() > outages_saved_at_) {
                 memory_.save(store->name(), *cluster, now);
             }
         }

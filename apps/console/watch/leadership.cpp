@@ -11,6 +11,7 @@ namespace {
 using patroni::Cluster;
 using patroni::ClusterStatus;
 using patroni::WallTime;
+using patroni::advice::Writes;
 
 /// A scheduled switchover begins at its time by the leader's clock, and takes some seconds or does
 /// not happen.
@@ -29,21 +30,6 @@ bool is_switchover_requested(const Cluster& cluster, WallTime now) {
     const bool is_due = time && time->time && *time->time <= now + k_max_clock_skew &&
                         *time->time > now - k_max_switchover_time;
     return (cluster.waiting_switchover && cluster.waiting_switchover->from) || is_due;
-}
-
-std::vector<std::string> standbys_of(const Cluster& cluster) {
-    return cluster.sync ? cluster.sync->standbys : std::vector<std::string>();
-}
-
-/// A primary whose Patroni is gone accepts commits after its lock has expired. The router and
-/// the pools send none.
-void include_time_without_lock(Outage& outage, WallTime lock_lost_at) {
-    const auto earlier = std::chrono::ceil<std::chrono::milliseconds>(outage.began - lock_lost_at);
-    if (outage.length && outage.limits.at_most && earlier.count() > 0) {
-        outage.limits.at_most =
-            std::max(*outage.limits.at_most, *outage.length + earlier + WriteMeter::k_margin);
-        outage.is_estimate = true;
-    }
 }
 
 }  // namespace
@@ -81,10 +67,6 @@ void Leadership::on_published(const Cluster* before, const Cluster& now, WallTim
     add_missed_changes(on_history(before, now), now);
     on_leader(before, now, at);
     unseen_since_.reset();
-    was_store_down_ = false;
-    if (before != nullptr && standbys_of(*before) != standbys_of(now)) {
-        writes_.on_sync_change(at);
-    }
     if (const auto* leader = now.find(now.leader.value_or(""));
         leader != nullptr && leader->state == "restarting") {
         writes_.on_restart_request();
@@ -102,9 +84,6 @@ void Leadership::on_leader(const Cluster* before, const Cluster& now, WallTime a
             writes_.on_lock_lost(is_switchover_);
         }
         return;
-    }
-    if (leaderless_since_ && !unseen_since_ && !was_store_down_) {
-        writes_.on_free_lock_taken(at);
     }
     if (last_leader_ && *last_leader_ != *now.leader) {
         // The DCS may not report a short time without a leader.
@@ -207,47 +186,36 @@ void Leadership::finish_change(std::optional<Outage> outage) {
     if (change.is_planned == false) {
         failures_.push_back(change.at);
     }
-    if (outage) {
-        include_time_without_lock(*outage, std::max(change.at - change.gap, lock_waived_at_));
-    }
     change.outage = std::move(outage);
     finished_changes_.push_back(change);
 }
 
-void Leadership::on_poll(const ClusterStatus& status, bool is_down, WallTime now) {
-    writes_.on_poll(status, is_down, now,
-                    is_changing_ ? std::optional(changes_.back().at) : std::nullopt);
-    if (leaderless_since_ && !status.primaries_seen.empty() &&
-        (status.failsafe == true || status.paused == true)) {
-        lock_waived_at_ = now;
-    }
-    const bool may_be_blocked = writes_.may_be_blocked(status, now);
-    const auto* leader = is_changing_ ? status.find(changes_.back().to) : status.leader();
-    if (leader == nullptr || !leader->observed_at || leader->state != "running") {
-        return;
-    }
-    if (status.standby_leader == leader->name) {  // It never accepts writes.
-        writes_ = {};
+void Leadership::on_poll(const ClusterStatus& status, Writes writes, WallTime now) {
+    auto outage = writes_.add(status, writes, now);
+    if (status.primaries_seen.size() >
+        1) {  // The event must not wait for the end of a split brain.
         return finish_change(std::nullopt);
     }
-    if (is_down || may_be_blocked || std::ranges::count(status.primaries_seen, leader->name) == 0) {
+    const auto* leader = status.leader();
+    if (leader == nullptr) {
         return;
     }
-    if (writes_.has_responded_while_waiting(status, *leader)) {
+    const bool is_running_standby =
+        status.standby_leader == leader->name && leader->observed_at && leader->state == "running";
+    if (is_running_standby) {  // It never accepts writes.
+        writes_ = {};
+    } else if (writes != Writes::accepted) {
         return;
     }
-    auto outage = writes_.on_writer(status, *leader, now);
-    if (is_changing_) {
+    if (is_changing_ && changes_.back().to == leader->name) {
         return finish_change(std::move(outage));
     }
     if (outage && outage->is_crash) {
         failures_.push_back(now);
     }
     if (outage) {
-        finished_changes_.push_back({.at = *leader->observed_at,
-                                     .from = leader->name,
-                                     .to = leader->name,
-                                     .outage = std::move(outage)});
+        finished_changes_.push_back(
+            {.at = now, .from = leader->name, .to = leader->name, .outage = std::move(outage)});
     }
 }
 

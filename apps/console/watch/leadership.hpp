@@ -47,14 +47,12 @@ public:
     /// The console was running, but has not observed the cluster since that time.
     void on_absence(patroni::WallTime since);
     void on_clock_set_back(patroni::WallTime now) { writes_.on_clock_set_back(now); }
-    /// The next state in the DCS can be reported late.
-    void on_store_down() { was_store_down_ = true; }
 
     /// `before`: the previous state in the DCS, or nullptr.
     void on_published(const patroni::Cluster* before, const patroni::Cluster& now,
                       patroni::WallTime at);
-    /// `is_down`: the status proves that the cluster accepts no writes.
-    void on_poll(const patroni::ClusterStatus& status, bool is_down, patroni::WallTime now);
+    void on_poll(const patroni::ClusterStatus& status, patroni::advice::Writes writes,
+                 patroni::WallTime now);
     /// Finishes a change without a known outage if no new primary was seen within a minute.
     void expire_change(const patroni::ClusterStatus& status, patroni::WallTime now);
 
@@ -67,10 +65,6 @@ public:
     std::size_t recent_failures(patroni::WallTime now);
     /// When the current outage was first seen.
     std::optional<patroni::WallTime> down_since() const { return writes_.memory().down_since; }
-    /// See `WriteMeter::proven_downtime`.
-    std::chrono::milliseconds proven_downtime() const { return writes_.proven_downtime(); }
-    /// Commits were arriving when the primary was last seen to accept writes.
-    bool is_busy() const noexcept { return writes_.memory().is_busy; }
     /// The old leader, until the new one accepts writes.
     std::optional<std::string> replaced_leader() const {
         return is_changing_ ? changes_.back().from : std::nullopt;
@@ -101,12 +95,9 @@ private:
     WriteMeter writes_;
     /// The begin of an absence of the console, until the DCS has been read.
     std::optional<patroni::WallTime> unseen_since_;
-    bool was_store_down_ = false;                  ///< Since the DCS was last read.
     std::optional<patroni::WallTime> changed_at_;  ///< When the lock was last taken.
     std::optional<std::string> last_leader_;
     std::optional<patroni::WallTime> leaderless_since_;
-    /// The last poll at which the primary needed no lock: in failsafe mode, or in a pause.
-    patroni::WallTime lock_waived_at_{};
     bool is_switchover_ = false;
     std::optional<patroni::WallTime> requested_at_;
 };

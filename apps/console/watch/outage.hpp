@@ -18,13 +18,13 @@ struct OutageLimits {
 
 /// A time without writes.
 struct Outage {
-    patroni::WallTime began{};  ///< Just before the last evidence of a write.
+    patroni::WallTime began{};  ///< The last sample at which writes were accepted.
     /// The upper limit, unless `is_estimate`; nullopt: the console could not measure all of it.
     std::optional<std::chrono::milliseconds> length = {};
     std::string old_leader = {};
     std::optional<bool> is_planned = {};
     bool is_crash = false;     ///< PostgreSQL has stopped, and its member has kept the leader lock.
-    bool is_estimate = false;  ///< It may have begun earlier: see `note_waiting_commit`.
+    bool is_estimate = false;  ///< It may have begun earlier. Only older releases estimated.
     OutageLimits limits = {};
     /// The same PostgreSQL ran as the leader in each poll, so commits only waited. Not stored.
     bool has_kept_running = false;

@@ -17,12 +17,9 @@ constexpr milliseconds k_outage_poll_interval{2100};
 constexpr milliseconds k_leader_change_poll_interval{200};
 /// For each member, while writes are down: the budget of a client that waits for a primary.
 constexpr milliseconds k_down_poll_interval{520};
-/// For a round, while a busy primary is down and keeps its lock. No event of the DCS announces the
-/// end of such an outage. With the margin and a tick, the limits of the outage stay within 2 s.
-constexpr milliseconds k_close_poll_interval{1200};
 /// For each member, while commits arrive. Otherwise a short outage could lie between two polls.
 constexpr milliseconds k_busy_poll_interval{600};
-/// With more than three members, the limits of an outage would be further apart than 2 s.
+/// Further members do not make the samples rarer.
 constexpr milliseconds k_max_busy_poll_interval{1800};
 /// For each cluster of the DCS, so that a large fleet costs no more if it is busy.
 constexpr milliseconds k_fleet_poll_interval{30};
@@ -30,24 +27,6 @@ constexpr std::chrono::minutes k_max_measured_outage{10};
 /// For a member that was silent before, and for the old leader. They must not delay the polls of a
 /// leader change.
 constexpr milliseconds k_silent_timeout{1000};
-
-/// Then a silent member must not delay the next poll. A primary that is only slow still commits, so
-/// it gets the usual time to respond.
-bool has_busy_primary_stopped(const Leadership& leadership) {
-    return leadership.is_busy() && leadership.proven_downtime() >= k_silent_timeout &&
-           leadership.proven_downtime() < k_max_measured_outage;
-}
-
-bool needs_close_polls(const WatchedCluster& cluster, patroni::WallTime now) {
-    const Leadership& leadership = cluster.leadership();
-    if (!leadership.is_busy() || !cluster.published().leader) {
-        return false;
-    }
-    if (const auto down_since = leadership.down_since()) {
-        return now - *down_since < k_max_measured_outage;
-    }
-    return has_busy_primary_stopped(leadership);
-}
 
 }  // namespace
 
@@ -63,13 +42,10 @@ milliseconds poll_interval(const WatchedCluster& cluster, bool is_running, Store
         interval = std::max(interval, patroni::with_jitter(k_outage_poll_interval * members));
     } else if (down_since && now - *down_since < k_max_measured_outage) {
         interval = std::min(interval, k_down_poll_interval * members);
-    } else if (cluster.leadership().is_busy() && !down_since) {
+    } else if (cluster.is_busy() && !down_since) {
         const auto busy_interval =
             std::min(k_busy_poll_interval * members, k_max_busy_poll_interval);
         interval = std::min(interval, std::max(busy_interval, fleet_interval));
-    }
-    if (!store.has_error && needs_close_polls(cluster, now)) {
-        interval = std::min(interval, std::max(k_close_poll_interval, fleet_interval));
     }
     const auto change = cluster.leadership().next_leader_change(cluster.published(), now);
     return change ? std::clamp(std::chrono::duration_cast<milliseconds>(*change - now),
@@ -80,15 +56,10 @@ milliseconds poll_interval(const WatchedCluster& cluster, bool is_running, Store
 milliseconds response_timeout(const WatchedCluster& cluster,
                               const patroni::DiscoveredMember& member, patroni::WallTime now) {
     const Leadership& leadership = cluster.leadership();
-    const bool is_urgent = leadership.next_leader_change(cluster.published(), now) == now ||
-                           has_busy_primary_stopped(leadership);
+    const bool is_urgent = leadership.next_leader_change(cluster.published(), now) == now;
     const bool may_be_slow =
         member.silent_since || (member.name && member.name == leadership.replaced_leader());
     return is_urgent && may_be_slow ? k_silent_timeout : k_response_timeout;
-}
-
-bool is_measuring_outage(const WatchedCluster& cluster, patroni::WallTime now) {
-    return cluster.leadership().down_since() || needs_close_polls(cluster, now);
 }
 
 }  // namespace console

@@ -23,6 +23,5 @@ std::chrono::milliseconds poll_interval(const WatchedCluster& cluster, bool is_r
 std::chrono::milliseconds response_timeout(const WatchedCluster& cluster,
                                            const patroni::DiscoveredMember& member,
                                            patroni::WallTime now);
-bool is_measuring_outage(const WatchedCluster& cluster, patroni::WallTime now);
 
 }  // namespace console

@@ -1,5 +1,6 @@
 #include "console/watch/watched_cluster.hpp"
 
+#include "advice/cluster_state.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
 #include "settings/setting_value.hpp"
@@ -21,12 +22,16 @@ using patroni::Cluster;
 using patroni::ClusterStatus;
 using patroni::PublishedMember;
 using patroni::WallTime;
+using patroni::advice::stops_writes;
+using patroni::advice::Writes;
 using patroni::topology::ProblemAges;
 
 /// A member is expected for this long after its key has expired. Later it counts as removed.
 constexpr std::chrono::hours k_expected{24};
 /// Members of a cluster without keys that do not respond for this long were stopped.
 constexpr std::chrono::seconds k_stopped_after{10};
+/// A primary is busy if a standby has replayed a commit that is newer than this.
+constexpr std::chrono::milliseconds k_fresh_commit{1500};
 constexpr std::chrono::minutes k_sample{1};
 constexpr std::chrono::hours k_long_pause{24};
 constexpr std::size_t k_many_failures = 3;
@@ -50,17 +55,17 @@ bool has_same_state(const Cluster& before, const Cluster& now) {
            });
 }
 
-/// The problem that proves that the cluster accepts no writes.
-bool stops_writes(const ClusterStatus& status, const patroni::ClusterProblem& problem) {
-    const std::string& kind = problem.kind;
-    if (kind == problem_kind::nobody_answered) {
-        return std::ranges::all_of(status.members, [](const patroni::MemberHealth& member) {
-            return member.postgres_listens == false;
-        });
+/// The times of commits are from the primary's clock.
+bool has_fresh_commit(const ClusterStatus& status) {
+    const patroni::MemberHealth* primary = status.leader();
+    if (primary == nullptr) {
+        return false;
     }
-    return kind == problem_kind::writes_wait ||
-           (status.verdict == patroni::Verdict::no_leader &&
-            ProblemAges::identity(problem).first == problem_kind::no_leader);
+    const auto clock_lag = primary->clock_lag.value_or(std::chrono::seconds(0));
+    return std::ranges::any_of(status.members, [&](const patroni::MemberHealth& member) {
+        return member.observed_at && member.replayed_at &&
+               member.replayed_at->time > *member.observed_at - clock_lag - k_fresh_commit;
+    });
 }
 
 }  // namespace
@@ -285,12 +290,7 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     if (has_lost_keys() && !is_store_down) {
         add_lost_keys(status_);
     }
-    if (is_store_down) {
-        leadership_.on_store_down();
-    }
-    const bool is_standby = patroni::settings::is_standby_cluster(published_->config);
-    const auto stops = [&](const auto& problem) { return stops_writes(status_, problem); };
-    leadership_.on_poll(status_, !is_standby && std::ranges::any_of(status_.problems, stops), now);
+    add_write_sample(now);
     roles_.add(status_, now);
     if (compare) {
         compare(status_);
@@ -301,6 +301,17 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     update_problems(now);
     update_write_outage(now);
     checked_at_ = now;
+}
+
+void WatchedCluster::add_write_sample(WallTime now) {
+    Writes writes = patroni::advice::writes_of(status_);
+    if (writes == Writes::refused && patroni::settings::is_standby_cluster(published_->config)) {
+        writes = Writes::unknown;  // It is not meant to accept any.
+    }
+    if (writes == Writes::accepted || status_.standby_leader) {
+        is_busy_ = writes == Writes::accepted && has_fresh_commit(status_);
+    }
+    leadership_.on_poll(status_, writes, now);
 }
 
 void WatchedCluster::add_lasting_problems(WallTime now) {

@@ -134,6 +134,8 @@ public:
     bool has_pending_critical(Silenced silenced = Silenced::included) const;
     /// nullopt if the cluster accepts writes, if that is unknown, and for a standby cluster.
     std::optional<patroni::WallTime> writes_down_since() const { return writes_down_since_; }
+    /// Commits were arriving when the primary was last seen to accept writes.
+    bool is_busy() const noexcept { return is_busy_; }
 
     /// The highest lag, once a minute in the last hour; nullopt: unknown.
     const std::vector<std::optional<std::uint64_t>>& lags() const noexcept { return lags_; }
@@ -149,6 +151,7 @@ private:
     patroni::DiscoveredMember discovered(const patroni::PublishedMember& published) const;
     void update_status(patroni::Discovery polled,
                        const std::vector<patroni::topology::Observation>& responses, bool has_keys);
+    void add_write_sample(patroni::WallTime now);
     void add_lasting_problems(patroni::WallTime now);
     void update_lost_members(patroni::WallTime now);
     void add_lag_sample(patroni::WallTime now);
@@ -162,6 +165,7 @@ private:
     std::string scope_;
     std::optional<int> group_;
     std::shared_ptr<const patroni::Cluster> published_;
+    bool is_busy_ = false;
     bool is_remembered_ = false;  ///< `published_` is from an earlier run.
     bool has_read_keys_ = false;  ///< In this run.
     std::optional<patroni::WallTime> keys_lost_at_;

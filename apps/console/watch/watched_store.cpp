@@ -488,7 +488,7 @@ void WatchedStore::finish_poll(Poll& poll) {
     }
     const StoreCondition store{.has_error = error_.has_value(), .clusters = clusters_.size()};
     // While writes are down, a member that does not respond must not reduce the precision.
-    const auto from = is_measuring_outage(cluster, now) ? poll.began : steady_clock::now();
+    const auto from = cluster.leadership().down_since() ? poll.began : steady_clock::now();
     // An event of the DCS may have set an earlier time.
     next_polls_.try_emplace(poll.name, from + poll_interval(cluster, is_running, store, now));
 }

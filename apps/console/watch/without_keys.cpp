@@ -1,8 +1,9 @@
 #include "console/watch/without_keys.hpp"
 
 #include "base/text.hpp"
-#include "console/watch/proven_downtime.hpp"
+#include "topology/lag.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <string>
 #include <vector>
@@ -31,7 +32,8 @@ void remove_store_problems(ClusterStatus& status, bool has_keys) {
 void apply_last_sync_key(ClusterStatus& status, const patroni::Cluster& last_keys) {
     const bool has_named_standby = last_keys.sync && !last_keys.sync->standbys.empty();
     const patroni::MemberHealth* primary = status.leader();
-    if (has_named_standby || primary == nullptr || has_connected_standby(*primary)) {
+    if (has_named_standby || primary == nullptr ||
+        std::ranges::any_of(primary->replication, patroni::topology::is_synchronous)) {
         return;
     }
     if (status.sync && !status.sync->strict) {

@@ -42,8 +42,6 @@ public:
     void commit(patroni::WallTime at) {
         commit_ = R"(,"replayed_timestamp":")" + patroni::to_iso(at) + '"';
     }
-    /// This standby gets no further commits.
-    void keep_commit(const std::string& name) { kept_commits_[name] = commit_; }
     /// The PostgreSQL of the primary has started now. The standbys report the same time.
     void start_primary() {
         started_ = R"(,"postmaster_start_time":")" + patroni::to_iso(now_) + '"';
@@ -136,11 +134,10 @@ private:
             return patroni::codec::decode_member_status(R"({"state":"unknown","role":"primary"})");
         }
         const std::string end = std::to_string(written_);
-        const std::string& commit = kept_commits_.contains(name) ? kept_commits_[name] : commit_;
         const std::string xlog =
             role == "primary" ? R"({"location":)" + end + "}" + synchronous_standbys()
                               : R"({"received_location":)" + end + R"(,"replayed_location":)" +
-                                    std::to_string(written_ - lags_[name]) + commit + "}";
+                                    std::to_string(written_ - lags_[name]) + commit_ + "}";
         return patroni::codec::decode_member_status(
             R"({"state":"running","role":")" + role + R"(","timeline":1,"xlog":)" + xlog +
             started_ + replication_ + R"(,"database_system_identifier":"7",)" +
@@ -152,7 +149,6 @@ private:
     std::map<std::string, std::string> roles_;
     std::string scope_;
     std::string commit_;
-    std::map<std::string, std::string> kept_commits_;
     std::string started_;
     std::string replication_ = R"(,"replication_state":"streaming")";
     std::map<std::string, std::uint64_t> lags_;

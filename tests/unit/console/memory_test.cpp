@@ -24,11 +24,13 @@ TEST_F(ConsoleFleet, KeepsTheProvenPartOfAnOutageIfItIsKilled) {
         sim_.fail_starts("a1");
         sim_.crash_postgres("a1");
         sim_.advance(std::chrono::seconds(10));
-        ASSERT_TRUE(run_until(
-            [&] { return cluster.leadership().proven_downtime() >= std::chrono::seconds(4); }));
+        ASSERT_TRUE(run_until([&] {
+            return cluster.leadership().memory().writes.longest_refusal.length() >=
+                   std::chrono::seconds(4);
+        }));
     }
     const ClusterMemory stored = decode_cluster_memory(open()->read_states().at({"eu1", "one"}));
-    EXPECT_GE(stored.leadership.writes.proven.length(), std::chrono::seconds(2));
+    EXPECT_GE(stored.leadership.writes.longest_refusal.length(), std::chrono::seconds(2));
 }
 
 }  // namespace

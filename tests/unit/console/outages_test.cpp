@@ -1,149 +1,141 @@
-#include "outages_fixture.hpp"
+#include "cluster_script.hpp"
+#include "console/history/memory_codec.hpp"
 
 #include <gmock/gmock.h>
 
 namespace console {
 namespace {
 
-using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-TEST_F(Outages, TheFirstPollIsNone) {
-    script.cluster = WatchedCluster("demo", std::nullopt);
-    script.commit(script.now());
-    script.advance();
-    EXPECT_THAT(changes(), testing::IsEmpty());
-}
+class Outages : public testing::Test {
+protected:
+    void fail_over(const std::string& from, const std::string& to) {
+        script.member(from, "replica");
+        script.member(to, "primary");
+        script.key("leader", to);
+    }
+    /// The new run knows only what was stored.
+    void restart_console() {
+        const std::string stored = encode(script.cluster.memory(script.now()));
+        script.cluster = WatchedCluster("demo", std::nullopt);
+        script.cluster.restore(decode_cluster_memory(stored));
+    }
+    std::vector<LeaderChange> changes() {
+        return script.cluster.leadership().pop_finished_changes();
+    }
+    /// pg2 is the synchronous standby.
+    void begin_synchronous_mode() {
+        script.key("config", R"({"synchronous_mode":true})");
+        script.key("sync", R"({"leader":"pg1","sync_standby":"pg2"})");
+        script.advance();
+    }
+    void poll_each_second(int count) {
+        for (int round = 0; round < count; ++round) {
+            script.advance(std::chrono::seconds(1));
+        }
+    }
+    Outage only_outage() {
+        const auto all = changes();
+        EXPECT_EQ(all.size(), 1U);
+        return all.at(0).outage.value();
+    }
 
-TEST_F(Outages, BeginWithTheLastCommit) {
-    script.commit(script.now() + seconds(12));
+    ClusterScript script = healthy_cluster();
+};
+
+TEST_F(Outages, LastFromOneAcceptedSampleToTheNext) {
     script.respond("pg1", "");
     script.advance(seconds(30));
     script.remove("leader");
-    script.advance(seconds(10));
-    script.commit(script.now() + seconds(1));  // Of the new primary.
+    poll_each_second(4);
     fail_over("pg1", "pg2");
-    script.advance(seconds(1));
+    poll_each_second(1);
     const Outage outage = only_outage();
-    EXPECT_EQ(outage.length, seconds(29) + WriteMeter::k_margin);
+    EXPECT_EQ(outage.began, script.now() - seconds(35));
+    EXPECT_EQ(outage.length, seconds(35));
+    EXPECT_EQ(outage.limits.at_most, seconds(35));
+    EXPECT_LE(outage.limits.at_least, seconds(3)) << "clients may have reached the old primary";
     EXPECT_EQ(outage.old_leader, "pg1");
     EXPECT_EQ(outage.is_planned, false);
 }
 
-TEST_F(Outages, OfAStoppedBusyPrimaryHaveCloseLimits) {
-    const Outage outage = failover_after("stopped");
-    EXPECT_EQ(outage.limits.at_least, milliseconds(20'800));
-    EXPECT_EQ(outage.limits.at_most, milliseconds(21'500));
-    EXPECT_EQ(outage.length, outage.limits.at_most);
-}
-
-TEST_F(Outages, OfAHungBusyPrimaryHaveCloseLimits) {
-    EXPECT_EQ(failover_after("hung").limits.at_least, milliseconds(20'800));
-}
-
-// Found by tests/chaos, seed 9677293.
-TEST_F(Outages, OfAHungBusyPrimaryHaveCloseLimitsBesideASlowReplica) {
-    script.keep_commit("pg3");
-    script.set_delay("pg1", seconds(-2));
-    script.set_delay("pg2", seconds(-2));
-    script.commit(script.now() + seconds(3));
-    script.advance();
-    script.respond("pg1", "hung");
-    poll_each_second(20);
-    script.respond("pg1", "primary");
-    poll_each_second(1);
-    EXPECT_GE(only_outage().limits.at_least, seconds(19));
-}
-
-TEST_F(Outages, OfAnUnreachablePrimaryAreProvenOnlyWithoutItsLock) {
-    const Outage outage = failover_after("");
-    EXPECT_EQ(outage.limits.at_least, milliseconds(2'900));
-    EXPECT_EQ(outage.limits.at_most, milliseconds(21'500));
-}
-
-// Found by tests/chaos, seed 9677295.
-TEST_F(Outages, WithoutALeaderAreProvenByAPollThatEndsAfterTheLockIsTaken) {
-    script.respond("pg1", "stopped");
-    script.remove("leader");
-    poll_each_second(7);
-    script.key("leader", "pg2");
-    script.set_delay("pg2", seconds(-2));
-    script.advance(seconds(2));
-    script.member("pg2", "primary");
-    script.set_delay("pg2", seconds(0));
-    poll_each_second(1);
-    EXPECT_EQ(only_outage().limits.at_least, milliseconds(7'900));
-}
-
-TEST_F(Outages, WithoutALeaderAreProvenUntilTheLockIsTaken) {
-    script.respond("pg1", "stopped");
-    script.remove("leader");
-    poll_each_second(7);
-    fail_over("pg1", "pg2");
-    script.advance(seconds(2));
-    EXPECT_EQ(only_outage().limits.at_least, milliseconds(7'900));
-}
-
-TEST_F(Outages, AreNotProvenByALockThatTheDcsReportsLate) {
-    script.respond("pg1", "stopped");
-    script.remove("leader");
-    poll_each_second(6);
-    script.is_store_down = true;
-    poll_each_second(1);
-    script.is_store_down = false;
-    fail_over("pg1", "pg2");
-    script.advance(seconds(2));
-    EXPECT_EQ(only_outage().limits.at_least, seconds(6));
-}
-
-TEST_F(Outages, OfAnIdlePrimaryAreProvenFromTheFirstPollOn) {
-    script.commit(script.now() + seconds(25));
-    script.respond("pg1", "replica");
-    script.advance(seconds(30));
-    poll_each_second(4);
-    script.respond("pg1", "primary");
-    script.start_primary();
-    poll_each_second(1);
-    EXPECT_EQ(only_outage().limits.at_least, seconds(4));
-}
-
-TEST_F(Outages, AreNotProvenWhileCommitsArrive) {
-    script.commit(script.now() + seconds(5));
-    script.advance();
-    script.respond("pg1", "hung");
-    poll_each_second(4);
-    for (int round = 0; round < 20; ++round) {
-        script.commit(script.now() + seconds(1));
+TEST_F(Outages, LastAtLeastForTheLongestRunOfRefusedSamples) {
+    for (const int run : {3, 8, 5}) {
+        script.respond("pg1", "replica");
+        poll_each_second(run);
+        script.respond("pg1", "");
         poll_each_second(1);
     }
     script.respond("pg1", "primary");
     poll_each_second(1);
-    EXPECT_EQ(only_outage().limits.at_least, milliseconds(3'900));
+    EXPECT_EQ(only_outage().limits, (OutageLimits{seconds(7), seconds(20)}));
 }
 
-// Found by tests/chaos, seed 291246.
-TEST_F(Outages, MayHaveBegunWhenTheLockOfAWorkingPrimaryExpired) {
-    script.commit(script.now() + seconds(5));
+TEST_F(Outages, OfAStoppedPrimaryAreRefusedSamplesWhileItHasTheLock) {
+    script.respond("pg1", "stopped");
+    script.stop_streaming();
+    poll_each_second(10);
+    fail_over("pg1", "pg2");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits, (OutageLimits{seconds(9), seconds(11)}));
+}
+
+TEST_F(Outages, HaveWiderLimitsIfPollsAreSlow) {
+    script.set_delay("pg1", seconds(-2));
     script.advance();
-    script.respond("pg1", "");
-    script.remove("leader");
-    for (int round = 0; round < 3; ++round) {
-        script.commit(script.now() + seconds(1));
-        script.advance(seconds(1));
+    script.respond("pg1", "replica");
+    script.advance();
+    script.advance();
+    script.respond("pg1", "primary");
+    script.advance();
+    EXPECT_EQ(only_outage().limits, (OutageLimits{seconds(5 - 2), seconds(15 + 2)}));
+}
+
+TEST_F(Outages, NeedMoreThanUnknownSamples) {
+    begin_synchronous_mode();
+    for (const auto& [member, role] : {std::pair("pg1", "primary"), {"pg2", "replica"}}) {
+        script.respond(member, "expired certificate");
+        poll_each_second(60);
+        script.respond(member, role);
+        poll_each_second(1);
+        EXPECT_THAT(changes(), testing::IsEmpty()) << member;
     }
-    script.member("pg2", "primary");
-    script.key("leader", "pg2");
-    script.advance(seconds(2));
-    const Outage outage = only_outage();
-    EXPECT_EQ(outage.length, seconds(2) + WriteMeter::k_margin);
-    EXPECT_EQ(outage.limits.at_most, seconds(4) + WriteMeter::k_margin);
+}
+
+TEST_F(Outages, IncludeTheTimeInWhichTheNewPrimaryCannotCommit) {
+    script.key("config", R"({"synchronous_mode":true,"synchronous_mode_strict":true})");
+    fail_over("pg1", "pg2");
+    poll_each_second(5);
+    script.key("config", "{}");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().limits, (OutageLimits{seconds(4), seconds(6)}));
+}
+
+TEST_F(Outages, IncludeTheWaitForALostSynchronousStandby) {
+    begin_synchronous_mode();
+    script.respond("pg2", "");
+    poll_each_second(20);
+    restart_console();
+    script.key("sync", R"({"leader":"pg1","sync_standby":"pg3"})");
+    poll_each_second(1);
+    EXPECT_EQ(only_outage().length, seconds(21));
+    restart_console();
+    script.key("sync", R"({"leader":"pg1"})");
+    script.advance();
+    EXPECT_THAT(changes(), testing::IsEmpty()) << "pg3 was running when it was replaced";
+}
+
+TEST_F(Outages, TheFirstPollIsNone) {
+    script.cluster = WatchedCluster("demo", std::nullopt);
+    script.advance();
+    EXPECT_THAT(changes(), testing::IsEmpty());
 }
 
 TEST_F(Outages, DoNotIncludeTheTimeOfAPausedPrimaryWithoutItsLock) {
     script.key("config", R"({"pause":true})");
     script.remove("leader");
     for (int round = 0; round < 20; ++round) {
-        script.commit(script.now() + seconds(5));
         script.advance();
     }
     script.key("config", "{}");
@@ -166,7 +158,7 @@ TEST_F(Outages, AreNotProvenWhileAPausedMemberMayHaveBeenPromotedByHand) {
     EXPECT_EQ(only_outage().limits.at_least, seconds(0));
 }
 
-// Found by tests/chaos, seed 968701. Pools with member URLs write on if no failover can follow.
+// Pools with member URLs write on if no failover can follow.
 TEST_F(Outages, AreNotProvenByAFreeLockWhileTheOldPrimaryAcceptsConnections) {
     script.stop_streaming();
     script.respond("pg1", "without Patroni");
@@ -191,94 +183,6 @@ TEST_F(Outages, AreProvenInAPauseIfNoUnresponsiveMemberIsRunning) {
     EXPECT_GE(only_outage().limits.at_least, seconds(9));
 }
 
-TEST_F(Outages, AreNotProvenByStandbysThatHaveNotReconnected) {
-    script.commit(script.now() + seconds(5));
-    script.advance();
-    script.stop_streaming();
-    script.respond("pg1", "stopped");
-    poll_each_second(3);
-    script.respond("pg1", "expired certificate");  // Only its PostgreSQL responds.
-    poll_each_second(4);
-    script.respond("pg1", "primary");
-    script.start_primary();
-    poll_each_second(1);
-    EXPECT_EQ(only_outage().limits.at_least, milliseconds(2'900));
-}
-
-// Found by tests/chaos, seed 10250622.
-TEST_F(Outages, AreProvenUntilTheStartOfAPrimaryThatHasMissedAPoll) {
-    script.commit(script.now() + seconds(5));
-    script.advance();
-    script.stop_streaming();
-    script.respond("pg1", "stopped");
-    poll_each_second(3);
-    script.respond("pg1", "expired certificate");  // Only its PostgreSQL responds.
-    script.advance(seconds(3));
-    script.start_primary();
-    poll_each_second(1);
-    script.respond("pg1", "primary");
-    poll_each_second(1);
-    EXPECT_EQ(only_outage().limits.at_least, milliseconds(5'900));
-}
-
-TEST_F(Outages, AreProvenAcrossAPollThatALockHolderHasMissedBeforeItsPromotion) {
-    script.start_primary();
-    script.commit(script.now() + seconds(5));
-    script.advance();
-    script.respond("pg1", "stopped");
-    script.key("leader", "pg2");
-    poll_each_second(3);
-    script.respond("pg2", "");
-    poll_each_second(1);
-    script.respond("pg2", "replica");
-    poll_each_second(3);
-    script.member("pg2", "primary");
-    poll_each_second(1);
-    EXPECT_EQ(only_outage().limits.at_least, milliseconds(6'900));
-}
-
-TEST_F(Outages, EndWithTheCommitsOfANewPrimaryThatDoesNotRespond) {
-    fail_over("pg1", "pg2");
-    script.respond("pg2", "");
-    poll_each_second(3);
-    script.commit(script.now() + seconds(1));  // No further commit follows this one.
-    poll_each_second(5);
-    for (int round = 0; round < 20; ++round) {
-        script.set_delay("pg1", seconds(round == 10 ? 2 : 0));
-        script.respond("pg2", round < 19 ? "" : "primary");
-        script.commit(script.now() + seconds(1));
-        poll_each_second(1);
-    }
-    EXPECT_EQ(only_outage().length, seconds(9) + WriteMeter::k_margin);
-}
-
-TEST_F(Outages, AreNotShortenedByWalWithoutCommits) {
-    script.respond("pg1", "");
-    for (int round = 0; round < 3; ++round) {
-        script.write(100);
-        script.advance();
-    }
-    fail_over("pg1", "pg2");
-    script.advance(seconds(1));
-    EXPECT_EQ(only_outage().length, seconds(16) + WriteMeter::k_margin);
-}
-
-TEST_F(Outages, IncludeAHungPrimaryUnlessCommitsArrive) {
-    script.respond("pg1", "hung");
-    script.commit(script.now() + seconds(5));
-    script.advance();
-    script.respond("pg1", "primary");
-    script.advance();
-    EXPECT_THAT(changes(), testing::IsEmpty());
-    script.respond("pg1", "hung");
-    script.advance(seconds(40));
-    script.respond("pg1", "primary");
-    script.advance();
-    const Outage outage = only_outage();
-    EXPECT_EQ(outage.length, seconds(45) + WriteMeter::k_margin);
-    EXPECT_FALSE(outage.is_crash);
-}
-
 TEST_F(Outages, ThreeCrashesBetweenPollsAreAProblem) {
     script.start_primary();
     script.advance();
@@ -291,23 +195,6 @@ TEST_F(Outages, ThreeCrashesBetweenPollsAreAProblem) {
     EXPECT_THAT(script.open(), testing::ElementsAre("restless"));
 }
 
-// Found by tests/chaos, seed 291253.
-TEST_F(Outages, OfARestartBeforeTheLastCommitHaveNoLength) {
-    script.start_primary();
-    script.advance();
-    script.respond("pg1", "");
-    script.advance();
-    script.start_primary();
-    const patroni::WallTime started = script.now();
-    script.commit(started + seconds(10));
-    script.advance(seconds(10));
-    script.respond("pg1", "primary");
-    script.advance(seconds(3));
-    const Outage outage = only_outage();
-    EXPECT_EQ(outage.began, started - WriteMeter::k_margin);
-    EXPECT_EQ(outage.limits.at_most, std::nullopt);
-}
-
 TEST_F(Outages, LastThroughARestartOfTheConsole) {
     script.respond("pg1", "replica");
     script.remove("leader");
@@ -315,7 +202,7 @@ TEST_F(Outages, LastThroughARestartOfTheConsole) {
     restart_console();
     fail_over("pg1", "pg2");
     script.advance();
-    EXPECT_EQ(only_outage().length, seconds(10) + WriteMeter::k_margin);
+    EXPECT_EQ(only_outage().length, seconds(10));
     EXPECT_LT(script.cluster.roles().spans().front().begin, script.now() - seconds(9));
 }
 
@@ -367,7 +254,6 @@ TEST_F(Outages, DoNotIncludeTheAbsenceOfTheConsole) {
 TEST_F(Outages, DuringAShortStopOfTheConsoleHaveNoLength) {
     restart_console();
     fail_over("pg1", "pg2");
-    script.commit(script.now() + seconds(19));  // Of the new primary.
     script.advance(seconds(20));
     const Outage outage = only_outage();
     EXPECT_EQ(outage.length, std::nullopt);
@@ -404,25 +290,6 @@ TEST_F(Outages, HaveNoLengthIfPollsAreMissing) {
     EXPECT_EQ(only_outage().length, std::nullopt);
 }
 
-TEST_F(Outages, AfterAnAbsenceHaveALength) {
-    restart_console();
-    script.commit(script.now() + seconds(599));
-    script.respond("pg1", "replica");
-    script.advance(seconds(600));
-    script.respond("pg1", "primary");
-    script.advance();
-    EXPECT_EQ(only_outage().length, seconds(6) + WriteMeter::k_margin);
-}
-
-TEST_F(Outages, AreNotShortenedByCommitsOfAnUnannouncedPrimary) {
-    script.is_store_down = true;
-    script.commit(script.now() + seconds(29));
-    script.respond("pg1", "replica");
-    script.respond("pg2", "primary");
-    script.advance(seconds(30));
-    EXPECT_EQ(only_outage().length, seconds(30) + WriteMeter::k_margin);
-}
-
 TEST_F(Outages, ARestartOfTheConsoleDoesNotRestartAnAlertDelay) {
     script.respond("pg3", "");
     script.advance();
@@ -437,30 +304,6 @@ TEST_F(Outages, TheMemoryHasNoPassword) {
     script.advance();
     EXPECT_THAT(encode(script.cluster.memory(script.now())),
                 testing::Not(testing::HasSubstr("secret")));
-}
-
-TEST_F(Outages, EndWhenCommitsResumeAlthoughPatroniCannotQueryThePrimary) {
-    script.commit(script.now() + seconds(5));
-    script.advance();
-    script.respond("pg1", "full disk");
-    poll_each_second(4);
-    for (int second = 0; second < 60; ++second) {
-        script.commit(script.now() + seconds(1));
-        poll_each_second(1);
-    }
-    script.respond("pg1", "primary");
-    poll_each_second(1);
-    EXPECT_EQ(only_outage().limits.at_most, seconds(5) + WriteMeter::k_margin);
-}
-
-TEST_F(Outages, IncludeTheTimeInWhichPatroniCannotQueryThePrimary) {
-    script.commit(script.now() + seconds(5));
-    script.advance();
-    script.respond("pg1", "full disk");
-    poll_each_second(10);
-    script.respond("pg1", "primary");
-    poll_each_second(1);
-    EXPECT_EQ(only_outage().limits.at_most, seconds(11) + WriteMeter::k_margin);
 }
 
 }  // namespace

@@ -171,7 +171,7 @@ TEST(WatchedCluster, ReportsAnInterruptionWithoutALeaderChange) {
     const auto finished = script.cluster.leadership().pop_finished_changes();
     ASSERT_EQ(finished.size(), 1U);
     EXPECT_EQ(finished.front().to, "pg1");
-    EXPECT_EQ(finished.front().outage->length, seconds(10) + WriteMeter::k_margin);
+    EXPECT_EQ(finished.front().outage->length, seconds(10));
     EXPECT_EQ(script.cluster.leadership().change_count(), 0U);
     script.respond("pg1", "replica");
     script.advance();
@@ -350,9 +350,8 @@ TEST(WatchedCluster, IsPolledOftenDuringALeaderChange) {
     script.member("pg2", "primary");
     script.advance(seconds(1));
     EXPECT_EQ(next(script), std::nullopt);
-    EXPECT_EQ(script.cluster.leadership().changes().back().outage->length,
-              seconds(2) + WriteMeter::k_margin)
-        << "pg1 still accepted writes when its lock was free";
+    EXPECT_EQ(script.cluster.leadership().changes().back().outage->length, seconds(1))
+        << "pg1 still accepted writes without its lock";
     script.remove("leader");
     script.advance(seconds(1));
     script.advance(seconds(10));
