@@ -39,12 +39,15 @@ struct Incident {
     std::optional<std::chrono::milliseconds> two_primaries = {};
     /// The old leader had WAL that was then removed; nullopt if it is unknown.
     std::optional<bool> wal_discarded = {};
-    std::string explanation = {};  ///< Of the cause. If it is open, it names the missing logs.
-    std::string data = {};         ///< What happened to commits.
+    std::string explanation = {};                 ///< Of the cause.
+    std::string data = {};                        ///< What happened to commits.
     std::vector<std::string> prevention = {};     ///< One sentence for each measure.
     std::vector<Step> timeline = {};              ///< The oldest first.
     std::string summary = {};                     ///< "failover from db1 to db2".
     std::optional<bool> has_leader_changed = {};  ///< nullopt if it is unknown.
+    /// What the logs of this incident lack, in sentences. Unless it is empty, `cause` is only
+    /// probable, and `wal_discarded` is never false.
+    std::vector<std::string> missing = {};
 };
 
 /// What was read of one program on one member.

@@ -1,5 +1,4 @@
-// Each clue is an event in the logs. The absence of a line is a clue only between two lines of a
-// log that would have it. Each function returns nullptr if the logs do not have its clue.
+// Each clue is an event in the logs. Each function returns nullptr if the logs do not have it.
 #pragma once
 
 #include "postmortem/course.hpp"

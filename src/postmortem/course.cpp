@@ -195,6 +195,23 @@ const Event* trigger_of(const Course& course) {
     return first;
 }
 
+/// A diverged member also logs that it follows a leader, and streams on its old timeline.
+const Event* rejoin_of(const Course& course) {
+    if (!course.outage.takeover || course.has_leader_changed != true) {
+        return nullptr;
+    }
+    const std::int64_t timeline = course.outage.takeover->timeline;
+    const Span since{course.outage.takeover->first_sign->time - k_slack, course.aftermath.end};
+    for (const Event* event :
+         course.evidence.all({Kind::new_timeline, Kind::streaming, Kind::on_timeline}, since,
+                             of(course.outage.leader))) {
+        if (event->kind == Kind::new_timeline || (timeline > 0 && event->timeline >= timeline)) {
+            return event;
+        }
+    }
+    return nullptr;
+}
+
 }  // namespace
 
 Course::Course(const Outage& one, const Evidence& logs)
@@ -212,6 +229,7 @@ Course::Course(const Outage& one, const Evidence& logs)
         aftermath.end = aftermath.begin;
     }
     restart = restart_of(*this);
+    rejoin = rejoin_of(*this);
     trigger = trigger_of(*this);
     query = query_of(*this);
     standby_cluster = evidence.first({Kind::demotes_cluster, Kind::in_standby_cluster},

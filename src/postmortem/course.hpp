@@ -22,6 +22,8 @@ struct Course {
 
     /// The first start of its Patroni after the heartbeat.
     const Event* restart = nullptr;
+    /// The first event that shows it on the timeline of the new leader.
+    const Event* rejoin = nullptr;
     /// The end of its PostgreSQL, if it was before the takeover.
     const Event* stop = nullptr;
     /// The end of its time as a primary, if it was after the takeover.

@@ -29,14 +29,8 @@ std::string lack_of_patroni_log(const std::string& member, Span span, const Evid
     if (spans.empty()) {
         return "The " + log + " has no usable lines of the level INFO.";
     }
-    if (span.begin > span.end) {
+    if (span.begin > span.end || evidence.covers(member, Program::patroni, span)) {
         return {};
-    }
-    if (evidence.covers(member, Program::patroni, span)) {
-        const auto silence = evidence.silence_of(member, span);
-        return silence ? "The " + log + " has no heartbeat from " + clock_text(silence->begin) +
-                             " to " + clock_text(silence->end) + "."
-                       : "";
     }
     const auto next = std::ranges::upper_bound(spans, span.begin, {}, &Span::begin);
     if (next == spans.begin()) {
@@ -105,48 +99,56 @@ std::vector<LogCoverage> coverage_of(const Evidence& evidence) {
 }
 
 std::vector<std::string> missing_logs(const Evidence& evidence, Span period) {
-    std::set<std::string> members = evidence.members();
-    bool has_leader = false;
-    for (const Event& event : evidence.events()) {
-        has_leader = has_leader || !event.holder().empty();
-        if (!event.holder().empty() || event.is({Kind::api_responds, Kind::api_unreachable,
-                                                 Kind::api_refused, Kind::api_silent})) {
-            members.insert(event.subject.empty() ? event.member : event.subject);
-        }
-    }
+    const Span span{period.begin + k_usual_ttl, period.end - k_usual_ttl};
     std::vector<std::string> sentences;
-    for (const std::string& member : members) {
-        add_lacks(member, {period.begin + k_usual_ttl, period.end - k_usual_ttl}, evidence,
-                  sentences);
+    for (const std::string& member : evidence.known_members()) {
+        const auto silence = evidence.silence_of(member, span);
+        if (silence && evidence.covers(member, Program::patroni, span)) {
+            sentences.push_back("The log of Patroni on " + shown_word(member) +
+                                " has no heartbeat from " + clock_text(silence->begin) + " to " +
+                                clock_text(silence->end) + ".");
+        }
+        add_lacks(member, span, evidence, sentences);
     }
-    if (!has_leader) {
+    if (std::ranges::all_of(evidence.events(),
+                            [](const Event& event) { return event.holder().empty(); })) {
         sentences.emplace_back("No heartbeat names the leader.");
     }
     return sentences;
 }
 
-std::string deciding_logs(const Course& course) {
+std::vector<std::string> missing_logs_at(const Evidence& evidence, WallTime time) {
+    std::vector<std::string> sentences;
+    for (const std::string& member : evidence.known_members()) {
+        add_lacks(member, {time, time}, evidence, sentences);
+    }
+    return sentences;
+}
+
+std::vector<std::string> missing_logs(const Course& course) {
     const Outage& outage = course.outage;
-    const Span failure = around(outage.first_sign->time, k_usual_loop);
+    const WallTime failure = outage.first_sign->time;
+    const Span down{failure, std::max(failure, outage.takeover ? course.span.end : failure)};
+    const Span away{course.span.begin, course.rejoin != nullptr ? course.rejoin->time : down.end};
     std::vector<std::string> sentences;
     if (outage.leader.empty()) {
-        sentences.emplace_back("No log shows the time before it with its leader.");
+        sentences.emplace_back("No log shows the leader before this incident.");
     } else {
-        add_lacks(outage.leader, failure, course.evidence, sentences);
+        add_lacks(outage.leader, away, course.evidence, sentences);
     }
-    const bool has_witness =
-        std::ranges::any_of(course.evidence.members(), [&](const std::string& member) {
-            return member != outage.leader &&
-                   course.evidence.covers(member, Program::patroni,
-                                          around(outage.first_sign->time));
-        });
-    if (!has_witness && !outage.leader.empty()) {
+    for (const std::string& member : course.evidence.known_members()) {
+        if (member != outage.leader) {
+            add_lacks(member, down, course.evidence, sentences);
+        }
+    }
+    if (course.evidence.known_members().size() < 2) {
+        sentences.emplace_back("No other member has a log.");
+    }
+    if (course.evidence.was_paused(away)) {
         sentences.emplace_back(
-            "No other member has a log of Patroni at the level INFO for that time.");
+            "The cluster was paused, and no log shows what was done by hand, such as a pg_rewind.");
     }
-    return sentences.empty() ? "The logs of Patroni and PostgreSQL cannot tell more. Look at those "
-                               "of the kernel and the DCS."
-                             : joined(sentences, " ");
+    return sentences;
 }
 
 }  // namespace patroni::postmortem

@@ -21,7 +21,7 @@ public:
           evidence_(course.evidence),
           draft_(draft),
           name_(old_leader_of(course.outage)),
-          rejoined_(rejoin()),
+          rejoined_(course.rejoin),
           span_(own_span()) {}
 
     void judge() {
@@ -40,6 +40,8 @@ public:
                     " has WAL that the new leader lacks. If that is still there, save its data "
                     "directory before it is rewound or reinitialized.",
                 {diverged});
+        } else if (!draft_.incident.missing.empty()) {
+            say(std::nullopt, "Unknown. Only complete logs can show that no WAL was lost.", {});
         } else if (has_continued()) {
             say(false, name_ + " continued with all of its own WAL.",
                 {course_.outage.takeover->first_sign});
@@ -59,26 +61,6 @@ private:
              const std::vector<const Event*>& proof) {
         draft_.incident.wal_discarded = is_discarded;
         draft_.incident.data = text + draft_.cite(proof, evidence_);
-    }
-
-    /// Returns the first event that shows the old leader on the timeline of the new one. A diverged
-    /// member also logs that it follows a leader, and streams on its old timeline.
-    const Event* rejoin() const {
-        if (!course_.outage.takeover || course_.has_leader_changed != true) {
-            return nullptr;
-        }
-        const std::int64_t timeline = course_.outage.takeover->timeline;
-        const Span since{course_.outage.takeover->first_sign->time - k_slack,
-                         course_.aftermath.end};
-        for (const Event* event :
-             evidence_.all({Kind::new_timeline, Kind::streaming, Kind::on_timeline}, since,
-                           of(course_.outage.leader))) {
-            if (event->kind == Kind::new_timeline ||
-                (timeline > 0 && event->timeline >= timeline)) {
-                return event;
-            }
-        }
-        return nullptr;
     }
 
     /// Without the logs of the next leader, only its lock shows it.
@@ -153,15 +135,10 @@ private:
                duration_text(stop->time - course_.commit->time) + " as a primary. ";
     }
 
-    /// It is the primary again, and one of its logs shows that it has followed no other server.
+    /// It is the primary again, and has followed no other server.
     bool has_continued() const {
-        if (course_.has_leader_changed != false || own(k_data_changes) != nullptr ||
-            own({Kind::streaming, Kind::new_timeline}) != nullptr) {
-            return false;
-        }
-        const Span down{course_.outage.first_sign->time, course_.outage.takeover->first_sign->time};
-        return course_.has_patroni_log(down) ||
-               evidence_.covers(course_.outage.leader, Program::postgres, down);
+        return course_.has_leader_changed == false && own(k_data_changes) == nullptr &&
+               own({Kind::streaming, Kind::new_timeline}) == nullptr;
     }
 
     /// PostgreSQL switches to a timeline only if that has all of its WAL. After a rewind it begins
@@ -173,9 +150,7 @@ private:
         }
         const std::int64_t timeline = course_.outage.takeover->timeline;
         const Event* switched = own({Kind::new_timeline});
-        // If the next failover is near, this switch can belong to that one.
-        if (switched != nullptr && switched->timeline == timeline &&
-            switched->time + k_usual_ttl < course_.outage.next_begin) {
+        if (switched != nullptr && switched->timeline == timeline) {
             return true;
         }
         const Span away{course_.span.begin, rejoined_->time};
@@ -191,13 +166,10 @@ private:
             first != nullptr && first->timeline < timeline && is_not_after(first, rejoined_);
         const bool has_kept_running = !is_not_after(course_.restart, rejoined_) &&
                                       !evidence_.silence_of(course_.outage.leader, away);
-        return course_.has_patroni_log(away) && (had_own_data || has_kept_running);
+        return had_own_data || has_kept_running;
     }
 
     std::string why_unknown() const {
-        if (course_.outage.leader.empty()) {
-            return "Only the logs of the old leader can tell.";
-        }
         if (!course_.outage.takeover && !course_.outage.after_gap) {
             return "The logs end before there is a primary again.";
         }

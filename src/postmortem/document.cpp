@@ -40,7 +40,8 @@ Value incident_value(const Incident& incident) {
                           {"prevention", array_of(incident.prevention)},
                           {"timeline", array_of(incident.timeline, step_value)},
                           {"summary", incident.summary},
-                          {"leader_changed", or_null(incident.has_leader_changed)}});
+                          {"leader_changed", or_null(incident.has_leader_changed)},
+                          {"missing", array_of(incident.missing)}});
 }
 
 Value log_value(const LogCoverage& log) {

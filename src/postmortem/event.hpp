@@ -131,7 +131,8 @@ inline constexpr std::chrono::seconds k_usual_ttl{30};
 struct Event {
     Kind kind;
     WallTime time;
-    bool has_zone = true;  ///< Otherwise `time` is local time, as if it were UTC.
+    bool has_zone = true;    ///< Otherwise `time` is local time, as if it were UTC.
+    bool is_paused = false;  ///< Its line shows that the cluster is paused.
     /// Of equal messages in a row, only the first and the last are kept. For the last one, this is
     /// the time since the first.
     std::chrono::microseconds repeated_for{0};

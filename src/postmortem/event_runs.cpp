@@ -54,11 +54,11 @@ bool ends_run(const Event& news, const Event& run) {
 
 }  // namespace
 
-bool EventRuns::extend(Kind kind, std::string_view subject, std::int64_t timeline, WallTime time,
-                       std::uint64_t line, Events& events) {
+bool EventRuns::extend(const Meaning& meaning, WallTime time, std::uint64_t line, Events& events) {
     const auto run = std::ranges::find_if(open_, [&](const Run& one) {
         const Event& last = events[one.last];
-        return last.kind == kind && last.subject == subject && last.timeline == timeline;
+        return last.kind == meaning.kind && last.subject == meaning.subject &&
+               last.timeline == meaning.timeline && last.is_paused == meaning.is_paused;
     });
     if (run == open_.end()) {
         return false;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "postmortem/event.hpp"
+#include "postmortem/messages.hpp"
 
 #include <string_view>
 #include <vector>
@@ -12,8 +13,7 @@ namespace patroni::postmortem {
 class EventRuns {
 public:
     /// If the event continues a run, it moves the end of that run in `events`, and returns true.
-    bool extend(Kind kind, std::string_view subject, std::int64_t timeline, WallTime time,
-                std::uint64_t line, Events& events);
+    bool extend(const Meaning& meaning, WallTime time, std::uint64_t line, Events& events);
     /// For an event that has continued no run, and is now the last one in `events`.
     void begin(const Events& events);
     /// The source has left out lines that would have continued the open runs.

@@ -26,8 +26,16 @@ Evidence::Evidence(std::vector<Log> logs) : logs_(std::move(logs)) {
         spans_.push_back(span);
     }
     std::ranges::stable_sort(events_, is_earlier);
+    known_members_ = members_;
     for (const Event& event : events_) {
         by_kind_.at(static_cast<std::size_t>(event.kind)).push_back(&event);
+        if (event.is_paused) {
+            in_pause_.push_back(&event);
+        }
+        if (!event.holder().empty() || event.is({Kind::api_responds, Kind::api_unreachable,
+                                                 Kind::api_refused, Kind::api_silent})) {
+            known_members_.insert(event.subject.empty() ? event.member : event.subject);
+        }
     }
     add_coverage();
     add_silences();
@@ -59,6 +67,11 @@ std::optional<Span> Evidence::silence_of(const std::string& member, Span span) c
         return std::nullopt;
     }
     return *next;
+}
+
+bool Evidence::was_paused(Span span) const {
+    const auto next = std::ranges::lower_bound(in_pause_, span.begin, {}, &Event::time);
+    return next != in_pause_.end() && (*next)->time - (*next)->repeated_for <= span.end;
 }
 
 void Evidence::add_coverage() {

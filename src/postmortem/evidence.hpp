@@ -58,6 +58,8 @@ public:
     const std::optional<Span>& span_of(std::size_t log) const { return spans_[log]; }
     /// The members that have a log.
     const std::set<std::string>& members() const { return members_; }
+    /// The same, and those that a log names.
+    const std::set<std::string>& known_members() const { return known_members_; }
 
     /// True if such a log was read, even an empty one.
     bool has_log(const std::string& member, Program program) const {
@@ -82,6 +84,8 @@ public:
     /// Returns the first part of this time, longer than `k_max_unwatched`, in which the log of
     /// Patroni has no known message; nullopt without one.
     std::optional<Span> silence_of(const std::string& member, Span span) const;
+    /// True if a log shows that the cluster was paused during a part of this time.
+    bool was_paused(Span span) const;
 
 private:
     std::span<const Event* const> of_kind(Kind kind, Span span) const;
@@ -92,7 +96,9 @@ private:
     std::vector<Log> logs_;
     std::vector<std::optional<Span>> spans_;
     std::set<std::string> members_;
+    std::set<std::string> known_members_;
     Events events_;
+    std::vector<const Event*> in_pause_;
     std::array<std::vector<const Event*>, k_kinds> by_kind_;
     std::map<std::pair<std::string, Program>, std::vector<Span>> coverage_;
     std::map<std::string, std::vector<Span>> silences_;  ///< By member, the earliest first.

@@ -1,6 +1,5 @@
 #include "base/text.hpp"
 #include "postmortem/clues.hpp"
-#include "postmortem/coverage.hpp"
 #include "postmortem/statements.hpp"
 
 #include <algorithm>
@@ -30,8 +29,7 @@ std::string heartbeat_gap(const Course& course, const ClusterPast& cluster) {
                             clue::woke_without_lock, clue::woke_to_failed_renewal}) {
         demotion = demotion != nullptr ? demotion : find(course);
     }
-    if (demotion == nullptr || course.heartbeat == nullptr ||
-        !course.has_patroni_log({course.heartbeat->time, demotion->time})) {
+    if (demotion == nullptr || course.heartbeat == nullptr) {
         return {};
     }
     std::set<std::string> endpoints;
@@ -146,8 +144,10 @@ void explain(const Course& course, const Diagnosis& diagnosis, const ClusterPast
     text += diagnosis.obstacle ? "" : wait_for_candidate(course);
     text += draft.cite(diagnosis.evidence, course.evidence);
     text += gap_after(outage);
-    if (sentences.size() != 1) {
-        text += " " + deciding_logs(course);
+    if (sentences.size() != 1 && draft.incident.missing.empty()) {
+        text +=
+            " The logs of Patroni and PostgreSQL cannot tell more. Look at those of the kernel "
+            "and the DCS.";
     }
     draft.incident.explanation = std::move(text);
     if (!names.empty()) {

@@ -125,6 +125,7 @@ Draft failure_of(const Course& course, const ClusterPast& cluster) {
     const Diagnosis diagnosis = diagnose(course);
     Draft draft;
     Incident& incident = draft.incident;
+    incident.missing = missing_logs(course);
     incident.old_leader = known_name(outage.leader);
     incident.has_leader_changed = course.has_leader_changed;
     if (outage.takeover && is_another_member(*outage.takeover, course)) {
@@ -159,7 +160,8 @@ Draft stray_primary_of(const Outage& outage, const Evidence& evidence) {
                  .writes_down = 0ms,
                  .prevention = {"Promote only through Patroni, and disable postgresql.service."},
                  .summary = name + " is a second primary",
-                 .has_leader_changed = false}};
+                 .has_leader_changed = false,
+                 .missing = missing_logs_at(evidence, began)}};
     if (stop != nullptr) {
         draft.incident.two_primaries =
             std::chrono::round<std::chrono::milliseconds>(stop->time - began);
@@ -182,7 +184,8 @@ Draft change_of_standby_cluster(const Outage& outage, const Evidence& evidence) 
     const bool is_promotion = outage.type == Outage::Type::cluster_promotion;
     Draft draft{{.began = outage.first_sign->time,
                  .old_leader = known_name(outage.leader),
-                 .new_leader = known_name(outage.takeover->member)}};
+                 .new_leader = known_name(outage.takeover->member),
+                 .missing = missing_logs_at(evidence, outage.first_sign->time)}};
     Incident& incident = draft.incident;
     const std::string cited = draft.cite({outage.first_sign, outage.takeover->writable}, evidence);
     if (is_promotion) {
@@ -212,7 +215,9 @@ Draft draft_of(const Outage& outage, const Evidence& evidence, const ClusterPast
 
 Draft divergence_of(const Event& sign, const Evidence& evidence) {
     const std::string name = shown_word(sign.member);
-    Draft draft{{.began = sign.time, .summary = name + " has diverged"}};
+    Draft draft{{.began = sign.time,
+                 .summary = name + " has diverged",
+                 .missing = missing_logs_at(evidence, sign.time)}};
     draft.incident.explanation =
         "Unknown. " + name +
         " had WAL that the leader lacks, but the logs do not show the leader change." +
@@ -330,6 +335,9 @@ Result<PostmortemReport> find_incidents(std::vector<Log> logs, const ClusterPast
     report.is_utc = !drafts.empty() || std::ranges::all_of(evidence.events(), &Event::has_zone);
     for (Draft& draft : drafts) {
         report.is_utc = report.is_utc && std::ranges::all_of(draft.cited, &Event::has_zone);
+        if (!draft.incident.missing.empty() && draft.incident.cause != "unknown") {
+            draft.incident.explanation.insert(0, "(probable) ");
+        }
         report.incidents.push_back(finish(std::move(draft), evidence));
     }
     std::ranges::stable_sort(report.incidents, {}, &Incident::began);

@@ -143,6 +143,8 @@ Reading read_line(const LogLine& line, const Message& message, WallTime near) {
     LogLine timed = line;
     timed.text = message.writer == Writer::postgres ? before : line.text;
     Reading reading{Reading::Result::event, *meaning, time_of(timed, position, near)};
+    reading.meaning.is_paused = contains(before, "PAUSE: ") || meaning->kind == Kind::paused ||
+                                meaning->kind == Kind::leaves_postgres;
     if (!reading.time || reading.time->date == LogTime::Date::ambiguous) {
         reading.result = Reading::Result::not_understood;
     }

@@ -156,7 +156,11 @@ bool LogScanner::repeats_heartbeat(std::string_view line) {
         return false;
     }
     add_event({line, heartbeat_->origin}, Writer::patroni_info,
-              {heartbeat_->kind, heartbeat_->own_name, heartbeat_->subject}, *time, line_number_);
+              {.kind = heartbeat_->kind,
+               .own_name = heartbeat_->own_name,
+               .subject = heartbeat_->subject,
+               .is_paused = heartbeat_->is_paused},
+              *time, line_number_);
     return true;
 }
 
@@ -192,9 +196,13 @@ void LogScanner::scan_message(std::string_view raw_line, const Message& message)
         meaning.kind == Kind::leads || meaning.kind == Kind::follows) {
         const auto time = line.stamp ? std::nullopt : find_time(raw_line, near_);
         if (time && time->time == reading.time->time) {
-            heartbeat_ = {std::string(raw_line),         *time,
-                          std::string(line.origin),      meaning.kind,
-                          std::string(meaning.own_name), std::string(meaning.subject)};
+            heartbeat_ = {std::string(raw_line),
+                          *time,
+                          std::string(line.origin),
+                          meaning.kind,
+                          std::string(meaning.own_name),
+                          std::string(meaning.subject),
+                          meaning.is_paused};
         }
     }
     Event* event = add_event(line, message.writer, reading.meaning, *reading.time, line_number_);
@@ -272,14 +280,14 @@ Event* LogScanner::add_event(const LogLine& line, Writer writer, const Meaning& 
         open.runs = {};
     }
     const std::size_t before = log.events.size();
-    if (open.runs.extend(meaning.kind, meaning.subject, meaning.timeline, time.time, number,
-                         log.events)) {
+    if (open.runs.extend(meaning, time.time, number, log.events)) {
         events_ += log.events.size() - before;
         return nullptr;
     }
     log.events.push_back({.kind = meaning.kind,
                           .time = time.time,
                           .has_zone = time.offset.has_value(),
+                          .is_paused = meaning.is_paused,
                           .member = std::string(meaning.own_name),
                           .subject = std::string(meaning.subject),
                           .timeline = meaning.timeline,

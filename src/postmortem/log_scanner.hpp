@@ -59,6 +59,7 @@ private:
         Kind kind;
         std::string own_name;
         std::string subject;
+        bool is_paused;
     };
 
     void check_beginning(std::string_view& part);

@@ -33,6 +33,7 @@ struct Meaning {
     std::string_view own_name = {};  ///< Of the member that has logged it; usually empty.
     std::string_view subject = {};
     std::int64_t timeline = 0;
+    bool is_paused = false;  ///< The line shows that the cluster is paused.
 };
 
 /// `rest` is the text after the message, or after the tag of systemd. Returns nullopt if the line

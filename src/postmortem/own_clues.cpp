@@ -16,13 +16,7 @@ const Event* trigger_of_stop(const Course& course, Kinds kinds) {
 const Event* reaction(const Course& course) {
     const Event* event = course.trigger != nullptr ? course.trigger : course.own_later(k_demotions);
     const bool is_of_same_patroni = event != nullptr && !is_not_after(course.restart, event);
-    if (!is_of_same_patroni || !is_not_after(event, course.stop)) {
-        return nullptr;
-    }
-    // After a gap, it can be the reaction to another failure.
-    const bool is_connected = event->time - course.span.end <= k_max_unwatched ||
-                              course.has_patroni_log({course.span.end, event->time});
-    return is_connected ? event : nullptr;
+    return is_of_same_patroni && is_not_after(event, course.stop) ? event : nullptr;
 }
 
 const Event* dcs_error_before(const Event& event, const Course& course) {
@@ -33,7 +27,6 @@ const Event* dcs_error_before(const Event& event, const Course& course) {
 /// Patroni has logged no heartbeat for longer than the lock can last, and has not been restarted.
 bool follows_silence(const Event& event, const Course& course) {
     return course.heartbeat != nullptr && event.time - course.heartbeat->time > k_min_ttl &&
-           course.has_patroni_log({course.heartbeat->time, event.time}) &&
            course.evidence.first({Kind::patroni_start, Kind::config_loaded},
                                  {course.heartbeat->time + k_slack, event.time},
                                  of(course.outage.leader)) == nullptr;
@@ -211,8 +204,7 @@ const Event* ran_on_as_primary(const Course& course) {
 /// The start is the next thing after the heartbeat.
 const Event* patroni_started_again(const Course& course) {
     const Event* restart = course.restart;
-    if (restart == nullptr || course.heartbeat == nullptr ||
-        !course.has_patroni_log({course.heartbeat->time, restart->time})) {
+    if (restart == nullptr || course.heartbeat == nullptr) {
         return nullptr;
     }
     const Event* earlier = course.evidence.first(

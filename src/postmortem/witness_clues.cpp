@@ -158,10 +158,6 @@ const Event* others_lost_dcs(const Course& course) {
 }
 
 const Event* another_had_dcs(const Course& course) {
-    if (course.outage.first_sign->kind == Kind::demoted_without_dcs &&
-        course.heartbeat == nullptr) {
-        return nullptr;  // The demotion can have begun long before this line.
-    }
     for (const std::string& member : course.evidence.members()) {
         if (const Event* use =
                 member != course.outage.leader ? witness_of(member, course).use : nullptr) {
@@ -236,10 +232,7 @@ const Event* election_without_request(const Course& course) {
             nullptr) {
         return nullptr;
     }
-    return course.evidence.covers(promoted->member, Program::patroni,
-                                  {promoted->time - k_slack, promoted->time})
-               ? promoted
-               : nullptr;
+    return promoted;
 }
 
 /// Before version 3.2, Patroni calls each requested change a manual failover.

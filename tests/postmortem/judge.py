@@ -50,11 +50,13 @@ def _false_statements_about(incident, true, is_utc):
     if "cluster_demoted" in true.causes and has_missed_demotion:
         true = _part_of_demotion(true)
     named = [incident["cause"], *incident["other_causes"]]
-    if incident["cause"] != "unknown" and true.causes and not true.causes.intersection(named):
+    if incident["cause"] != "unknown" and not true.causes.intersection(named):
         yield f"the cause is {' or '.join(named)}, but it was {' or '.join(sorted(true.causes))}"
     for field, value in true.facts.items():
         if incident.get(field) not in (None, value):
             yield f"{field} is {json.dumps(incident[field])}, but the truth is {json.dumps(value)}"
+    if incident["missing"] and incident["wal_discarded"] is False:
+        yield "wal_discarded is false, although logs are missing"
     seconds = incident["writes_down_seconds"]
     if seconds is not None and not any(_is_possible_length(incident, low - true.tolerance, high + true.tolerance) for low, high in true.writes_down):
         kind = f"estimate {json.dumps(incident['estimate'])}, ended {json.dumps(incident['ended'])}"

@@ -22,9 +22,7 @@ class Recording:
         self.directory = directories().get(name) or pathlib.Path(name).resolve()
         self.members = sorted(path.name for path in self.directory.iterdir() if path.is_dir())
         document = json.loads((self.directory / "truth.json").read_text())
-        has_truth = "cause" in document or "incidents" in document
-        self.incidents = truth.incidents_in(document) if has_truth else None
-        self.overlaps = document.get("overlaps", [])
+        self.incidents = truth.incidents_in(document)
 
         setup = document["setup"]
         self.loop_wait = setup.get("loop_wait", 10)

@@ -34,6 +34,14 @@ std::string causes_of(const Value& incident) {
     return text;
 }
 
+std::string explanation_of(const Value& incident) {
+    std::string text;
+    for (const Value& sentence : patroni::codec::list_field(incident, "missing")) {
+        text += patroni::settings::scalar_text(sentence) + " ";
+    }
+    return text + text_field(incident, "explanation");
+}
+
 }  // namespace
 
 const Value* find_incident(const Value& postmortem, const Event& outage) {
@@ -84,7 +92,7 @@ void OutageCauses::start_next() {
             for (const Value& document : ended.documents()) {
                 if (const Value* incident = find_incident(document, outage)) {
                     events_.set_cause(outage, causes_of(*incident),
-                                      without_paths(text_field(*incident, "explanation")));
+                                      without_paths(explanation_of(*incident)));
                 }
             }
             start_next();

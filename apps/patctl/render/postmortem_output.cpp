@@ -107,8 +107,11 @@ std::string timeline_text(const Incident& incident) {
 std::string as_pretty(const PostmortemReport& report) {
     std::string text;
     for (const Incident& incident : report.incidents) {
-        text += date_and_time(incident.began, report) + "  " + title_of(incident) +
-                "\nCause: " + incident.explanation + "\nData:  " + incident.data + "\n" +
+        text += date_and_time(incident.began, report) + "  " + title_of(incident) + "\n";
+        if (!incident.missing.empty()) {
+            text += "Missing: " + patroni::joined(incident.missing, " ") + "\n";
+        }
+        text += "Cause: " + incident.explanation + "\nData:  " + incident.data + "\n" +
                 timeline_text(incident) + (incident.prevention.empty() ? "" : "\n");
         for (const std::string& measure : incident.prevention) {
             text += "-> " + measure + "\n";
@@ -157,7 +160,11 @@ std::string postmortem_markdown(const PostmortemReport& report) {
     std::string text;
     for (const Incident& incident : report.incidents) {
         text += "## " + date_and_time(incident.began, report) + ": " + as_text(title_of(incident)) +
-                "\n\n- **Cause:** " + as_text(incident.explanation) + "\n- **Data:** " +
+                "\n\n";
+        if (!incident.missing.empty()) {
+            text += "- **Missing:** " + as_text(patroni::joined(incident.missing, " ")) + "\n";
+        }
+        text += "- **Cause:** " + as_text(incident.explanation) + "\n- **Data:** " +
                 as_text(incident.data) + "\n";
         for (const std::string& measure : incident.prevention) {
             text += "- **Prevention:** " + as_text(measure) + "\n";

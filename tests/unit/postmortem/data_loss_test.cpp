@@ -11,7 +11,7 @@ class ProofOfData : public WrittenLogs {
 protected:
     ProofOfData() {
         leads("a", 0, 20);
-        follows("b", "a", 0, 20);
+        follows("b", "a", 0, 50);
         promote("b", 60);
         postgres("b", 60.15, "selected new timeline ID: 2");
         leads("b", 61, 451);
@@ -22,8 +22,50 @@ protected:
     }
 };
 
+/// Both members have both logs, and a rejoins with its own data.
+class CompleteLogs : public ProofOfData {
+protected:
+    CompleteLogs() {
+        lose_dcs();
+        postgres("a", 28.1, k_shutdown);
+        follows("a", "b", 71, 451);
+        postgres("a", 200, "new target timeline is 2");
+    }
+
+    void expect_caution(const std::string& missing) const {
+        const Incident incident = only_incident();
+        EXPECT_THAT(incident.missing, ::testing::ElementsAre(::testing::HasSubstr(missing)));
+        EXPECT_THAT(incident.explanation, ::testing::StartsWith("(probable)"));
+        EXPECT_EQ(incident.wal_discarded, std::nullopt);
+    }
+};
+
+TEST_F(CompleteLogs, ProveThatNothingWasLost) {
+    patroni("b", 305, "PAUSE: no action. I am (b), the leader with the lock");
+    EXPECT_THAT(only_incident().missing, ::testing::IsEmpty());
+    EXPECT_EQ(only_incident().wal_discarded, false);
+}
+
+TEST_F(CompleteLogs, IncludeThoseOfEachMemberThatALogNames) {
+    patroni("b", 59, "Got response from c http://127.0.0.1:8008/patroni: {}");
+    expect_caution("no log of c");
+}
+
+TEST_F(CompleteLogs, IncludeBothPrograms) {
+    lines_.erase("a/patroni.log");
+    EXPECT_THAT(only_incident().missing,
+                ::testing::ElementsAre(::testing::HasSubstr("Patroni on a")));
+    EXPECT_EQ(only_incident().wal_discarded, std::nullopt);
+}
+
+TEST_F(CompleteLogs, HaveNoPauseBeforeTheOldLeaderHasRejoined) {
+    patroni("b", 105, "PAUSE: no action. I am (b), the leader with the lock");
+    expect_caution("paused");
+}
+
 TEST_F(ProofOfData, EndsWhenPatroniIsStoppedForARewindByHand) {
     lose_dcs();
+    postgres("a", 28.1, k_shutdown);
     patroni("a", 70, "Local timeline=1 lsn=0/9000028");
     follows("a", "b", 71, 101);
     patroni("a", 150, k_start);

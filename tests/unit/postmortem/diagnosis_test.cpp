@@ -71,12 +71,12 @@ TEST_F(Causes, ALossOfTheDcsThatHadEndedIsNoCause) {
     EXPECT_EQ(only_incident().cause, "unknown");
 }
 
-TEST_F(Causes, ADemotionAfterAGapIsNoCause) {
+TEST_F(Causes, ADemotionAfterAGapIsOnlyAProbableCause) {
     follows("b", "a", 0, 20);
     promote("b", 30);
     patroni("a", 300, "Error communicating with DCS");
     patroni("a", 300.1, "Demoting self (offline)");
-    EXPECT_EQ(report().incidents.at(0).cause, "unknown");
+    EXPECT_THAT(report().incidents.at(0).explanation, ::testing::StartsWith("(probable)"));
 }
 
 TEST_F(Causes, ADcsErrorOfARestartedPatroniIsNoCause) {
@@ -113,10 +113,9 @@ TEST_F(Causes, HeartbeatsThroughTheLossShowThatOthersHadTheDcs) {
 
 TEST_F(Causes, AnOpenCauseNamesOnlyTheLogsThatAreMissing) {
     lose_dcs();
-    const std::string text = only_incident().explanation;
-    EXPECT_THAT(text, HasSubstr("No other member has a log"));
-    EXPECT_THAT(text, Not(HasSubstr("log of Patroni on a")));
-    EXPECT_THAT(text, HasSubstr("Evidence: a patroni.log:12"));
+    leads("a", 151, 151);
+    EXPECT_THAT(only_incident().missing, ::testing::ElementsAre("No other member has a log."));
+    EXPECT_THAT(only_incident().explanation, HasSubstr("Evidence: a patroni.log:12"));
 }
 
 TEST_F(Causes, FailsafeModeIsAdvisedOnlyIfItIsNotKnownToBeOn) {
@@ -146,6 +145,9 @@ TEST_F(Causes, ARestartOnRequestNeedsTheLogOfPatroni) {
     EXPECT_NE(only_incident().cause, "postgres_restarted");
     patroni("a", 26.5, "postmaster pid=7");
     EXPECT_EQ(only_incident().cause, "postgres_restarted");
+    leads("a", 30, 40);
+    follows("b", "a", 0, 40);
+    postgres("b", 0, "entering standby mode");
     EXPECT_EQ(only_incident().wal_discarded, false);
 }
 
@@ -170,8 +172,10 @@ TEST_F(Causes, AStoppedMemberMayHaveBeenRewoundByHand) {
 TEST_F(Causes, AHeartbeatDoesNotProveThatAMemberHasRejoined) {
     leads("a", 0, 20);
     postgres("a", 25, k_shutdown);
+    follows("b", "a", 0, 20);
     promote("b", 27);
     postgres("b", 27.15, "selected new timeline ID: 3");
+    leads("b", 28, 88);
     follows("a", "b", 30, 90);
     EXPECT_EQ(only_incident().wal_discarded, std::nullopt);
     postgres("a", 40, "new target timeline is 3");

@@ -167,13 +167,6 @@ TEST_F(Takeovers, AreShownByAStandbyThatHasCaughtUpSinceItsStart) {
     EXPECT_EQ(report().incidents.size(), 1U);
 }
 
-TEST_F(Takeovers, ExcludeNoFailureOfTheDcsBeforeTheLogsBegin) {
-    follows("b", "c", 0, 60);
-    patroni("a", 20, "demoted self because DCS is not accessible and I was a leader");
-    follows("a", "c", 30, 60);
-    EXPECT_THAT(only_incident().other_causes, ::testing::Contains("dcs_down"));
-}
-
 TEST_F(Takeovers, AreMissingIfAClusterWithoutALeaderIsDemoted) {
     patroni("b", 0, "Lock owner: None; I am b");
     patroni("a", 1, "Demoting self (demote-cluster)");
