@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/stall_detector.hpp"
 #include "patroni-router/connect.hpp"
 #include "patroni-router/greeting.hpp"
 #include "patroni-router/login_watch.hpp"

@@ -140,21 +140,4 @@ void connect(Poller& poller, const std::shared_ptr<transport::Resolver>& resolve
         ->start(*resolver);
 }
 
-bool StallDetector::is_stalled(int socket, std::chrono::milliseconds limit) {
-    using std::chrono::steady_clock;
-    tcp_info info{};
-    socklen_t size = sizeof info;
-    ::getsockopt(socket, IPPROTO_TCP, TCP_INFO, &info, &size);
-    // If the server's buffer is full, the kernel also retransmits, but gets acknowledgements.
-    const bool is_unacknowledged =
-        info.tcpi_retransmits > 0 && info.tcpi_last_data_sent < info.tcpi_last_ack_recv;
-    const auto now = steady_clock::now();
-    if (!is_unacknowledged && info.tcpi_probes == 0) {
-        stalled_since_.reset();
-    } else if (!stalled_since_) {
-        stalled_since_ = now;
-    }
-    return stalled_since_ && now - *stalled_since_ >= limit;
-}
-
 }  // namespace patroni::route

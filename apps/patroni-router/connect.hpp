@@ -21,16 +21,4 @@ namespace patroni::route {
 void connect(Poller& poller, const std::shared_ptr<transport::Resolver>& resolver, HostPort server,
              const TcpSettings& settings, Callback<void(Result<Descriptor>)> done);
 
-/// Detects that a server no longer acknowledges data. TCP needs 15 minutes for that, and
-/// TCP_USER_TIMEOUT would also end connections to a server that reads nothing while a statement
-/// waits for a lock.
-class StallDetector {
-public:
-    /// Call it every few seconds.
-    bool is_stalled(int socket, std::chrono::milliseconds limit);
-
-private:
-    std::optional<std::chrono::steady_clock::time_point> stalled_since_;
-};
-
 }  // namespace patroni::route

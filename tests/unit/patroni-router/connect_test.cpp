@@ -1,5 +1,6 @@
 #include "patroni-router/connect.hpp"
 
+#include "base/stall_detector.hpp"
 #include "serve/listener.hpp"
 #include "support/event_loop.hpp"
 
@@ -124,7 +125,7 @@ TEST_F(Connect, LimitsTheTimeOfNameResolution) {
 
 /// Returns true if the detector reports a stall within this time.
 bool is_stalled(const Descriptor& socket, std::chrono::milliseconds time) {
-    route::StallDetector detector;
+    StallDetector detector;
     const auto end = std::chrono::steady_clock::now() + time;
     while (std::chrono::steady_clock::now() < end) {
         if (detector.is_stalled(socket.number(), std::chrono::milliseconds(1500))) {
