@@ -11,6 +11,8 @@ namespace {
 constexpr std::size_t k_wal_file_name_size = 24;
 constexpr std::size_t k_timeline_digits = 8;
 constexpr std::uint64_t k_wal_page_header_bytes = 24;
+constexpr std::uint64_t k_wal_segment_header_bytes = 40;
+constexpr std::uint64_t k_min_wal_segment_bytes = 1U << 20U;
 
 }  // namespace
 
@@ -37,6 +39,10 @@ std::optional<Lsn> upper_bound_of_commit(std::string_view response) {
     const std::optional<Lsn> inserted = Lsn::parse(response);
     if (inserted && inserted->bytes() % k_wal_page_bytes == k_wal_page_header_bytes) {
         return Lsn(inserted->bytes() - k_wal_page_header_bytes);
+    }
+    // After a WAL switch. No whole record fits between the ends of the two kinds of header.
+    if (inserted && inserted->bytes() % k_min_wal_segment_bytes == k_wal_segment_header_bytes) {
+        return Lsn(inserted->bytes() - k_wal_segment_header_bytes);
     }
     return inserted;
 }

@@ -19,6 +19,12 @@ constexpr const char* k_query_before_commit =
     "FROM pg_catalog.pg_current_wal_insert_lsn() AS lsn";
 /// The insert position, because a commit is not written yet if `synchronous_commit` is off.
 constexpr const char* k_query_after_commit = "SELECT pg_catalog.pg_current_wal_insert_lsn()";
+/// Instead of that, if the transaction wrote nothing. It has then flushed nothing either, and WAL
+/// that is not flushed is not sent. The result still includes the earlier commits.
+constexpr const char* k_query_after_empty_commit =
+    "SELECT CASE pg_catalog.current_setting('synchronous_commit') "
+    "WHEN 'off' THEN pg_catalog.pg_current_wal_insert_lsn() "
+    "ELSE pg_catalog.pg_current_wal_flush_lsn() END";
 /// The name of a WAL file. NULL on a replica.
 constexpr const char* k_query_primary_timeline =
     "SELECT CASE WHEN NOT pg_catalog.pg_is_in_recovery() "

@@ -123,7 +123,8 @@ bool PoolTransaction::may_repeat(const std::exception& exception, bool is_commit
 /// The commit is confirmed, so no error may reach the caller.
 void PoolTransaction::complete(CommitPosition& position) noexcept {
     try {
-        position.upper = upper_bound_of_commit(sessions_.query_value(entry_, k_query_after_commit));
+        const char* query = position.lower ? k_query_after_commit : k_query_after_empty_commit;
+        position.upper = upper_bound_of_commit(sessions_.query_value(entry_, query));
     } catch (...) {
         position.upper.reset();
     }

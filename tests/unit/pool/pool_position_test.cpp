@@ -23,6 +23,7 @@ TEST(PoolPosition, ReadsTheResponsesOfThePrimary) {
     EXPECT_EQ(position_before_commit(""), std::nullopt);
     EXPECT_EQ(upper_bound_of_commit("0/3002028"), Lsn(0x3002028));
     EXPECT_EQ(upper_bound_of_commit("0/3002018"), Lsn(0x3002000)) << "behind a page header";
+    EXPECT_EQ(upper_bound_of_commit("0/4000028"), Lsn(0x4000000)) << "after a WAL switch";
     EXPECT_EQ(upper_bound_of_commit(""), std::nullopt);
 }
 
