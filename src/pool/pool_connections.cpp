@@ -19,6 +19,7 @@ using ClosedCounts = PoolStatistics::Closed;
 /// one. So a busy pool checks a connection only this often, which saves 5 % of a short query.
 /// pgxpool's interval is one second.
 constexpr std::chrono::milliseconds k_check_interval{1};
+constexpr std::chrono::seconds k_link_check_interval{1};
 
 /// nullopt for a limit of zero.
 std::optional<steady_clock::time_point> end_of_limit(steady_clock::time_point start,
@@ -59,9 +60,7 @@ PoolConnections::PoolConnections(Monitor& monitor, const PoolOptions& options,
       trusts_recent_checks_(trusts_recent_checks),
       primary_(primary_of_cluster(options.selector)),
       timer_([this] { return on_timer(); }) {
-    if (has_time_limits()) {
-        timer_.start();
-    }
+    timer_.start();
 }
 
 PoolEntry* PoolConnections::take(const Selector& wanted) {
@@ -111,6 +110,7 @@ PoolEntry* PoolConnections::add(PoolCore::Slot slot, std::uint64_t generation) {
         return nullptr;
     }
     in_use_.splice(in_use_.begin(), opened);
+    timer_.wake_at(entry.opened_at + k_link_check_interval);
     return &entry;
 }
 
@@ -138,7 +138,6 @@ void PoolConnections::release(PoolEntry& entry, PoolCloseReason reason) noexcept
 }
 
 void PoolConnections::set_deadline(PoolEntry& entry, Time deadline) {
-    timer_.start();
     const std::lock_guard lock(mutex_);
     entry.deadline = deadline;
     timer_.wake_at(deadline);
@@ -257,7 +256,11 @@ std::optional<PoolConnections::Time> PoolConnections::on_timer() {
     const std::lock_guard lock(mutex_);
     const Time now = steady_clock::now();
     std::optional<Time> due;
+    if (!in_use_.empty() || !idle_.empty()) {
+        due = now + k_link_check_interval;
+    }
     for (PoolEntry& entry : in_use_) {
+        entry.check_link();
         if (entry.deadline && *entry.deadline <= now) {
             entry.shut_down(PoolEntry::Cut::overdue);
         } else {
@@ -266,6 +269,7 @@ std::optional<PoolConnections::Time> PoolConnections::on_timer() {
     }
     for (auto next = idle_.begin(); next != idle_.end();) {
         const auto entry = next++;
+        entry->check_link();
         if (const PoolCloseReason reason = why_expired(*entry, now)) {
             discard(idle_, entry, reason, closing);
         } else {

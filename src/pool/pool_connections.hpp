@@ -33,7 +33,7 @@ public:
     /// Closes the connection if there is a reason, or if it cannot be used again. Ends its turn.
     void release(PoolEntry& entry, PoolCloseReason reason = nullptr) noexcept;
 
-    /// The socket of this connection in use is shut down at the deadline. Throws Failure (limit).
+    /// The socket of this connection in use is shut down at the deadline.
     void set_deadline(PoolEntry& entry, Time deadline);
     void clear_deadline(PoolEntry& entry) noexcept;
 

@@ -11,6 +11,17 @@ void PoolEntry::shut_down(Cut reason) noexcept {
     }
 }
 
+void PoolEntry::check_link() noexcept {
+    constexpr std::chrono::seconds k_max_stall{9};  // The first check can be a second late.
+    if (!stall_detector.is_stalled(duplicate.number(), k_max_stall)) {
+        return;
+    }
+    // Unsent data is discarded. Otherwise a COMMIT could arrive when the link is repaired.
+    constexpr linger k_discard{.l_onoff = 1, .l_linger = 0};
+    ::setsockopt(duplicate.number(), SOL_SOCKET, SO_LINGER, &k_discard, sizeof k_discard);
+    ::shutdown(duplicate.number(), SHUT_RDWR);
+}
+
 bool PoolEntry::has_received() const noexcept {
     pollfd events{duplicate.number(), POLLIN, 0};
     return ::poll(&events, 1, 0) > 0;

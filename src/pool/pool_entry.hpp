@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/descriptor.hpp"
+#include "base/stall_detector.hpp"
 #include "pool/pool_queue.hpp"
 
 #include <patroni/lsn.hpp>
@@ -26,6 +27,9 @@ struct PoolEntry : PoolCore::Slot {
 
     /// The first reason is kept. Thread-safe.
     void shut_down(Cut reason) noexcept;
+    /// Shuts the socket down if its network link is cut. The driver then reports a lost connection.
+    /// Call it each second, with the mutex of PoolConnections.
+    void check_link() noexcept;
     /// An idle session receives data when PostgreSQL ends it. A notification counts as that too.
     bool has_received() const noexcept;
     /// True if the socket has failed, or if one side has closed it.
@@ -33,6 +37,7 @@ struct PoolEntry : PoolCore::Slot {
 
     /// A driver closes its socket after an error, and the number can be reused.
     Descriptor duplicate;
+    StallDetector stall_detector;
     std::uint64_t generation = 0;
     Time opened_at;
     Time idle_since;  ///< Only if the pool has a limit for it.

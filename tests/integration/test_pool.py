@@ -140,7 +140,7 @@ class Drivers(PoolTestCase):
 
     def test_tcp_limits(self):
         services = self.workspace.write("services", "[app]\nkeepalives_idle=7\n")
-        usual = {"connect_timeout": 2, "tcp_user_timeout": 10000, "keepalives_idle": 5, "keepalives_interval": 1}
+        usual = {"connect_timeout": 2, "keepalives_count": 5, "keepalives_idle": 5, "keepalives_interval": 1}
         for login, environment, own in (
                 (LOGIN, {}, {}),
                 (LOGIN + r" tcp_user_timeout = '0' application_name='it\'s \\'", {}, {"tcp_user_timeout": 0, "application_name": "it's \\"}),
@@ -199,6 +199,14 @@ class OwnWrites(PoolTestCase):
             self.assertEqual(self.read_from_replica(tour, position, -1), second.postgres_address)
         without_upper = position.rpartition(" ")[0] + " -"
         self.assert_has(tour.read(without_upper, -1), value=1, server=self.cluster.primary().postgres_address)
+
+    def test_2_the_position_is_one_that_replicas_get(self):
+        tour, primary = self.tour("libpq"), self.cluster.primary()
+        primary.sql("GRANT EXECUTE ON FUNCTION pg_switch_wal TO app")
+        for statement in ("SELECT pg_logical_emit_message(false, 'not', 'flushed')", "SELECT pg_switch_wal()"):
+            position = tour("write", statement)["position"]
+            self.assertEqual(primary.sql(f"SELECT '{position.split()[-1]}' <= pg_current_wal_flush_lsn()"), "t", statement)
+            self.assert_has(tour("replica", f"{position} SELECT 1"), value=1)
 
     def test_3_a_switchover_keeps_the_write(self):
         tour, old, new = self.tour("libpqxx"), self.cluster.primary(), self.cluster.replicas()[0]

@@ -22,7 +22,7 @@ from .log import log
 from .model import Cluster, Event, Member, Selection, time_from
 from .request import Request
 from .subscription import Subscription
-from .watched import Watched
+from .watched import LINK_CHECK_INTERVAL, Watched
 
 #: Seconds before a restart. The delay doubles after each restart, and is reset after the process has run for RESET_AFTER seconds.
 FIRST_DELAY, LONGEST_DELAY, RESET_AFTER = 0.1, 10.0, 60.0
@@ -59,6 +59,7 @@ class Follower:
         self._lock = threading.RLock()
         self._closing = threading.Event()
         self._thread: threading.Thread | None = None
+        self._link_thread: threading.Thread | None = None
         self._channel: Channel | None = None
         self._requests: dict[int, Request[Any]] = {}
         self._last_id = 0
@@ -196,6 +197,10 @@ class Follower:
         notice_fork()
         with self._lock:
             self._watched.add(watched)
+            if not self._link_thread:
+                thread = threading.Thread(target=self._check_links, name="libpatroni links", daemon=True)
+                thread.start()
+                self._link_thread = thread
         if self._hung_reads and not watched.selection.is_for_writes:
             self._hung_reads.watch(watched)
 
@@ -207,6 +212,11 @@ class Follower:
             with contextlib.suppress(PatroniError):  # This error must not hide the reported one.
                 self.send(Request("report", lambda _: None, is_repeatable=False, scope=scope, group=group, target=target, sqlstate=sqlstate,
                                   postgres={"host": selection.host, "port": selection.port}, generation=generation))
+
+    def _check_links(self) -> None:
+        while not self._closing.wait(LINK_CHECK_INTERVAL):
+            for watched in self._all(self._watched):
+                watched.check_link()
 
     def _report_hung(self, selection: Selection) -> None:
         self.report(selection, "08001", 0)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import os
 import select
 import socket
 import struct
@@ -17,7 +18,10 @@ LAST_DATA_RECEIVED = struct.Struct("52xI")
 #: Only Linux has it. Elsewhere, the end of a TLS connection can be hidden behind its last message.
 POLLRDHUP = getattr(select, "POLLRDHUP", 0)
 #: The limits of the C++ pool. Without them, a statement waits for minutes after a cut link.
-USER_TIMEOUT_MS, KEEPALIVE_IDLE, KEEPALIVE_INTERVAL = 10000, 5, 1
+KEEPALIVE_IDLE, KEEPALIVE_INTERVAL, KEEPALIVE_COUNT = 5, 1, 5
+LINK_CHECK_INTERVAL, MAX_STALLED_CHECKS = 1.0, 10
+#: The fields tcpi_retransmits, tcpi_probes, tcpi_last_data_sent and tcpi_last_ack_recv of TCP_INFO.
+LINK_STATE = struct.Struct("2xBB40xI8xI")
 
 
 class Watched:
@@ -27,6 +31,8 @@ class Watched:
         self.selection = selection
         self.why_cut = ""
         self._file = file
+        self._inode = os.fstat(file).st_ino
+        self._stalled_checks = 0
         with self._connection() as connection:
             self._name = _name_of(connection)
             with contextlib.suppress(OSError):  # It may be no TCP socket.
@@ -78,16 +84,45 @@ class Watched:
                 return True
         return False
 
+    def check_link(self) -> None:
+        """Ends the connection if its host no longer acknowledges data. TCP_USER_TIMEOUT would also end a batch that waits for a lock."""
+        with contextlib.suppress(OSError):
+            # The number may now be that of a file. Closing a duplicate of it would release the program's locks on that file.
+            if os.fstat(self._file).st_ino == self._inode:
+                self._end_if_stalled()
+
+    def _end_if_stalled(self) -> None:
+        with self._connection() as connection:
+            if _name_of(connection) != self._name or not _needs_limits(connection) or not _misses_acknowledgement(connection):
+                self._stalled_checks = 0
+                return
+            self._stalled_checks += 1
+            if self._stalled_checks >= MAX_STALLED_CHECKS:
+                # Unsent data is discarded. Otherwise a COMMIT could arrive when the link is repaired.
+                connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+                connection.shutdown(socket.SHUT_RDWR)
+
     def _connection(self) -> socket.socket:
         """Returns a socket with its own descriptor. AF_INET6 also works for IPv4, because its addresses are longer."""
         return socket.fromfd(self._file, socket.AF_INET6, socket.SOCK_STREAM)
 
 
+def _needs_limits(connection: socket.socket) -> bool:
+    """False if the program has set its own limit."""
+    return sys.platform == "linux" and not connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT)
+
+
+def _misses_acknowledgement(connection: socket.socket) -> bool:
+    """If the server's buffer is full, the kernel also retransmits, but gets acknowledgements."""
+    retransmits, probes, since_sent, since_acknowledged = LINK_STATE.unpack(connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, LINK_STATE.size))
+    return bool(probes or (retransmits and since_sent < since_acknowledged))
+
+
 def _limit_waits(connection: socket.socket) -> None:
-    """Makes the kernel close a connection whose host no longer responds, unless the program has set its own limit."""
-    if sys.platform != "linux" or connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT):
+    """Makes the kernel close a quiet connection whose host no longer responds."""
+    if not _needs_limits(connection):
         return
-    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, USER_TIMEOUT_MS)
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPCNT, KEEPALIVE_COUNT)
     connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPIDLE, KEEPALIVE_IDLE)
     connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, KEEPALIVE_INTERVAL)
     connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)

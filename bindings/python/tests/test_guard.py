@@ -29,17 +29,6 @@ def test_closes_a_connection_in_use(fake, connection):
     assert not guard.is_current
 
 
-@pytest.mark.skipif(not hasattr(socket, "TCP_USER_TIMEOUT"), reason="only Linux has this limit")
-@pytest.mark.parametrize(("own_limit", "limit", "has_keepalive"), [(0, 10000, True), (60000, 60000, False)])
-def test_limits_the_wait_for_a_cut_link(fake, connection, own_limit, limit, has_keepalive):
-    """Found by tests/chaos, seed 243."""
-    monitor = fake("works")
-    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, own_limit)
-    Guard(monitor, monitor.select()).watch(connection.fileno())
-    assert connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT) == limit
-    assert bool(connection.getsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE)) == has_keepalive
-
-
 def test_keeps_a_connection_in_use_without_data_loss(fake, connection):
     monitor = fake("works")
     guard = Guard(monitor, monitor.select())

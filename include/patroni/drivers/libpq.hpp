@@ -98,7 +98,7 @@ struct Libpq {
     }
 
     /// libpq's keywords or a URI. A host and its port are ignored, but a port alone is used. The
-    /// driver adds `connect_timeout=2 tcp_user_timeout=10000 keepalives_idle=5
+    /// driver adds `connect_timeout=2 keepalives_idle=5 keepalives_count=5
     /// keepalives_interval=1`, each unless it is set here, in a service file or in the environment.
     std::string options;
 };

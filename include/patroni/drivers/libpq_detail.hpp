@@ -92,9 +92,9 @@ inline std::string as_keywords(const std::string& options) {
 inline std::string missing_limits(const std::string& keywords) {
     constexpr std::pair<std::string_view, std::string_view> limits[] = {
         {"connect_timeout", "2"},
-        {"tcp_user_timeout", "10000"},
         {"keepalives_idle", "5"},
-        {"keepalives_interval", "1"}};
+        {"keepalives_interval", "1"},
+        {"keepalives_count", "5"}};
     // libpq merges its sources only for a connection. The invalid mode ends it before it connects.
     const Connection unused = owned(PQconnectStart((keywords + "sslmode=invalid").c_str()));
     const Settings merged(PQconninfo(unused.get()), &PQconninfoFree);

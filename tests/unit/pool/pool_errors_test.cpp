@@ -2,6 +2,11 @@
 #include "support/idle_clock.hpp"
 #include "unit/pool/pool_fixture.hpp"
 
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+
+#include <linux/filter.h>
+
 namespace patroni::testing::pool {
 namespace {
 
@@ -104,6 +109,49 @@ TEST_F(PoolTest, ClosesAReturnedConnectionWhoseReplicaNoLongerMatches) {
     wait_until([&] { return monitor_->topology()->find("pg2")->lag > 1000U; });
     lease.reset();
     EXPECT_EQ(database_.open, 0);
+}
+
+/// Its connections use TCP, and their servers read nothing.
+struct TcpDriver : FakeDriver {
+    struct Connection : FakeDriver::Connection {
+        Connection(Database& database_in, const HostPort& endpoint_in)
+            : FakeDriver::Connection(database_in, endpoint_in) {
+            using boost::asio::ip::tcp;
+            boost::asio::io_context context;
+            tcp::acceptor acceptor(context, {boost::asio::ip::address_v4::loopback(), 0});
+            tcp::socket connecting(context);
+            connecting.connect(acceptor.local_endpoint());
+            client = Descriptor(connecting.release());
+            server = Descriptor(acceptor.accept().release());
+        }
+
+        void fill_buffers() const {
+            const std::string data(1U << 20U, 'x');
+            while (::send(client.number(), data.data(), data.size(), MSG_DONTWAIT) > 0) {
+            }
+        }
+    };
+
+    Connection connect(const HostPort& endpoint) const { return {*database, endpoint}; }
+};
+
+TEST_F(PoolTest, EndsAConnectionWithoutALinkButNotOneWhoseServerReadsNothing) {
+    Pool pool(*monitor_, TcpDriver{{&database_}});
+    const auto waiting = pool.acquire();
+    const auto cut = pool.acquire();
+    sock_filter drop_all{.code = BPF_RET | BPF_K, .jt = 0, .jf = 0, .k = 0};
+    const sock_fprog filter{.len = 1, .filter = &drop_all};
+    ASSERT_EQ(
+        ::setsockopt(cut->server.number(), SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter),
+        0);
+    waiting->fill_buffers();
+    cut->fill_buffers();
+
+    char byte = 0;
+    EXPECT_EQ(::recv(cut->client.number(), &byte, 1, 0), 0);
+    EXPECT_EQ(pool.statistics().in_use, 2U);  // It waits until both were checked.
+    EXPECT_EQ(::recv(waiting->client.number(), &byte, 1, MSG_DONTWAIT), -1);
+    EXPECT_EQ(errno, EAGAIN);
 }
 
 }  // namespace

@@ -1,5 +1,10 @@
-//go:build !linux
+//go:build !linux || 386
 
 package socket
 
-func limitWaits(int) {}
+import (
+	"syscall"
+	"time"
+)
+
+func limitWaits(syscall.RawConn, time.Duration) {}
