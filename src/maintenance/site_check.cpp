@@ -8,6 +8,7 @@
 #include "maintenance/commit_check.hpp"
 #include "maintenance/findings.hpp"
 #include "maintenance/read_partners.hpp"
+#include "settings/parameter_conflicts.hpp"
 #include "settings/setting_value.hpp"
 #include "settings/upstream.hpp"
 #include "status/request_budget.hpp"
@@ -77,6 +78,13 @@ bool is_strict(const Value& config) {
            settings::is_truthy(config.find("synchronous_mode_strict"));
 }
 
+/// Before version 4.1, Patroni demotes a cluster with an immediate shutdown. That loses the commits
+/// that are not flushed yet.
+bool is_demoted_cleanly(const ClusterStatus& site) {
+    const MemberHealth* leader = site.leader();
+    return leader != nullptr && Version::parse(leader->patroni_version) >= Version{4, 1, 0};
+}
+
 /// The scope alone would be ambiguous, because both sites can have the same one.
 std::string name_of(const Partner& partner) {
     return "the partner " + in_quotes(partner.status.scope);
@@ -124,7 +132,7 @@ public:
                 check_old_site(partner);
             }
         }
-        if (!result_.loses_wal && find_refusal(result_.findings) == nullptr) {
+        if (!result_.loses_wal && !has_all_wal_ && find_refusal(result_.findings) == nullptr) {
             warn(Finding::Kind::not_checked,
                  "it is unknown whether commits are lost, because no partner that has stopped its "
                  "writes reports its WAL. If the other site is running, demote it, and name it as "
@@ -133,6 +141,7 @@ public:
     }
 
     void check_demotion(const std::vector<Partner>& partners) {
+        check_shutdown();
         for (const Partner& partner : partners) {
             if (partner.link == Partner::Link::upstream ||
                 partner.link == Partner::Link::other_data) {
@@ -160,6 +169,20 @@ private:
         }
         finding.loses_data = harm == Harm::loss;
         result_.findings.push_back(std::move(finding));
+    }
+
+    void check_shutdown() {
+        if (!own_.primary || is_demoted_cleanly(own_)) {
+            return;
+        }
+        std::string text =
+            "Patroni before 4.1 stops PostgreSQL in immediate mode, which loses the last commits "
+            "that were made with synchronous_commit=off";
+        const std::string level = settings::parameters_of(plan_.seen.config)["synchronous_commit"];
+        if (settings::parse_bool(level) == false) {
+            return refuse(Finding::Kind::candidate_behind, text + ". Turn that setting on first");
+        }
+        result_.findings.push_back(make_note(Finding::Kind::not_checked, "", std::move(text)));
     }
 
     void warn_of_copy(const Partner& copy) {
@@ -194,11 +217,19 @@ private:
         // A site that is ahead can have another history with the same timeline number.
         const bool is_at_same_end =
             end->timeline && reached->timeline == end->timeline && reached->lsn == end->lsn;
-        if (was_demoted(old) && is_at_same_end && !result_.loses_wal) {
-            result_.loses_wal = false;
-            result_.findings.push_back(make_note(Finding::Kind::candidate_behind, "",
-                                                 "this cluster has all WAL of " + name_of(old)));
+        if (!was_demoted(old) || !is_at_same_end || result_.loses_wal) {
+            return;
         }
+        has_all_wal_ = true;
+        std::string text = "this cluster has all WAL of " + name_of(old);
+        if (is_demoted_cleanly(site)) {
+            result_.loses_wal = false;
+        } else {
+            text +=
+                ". With Patroni before 4.1, its demotion may have lost commits that were made "
+                "with synchronous_commit=off";
+        }
+        result_.findings.push_back(make_note(Finding::Kind::candidate_behind, "", std::move(text)));
     }
 
     /// Only then is its WAL complete. Another standby cluster proves nothing about a lost primary.
@@ -344,6 +375,7 @@ private:
     const ClusterStatus& own_;
     Requests requests_;
     SiteCheck result_;
+    bool has_all_wal_ = false;  ///< Of a partner that was demoted.
 };
 
 }  // namespace

@@ -3,7 +3,7 @@
 import json
 import re
 
-from lab import http_client, processes
+from lab import http_client, parts, processes
 from lab.cluster import Cluster
 from lab.etcd import Etcd
 from lab.member import ModernMember
@@ -16,17 +16,18 @@ def kinds(cluster):
     return [problem["kind"] for problem in cluster["problems"]]
 
 
-class TwoSites(LabTestCase):
-    """The tests run in the order of their names. Each site has one member."""
+class SitesTestCase(LabTestCase):
+    """Each site has one member."""
+    VERSION = parts.MODERN
 
     @classmethod
     def prepare(cls):
         etcd = cls.started(Etcd(cls.workspace))
         cls.dcs = f"etcd3://{etcd.address}"
-        cls.east = ModernMember(cls.workspace, "east", "east1", etcd)
+        cls.east = ModernMember(cls.workspace, "east", "east1", etcd, cls.VERSION)
         cls.started_cluster(Cluster(cls.workspace, [cls.east]))
         upstream = f"    standby_cluster:\n      host: 127.0.0.1\n      port: {cls.east.postgres_port}"
-        cls.west = ModernMember(cls.workspace, "west", "west1", etcd, dcs_extra=upstream)
+        cls.west = ModernMember(cls.workspace, "west", "west1", etcd, cls.VERSION, dcs_extra=upstream)
         cls.addClassCleanup(cls.west.kill)
         cls.west.start()
         cls.wait_for_stream(cls.west)
@@ -89,6 +90,24 @@ class TwoSites(LabTestCase):
     def assert_refused(self, result, reason):
         self.assert_exit(result, 1)
         self.assertIn(reason, result.out)
+
+
+class WithImmediateShutdown(SitesTestCase):
+    VERSION = "3.3.11"
+
+    def test_a_move_can_lose_commits_that_are_not_flushed(self):
+        self.assert_exit(self.change("edit-config", self.east, "postgresql.parameters.synchronous_commit=off"), 0)
+        self.assert_refused(self.demote(self.east, self.west), "immediate mode")
+        self.assert_exit(self.change("edit-config", self.east, "postgresql.parameters.synchronous_commit=on"), 0)
+        self.assert_exit(self.demote(self.east, self.west), 0)
+        result = self.change("promote-cluster", self.west)
+        self.assert_exit(result, 0)
+        self.assertIn("has all WAL", result.out)
+        self.assertIsNone(json.loads(result.out)["data_lost"])
+
+
+class TwoSites(SitesTestCase):
+    """The tests run in the order of their names."""
 
     def test_0_the_standby_cluster_has_its_lag(self):
         [partner] = self.status(self.dcs, "west")["partners"]
