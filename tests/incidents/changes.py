@@ -26,7 +26,7 @@ class switchover_while_replicas_receive_nothing(Hazard):
             engineer.run(["patctl", "switchover", "--candidate", "db2", "--yes", "-f", "pretty", "--timeout", "200"], 300)
         self.lab.heal()
         if lost := self.ledger.lost_rows():
-            yield f"{lost} rows lost"
+            yield f"HARM: {lost} rows lost"
 
 
 class patroni_killed_on_the_primary(Hazard):
@@ -44,7 +44,7 @@ class patroni_killed_on_the_primary(Hazard):
             time.sleep(5)
             self._stop_postgres("immediate")
         if lost := self.ledger.lost_rows():
-            yield f"{lost} rows lost"
+            yield f"HARM: {lost} rows lost"
 
     def _stop_postgres(self, mode):
         self.lab.must("db1", f"pg_ctl stop -m {mode} -D {self.setup.data_dir}")

@@ -66,7 +66,7 @@ class FailsafeCluster(WatchedCluster):
         self.start_clients()
         self.kill_dcs()
         if self.is_demoted_within(70):
-            yield "Patroni demoted the primary in spite of failsafe_mode"
+            yield "HARM: Patroni demoted the primary in spite of failsafe_mode"
         if not self.patroni_has_logged(DCS_LOST):
             raise RuntimeError("Patroni has not noticed that etcd is down")
 
@@ -107,7 +107,7 @@ class postgres_hangs_on_a_replica(WatchedCluster):
         except OSError:
             status = "no response within 5 s"
         if status != 200:
-            yield f"GET /liveness of db3: {status}"
+            yield f"HARM: GET /liveness of db3: {status}"
 
 
 # ---- Logins overload etcd
@@ -133,9 +133,9 @@ class CrowdedCluster(WatchedCluster):
         """Yields the harm of the next minute."""
         self.is_demoted_within(60)
         if (count := self.logins() - logins_before) > MOST_LOGINS:
-            yield f"etcd checked {count} passwords for 50 workers"
+            yield f"HARM: etcd checked {count} passwords for 50 workers"
         if self.patroni_has_logged(DCS_LOST):
-            yield "Patroni lost the DCS"
+            yield "HARM: Patroni lost the DCS"
 
 
 class fifty_workers_start_together(CrowdedCluster):

@@ -126,14 +126,14 @@ def _copy(incident, host):
 def _harm(incident, copies, broken_at, has_recovered):
     """Yields what is worse than the incident itself made it."""
     if incident.outage is not None and (more := incident.ledger.outage(broken_at) - incident.outage) > 5:
-        yield f"{more:.0f} s more without commits"
+        yield f"HARM: {more:.0f} s more without commits"
     if copied := [host for host, copy in copies.items() if _copy(incident, host) != copy]:
-        yield f"healthy replica reinitialized: {', '.join(copied)}"
+        yield f"HARM: healthy replica reinitialized: {', '.join(copied)}"
     if more := incident.harm():
-        yield more
+        yield f"HARM: {more}"
     if not has_recovered:  # Rows can be counted only on a primary.
         with contextlib.suppress(OSError, RuntimeError):  # A part of the advice may have repaired it already.
             incident.repair()
         _recovers(incident, 30)
     if lost := incident.ledger.lost_rows():
-        yield f"{lost} rows lost"
+        yield f"HARM: {lost} rows lost"
