@@ -1,3 +1,5 @@
+add_compile_options(${patroni_fuzzed_flags})
+
 # What patroni-router, `patctl serve` and `patctl follow` have in common: listeners, pages over HTTP, runs of patctl, systemd.
 file(GLOB serve_sources CONFIGURE_DEPENDS "serve/*.cpp")
 add_library(patroni_serve STATIC ${serve_sources})

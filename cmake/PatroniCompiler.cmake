@@ -30,19 +30,19 @@ endif()
 if(PATRONI_WERROR)
     target_compile_options(patroni_compiler INTERFACE -Werror)
 endif()
-if(PATRONI_BUILD_FUZZERS) # libFuzzer needs branch counters in the tested code.
-    target_compile_options(patroni_compiler INTERFACE -fsanitize=fuzzer-no-link)
-    target_link_options(patroni_compiler INTERFACE -fsanitize=fuzzer-no-link)
+set(patroni_fuzzed_flags "")
+if(PATRONI_BUILD_FUZZERS) # libFuzzer needs branch counters in the tested code. The tests compile faster without them.
+    set(patroni_fuzzed_flags -fsanitize-coverage=inline-8bit-counters,pc-table,trace-cmp)
 endif()
 
 if(PATRONI_SANITIZE)
     target_compile_options(patroni_compiler INTERFACE
         -fsanitize=${PATRONI_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
     target_link_options(patroni_compiler INTERFACE -fsanitize=${PATRONI_SANITIZE})
-    if(PATRONI_SANITIZE STREQUAL "address,undefined" AND NOT PATRONI_BUILD_FUZZERS)
-        # These three check every access, as the address sanitizer does, and slow down compilation a lot. The fuzzers
-        # enable them.
-        target_compile_options(patroni_compiler INTERFACE -fno-sanitize=null,alignment,object-size)
+    if(PATRONI_SANITIZE STREQUAL "address,undefined")
+        # These three check every access, as the address sanitizer does, and slow down compilation a lot. The decoders keep them.
+        set(is_decoder "$<IN_LIST:$<TARGET_PROPERTY:NAME>,patroni_codec;patroni_protocol;patroni_dcs>")
+        target_compile_options(patroni_compiler INTERFACE "$<$<NOT:${is_decoder}>:-fno-sanitize=null,alignment,object-size>")
     endif()
 endif()
 

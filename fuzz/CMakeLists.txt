@@ -1,6 +1,6 @@
-# One program per file *_fuzz.cpp. With PATRONI_BUILD_FUZZERS (clang) they are libFuzzer programs:
-#     build/fuzz/fuzz/fuzz_yaml fuzz/corpus/yaml
-# Other builds with tests have one program that replays all corpora. Both run as tests: ctest -L fuzz.
+# With PATRONI_BUILD_FUZZERS (clang), the target fuzzers has a libFuzzer program for each file *_fuzz.cpp:
+#     build/asan/fuzz/fuzz_yaml fuzz/corpus/yaml
+# Each build with tests has one program that replays all corpora: ctest -L fuzz.
 file(GLOB fuzz_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/*_fuzz.cpp")
 
 set(needs_apps options report patronictl config_patch free_date postgres_value greeting)
@@ -12,7 +12,8 @@ if(PATRONI_BUILD_FUZZERS)
         if(name IN_LIST needs_apps AND NOT TARGET patronictl_commands)
             continue()
         endif()
-        add_executable(fuzz_${name} "${source}")
+        add_executable(fuzz_${name} EXCLUDE_FROM_ALL "${source}")
+        target_compile_options(fuzz_${name} PRIVATE ${patroni_fuzzed_flags})
         add_dependencies(fuzzers fuzz_${name})
         target_include_directories(fuzz_${name} PRIVATE "${PROJECT_SOURCE_DIR}/src" "${CMAKE_CURRENT_SOURCE_DIR}")
         if(name IN_LIST needs_apps)
@@ -20,16 +21,17 @@ if(PATRONI_BUILD_FUZZERS)
         endif()
         target_link_libraries(fuzz_${name} PRIVATE patroni_whole patroni_compiler)
         target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
-        add_test(NAME fuzz_${name} COMMAND fuzz_${name} -runs=0 "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}")
-        set_tests_properties(fuzz_${name} PROPERTIES LABELS fuzz)
     endforeach()
+endif()
+if(NOT PATRONI_BUILD_TESTS)
     return()
 endif()
 
 set(targets "")
 foreach(source IN LISTS fuzz_sources)
     string(REGEX REPLACE "^.*/(.*)_fuzz.cpp$" "\\1" name "${source}")
-    set_source_files_properties("${source}" PROPERTIES COMPILE_DEFINITIONS LLVMFuzzerTestOneInput=fuzz_${name})
+    set_source_files_properties("${source}" PROPERTIES COMPILE_DEFINITIONS
+        $<$<STREQUAL:$<TARGET_PROPERTY:NAME>,fuzz_replay>:LLVMFuzzerTestOneInput=fuzz_${name}>)
     string(APPEND targets "TARGET(${name})\n")
 endforeach()
 file(CONFIGURE OUTPUT targets.inc CONTENT "${targets}")

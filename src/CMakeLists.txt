@@ -1,3 +1,4 @@
+add_compile_options(${patroni_fuzzed_flags})
 add_library(patroni)
 add_library(patroni::patroni ALIAS patroni)
 set_target_properties(patroni PROPERTIES ${patroni_library_version})

@@ -1,4 +1,4 @@
-// The preset `portable` runs these tests with the POSIX fallbacks.
+// The preset `tsan` runs these tests with the POSIX fallbacks.
 #include "base/system.hpp"
 
 #include "base/run_program.hpp"
