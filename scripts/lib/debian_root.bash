@@ -12,7 +12,6 @@ inside() { # COMMAND
             exec env -i HOME=/root CCACHE_DIR=/ccache TERM=dumb PATH=/usr/sbin:/usr/bin:/sbin:/bin chroot "$0" bash -c "cd /libpatroni && $1"' \
         "$debian" "$1" "$compiler_cache"
 }
-is_this_release() { [ "$1" = "$(. /etc/os-release && echo "$VERSION_CODENAME")" ]; } # RELEASE
 new_root() { # RELEASE
     debootstrap --variant=minbase "$1" "$debian" && git clone --quiet --no-hardlinks . "$debian/libpatroni" &&
         echo "127.0.0.1 localhost" >"$debian/etc/hosts" # as the installer of Debian does

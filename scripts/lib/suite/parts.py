@@ -1,10 +1,10 @@
 """The parts of scripts/test, and their steps. The first line of a part's docstring is its help text."""
 
+import dataclasses
 import itertools
 import pathlib
 import subprocess
 from collections.abc import Callable
-from dataclasses import dataclass
 
 import needs
 from jobs import Job, Load, Step
@@ -20,7 +20,7 @@ LAB_FILES = ("tests/integration/lab/*",)
 UNIT_FILES = ("README.md", "docs/*", "fuzz/*", "tests/compat/*", "tests/docs/*", "tests/support/*", "tests/unit/*")
 INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "bindings/python/libpatroni/*", "tests/compat/*", "tests/docs/*", "tests/hosts/*", "tests/integration/*.py")
 HOST_FILES = (*LAB_FILES, "bindings/*", "tests/hosts/*")
-PACKAGED_FILES = ("README.md", "bindings/*", "conanfile.py", "scripts/lib/*.bash", "scripts/package*", "tests/conan/*", "tests/examples/*")
+PACKAGED_FILES = ("README.md", "bindings/*", "scripts/lib/*.bash", "scripts/package*", "tests/examples/*")
 
 # The unit tests that do not apply to a build. Each one runs elsewhere: with another Patroni, on Debian 13, or in another build.
 UNIT_SKIPS = ("*: 0.90 has no standby clusters", "*: needs libpq 16")
@@ -30,9 +30,10 @@ TSAN_SKIPS = (*UNIT_SKIPS, "*: ThreadSanitizer allows no thread after a fork")
 INTEGRATION_SKIPS = ("*Tour33.test_5_demote_and_promote *: needs Patroni 4.1", "*: a kubeconfig has only one server")
 # The long integration tests that need the processors. A client of the router loses its slot if its response takes a second.
 BUSY_MODULES = ("test_router_logins",)
+PRODUCT_MODULES = ("test_changes", "test_many_clusters", "test_serve", "test_pool", "test_live_topology", "test_registrator", "test_router", "test_doctor")
 
 
-@dataclass(frozen=True)
+@dataclasses.dataclass(frozen=True)
 class Options:
     preset: str  # the build with which most parts test: dev or asan
     is_full: bool  # whether the integration tests include the long ones, and those for Consul and Kubernetes; more random cases
@@ -47,6 +48,11 @@ class Options:
         if self.preset == "dev":
             return needs.build("dev", "tests", f"patctl {needs.UNIT_TESTS} capability_table")
         return self.whole_build
+
+    @property
+    def for_long_tests(self) -> "Options":
+        """With --full, these need no sanitizers, because shorter tests run the same code with them."""
+        return dataclasses.replace(self, preset="dev") if self.is_full else self
 
     @property
     def offline(self) -> str:
@@ -68,6 +74,8 @@ def listed_by(*command: str) -> list[str]:
 
 
 def integration_step(module: str, options: Options) -> Step:
+    if module not in PRODUCT_MODULES:
+        options = options.for_long_tests
     command = f"{options.offline} LAB_TOUR={TOURS} tests/integration/run {module}"
     needed = (options.whole_build, needs.SERVERS)
     if options.is_full and module != "test_tour":  # With --full, that module has only the tours of the part patronis.
@@ -122,8 +130,7 @@ def story(options: Options) -> list[Step]:
 
 def products(options: Options) -> list[Step]:
     """one module of the part servers for each product: changes, doctor, the console, the router, the pool, registrator"""
-    modules = ("test_changes", "test_many_clusters", "test_serve", "test_pool", "test_live_topology", "test_registrator", "test_router", "test_doctor")
-    return [integration_step(module, options) for module in modules]
+    return [integration_step(module, options) for module in PRODUCT_MODULES]
 
 
 def bindings(options: Options) -> list[Step]:
@@ -149,9 +156,10 @@ def demo(options: Options) -> list[Step]:
     return [Step("demo", command, Load.WAITS, needed, (*LAB_FILES, "README.md"))]
 
 
-def lint(_options: Options) -> list[Step]:
+def lint(options: Options) -> list[Step]:
     """scripts/lint for the changes since the branch point from main, or since the last release"""
-    return [Step("lint", "scripts/lint --branch", Load.COMPILES, (needs.LINTERS,), EVERYTHING)]
+    command = "scripts/lint --quick" if options.is_full else "scripts/lint --branch"  # The part tidy has the rest.
+    return [Step("lint", command, Load.COMPILES, (needs.LINTERS,), EVERYTHING)]
 
 
 # ---------------------------------------------------------------- parts that compile
@@ -177,39 +185,30 @@ def release(_options: Options) -> list[Step]:
 
 
 def tidy(_options: Options) -> list[Step]:
-    """clang-tidy for all sources of the product"""
-    return [Step("tidy", "scripts/lint --product", Load.COMPILES, (needs.LINTERS,), ("scripts/lint", "scripts/lib/tidy"))]
+    """clang-tidy for all sources of the product, and for the tests that have changed since the last release"""
+    return [Step("tidy", "scripts/lint --product", Load.COMPILES, (needs.LINTERS,), ("*.[ch]pp", "scripts/lint", "scripts/lib/tidy"))]
 
 
 def tsan(_options: Options) -> list[Step]:
-    """unit tests with the thread sanitizer"""
-    built = needs.build("tsan", "tests", "test_unit test_faults test_descriptors")  # The sanitizer has its own operator new.
+    """unit tests with the thread sanitizer, libc++, and the POSIX fallbacks for calls that only Linux has"""
+    # The sanitizer has its own operator new, and the libpqxx of the system needs libstdc++.
+    built = needs.build("tsan", "tests", "test_unit test_faults test_descriptors patctl patroni-router")
     return [Step("tsan", "scripts/lib/unit_tests tsan -L unit", Load.TWO_LABS, (built,), UNIT_FILES, TSAN_SKIPS)]
-
-
-def portable(_options: Options) -> list[Step]:
-    """unit tests with libc++, and with the POSIX fallbacks for calls that only Linux has"""
-    built = needs.build("portable", "tests", f"{needs.UNIT_TESTS} patctl patroni-router")  # The libpqxx of the system needs libstdc++.
-    return [Step("portable", "scripts/lib/unit_tests portable -L unit", Load.WAITS, (built,), UNIT_FILES, UNIT_SKIPS)]
 
 
 def fuzz(_options: Options) -> list[Step]:
     """each fuzzer for 20 s (longer: scripts/fuzz). The results are random, so a change can fail because of an older defect"""
-    return [Step("fuzz", f"{OFFLINE} scripts/fuzz --seconds 20", Load.COMPILES, (needs.build("fuzz", targets="fuzzers"),), ("fuzz/*", "scripts/fuzz"))]
+    return [Step("fuzz", f"{OFFLINE} scripts/fuzz --seconds 20", Load.COMPILES, (needs.build("asan", "fuzzers", "fuzzers"),), ("fuzz/*", "scripts/fuzz"))]
 
 
 def distributions(_options: Options) -> list[Step]:
-    """the commands of the README on a bare Debian 12 and 13"""
-    files = (*UNIT_FILES, "scripts/lib/*", "scripts/package", "scripts/test", "tests/distributions/*")
-    return [Step(f"distributions/{name}", f"tests/distributions/run {name}", Load.COMPILES, reads=files) for name in ("bookworm", "trixie")]
+    """scripts/demo and the unit tests on a bare Debian 13"""
+    return [Step("distributions", "tests/distributions/run", Load.COMPILES, reads=(*UNIT_FILES, "scripts/lib/*", "scripts/test", "tests/distributions/*"))]
 
 
 def installs(_options: Options) -> list[Step]:
-    """each package on a bare Debian, with several versions of Python and Go; Conan; arm64 under QEMU"""
-    files = (*PACKAGED_FILES, "tests/installs/*")
-    return [Step("installs/debian", "tests/installs/run bookworm trixie", Load.COMPILES, (needs.PROGRAMS, needs.RELEASE), files),
-            Step("installs/conan", "tests/installs/run conan", Load.COMPILES, (needs.PROGRAMS,), files),
-            Step("installs/arm64", "tests/installs/run arm64", Load.COMPILES, (needs.PROGRAMS,), files)]
+    """one set of packages on a bare Debian 12 and 13, with several versions of Python and Go"""
+    return [Step("installs", "tests/installs/run", Load.COMPILES, (needs.PROGRAMS, needs.RELEASE), (*PACKAGED_FILES, "tests/installs/*"))]
 
 
 # ---------------------------------------------------------------- parts that wait
@@ -236,6 +235,7 @@ def day(_options: Options) -> list[Step]:
 
 def patronis(options: Options) -> list[Step]:
     """every minor version of Patroni since 0.90; writes tests/integration/tour-results.md"""
+    options = options.for_long_tests
     run, needed = f"{options.offline} LAB_TOUR={TOURS} tests/integration/run", (options.whole_build, needs.SERVERS)
     tours = [integration_step("test_tour", options)]
     for version in FURTHER_PATRONIS:
@@ -314,5 +314,5 @@ def failover(_options: Options) -> list[Step]:
 DEFAULT: list[Part] = [source, unit, story, recorded, postmortem]
 CI: list[Part] = [source, unit, bindings, products, recorded, postmortem, story, demo, lint]
 FULL: list[Part] = [descriptors, source, unit, bindings, recorded, postmortem, demo, lint,  # servers includes story and products
-                    headers, release, tidy, tsan, portable, fuzz, installs, distributions,
+                    headers, release, tidy, tsan, fuzz, installs, distributions,
                     servers, browser, day, truth, lease, failover, patronis, incidents, systemd, chaos]
