@@ -67,6 +67,13 @@ void add_lacks(const std::string& member, Span span, const Evidence& evidence,
     }
 }
 
+/// The old leader logs its stop or its next start. After a rotation, that can be in another file.
+bool lacks_postgres_lines(const std::string& leader, Span away, const Evidence& evidence) {
+    return std::ranges::none_of(evidence.coverage(leader, Program::postgres), [&](const Span& log) {
+        return log.begin <= away.end && away.begin <= log.end;
+    });
+}
+
 }  // namespace
 
 std::vector<LogCoverage> coverage_of(const Evidence& evidence) {
@@ -135,6 +142,10 @@ std::vector<std::string> missing_logs(const Course& course) {
         sentences.emplace_back("No log shows the leader before this incident.");
     } else {
         add_lacks(outage.leader, away, course.evidence, sentences);
+    }
+    if (sentences.empty() && lacks_postgres_lines(outage.leader, away, course.evidence)) {
+        sentences.push_back("The log of PostgreSQL on " + shown_word(outage.leader) +
+                            " has no lines of this time.");
     }
     for (const std::string& member : course.evidence.known_members()) {
         if (member != outage.leader) {

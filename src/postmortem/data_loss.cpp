@@ -41,7 +41,8 @@ public:
                     "directory before it is rewound or reinitialized.",
                 {diverged});
         } else if (!draft_.incident.missing.empty()) {
-            say(std::nullopt, "Unknown. Only complete logs can show that no WAL was lost.", {});
+            say(std::nullopt, "Unknown. These logs show no loss of WAL, but cannot rule it out.",
+                {});
         } else if (has_continued()) {
             say(false, name_ + " continued with all of its own WAL.",
                 {course_.outage.takeover->first_sign});

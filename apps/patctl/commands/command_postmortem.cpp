@@ -1,3 +1,4 @@
+#include "base/text.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
@@ -30,6 +31,12 @@ int run_postmortem(const Options& options, Terminal& terminal) {
     terminal.out(options.markdown ? render::postmortem_markdown(*report)
                                   : render::postmortem_text(*report, format));
     if (format == Format::tsv) {
+        for (const patroni::Incident& incident : report->incidents) {
+            if (!incident.missing.empty()) {
+                terminal.err("patctl: the cause at " + patroni::to_iso(incident.began) +
+                             " is not certain. " + patroni::joined(incident.missing, " ") + "\n");
+            }
+        }
         for (const std::string& reason : report->unread) {
             terminal.err("patctl: not read: " + reason + "\n");
         }

@@ -41,7 +41,8 @@ TEST_F(Postmortem, PrintsTheCauseAndTheLineOfEachEvent) {
     EXPECT_EQ(printed.code, 0);
     EXPECT_THAT(
         printed.out,
-        AllOf(StartsWith(title_), HasSubstr("Cause: The host or container of db1"),
+        AllOf(StartsWith(title_ + "Missing: The log of PostgreSQL on db1"),
+              HasSubstr("Cause: (probable) The host or container of db1"),
               ::testing::ContainsRegex("06:38:18  db2  accepts writes +postgresql.log:[0-9]+\n")));
     EXPECT_EQ(run_postmortem({.logs = {root_}}).incidents.at(0).cause, "host_lost");
 }

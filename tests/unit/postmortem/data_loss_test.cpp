@@ -58,6 +58,12 @@ TEST_F(CompleteLogs, IncludeBothPrograms) {
     EXPECT_EQ(only_incident().wal_discarded, std::nullopt);
 }
 
+TEST_F(CompleteLogs, AreNotThoseOfAnotherTime) {
+    lines_.erase("a/postgresql.log");
+    postgres("a", 400, "received SIGHUP, reloading configuration files");
+    expect_caution("PostgreSQL on a");
+}
+
 TEST_F(CompleteLogs, HaveNoPauseBeforeTheOldLeaderHasRejoined) {
     patroni("b", 105, "PAUSE: no action. I am (b), the leader with the lock");
     expect_caution("paused");
