@@ -59,9 +59,7 @@ PoolConnections::PoolConnections(Monitor& monitor, const PoolOptions& options,
       guard_(guard),
       trusts_recent_checks_(trusts_recent_checks),
       primary_(primary_of_cluster(options.selector)),
-      timer_([this] { return on_timer(); }) {
-    timer_.start();
-}
+      timer_([this] { return on_timer(); }) {}
 
 PoolEntry* PoolConnections::take(const Selector& wanted) {
     Entries closing;

@@ -5,22 +5,16 @@
 
 namespace patroni {
 
+PoolTimer::PoolTimer(Callback<std::optional<Time>()> on_due)
+    : on_due_(std::move(on_due)), thread_(start_thread([this] { run(); })) {}
+
 PoolTimer::~PoolTimer() {
     {
         const std::lock_guard lock(mutex_);
         is_stopped_ = true;
     }
     changed_.notify_one();
-    if (thread_.joinable()) {
-        thread_.join();
-    }
-}
-
-void PoolTimer::start() {
-    const std::lock_guard lock(mutex_);
-    if (!thread_.joinable()) {
-        thread_ = start_thread([this] { run(); });
-    }
+    thread_.join();
 }
 
 void PoolTimer::wake_at(Time time) noexcept {

@@ -16,11 +16,10 @@ public:
     using Time = std::chrono::steady_clock::time_point;
 
     /// `on_due` returns the time of its next call. It runs without a lock of this object.
-    explicit PoolTimer(Callback<std::optional<Time>()> on_due) : on_due_(std::move(on_due)) {}
+    /// Throws Failure (limit).
+    explicit PoolTimer(Callback<std::optional<Time>()> on_due);
     ~PoolTimer();
 
-    /// Starts the thread unless it is running. Throws Failure (limit).
-    void start();
     void wake_at(Time time) noexcept;
 
 private:
