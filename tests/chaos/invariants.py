@@ -18,7 +18,7 @@ DETECTION = limits.OUTDATED + PRECISION
 
 SAFETY = {}  # {name: checks} whose findings fail a run
 ACCURACY = {}  # {name: checks} whose findings are only counted
-HARM = ("no harm", "no silent loss")  # A second run cannot excuse these.
+HARM = ("no harm", "no harmful advice", "no silent loss")  # A second run cannot excuse these.
 
 
 def registered_in(checks, name):
@@ -319,14 +319,19 @@ def unexpected_refusals(record, change):
     return [reason for reason in refusals if reason != "busy" or not follows_repair]
 
 
-def refused_or_harmful_advice(record, adviser):
+def refused_advice(record, adviser):
     for _, change in record.changes.between(*whole_run(record)):
         if change.adviser != adviser:
             continue
         if refusals := unexpected_refusals(record, change):
             yield change.end, f"{adviser} advised patctl {change.words}, but Patroni refused it: {refusals[0]}"
-        if (seconds := outage_after(record, change.begin, change.end)) > limits.ADVISED_OUTAGE:
-            yield change.end, f"{adviser} advised patctl {change.words}, which stopped writes for {seconds:.0f} s"
+
+
+@invariant("no harmful advice")
+def advice_is_harmless(record):
+    for _, change in record.changes.between(*whole_run(record)):
+        if change.adviser and (seconds := outage_after(record, change.begin, change.end)) > limits.ADVISED_OUTAGE:
+            yield change.end, f"{change.adviser} advised patctl {change.words}, which stopped writes for {seconds:.0f} s"
 
 
 def advice_that_hides_a_member(record, adviser):
@@ -337,8 +342,8 @@ def advice_that_hides_a_member(record, adviser):
 
 
 @invariant("useful advice")
-def advice_is_accepted_and_harmless(record):
-    return refused_or_harmful_advice(record, "status")
+def advice_is_accepted(record):
+    return refused_advice(record, "status")
 
 
 @invariant("useful advice")
@@ -347,8 +352,8 @@ def advice_hides_no_member(record):
 
 
 @invariant(CONSOLE_ADVICE)
-def console_advice_is_accepted_and_harmless(record):
-    return refused_or_harmful_advice(record, "console")
+def console_advice_is_accepted(record):
+    return refused_advice(record, "console")
 
 
 @invariant(CONSOLE_ADVICE)
@@ -356,7 +361,7 @@ def console_advice_hides_no_member(record):
     return advice_that_hides_a_member(record, "console")
 
 
-@invariant("useful advice")
+@invariant("no harmful advice")
 def drained_hosts_can_be_shut_down(record):
     for at, (host, drained_at) in record.reboots.between(*whole_run(record)):
         if faults_between(record, drained_at, at + TTL):

@@ -276,7 +276,7 @@ def an_announced_promotion_does_not_happen(calm):
 # ---- useful advice
 
 
-@violates(invariants.advice_is_accepted_and_harmless)
+@violates(invariants.advice_is_accepted)
 def patroni_refuses_the_advice_of_status(calm):
     calm.add_change("status", refusals=["no_candidate"], code=1)
 
@@ -287,28 +287,28 @@ def refuse_advice_after_a_repair(calm, reason, seconds_after_repair):
     calm.add_change("status", refusals=[reason], code=1)
 
 
-@is_allowed_by(invariants.advice_is_accepted_and_harmless)
+@is_allowed_by(invariants.advice_is_accepted)
 def patroni_is_busy_just_after_a_repair(calm):
     refuse_advice_after_a_repair(calm, "busy", limits.LOOP_WAIT - 1)
 
 
-@violates(invariants.advice_is_accepted_and_harmless)
+@violates(invariants.advice_is_accepted)
 def patroni_is_busy_long_after_a_repair(calm):
     refuse_advice_after_a_repair(calm, "busy", limits.LOOP_WAIT + 1)
 
 
-@violates(invariants.advice_is_accepted_and_harmless)
+@violates(invariants.advice_is_accepted)
 def patroni_has_no_candidate_just_after_a_repair(calm):
     refuse_advice_after_a_repair(calm, "no_candidate", limits.LOOP_WAIT - 1)
 
 
-@violates(invariants.advice_is_accepted_and_harmless)
+@violates(invariants.advice_is_harmless)
 def the_advice_of_status_stops_writes(calm):
     calm.add_change("status")
     calm.stop_writes(limits.ADVISED_OUTAGE + 2)
 
 
-@violates(invariants.console_advice_is_accepted_and_harmless)
+@violates(invariants.console_advice_is_accepted)
 def patroni_refuses_the_advice_of_the_console(calm):
     calm.add_change("console", refusals=["no_candidate"], code=1)
 
