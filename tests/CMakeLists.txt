@@ -172,6 +172,12 @@ foreach(source IN ITEMS examples/08_always_write examples/09_pool examples/10_ne
     set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin" UNITY_BUILD OFF)
 endforeach()
 
+# What the tests with real servers run.
+add_custom_target(test_programs)
+add_dependencies(test_programs patctl patroni-router console_day simulated-etcd capability_table
+    member_tour monitor_tour pool_tour registrator_tour store_tour
+    08_always_write 09_pool 10_near_replica 11_maintenance 13_failover failover_writer)
+
 # The pool and its drivers, for tests/integration/test_pool.py.
 add_executable(pool_tour integration/pool_tour/main.cpp)
 target_link_libraries(pool_tour PRIVATE patroni_whole patroni_compiler PkgConfig::libpq PkgConfig::libpqxx)

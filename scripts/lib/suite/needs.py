@@ -25,7 +25,7 @@ def python_tools(title: str, directory: str, requirements: str) -> Job:
 
 UNIT_TESTS = "test_unit test_faults test_descriptors test_allocation"
 # The labs with several hosts use no sanitizer, which would take the time of their servers. This build is short, so they start early.
-PROGRAMS = build("dev", "programs", "patctl patroni-router 09_pool failover_writer console_day simulated-etcd test_descriptors")
+PROGRAMS = build("dev", "programs", "test_programs test_descriptors")
 RELEASE = build("release")
 
 SERVERS = lab("servers", "")

@@ -40,6 +40,8 @@ class Options:
 
     @property
     def whole_build(self) -> Job:
+        if self.is_full and self.preset == "dev":  # The unit tests run with the sanitizers.
+            return needs.PROGRAMS
         return needs.build(self.preset)
 
     @property
