@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import logging
 import os
 import select
 import socket
@@ -11,6 +12,7 @@ import struct
 import sys
 from typing import Any
 
+from .log import log
 from .model import Selection
 
 #: The field tcpi_last_data_recv of Linux's TCP_INFO, in milliseconds.
@@ -97,7 +99,8 @@ class Watched:
                 self._stalled_checks = 0
                 return
             self._stalled_checks += 1
-            if self._stalled_checks >= MAX_STALLED_CHECKS:
+            if self._stalled_checks == MAX_STALLED_CHECKS:
+                log(logging.WARNING, "closed a connection to %s:%d, because its network link is down", self.selection.host, self.selection.port)
                 # Unsent data is discarded. Otherwise a COMMIT could arrive when the link is repaired.
                 connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
                 connection.shutdown(socket.SHUT_RDWR)

@@ -19,7 +19,7 @@ def drop_all_packets(receiver):
     receiver.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, struct.pack("HP", 1, ctypes.addressof(program)))
 
 
-def test_only_a_cut_link_ends_a_connection(fake, monkeypatch):
+def test_only_a_cut_link_ends_a_connection(fake, monkeypatch, caplog):
     monkeypatch.setattr(follower, "LINK_CHECK_INTERVAL", 0.1)
     with socket.create_server(("127.0.0.1", 0)) as server, contextlib.ExitStack() as stack:
         monkeypatch.setenv("FAKE_PORT", str(server.getsockname()[1]))
@@ -45,3 +45,4 @@ def test_only_a_cut_link_ends_a_connection(fake, monkeypatch):
             client.settimeout(60)
             assert client.recv(1) == b""
         assert all(guard.is_current for _, guard in kept)
+        assert "network link is down" in caplog.text
