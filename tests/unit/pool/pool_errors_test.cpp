@@ -132,6 +132,7 @@ struct TcpDriver : FakeDriver {
         }
     };
 
+    // NOLINTNEXTLINE(bugprone-derived-method-shadowing-base-method): drivers are not virtual.
     Connection connect(const HostPort& endpoint) const { return {*database, endpoint}; }
 };
 
