@@ -5,6 +5,7 @@
 #include "parts.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 using namespace patroni;
@@ -34,6 +35,24 @@ dcs::Snapshot read(std::string_view body) {
     return snapshot;
 }
 
+std::string id_of(const dcs::Entry& entry) {
+    return entry.key.substr(entry.key.rfind('/') + 1);
+}
+
+bool is_rest_port(const dcs::Entry& entry) {
+    const auto identity = codec::parse_registrator_id(id_of(entry));
+    return !identity || identity->container_port != 5432;
+}
+
+/// With SERVICE_ID, a key has no host and container, and both ports have the same ID.
+bool has_port_of(const std::vector<dcs::Entry>& ports, const DiscoveredMember& member) {
+    return std::ranges::any_of(ports, [&](const dcs::Entry& entry) {
+        const auto identity = codec::parse_registrator_id(id_of(entry));
+        return member.registrator_id ==
+               (identity ? identity->host + ":" + identity->container : id_of(entry));
+    });
+}
+
 }  // namespace
 
 /// The directory of the REST ports and, after a separator, that of the PostgreSQL ports.
@@ -43,23 +62,27 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const dcs::Snapshot postgres = parts.size() > 1 ? read(parts[1]) : dcs::Snapshot{};
     const Discovery discovery = discovery::members_of_registrator("/demo-8008", rest, postgres);
     fuzz::check(discovery.members.size() <= rest.entries.size(), "no member is invented");
-    fuzz::check(discovery.members.size() + discovery.problems.size() >=
-                    static_cast<std::size_t>(
-                        std::count_if(rest.entries.begin(), rest.entries.end(),
-                                      [](const auto& entry) {
-                                          const auto identity = codec::parse_registrator_id(
-                                              entry.key.substr(entry.key.rfind('/') + 1));
-                                          return !identity || identity->container_port != 5432;
-                                      })),
-                "every key is a member or a problem");
+    // One such problem stands for all keys with that address.
+    if (std::ranges::count(discovery.problems, "local_address", &Problem::kind) == 0) {
+        fuzz::check(std::ssize(discovery.members) + std::ssize(discovery.problems) >=
+                        std::ranges::count_if(rest.entries, is_rest_port),
+                    "every key is a member or a problem");
+    }
+    std::vector<dcs::Entry> postgres_ports = postgres.entries;
+    std::ranges::remove_copy_if(rest.entries, std::back_inserter(postgres_ports), is_rest_port);
     std::set<HostPort> addresses;
+    std::set<std::string> names;
     for (const DiscoveredMember& member : discovery.members) {
         fuzz::check(member.api && addresses.insert(member.api->address).second,
                     "every member has an address of its own");
         fuzz::check(parse_origin(member.api->text(), 0).has_value(), "its address is one");
-        fuzz::check(!member.postgres || member.registrator, "its PostgreSQL is found by identity");
-        fuzz::check(!member.registrator || member.name == member.registrator->container,
-                    "its name is that of the container");
+        fuzz::check(!member.postgres || member.registrator || has_port_of(postgres_ports, member),
+                    "its PostgreSQL is found by identity or by ID");
+        fuzz::check(!member.registrator || member.alias == member.registrator->container,
+                    "its alias is the name of the container");
+        fuzz::check(member.name == member.alias || member.name->starts_with(member.alias + "@"),
+                    "its name is its alias, with a host if that is not unique");
+        fuzz::check(names.insert(*member.name).second, "every member has a name of its own");
     }
     return 0;
 }
