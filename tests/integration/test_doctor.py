@@ -11,6 +11,8 @@ from lab.testcase import LabTestCase
 from lab.waiting import wait_until
 
 USER, PASSWORD = "patroni", "etcd-pass"
+# Each step gets only a part of the timeout, and a login to etcd is slow on a busy machine.
+TIMEOUT = ("--timeout", "20")
 
 
 class Doctor(LabTestCase):
@@ -28,7 +30,7 @@ class Doctor(LabTestCase):
                                           f"  username: {USER}\n  password: {password}\n")
 
     def doctor(self, file, exit, *more, **kwargs):
-        result = self.patctl("doctor", "-c", file, "-f", "json", *more, **kwargs)
+        result = self.patctl("doctor", "-c", file, "-f", "json", *TIMEOUT, *more, limit=90, **kwargs)
         self.assert_exit(result, exit)
         self.assertEqual(result.json["format"], "patroni.doctor/1")
         for secret in (PASSWORD, "wrong-pass"):
@@ -45,7 +47,7 @@ class Doctor(LabTestCase):
         self.assertEqual([(row["name"], row["ok"]) for row in report["members"]], [(self.member.name, True)])
         places = {row["key"]: row["place"] for row in report["configuration"]}
         self.assertTrue(places["scope"].startswith(f"{self.member.config}:"), places)
-        pretty = self.patctl("doctor", "-c", self.member.config, "-f", "pretty", "--timeout", "20")
+        pretty = self.patctl("doctor", "-c", self.member.config, "-f", "pretty", *TIMEOUT, limit=90)
         self.assertIn("OK  no problems found", pretty.out, f"\n{pretty}")
 
     def test_a_logical_slot_without_a_consumer_is_reported(self):
