@@ -9,6 +9,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -242,6 +243,8 @@ struct ClusterStatus {
     /// for its next HA loop. nullopt while there is a leader, or if no time is known.
     std::optional<std::chrono::seconds> promotion_within = {};
     std::vector<PartnerStatus> partners = {};  ///< Those that are known; see `PartnerOptions`.
+    struct Notes;
+    std::shared_ptr<const Notes> notes = {};  ///< Internal: only the library itself uses this.
 
     /// Returns the member with this `name`, or else the only one with this as its other name or
     /// as `host:port` of its REST API; or nullptr.

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "settings/member_tags.hpp"
 #include "topology/analysis/severity.hpp"
+#include "topology/commit_path.hpp"
 #include "topology/problem_ages.hpp"
 
 #include <algorithm>
@@ -87,10 +88,6 @@ bool is_dcs_loss(const ClusterProblem& problem) {
     return problem.kind == problem_kind::store_unseen || problem.kind == problem_kind::failsafe;
 }
 
-bool is_blocked_by_strict_mode(const ClusterProblem& problem) {
-    return problem.kind == problem_kind::writes_wait && problem.member.empty();
-}
-
 bool awaits_failover(const ClusterStatus& cluster) {
     return cluster.paused != true && cluster.primaries_seen.empty() &&
            !cluster.has_problem(problem_kind::promotion_overdue) &&
@@ -115,13 +112,9 @@ bool is_primary_unresponsive(const ClusterStatus& cluster) {
     });
 }
 
-bool may_block_commits(const ClusterStatus& cluster) {
-    return cluster.has_problem(problem_kind::writes_wait) ||
-           (cluster.sync && cluster.sync->may_block_commits);
-}
-
 bool accepts_writes(const ClusterStatus& cluster) {
-    if (!cluster.primary || cluster.primaries_seen.size() > 1 || may_block_commits(cluster)) {
+    if (!cluster.primary || cluster.primaries_seen.size() > 1 ||
+        !topology::commit_path(cluster).is_open()) {
         return false;
     }
     if (cluster.has_problem(problem_kind::service_address) || is_primary_misaddressed(cluster) ||
@@ -161,15 +154,16 @@ Writes writes_of(const ClusterStatus& cluster) {
 /// An unreachable standby with a member key is no reason to wait, because that may never change.
 bool has_writable_primary(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
+    const topology::CommitPath& commits = topology::commit_path(cluster);
     if (primary == nullptr || primary->has_reason(problem_kind::without_lock) ||
-        is_primary_unresponsive(cluster) || cluster.has_problem(problem_kind::writes_wait) ||
-        cluster.has_problem(problem_kind::standby_unseen)) {
+        is_primary_unresponsive(cluster) || commits.is_blocked() ||
+        commits.lost_standby() != nullptr) {
         return false;
     }
     const bool is_standby_unreachable =
         !primary->replication.empty() &&
         std::ranges::any_of(cluster.members, [](const auto& one) { return one.error.has_value(); });
-    return !cluster.sync || !cluster.sync->may_block_commits || is_standby_unreachable;
+    return commits.is_open() || is_standby_unreachable;
 }
 
 bool has_dcs_problem(const ClusterStatus& cluster) {

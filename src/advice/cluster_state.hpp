@@ -34,9 +34,6 @@ const MemberHealth* stopped_leader(const ClusterStatus& cluster);
 /// True if Patroni cannot reach its DCS: then no leader change is possible.
 bool is_dcs_loss(const ClusterProblem& problem);
 
-/// True if commits are blocked because there is no synchronous standby, not by a stalled one.
-bool is_blocked_by_strict_mode(const ClusterProblem& problem);
-
 /// True if Patroni will promote a replica on its own.
 bool awaits_failover(const ClusterStatus& cluster);
 
@@ -48,9 +45,6 @@ bool is_primary_misaddressed(const ClusterStatus& cluster);
 
 /// True if its port is open, but Patroni cannot query it. A full disk can fail each login.
 bool is_primary_unresponsive(const ClusterStatus& cluster);
-
-/// True if commits wait for a synchronous standby, or may do so.
-bool may_block_commits(const ClusterStatus& cluster);
 
 /// True if `status` reports that the primary accepts writes: it has responded, it is the only one,
 /// and nothing is known to block its commits or to misdirect its clients.

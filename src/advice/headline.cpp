@@ -2,6 +2,7 @@
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
+#include "topology/commit_path.hpp"
 
 #include <algorithm>
 
@@ -15,10 +16,10 @@ std::string writes_part(const ClusterStatus& cluster) {
     if (advice::is_primary_unresponsive(cluster)) {
         return ", but Patroni cannot query it";
     }
-    if (cluster.has_problem(problem_kind::writes_wait)) {
+    if (topology::commit_path(cluster).is_blocked()) {
         return ", but commits are blocked";
     }
-    if (cluster.sync && cluster.sync->may_block_commits) {
+    if (!topology::commit_path(cluster).is_open()) {
         return ", but commits may be blocked";
     }
     if (cluster.has_problem(problem_kind::service_address)) {

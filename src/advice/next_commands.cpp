@@ -4,6 +4,7 @@
 #include "advice/cluster_state.hpp"
 #include "advice/state_text.hpp"
 #include "base/text.hpp"
+#include "topology/commit_path.hpp"
 #include "topology/problem_kinds.hpp"
 
 #include <algorithm>
@@ -27,12 +28,13 @@ std::vector<std::pair<Remedy, NextCommand>> remedy_commands() {
              {"Check the promotion of this cluster", "promote-cluster", true}}};
 }
 
-Remedy remedy_of(const ClusterProblem& problem) {
+Remedy remedy_of(const ClusterStatus& cluster, const ClusterProblem& problem) {
     const topology::ProblemKind* row = topology::find_problem_kind(problem.kind);
     if (row == nullptr) {
         return Remedy::none;
     }
-    if (row->remedy == Remedy::end_strict_mode && !is_blocked_by_strict_mode(problem)) {
+    if (row->remedy == Remedy::end_strict_mode &&
+        !topology::commit_path(cluster).is_blocked_by_strict_mode()) {
         return Remedy::none;
     }
     // A requested switchover may only be in progress.
@@ -81,8 +83,9 @@ private:
     }
 
     void add_remedies() {
+        const auto needed = [&](const ClusterProblem& one) { return remedy_of(cluster_, one); };
         for (const auto& [remedy, command] : remedy_commands()) {
-            if (std::ranges::count(cluster_.problems, remedy, remedy_of) > 0) {
+            if (std::ranges::count(cluster_.problems, remedy, needed) > 0) {
                 add(command);
             }
         }
@@ -97,7 +100,7 @@ private:
         // A rolling restart needs a candidate and the DCS for its switchover.
         const bool can_restart = cluster_.members.size() == 1 || cluster_.takes_switchover;
         if (can_restart && cluster_.failsafe != true && are_all_running(cluster_) &&
-            !may_block_commits(cluster_) &&
+            topology::commit_path(cluster_).is_open() &&
             std::ranges::count(cluster_.members, std::optional(true),
                                &MemberHealth::pending_restart) > 0) {
             add_restart("--pending --rolling");

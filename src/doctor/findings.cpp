@@ -11,6 +11,7 @@
 #include "doctor/log_records.hpp"
 #include "settings/member_tags.hpp"
 #include "settings/setting_value.hpp"
+#include "topology/commit_path.hpp"
 
 #include <algorithm>
 #include <array>
@@ -64,10 +65,7 @@ bool ClusterFacts::has_waiting_commits() const {
 }
 
 bool ClusterFacts::is_blocked_by_strict_mode() const {
-    const auto is_strict_wait = [](const ClusterProblem& problem) {
-        return advice::is_blocked_by_strict_mode(problem);
-    };
-    if (std::ranges::any_of(status.problems, is_strict_wait)) {
+    if (topology::commit_path(status).is_blocked_by_strict_mode()) {
         return true;
     }
     // After a host has failed, the leader lists its connection for wal_sender_timeout.

@@ -8,6 +8,7 @@
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/analysis/severity.hpp"
+#include "topology/commit_path.hpp"
 #include "topology/published_health.hpp"
 
 #include <algorithm>
@@ -35,19 +36,6 @@ void add_lock_problems(const Cluster& stored, WallTime now, ClusterStatus& clust
         if (auto overdue = overdue_promotion(PublishedView(stored), *stored.lock_expired_at, now)) {
             cluster.problems.push_back(*std::move(overdue));
         }
-    }
-    if (stored.leader && cluster.sync && cluster.sync->commits_wait == true &&
-        cluster.sync->standbys.empty()) {
-        cluster.sync->may_block_commits = cluster.sync->strict;
-        if (cluster.sync->strict || stored.members.size() > 1) {
-            cluster.problems.push_back(
-                {problem_kind::not_synchronous, "",
-                 "synchronous_mode is on, but there is no synchronous standby"});
-        }
-    }
-    if (stored.leader && cluster.sync && !cluster.sync->standbys.empty()) {
-        std::ranges::move(check_standby_count(cluster.sync->standbys.size(), stored.config),
-                          std::back_inserter(cluster.problems));
     }
 }
 
@@ -94,6 +82,11 @@ void judge_cluster(const Cluster& stored, WallTime now, ClusterStatus& cluster) 
         cluster.verdict = Verdict::unknown;
     } else if (has_leader) {
         (stored.standby_cluster ? cluster.standby_leader : cluster.primary) = stored.leader;
+        set_commit_path(cluster, CommitPath(stored, stored.config));
+        for (ClusterProblem& problem : find_sync_problems(cluster, PublishedView(stored))) {
+            cluster.problems.push_back(std::move(problem));
+            cluster.verdict = Verdict::degraded;
+        }
         for (ClusterProblem& problem : find_fencing_problems(cluster, PublishedView(stored))) {
             cluster.problems.insert(cluster.problems.begin(), std::move(problem));
             cluster.verdict = Verdict::degraded;

@@ -10,6 +10,7 @@
 #include "topology/analysis/verdict.hpp"
 #include "topology/assign_responses.hpp"
 #include "topology/cluster_facts.hpp"
+#include "topology/commit_path.hpp"
 #include "topology/container_problems.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
@@ -384,6 +385,15 @@ private:
         return names;
     }
 
+    void find_commit_path() {
+        CommitPath commits(status_, view_.config());
+        if (!status_.sync && commits.is_synchronous_mode() &&
+            commits.state() == CommitPath::State::unknown) {
+            status_.sync = sync_without_standbys(view_.config());
+        }
+        set_commit_path(status_, std::move(commits));
+    }
+
     void add_cluster_problems() {
         const auto add = [this](auto find) {
             std::ranges::move(find(status_, view_), std::back_inserter(status_.problems));
@@ -391,13 +401,8 @@ private:
         add(find_fencing_problems);
         add(find_schedule_problems);
         if (status_.leader() != nullptr) {
+            find_commit_path();
             add(find_sync_problems);
-            if (waits_for_unconfirmed_standby(status_, view_)) {
-                if (!status_.sync) {
-                    status_.sync = sync_without_standbys(view_.config());
-                }
-                status_.sync->may_block_commits = true;
-            }
             add(find_candidate_problems);
             add(find_config_problems);
             add(find_slot_problems);

@@ -11,6 +11,7 @@
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/words.hpp"
 #include "topology/analysis/partner_problems.hpp"
+#include "topology/commit_path.hpp"
 #include "topology/member_health.hpp"
 
 #include <algorithm>
@@ -174,7 +175,8 @@ std::string critical_advice(const Row& row, const TimedProblem& problem) {
                ": Patroni promotes it only without that tag. It " +
                patroni::advice::missing_wal_text(*next) + ".";
     }
-    if (patroni::advice::is_blocked_by_strict_mode(problem.what)) {
+    if (problem.what.kind == problem_kind::writes_wait &&
+        patroni::topology::commit_path(status).is_blocked_by_strict_mode()) {
         return "Turning off synchronous_mode_strict lets writes continue, but a failover can then "
                "lose them.";
     }

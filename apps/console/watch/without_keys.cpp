@@ -1,7 +1,7 @@
 #include "console/watch/without_keys.hpp"
 
 #include "base/text.hpp"
-#include "topology/lag.hpp"
+#include "topology/commit_path.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -30,14 +30,8 @@ void remove_store_problems(ClusterStatus& status, bool has_keys) {
 }
 
 void apply_last_sync_key(ClusterStatus& status, const patroni::Cluster& last_keys) {
-    const bool has_named_standby = last_keys.sync && !last_keys.sync->standbys.empty();
-    const patroni::MemberHealth* primary = status.leader();
-    if (has_named_standby || primary == nullptr ||
-        std::ranges::any_of(primary->replication, patroni::topology::is_synchronous)) {
-        return;
-    }
-    if (status.sync && !status.sync->strict) {
-        status.sync->may_block_commits = false;
+    if (!last_keys.sync || last_keys.sync->standbys.empty()) {
+        set_commit_path(status, patroni::topology::commit_path(status).with_empty_sync_key());
     }
 }
 

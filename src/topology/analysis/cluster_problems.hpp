@@ -16,14 +16,8 @@ using Problems = std::vector<ClusterProblem>;
 /// `unfenced_leader`, `former_leader_unseen`: a former primary may still accept writes.
 Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView& published);
 Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedView& published);
-/// `few_standbys`, if `count` synchronous standbys are fewer than configured. Patroni then confirms
-/// commits with fewer copies, also in strict mode.
-Problems check_standby_count(std::size_t count, const Value& config);
-
-/// `writes_wait`, `not_synchronous`: too few synchronous standbys are known to work.
+/// `writes_wait`, `standby_unseen`, `not_synchronous`, `few_standbys`: from its CommitPath.
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published);
-/// True if `not_synchronous` is about a standby that commits still wait for.
-bool waits_for_unconfirmed_standby(const ClusterStatus& cluster, const PublishedView& published);
 /// `switchover_overdue`, `switchover_waits`
 Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// `shared_address`: members publish the same address of PostgreSQL.

@@ -4,6 +4,7 @@
 #include "codec/yaml.hpp"
 #include "patctl/render/command_output.hpp"
 #include "patctl/render/status_output.hpp"
+#include "topology/commit_path.hpp"
 #include "unit/patctl/reports.hpp"
 
 #include <gmock/gmock.h>
@@ -160,6 +161,9 @@ TEST(StatusDocument, HasTheClaimsOfTheText) {
 
     status.verdict = Verdict::degraded;
     status.problems = {{"writes_wait", "", ""}};
+    const auto strict =
+        Value::object({{"synchronous_mode", true}, {"synchronous_mode_strict", true}});
+    set_commit_path(status, topology::CommitPath(status, strict));
     expect_fields(advice::status_document(report_of({status})),
                   {{"clusters.0.accepts_writes", "false"},
                    {"clusters.0.next_commands.0",
