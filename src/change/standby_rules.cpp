@@ -5,8 +5,8 @@
 #include "settings/parameter_conflicts.hpp"
 #include "settings/setting_value.hpp"
 #include "settings/standby_names.hpp"
+#include "topology/commit_path.hpp"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -17,27 +17,14 @@ std::string configured_standbys(const Value& config) {
     return settings::parameters_of(config)["synchronous_standby_names"];
 }
 
-bool streams_from(const std::string& primary, const PublishedMember& member, const Cluster& seen) {
-    const std::string upstream = settings::cascades_from(member.tags, member.name, primary);
-    const bool is_cascading = !upstream.empty() && seen.find(upstream) != nullptr;
-    return member.name != primary && !is_cascading && !settings::is_archive_replica(member.tags);
-}
-
-bool lacks_standbys(const settings::StandbyNames& names, const Cluster& seen,
-                    const std::string& primary) {
-    const auto count = std::ranges::count_if(seen.members, [&](const PublishedMember& member) {
-        return streams_from(primary, member, seen) && names.includes(member.name);
-    });
-    return std::cmp_less(count, names.needed);
-}
-
 /// Empty if every possible primary has enough standbys.
-std::string blocked_commits_text(const settings::StandbyNames& names, const Cluster& seen) {
-    if (seen.leader && lacks_standbys(names, seen, *seen.leader)) {
+std::string blocked_commits_text(const topology::CommitPath& commits, const Cluster& seen) {
+    if (seen.leader && commits.with_primary(*seen.leader).is_blocked()) {
         return "all commits would be blocked";
     }
     for (const PublishedMember& member : seen.members) {
-        if (settings::allows_promotion(member.tags) && lacks_standbys(names, seen, member.name)) {
+        if (settings::allows_promotion(member.tags) &&
+            commits.with_primary(member.name).is_blocked()) {
             return "commits would be blocked when " + in_quotes(member.name) + " is the primary";
         }
     }
@@ -62,10 +49,10 @@ std::optional<ConfigFault> standby_names_fault(const Value& config, const Value&
     const PublishedMember* leader = seen.find(seen.leader.value_or(""));
     const std::string version = leader != nullptr ? leader->patroni_version : "";
     const settings::StandbyNames names = settings::awaited_standbys(config, version);
-    if (names == settings::awaited_standbys(before, version)) {
+    if (names.needed == 0 || names == settings::awaited_standbys(before, version)) {
         return std::nullopt;
     }
-    const std::string blocked = blocked_commits_text(names, seen);
+    const std::string blocked = blocked_commits_text(topology::CommitPath(seen, config), seen);
     if (blocked.empty()) {
         return std::nullopt;
     }

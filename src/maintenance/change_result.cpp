@@ -5,6 +5,7 @@
 #include "change/fingerprint.hpp"
 #include "maintenance/changer.hpp"
 #include "maintenance/server_files.hpp"
+#include "topology/commit_path.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -122,7 +123,7 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
                                    .member = *former,
                                    .message = advice::fencing_line(*former)});
     }
-    if (now->has_problem(problem_kind::writes_wait)) {
+    if (topology::commit_path(*now).is_blocked()) {
         await_commits(cluster, report);
     }
 }
@@ -130,7 +131,7 @@ void Changer::check_former_leader(const std::string& cluster, ChangeReport& repo
 /// In strict mode, the new primary confirms no commit until a standby has connected.
 void Changer::await_commits(const std::string& cluster, ChangeReport& report) {
     const auto blocked = [](const ClusterStatus& seen) -> std::optional<std::string> {
-        if (!seen.has_problem(problem_kind::writes_wait)) {
+        if (!topology::commit_path(seen).is_blocked()) {
             return std::nullopt;
         }
         return "the new primary has no standby that confirms commits, so they are blocked";

@@ -29,12 +29,12 @@ std::string about(const DrainedMember& local, const std::string& text) {
 
 /// Reads the configuration only if the leader has a synchronous standby that Patroni has not
 /// chosen.
-settings::StandbyNames read_awaited_standbys(Changer& changer, const std::string& cluster,
-                                             const ClusterStatus& now) {
+topology::CommitPath read_commit_path(Changer& changer, const std::string& cluster,
+                                      const ClusterStatus& now) {
     if (now.sync || std::ranges::none_of(now.leader()->replication, topology::is_synchronous)) {
-        return {};
+        return topology::commit_path(now);
     }
-    return awaited_standbys(changer.plan(cluster, ChangeConfig{}).value().seen.config, now);
+    return topology::commit_path(now, changer.plan(cluster, ChangeConfig{}).value().seen.config);
 }
 
 }  // namespace
@@ -226,13 +226,13 @@ void Drainer::check_remaining_members(DrainedMember& local, const ClusterStatus&
     for (const auto& [name, problem] : stalled) {
         findings.push_back(make_warning(Finding::Kind::not_streaming, name, problem));
     }
-    const auto is_missing = [&](const MemberHealth& member) {
-        return is_local(member) || stalled.contains(member.name);
+    const auto is_missing = [&](const std::string& name) {
+        return is_local(*now.find(name)) || stalled.contains(name);
     };
-    const settings::StandbyNames awaited = read_awaited_standbys(changer_, local.cluster, now);
-    if (blocks_commits(now, leader, is_missing, awaited)) {
+    const topology::CommitPath commits = read_commit_path(changer_, local.cluster, now);
+    if (!commits.with_primary(leader).without(is_missing).is_open()) {
         findings.push_back(
-            blocked_commits(Finding::Severity::refusal, about(local, while_down), awaited));
+            blocked_commits(Finding::Severity::refusal, about(local, while_down), commits));
         return;
     }
     const auto copies = std::ranges::count_if(now.members, is_copy) - std::ssize(stalled);

@@ -336,29 +336,26 @@ void RollingRestarter::find_risks() {
                                                 "that, the other members are not restarted"));
         }
     }
-    const settings::StandbyNames awaited = awaited_standbys(restart_.seen.config, before_);
+    const auto is_stalled = [&](const std::string& name) { return stalled_.contains(name); };
+    const auto commits = topology::commit_path(before_, restart_.seen.config).without(is_stalled);
     for (const std::string& name : report_.members) {
-        const auto is_missing = [&](const MemberHealth& member) {
+        const auto is_missing = [&](const std::string& other) {
             const bool stays_away =
-                is_selected(member.name) && settings::may_be_delayed(member.tags);
-            return member.name == name || stalled_.contains(member.name) || stays_away;
+                is_selected(other) && settings::may_be_delayed(before_.find(other)->tags);
+            return other == name || stays_away;
         };
-        if (name != report_.old_leader &&
-            blocks_commits(before_, report_.old_leader, is_missing, awaited)) {
+        if (name != report_.old_leader && !commits.without(is_missing).is_open()) {
             findings.push_back(blocked_commits(Finding::Severity::warning,
                                                "while " + escape_untrusted(name) + " restarts",
-                                               awaited));
+                                               commits));
         }
     }
-    const auto is_stalled = [&](const MemberHealth& member) {
-        return stalled_.contains(member.name);
-    };
-    if (awaited.needed > 0 && !report_.candidate.empty() &&
-        blocks_commits(before_, report_.candidate, is_stalled, awaited)) {
+    if (commits.mode() == topology::CommitPath::Mode::named && !report_.candidate.empty() &&
+        !commits.with_primary(report_.candidate).is_open()) {
         findings.push_back(blocked_commits(
             session_.loop().options().anyway ? Finding::Severity::warning
                                              : Finding::Severity::refusal,
-            "when " + escape_untrusted(report_.candidate) + " is the primary", awaited));
+            "when " + escape_untrusted(report_.candidate) + " is the primary", commits));
     }
     append(findings, change::maintenance_risks(before_, session_.has_dcs()));
     if (!report_.candidate.empty()) {

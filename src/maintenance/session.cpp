@@ -5,6 +5,7 @@
 #include "discovery/missing_cluster.hpp"
 #include "rest/member_trust.hpp"
 #include "settings/member_tags.hpp"
+#include "topology/commit_path.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -69,12 +70,8 @@ bool has_eligible(const ClusterStatus& cluster, const advice::MemberFilter& filt
 /// True if there is no candidate only because Patroni has not chosen its synchronous standby yet,
 /// as after the restart of that standby.
 bool awaits_synchronous(const ClusterStatus& cluster, const advice::MemberFilter& filter) {
-    // A wait that is about the primary is for standbys that the user has named.
-    const auto is_of_mode = [&](const ClusterProblem& problem) {
-        return problem.kind == problem_kind::not_synchronous ||
-               (problem.kind == problem_kind::writes_wait && problem.member != cluster.primary);
-    };
-    const bool is_synchronous = cluster.sync || std::ranges::any_of(cluster.problems, is_of_mode);
+    const bool is_synchronous =
+        cluster.sync || topology::commit_path(cluster).is_synchronous_mode();
     if (!is_synchronous || !cluster.primary || cluster.heir() != nullptr) {
         return false;
     }

@@ -73,11 +73,6 @@ std::optional<bool> has_begun_differently(std::int64_t timeline,
            (first->new_leader && second->new_leader && first->new_leader != second->new_leader);
 }
 
-bool is_strict(const Value& config) {
-    return settings::is_synchronous(config) && settings::commits_wait_for_standby(config) &&
-           settings::is_truthy(config.find("synchronous_mode_strict"));
-}
-
 /// Before version 4.1, Patroni demotes a cluster with an immediate shutdown. That loses the commits
 /// that are not flushed yet.
 bool is_demoted_cleanly(const ClusterStatus& site) {
@@ -120,10 +115,10 @@ public:
     }
 
     void check_promotion(const std::vector<Partner>& partners) {
-        if (own_.standby_leader && is_strict(config_after(plan_)) &&
-            !has_confirming_standby(own_, *own_.standby_leader)) {
+        const topology::CommitPath commits(own_, config_after(plan_));
+        if (own_.standby_leader && !commits.with_primary(*own_.standby_leader).is_open()) {
             result_.findings.push_back(
-                blocked_commits(Finding::Severity::doubt, "after the promotion"));
+                blocked_commits(Finding::Severity::doubt, "after the promotion", commits));
         }
         for (const Partner& partner : partners) {
             if (partner.link == Partner::Link::unknown) {

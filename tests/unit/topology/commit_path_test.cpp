@@ -1,4 +1,4 @@
-#include "maintenance/commit_check.hpp"
+#include "topology/commit_path.hpp"
 
 #include "codec/json.hpp"
 
@@ -13,7 +13,6 @@ namespace {
 ClusterStatus strict_cluster(const char* tags_of_pg3) {
     ClusterStatus cluster;
     cluster.primary = "pg1";
-    cluster.sync.emplace().strict = true;
     for (const char* name : {"pg1", "pg2", "pg3"}) {
         MemberHealth& member = cluster.members.emplace_back();
         member.name = name;
@@ -24,9 +23,16 @@ ClusterStatus strict_cluster(const char* tags_of_pg3) {
     return cluster;
 }
 
-bool blocks_without_pg2(const ClusterStatus& cluster) {
-    return maintenance::blocks_commits(
-        cluster, "pg1", [](const MemberHealth& member) { return member.name == "pg2"; }, {});
+topology::CommitPath strict_path(const ClusterStatus& cluster, const char* level = "on") {
+    const Value parameters = Value::object({{"synchronous_commit", level}});
+    return {cluster, Value::object({{"synchronous_mode", true},
+                                    {"synchronous_mode_strict", true},
+                                    {"postgresql", Value::object({{"parameters", parameters}})}})};
+}
+
+bool blocks_without_pg2(const ClusterStatus& cluster, const char* level = "on") {
+    const auto is_pg2 = [](const std::string& name) { return name == "pg2"; };
+    return !strict_path(cluster, level).without(is_pg2).is_open();
 }
 
 TEST(CommitsInStrictMode, NeedAReplicaThatStreamsFromThePrimary) {
@@ -53,14 +59,12 @@ TEST(CommitsInStrictMode, DoNotRelyOnAReplicaThatIsNotKnownToStream) {
 TEST(CommitsInStrictMode, LoseADelayedReplicaWithALeaderChange) {
     const ClusterStatus cluster = strict_cluster(R"({"nofailover": true, "noloadbalance": true})");
     EXPECT_FALSE(blocks_without_pg2(cluster));
-    EXPECT_TRUE(maintenance::blocks_commits(
-        cluster, "pg2", [](const MemberHealth& member) { return member.name == "pg1"; }, {}));
+    const auto is_pg1 = [](const std::string& name) { return name == "pg1"; };
+    EXPECT_TRUE(strict_path(cluster).with_primary("pg2").without(is_pg1).is_blocked());
 }
 
 TEST(CommitsInStrictMode, DoNotWaitWithALocalSynchronousCommit) {
-    ClusterStatus cluster = strict_cluster(R"({"nostream": true})");
-    cluster.sync->commits_wait = false;
-    EXPECT_FALSE(blocks_without_pg2(cluster));
+    EXPECT_FALSE(blocks_without_pg2(strict_cluster(R"({"nostream": true})"), "local"));
 }
 
 }  // namespace
