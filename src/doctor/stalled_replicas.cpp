@@ -1,6 +1,6 @@
 #include "doctor/stalled_replicas.hpp"
 
-#include "settings/member_tags.hpp"
+#include "topology/standby_progress.hpp"
 #include "topology/wal_position.hpp"
 
 #include <algorithm>
@@ -10,11 +10,9 @@ namespace patroni::doctor {
 namespace {
 
 using topology::last_position;
-using topology::position_of;
 
 /// The WAL of a newer commit can be on its way.
 constexpr std::chrono::seconds k_min_commit_age{5};
-constexpr std::chrono::seconds k_observation_time{1};
 
 bool has_recent_commit(const MemberHealth& member) {
     if (!member.replayed_at || !member.replayed_at->time || !member.observed_at) {
@@ -24,11 +22,8 @@ bool has_recent_commit(const MemberHealth& member) {
 }
 
 bool may_be_stalled(const MemberHealth& member, const ClusterStatus& cluster) {
-    const MemberHealth* leader = cluster.leader();
-    const auto target = leader != nullptr ? position_of(last_position(*leader)) : std::nullopt;
-    return target && member.healthy && member.received_lsn &&
-           !settings::is_archive_replica(member.tags) && !has_recent_commit(member) &&
-           !has_caught_up(position_of(last_position(member)), *target);
+    return member.received_lsn && topology::lacks_wal(member, cluster) &&
+           !has_recent_commit(member);
 }
 
 bool has_suspect(const ClusterStatus& cluster) {
@@ -47,14 +42,8 @@ bool mark_stalled(const ClusterStatus& later, ClusterStatus& cluster) {
         const MemberHealth* again = later.find(member.name);
         if (again == nullptr || !last_position(*again)) {
             is_decided = false;
-        } else if (last_position(*again) <= last_position(member)) {
-            member.is_stalled = true;
-            member.healthy = false;
-            member.reasons.emplace_back(problem_kind::not_streaming);
-            cluster.verdict = cluster.verdict == Verdict::ok ? Verdict::degraded : cluster.verdict;
-            cluster.problems.push_back(
-                {problem_kind::not_streaming, member.name,
-                 "seems to be streaming, but receives no WAL although the leader has more"});
+        } else if (!topology::has_advanced(last_position(member), last_position(*again))) {
+            topology::mark_stalled(member, cluster);
         }
     }
     return is_decided;
@@ -68,10 +57,10 @@ bool mark_stalled_replicas(Client& client, std::chrono::milliseconds timeout,
     if (std::ranges::none_of(status.clusters, has_suspect)) {
         return true;
     }
-    if (std::chrono::steady_clock::now() + k_observation_time > latest_start) {
+    if (std::chrono::steady_clock::now() + topology::k_stall_time > latest_start) {
         return false;
     }
-    std::this_thread::sleep_for(k_observation_time);
+    std::this_thread::sleep_for(topology::k_stall_time);
     try {
         const StatusReport later = client.status(timeout);
         bool is_decided = true;

@@ -2,8 +2,8 @@
 
 #include "base/text.hpp"
 #include "maintenance/catch_up_wait.hpp"
-#include "settings/member_tags.hpp"
 #include "status/request_budget.hpp"
+#include "topology/standby_progress.hpp"
 #include "topology/wal_position.hpp"
 
 #include <algorithm>
@@ -15,25 +15,14 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 using topology::last_position;
-using topology::position_of;
-
-bool should_receive_wal(const MemberHealth& member) {
-    return member.healthy && member.discovered.api && !settings::is_archive_replica(member.tags);
-}
 
 }  // namespace
 
 Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& now,
                                      const advice::MemberFilter& filter) {
-    const MemberHealth* leader = now.leader();
-    const auto target = leader != nullptr ? position_of(last_position(*leader)) : std::nullopt;
-    if (!target) {
-        return StalledReplicas();
-    }
     PolledMembers behind{.system_identifier = now.system_identifier.value_or("")};
     for (const MemberHealth& member : now.members) {
-        if (should_receive_wal(member) && filter(member) &&
-            !has_caught_up(position_of(last_position(member)), *target)) {
+        if (topology::lacks_wal(member, now) && member.discovered.api && filter(member)) {
             behind.apis.emplace(member.name, *member.discovered.api);
         }
     }
@@ -44,7 +33,7 @@ Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& no
     while (!behind.apis.empty() && !loop.is_cancelled()) {
         for (const auto& [name, status] : requests.poll(behind, k_member_poll_timeout)) {
             responsive.insert(name);
-            if (status.standby_position() > last_position(*now.find(name))) {
+            if (topology::has_advanced(last_position(*now.find(name)), status.standby_position())) {
                 behind.apis.erase(name);
             }
         }

@@ -2,17 +2,16 @@
 
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
-#include "base/wal_page.hpp"
 #include "codec/member_decoder.hpp"
 #include "rest/member_api.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/standby_progress.hpp"
 #include "topology/wal_position.hpp"
 #include "transport/connect_limit.hpp"
 
 #include <algorithm>
 #include <chrono>
-#include <cstdint>
 #include <map>
 #include <memory>
 #include <string>
@@ -23,11 +22,8 @@ namespace patroni {
 namespace {
 
 using std::chrono::milliseconds;
+using topology::k_stall_time;
 using topology::Observation;
-
-constexpr milliseconds k_stall_time{1000};
-/// Few records are larger.
-constexpr std::uint64_t k_max_record_bytes = std::uint64_t{1024} * 1024;
 
 /// A primary, and the standbys that its commits wait for.
 struct Primary {
@@ -60,12 +56,6 @@ bool reports_no_stream(const MemberStatus& standby) {
            standby.replication_state != "streaming";
 }
 
-/// Without a commit, the primary sends only whole pages, so the last record can be incomplete.
-bool may_lack_end_of_record(Lsn received, Lsn replayed) {
-    return received.bytes() % k_wal_page_bytes == 0 &&
-           received.bytes() - replayed.bytes() < k_max_record_bytes;
-}
-
 bool has_fresh_commit(const Observation& standby, const MemberStatus& primary) {
     const auto& commit = standby.answer->replayed_timestamp;
     if (!commit || !commit->time) {
@@ -83,7 +73,7 @@ bool lacks_replay(const Observation& seen, const MemberStatus& primary) {
     if (replayed >= received) {
         return false;
     }
-    if (standby.replay_paused != true && may_lack_end_of_record(received, replayed)) {
+    if (standby.replay_paused != true && topology::may_lack_end_of_record(received, replayed)) {
         return false;
     }
     return !has_fresh_commit(seen, primary);
@@ -136,19 +126,19 @@ private:
         }
     }
 
-    void decide(std::optional<bool>& is_stalled, bool has_moved) const {
-        if (!is_stalled.has_value() && (has_moved || waited_ >= k_stall_time)) {
-            is_stalled = !has_moved;
+    void decide(std::optional<bool>& is_stalled, std::optional<Lsn> before,
+                std::optional<Lsn> after) const {
+        if (!is_stalled.has_value()) {
+            is_stalled = topology::is_stalled(before, after, waited_);
         }
     }
 
     void on_response(std::size_t index, const Result<MemberStatus>& response) {
         if (response && response->received_location) {
-            // A restart sets the positions back, which is no progress.
             Observation& first = observations_[index];
-            decide(first.is_stalled, response->received_location > first.answer->received_location);
-            decide(first.is_replay_stalled,
-                   response->replayed_location > first.answer->replayed_location);
+            decide(first.is_stalled, first.answer->received_location, response->received_location);
+            decide(first.is_replay_stalled, first.answer->replayed_location,
+                   response->replayed_location);
             if (!first.is_stalled.has_value() || !first.is_replay_stalled.has_value()) {
                 undecided_.push_back(index);
             }

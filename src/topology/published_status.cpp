@@ -84,8 +84,7 @@ void judge_cluster(const Cluster& stored, WallTime now, ClusterStatus& cluster) 
         (stored.standby_cluster ? cluster.standby_leader : cluster.primary) = stored.leader;
         set_commit_path(cluster, CommitPath(stored, stored.config));
         for (ClusterProblem& problem : find_sync_problems(cluster, PublishedView(stored))) {
-            cluster.problems.push_back(std::move(problem));
-            cluster.verdict = Verdict::degraded;
+            add_late_problem(cluster, std::move(problem));
         }
         for (ClusterProblem& problem : find_fencing_problems(cluster, PublishedView(stored))) {
             cluster.problems.insert(cluster.problems.begin(), std::move(problem));

@@ -92,11 +92,7 @@ void check_writes(ClusterStatus& cluster, const ClusterStatus& partner) {
         if (cluster.has_problem(problem.kind)) {
             continue;
         }
-        set_severity(problem, cluster, false);
-        cluster.problems.push_back(std::move(problem));
-        if (cluster.verdict == Verdict::ok) {
-            cluster.verdict = Verdict::degraded;
-        }
+        add_late_problem(cluster, std::move(problem));
     }
 }
 

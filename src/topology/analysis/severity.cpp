@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <string_view>
+#include <utility>
 
 namespace patroni::topology {
 namespace {
@@ -74,6 +75,21 @@ void set_severity(ClusterProblem& problem, const ClusterStatus& cluster, bool ha
     if (cluster.paused == true && problem.severity == Severity::critical) {
         problem.hold = std::min(problem.hold, k_max_paused_hold);
     }
+}
+
+void add_late_problem(ClusterStatus& cluster, ClusterProblem problem) {
+    set_severity(problem, cluster, false);
+    cluster.problems.push_back(std::move(problem));
+    if (cluster.verdict == Verdict::ok) {
+        cluster.verdict = Verdict::degraded;
+    }
+}
+
+void add_late_reason(MemberHealth& member, ClusterStatus& cluster, const char* kind,
+                     std::string message) {
+    member.healthy = false;
+    member.reasons.emplace_back(kind);
+    add_late_problem(cluster, {kind, member.name, std::move(message)});
 }
 
 }  // namespace patroni::topology

@@ -17,4 +17,10 @@ bool is_unresponsive_primary(const ClusterProblem& problem, const ClusterStatus&
 /// `leader_unseen`. So a problem continues when its kind changes.
 std::string_view common_kind(std::string_view kind);
 
+/// Adds a problem to a finished status, with its severity and its effect on the verdict.
+void add_late_problem(ClusterStatus& cluster, ClusterProblem problem);
+/// The same for a problem that makes this member unhealthy.
+void add_late_reason(MemberHealth& member, ClusterStatus& cluster, const char* kind,
+                     std::string message);
+
 }  // namespace patroni::topology
