@@ -11,7 +11,7 @@ namespace {
 
 std::string writes_part(const ClusterStatus& cluster) {
     if (advice::accepts_writes(cluster)) {
-        return " accepts writes";
+        return " is running";
     }
     if (advice::is_primary_unresponsive(cluster)) {
         return ", but Patroni cannot query it";

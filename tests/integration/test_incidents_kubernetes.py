@@ -51,7 +51,7 @@ class Incidents:
 
     def test_1_healthy(self):
         self.expect_ok()
-        self.expect("status demo", "accepts writes", users=("edit", "exec"), code=0)
+        self.expect("status demo", " is running; ", users=("edit", "exec"), code=0)
         self.expect("status demo", "not queried", "Not checked", "pods/proxy", users=("view",), code=0)
         self.expect("doctor demo", "demo-2", code=0)
         self.expect("dsn demo", self.site.addresses[self.site.leader()], users=("edit", "exec"), code=0)

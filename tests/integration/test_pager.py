@@ -133,7 +133,7 @@ class Pager(LabTestCase):
         self.assertIn("<h1>No cluster of other accepts writes: the DCS is down</h1>", self.get("eu", "/"))
         frozen = self.get("eu", "/c/main/frozen")
         self.assertIn("Stop PostgreSQL on frozen1", frozen)
-        self.assertNotIn("frozen2 accepts writes", frozen)
+        self.assertNotIn("frozen2 is running", frozen)
         self.assert_panels_have_data()
         processes.stop(self.consoles["eu"])
         self.watch_until(160)

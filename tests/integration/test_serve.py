@@ -77,7 +77,7 @@ class Serve(LabTestCase):
         leader = self.cluster.primary().name
         wait_until("the verdict ok", lambda: self.seen()["verdict"] == "ok", 40)
         self.assertEqual(self.seen()["leader"], leader)
-        self.assertIn(f"Primary {leader} accepts writes.", self.get("/c/etcd3/demo")[1])
+        self.assertIn(f"Primary {leader} is running.", self.get("/c/etcd3/demo")[1])
         self.assertIn("<h1>No action needed</h1>", self.get("/")[1])
         self.assertIn("Unknown filter “from:yesterday”", self.get("/events?q=from:yesterday")[1])
         self.assertIn('patroni_cluster_has_leader{scope="demo",store="etcd3"} 1\n', self.get("/metrics")[1])
@@ -128,7 +128,7 @@ class Serve(LabTestCase):
             start = time.monotonic()
             wait_until("another leader", lambda: self.seen()["leader"] not in (None, old.name), 30)
             new = self.seen()["leader"]
-            wait_until("the new primary accepts writes", lambda: f"Primary {new} accepts writes." in self.get("/c/etcd3/demo")[1])
+            wait_until("the new primary accepts writes", lambda: f"Primary {new} is running." in self.get("/c/etcd3/demo")[1])
             self.assertLess(time.monotonic() - start, 10)
             time.sleep(0.5)
         event = next(event for event in self.events() if event["kind"] == "leader")

@@ -63,7 +63,7 @@ class Situations(LabTestCase):
         leader.kill()
         self.wait_for_screen("NO LEADER", f"Patroni will promote {candidates[0]} or {candidates[1]} when the leader lock expires (within 20 s)")
         self.assertIn("eligible, may be missing writes", self.screen("explain"))
-        self.wait_for_screen("accepts writes")
+        self.wait_for_screen(" is running; ")
         leader.resume()
 
     def test_2_the_primary_is_killed_while_paused(self):
@@ -72,7 +72,7 @@ class Situations(LabTestCase):
         leader.kill()
         self.wait_for_screen("no automatic failover while the cluster is paused", "patctl resume", "patctl failover", "--dry-run")
         self.assert_exit(self.patctl("resume", *self.source, "--yes", "--no-wait", *self.login), 0)
-        self.wait_for_screen("accepts writes")
+        self.wait_for_screen(" is running; ")
         leader.resume()
 
     def test_2_a_stopped_leader_can_be_restarted_only_before_a_failover(self):
@@ -85,7 +85,7 @@ class Situations(LabTestCase):
             candidate = next(member.name for member in self.cluster.members if member is not leader)
             result = self.patctl("failover", *self.source, "--candidate", candidate, "--yes", *self.login, limit=60)
             self.assert_exit(result, 0)
-            self.assertNotIn(restart, self.wait_for_screen("accepts writes", "patctl resume"))
+            self.assertNotIn(restart, self.wait_for_screen(" is running; ", "patctl resume"))
             result = self.patctl("restart", *self.source, leader.name, "--yes", *self.login)
             self.assert_exit(result, 1)
             self.assertIn("second primary", result.err)
@@ -103,7 +103,7 @@ class Situations(LabTestCase):
             self.assert_exit(self.patctl("failover", *self.source, "--candidate", candidate, "--yes", *self.login, limit=60), 0)
             leader.resume()
             wait_until("its Patroni responds", leader.status, 20)
-            self.assertNotIn("patctl restart", self.wait_for_screen("accepts writes", '"stopped"', "patctl resume"))
+            self.assertNotIn("patctl restart", self.wait_for_screen(" is running; ", '"stopped"', "patctl resume"))
             result = self.patctl("restart", *self.source, leader.name, "--yes", *self.login)
             self.assert_exit(result, 1)
             self.assertIn("second primary", result.err)
@@ -155,7 +155,7 @@ class Situations(LabTestCase):
         finally:
             leader.signal(signal.SIGCONT)
             self.assert_exit(self.patctl("resume", *self.source, "--yes", "--no-wait", *self.login), 0)
-        self.wait_for_screen("accepts writes")
+        self.wait_for_screen(" is running; ")
 
     def begin_slow_promotion(self, candidate):
         self.assert_exit(self.patctl("switchover", *self.source, "--candidate", candidate.name, "--yes", "--no-wait", *self.login), 0)
@@ -166,7 +166,7 @@ class Situations(LabTestCase):
         with candidate.replay_held_back():
             self.cluster.write_wal(4)
             self.begin_slow_promotion(candidate)
-        self.wait_for_screen("accepts writes")
+        self.wait_for_screen(" is running; ")
 
     def test_2_a_promotion_that_waits_for_little_wal(self):
         candidate = self.cluster.replicas()[0]
@@ -174,13 +174,13 @@ class Situations(LabTestCase):
         wait_until("the candidate has replayed a commit", lambda: candidate.sql("SELECT to_regclass('replayed')"), 30)
         with candidate.replay_held_back():
             self.begin_slow_promotion(candidate)
-        self.wait_for_screen("accepts writes")
+        self.wait_for_screen(" is running; ")
 
     def test_3_only_patroni_of_the_old_primary_is_frozen(self):
         leader = self.cluster.primary()
         leader.signal(signal.SIGSTOP)
         try:
-            self.wait_for_screen("accepts writes", f"! {leader.name}  its member key has expired",
+            self.wait_for_screen(" is running; ", f"! {leader.name}  its member key has expired",
                              f"its PostgreSQL still accepts connections at {leader.postgres_address}. Stop PostgreSQL on that host")
         finally:
             leader.signal(signal.SIGCONT)

@@ -107,9 +107,7 @@ const char* state_of_primary(const ClusterStatus& status, bool is_outage) {
     if (status.has_problem(problem_kind::without_lock)) {
         return " is running without the leader lock.";
     }
-    const bool is_certain = patroni::advice::accepts_writes(status) &&
-                            !status.has_problem(problem_kind::not_synchronous);
-    return is_certain ? " accepts writes." : " is running.";
+    return " is running.";
 }
 
 std::string leader_text(const WatchedCluster& cluster) {

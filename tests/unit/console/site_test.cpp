@@ -215,7 +215,7 @@ TEST_F(ConsoleFleet, AClusterHasAPage) {
                       .members = {"a1", {"<script>", patroni::Value::object({{"zone", "\"x"}})}}});
     watch();
     const std::string text = document(cluster_page(fleet_, *fleet_.find("eu1", "one"), true));
-    EXPECT_THAT(text, HasSubstr("Primary a1 accepts writes."));
+    EXPECT_THAT(text, HasSubstr("Primary a1 is running."));
     EXPECT_THAT(text, HasSubstr("patctl status --etcd3 HOST one -v"));
     EXPECT_THAT(text, HasSubstr("&lt;script&gt;"));
     EXPECT_THAT(text, Not(HasSubstr("<script>")));
@@ -331,7 +331,7 @@ TEST_F(ConsoleFleet, ShowsWhichPrimaryToStop) {
         get("/c/eu1/one"),
         AllOf(HasSubstr("Stop PostgreSQL on a1"), HasSubstr("ssh 127.0.0.1"),
               HasSubstr("--ssh --sudo"), Not(HasSubstr("systemctl")), HasSubstr("node rival"),
-              Not(HasSubstr("a2 accepts writes")), Not(HasSubstr("Switch over…"))));
+              Not(HasSubstr("a2 is running")), Not(HasSubstr("Switch over…"))));
 }
 
 TEST_F(ConsoleFleet, ShowsNoButtonsAndNoFilesToAViewer) {

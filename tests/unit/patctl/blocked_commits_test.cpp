@@ -46,7 +46,7 @@ TEST_F(BlockedCommits, WaitForTheReplayOnlyWithRemoteApply) {
     sim_.pause_replay("pg2");
     sim_.write(100);
     sim_.advance(std::chrono::minutes(10));
-    EXPECT_THAT(status(), HasSubstr("primary pg1 accepts writes"));
+    EXPECT_THAT(status(), HasSubstr("primary pg1 is running"));
     ASSERT_EQ(patctl({"edit-config", "etcd3://" + sim_.etcd().text(), "--yes", "--no-wait",
                       "postgresql.parameters.synchronous_commit=remote_apply"})
                   .code,
@@ -61,7 +61,7 @@ TEST_F(BlockedCommits, NeedMoreStalledStandbysInQuorumMode) {
     start(SimulatedSync::quorum);
     sim_.stall_replication("pg2");
     sim_.write(100);
-    EXPECT_THAT(status(), HasSubstr("primary pg1 accepts writes; 1 of 2 replicas healthy"));
+    EXPECT_THAT(status(), HasSubstr("primary pg1 is running; 1 of 2 replicas healthy"));
     sim_.stall_replication("pg3");
     sim_.write(100);
     EXPECT_THAT(status(), HasSubstr("primary pg1, but commits are blocked"));
@@ -79,7 +79,7 @@ TEST_F(BlockedCommits, AreNotRuledOutIfTheTimeIsTooShortForTheCheck) {
     sim_.write(100);
     const std::string dcs = "etcd3://" + sim_.etcd().text();
     EXPECT_THAT(patctl({"status", dcs, "-fpretty", "--timeout", "1"}).out,
-                Not(HasSubstr("pg1 accepts writes")));
+                Not(HasSubstr("pg1 is running")));
     EXPECT_NE(patctl({"wait", dcs, "--for", "primary", "--timeout", "3"}).code, 0);
 }
 

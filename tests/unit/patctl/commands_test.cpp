@@ -73,7 +73,7 @@ TEST_F(Commands, EverySourceFindsItsMembers) {
         const auto status = patctl(with({"status", "-fpretty"}, row.source));
         EXPECT_EQ(status.code, 0) << status.err << status.out;
         EXPECT_THAT(status.out,
-                    ::testing::ContainsRegex("primary (container-pg1|pg1|db1) accepts writes"));
+                    ::testing::ContainsRegex("primary (container-pg1|pg1|db1) is running"));
     }
 }
 
@@ -82,7 +82,7 @@ TEST_F(Commands, Patroni090FailsOver) {
     EXPECT_EQ(printed.code, 0);
     EXPECT_THAT(
         printed.out,
-        StartsWith("OK  batman  primary container-pg1 accepts writes; 2 of 2 replicas healthy"));
+        StartsWith("OK  batman  primary container-pg1 is running; 2 of 2 replicas healthy"));
     sim_.kill("pg1");
     printed = patctl(with(registrator("status"), {"-fpretty"}));
     EXPECT_EQ(printed.code, 3);
@@ -92,7 +92,7 @@ TEST_F(Commands, Patroni090FailsOver) {
     printed = patctl(with(registrator("status"), {"-fpretty"}));
     EXPECT_EQ(printed.code, 3);
     EXPECT_THAT(printed.out,
-                StartsWith("DEGRADED  batman  primary container-pg2 accepts writes; 1 of 2"));
+                StartsWith("DEGRADED  batman  primary container-pg2 is running; 1 of 2"));
 }
 
 TEST_F(Commands, CheckReturnsTheVerdict) {

@@ -45,7 +45,7 @@ TEST_F(DeadStore, KnownMembersAreQueried) {
     EXPECT_EQ(printed.code, 3);
     EXPECT_THAT(
         printed.out,
-        AllOf(HasSubstr("DEGRADED  demo  primary pg1 accepts writes"),
+        AllOf(HasSubstr("DEGRADED  demo  primary pg1 is running"),
               HasSubstr("If Patroni cannot reach it either, pg1 is about to be demoted"),
               HasSubstr("these are the members that it listed"), HasSubstr("patctl doctor")));
     for (const char* command : {"dsn", "wait", "explain"}) {

@@ -24,7 +24,7 @@ TEST(StatusScreen, Ok) {
                                                       healthy("pg2", 2, Role::sync_standby),
                                                       healthy("pg3", 3, Role::replica)})})),
               R"(
-OK  batman  primary pg1 accepts writes; 2 of 2 replicas healthy; pg2 can take over with no data loss
+OK  batman  primary pg1 is running; 2 of 2 replicas healthy; pg2 can take over with no data loss
    MEMBER  ROLE          ADDRESS        STATE      TL  RECV LAG  REPLAY LAG  AS OF
 *  pg1     primary       10.0.0.1:5432  running     3         -           -  now
    pg2     sync standby  10.0.0.2:5432  streaming   3         0           0  now
@@ -58,7 +58,7 @@ TEST(StatusScreen, Degraded) {
     status.problems = {{"replay_lag", "pg3", "replays 2.4 GB late"},
                        {"no_answer", "pg4", "no connection in 1 s"}};
     EXPECT_EQ(pretty(report_of({status})), R"(
-DEGRADED  batman  primary pg1 accepts writes; 0 of 2 replicas healthy; 2 problems
+DEGRADED  batman  primary pg1 is running; 0 of 2 replicas healthy; 2 problems
    MEMBER  ROLE     ADDRESS            STATE      TL  RECV LAG  REPLAY LAG  AS OF
 *  pg1     primary  10.0.0.1:5432      running     3         -           -  now
 !  pg3     replica  10.0.0.3:5432      streaming   3    1.3 MB      2.4 GB  now
@@ -162,7 +162,7 @@ TEST(StatusScreen, SeveralClustersHaveOneLineEach) {
     EXPECT_EQ(pretty(report_of({good, lost, split})), R"(
 SPLIT  torn  primaries b, c; 2 of 2 members healthy
 NO LEADER  lost  no running primary; 1 of 1 member healthy
-OK  good  primary a accepts writes; no replica
+OK  good  primary a is running; no replica
 Next:  patctl status --etcd3 h:2379 -v    patctl discover --etcd3 h:2379
 )");
     StatusStyle details;
@@ -187,7 +187,7 @@ TEST(StatusScreen, DetailsShowPositionsVersionsAndTags) {
     StatusStyle style;
     style.details = true;
     EXPECT_EQ(pretty(report_of({cluster(Verdict::ok, {primary})}), style), R"(
-OK  batman  primary pg1 accepts writes; no replica
+OK  batman  primary pg1 is running; no replica
    MEMBER  ROLE     ADDRESS        STATE    TL  RECV LAG  REPLAY LAG  AS OF  LSN        PATRONI  POSTGRESQL  REST API              TAGS
 *  pg1     primary  10.0.0.1:5432  running   3         -           -  now    0/6000060  4.1.4    160004      http://10.0.0.1:8008  {"nofailover":true}
 )");
