@@ -214,6 +214,8 @@ const (
 	ProblemNobodyAnswered       ProblemKind = "nobody_answered"
 	ProblemWritesWait           ProblemKind = "writes_wait"
 	ProblemStandbyUnseen        ProblemKind = "standby_unseen"
+	ProblemReadOnly             ProblemKind = "read_only"
+	ProblemConnectionsHang      ProblemKind = "connections_hang"
 	ProblemServiceAddress       ProblemKind = "service_address"
 	ProblemRoleLabel            ProblemKind = "role_label"
 	ProblemSharedAddress        ProblemKind = "shared_address"

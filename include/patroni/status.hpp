@@ -108,8 +108,9 @@ struct MemberHealth {
     /// WAL, and the check could not be completed in time. A standby whose name in Patroni is
     /// unknown is checked too, because it may be the synchronous one.
     std::optional<bool> is_stalled = false;
-    /// True if its PostgreSQL accepts connections but does not respond. Patroni was not queried
-    /// then, because the request would block its REST API. False if that was not checked.
+    /// True if its PostgreSQL accepts connections but does not respond. If that is found first,
+    /// Patroni is not queried, because the request would block its REST API. False if that was not
+    /// checked.
     bool is_postgres_hung = false;
     /// Like `is_stalled`, for WAL that this synchronous standby has received but does not replay.
     /// Commits wait for that if `synchronous_commit` is `remote_apply`.

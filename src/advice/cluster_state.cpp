@@ -112,13 +112,19 @@ bool is_primary_unresponsive(const ClusterStatus& cluster) {
     });
 }
 
+bool fails_writers(const ClusterStatus& cluster) {
+    return topology::commit_path(cluster).is_blocked() ||
+           cluster.has_problem(problem_kind::read_only) ||
+           cluster.has_problem(problem_kind::connections_hang);
+}
+
 bool accepts_writes(const ClusterStatus& cluster) {
     if (!cluster.primary || cluster.primaries_seen.size() > 1 ||
         !topology::commit_path(cluster).is_open()) {
         return false;
     }
     if (cluster.has_problem(problem_kind::service_address) || is_primary_misaddressed(cluster) ||
-        is_primary_unresponsive(cluster)) {
+        is_primary_unresponsive(cluster) || fails_writers(cluster)) {
         return false;
     }
     const MemberHealth* primary = cluster.leader();
@@ -131,7 +137,7 @@ bool stops_writes(const ClusterStatus& cluster, const ClusterProblem& problem) {
             return member.postgres_listens == false;
         });
     }
-    return problem.kind == problem_kind::writes_wait ||
+    return problem.kind == problem_kind::writes_wait || problem.kind == problem_kind::read_only ||
            (cluster.verdict == Verdict::no_leader &&
             topology::ProblemAges::identity(problem).first == problem_kind::no_leader);
 }
@@ -156,7 +162,7 @@ bool has_writable_primary(const ClusterStatus& cluster) {
     const MemberHealth* primary = cluster.find(cluster.primary.value_or(""));
     const topology::CommitPath& commits = topology::commit_path(cluster);
     if (primary == nullptr || primary->has_reason(problem_kind::without_lock) ||
-        is_primary_unresponsive(cluster) || commits.is_blocked() ||
+        is_primary_unresponsive(cluster) || fails_writers(cluster) ||
         commits.lost_standby() != nullptr) {
         return false;
     }

@@ -46,6 +46,9 @@ bool is_primary_misaddressed(const ClusterStatus& cluster);
 /// True if its port is open, but Patroni cannot query it. A full disk can fail each login.
 bool is_primary_unresponsive(const ClusterStatus& cluster);
 
+/// True if the primary is running, but a client that connects now is known to be unable to write.
+bool fails_writers(const ClusterStatus& cluster);
+
 /// True if `status` reports that the primary accepts writes: it has responded, it is the only one,
 /// and nothing is known to block its commits or to misdirect its clients.
 bool accepts_writes(const ClusterStatus& cluster);

@@ -16,6 +16,12 @@ std::string writes_part(const ClusterStatus& cluster) {
     if (advice::is_primary_unresponsive(cluster)) {
         return ", but Patroni cannot query it";
     }
+    if (cluster.has_problem(problem_kind::read_only)) {
+        return ", but it is read-only";
+    }
+    if (cluster.has_problem(problem_kind::connections_hang)) {
+        return ", but new connections hang";
+    }
     if (topology::commit_path(cluster).is_blocked()) {
         return ", but commits are blocked";
     }

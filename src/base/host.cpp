@@ -85,6 +85,10 @@ std::string ip_of(const std::optional<Origin>& api, const HostPort& postgres) {
     return api && postgres.host == api->address.host ? api->ip : std::string();
 }
 
+bool is_local_to_other_host(const HostPort& postgres, const Origin& api) {
+    return is_local_host(postgres.host) && !is_local_host(api.address.host);
+}
+
 std::string bracketed(std::string_view host) {
     return host.find(':') == std::string_view::npos ? std::string(host)
                                                     : '[' + std::string(host) + ']';

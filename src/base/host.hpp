@@ -38,4 +38,7 @@ std::string bracketed(std::string_view host);
 /// The same text for all spellings of a name or an IP address.
 std::string host_key(const std::string& host);
 
+/// True if a member on another host publishes localhost. It does not mean the server on this one.
+bool is_local_to_other_host(const HostPort& postgres, const Origin& api);
+
 }  // namespace patroni

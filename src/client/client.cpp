@@ -229,7 +229,7 @@ private:
     std::shared_ptr<roster::Roster> roster_;
     PartnerCheck partners_;
     std::shared_ptr<RoundMemory> memory_ =
-        std::make_shared<RoundMemory>(RoundMemory{.poll = {.checks_stalls = true}});
+        std::make_shared<RoundMemory>(RoundMemory{.poll = {.checks_health = true}});
     RequestBudget budget_;
     std::atomic<std::chrono::steady_clock::time_point> next_status_at_;
     topology::ProblemAges ages_;

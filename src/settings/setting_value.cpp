@@ -158,6 +158,10 @@ bool commits_wait_for_replay(const Value& config) {
     return equals_ignoring_case(parameters_of(config)["synchronous_commit"], "remote_apply");
 }
 
+bool is_read_only(const Value& config) {
+    return postgres_boolean(parameters_of(config)["default_transaction_read_only"]) == true;
+}
+
 bool is_quorum_mode(const Value& config) {
     return lower_text(config.find("synchronous_mode")) == "quorum";
 }

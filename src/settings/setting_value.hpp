@@ -72,6 +72,8 @@ bool is_synchronous(const Value& config);
 bool commits_wait_for_standby(const Value& config);
 /// True if `synchronous_commit` is `remote_apply`.
 bool commits_wait_for_replay(const Value& config);
+/// True if `default_transaction_read_only` is on.
+bool is_read_only(const Value& config);
 /// True if `synchronous_mode` is `quorum` (Patroni >= 4.0.0).
 bool is_quorum_mode(const Value& config);
 /// The quorum that the leader's Patroni requires for a switchover: none before 4.0.5, and since

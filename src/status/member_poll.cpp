@@ -271,7 +271,8 @@ void MemberPoll::query_batch(std::size_t first, transport::SteadyTime deadline) 
             observe_member(http_, member.api, postgres_of(member), access(index, deadline),
                            {.for_hang = needs_hang_check(member),
                             .after_failure = member.postgres.has_value(),
-                            .depth = port_depth_for(member)},
+                            .depth = port_depth_for(member),
+                            .of_primary = memory_.checks_health},
                            [this, owner = owner_.lock(), index](topology::Observation&& seen) {
                                on_observation(index, std::move(seen));
                            }));
@@ -352,7 +353,7 @@ void MemberPoll::check_gone_standbys() {
 
 void MemberPoll::check_stalls() {
     // A repeated poll has the results of the first one.
-    const auto behind = memory_.checks_stalls && !is_cancelled_ && earlier_.empty()
+    const auto behind = memory_.checks_health && !is_cancelled_ && earlier_.empty()
                             ? standbys_behind(discovery_.members, observations_)
                             : std::vector<StandbyBehind>();
     if (behind.empty()) {

@@ -32,7 +32,7 @@ transport::SteadyTime part_of(transport::SteadyTime deadline, int percent);
 struct PollMemory {
     UncheckedMembers unchecked = {};
     UnlistedSeeds seeds = {};
-    bool checks_stalls = false;  ///< For a report about the health of the cluster.
+    bool checks_health = false;  ///< Also looks for stalled standbys and a hung primary.
     /// Known containers are queried after any error of registrator's directory, even a final one.
     bool outlasts_directory = false;
     /// For registrator: the clusters to query and to read, by scope and system identifier. Empty:

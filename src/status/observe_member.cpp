@@ -20,6 +20,9 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
+/// Earlier versions log the check for a hang as an error.
+constexpr std::int64_t k_postgres_12 = 120000;
+
 /// An eighth of the member's time. The rest of the time is for other members.
 milliseconds port_timeout(transport::SteadyTime deadline) {
     return std::clamp(std::chrono::ceil<milliseconds>((deadline - steady_clock::now()) / 8),
@@ -69,6 +72,29 @@ void query(transport::HttpClient& http, const std::optional<Origin>& api,
     }
 }
 
+/// A connection needs less time than the request to Patroni has taken. So a firewall that drops it
+/// costs little more than that request.
+void probe_primary(transport::HttpClient& http, const HostPort& port, topology::Observation seen,
+                   transport::SteadyTime deadline, Operation& step,
+                   Callback<void(topology::Observation)> done) {
+    constexpr milliseconds k_min_connect_time{20};
+    constexpr milliseconds k_min_hang_time{1000};
+    const bool is_primary =
+        seen.answer && seen.answer->role == Role::primary && seen.answer->state == "running";
+    if (!is_primary || seen.answer->server_version < k_postgres_12 ||
+        deadline - steady_clock::now() < k_min_hang_time) {
+        return done(std::move(seen));
+    }
+    const auto connect_time = std::clamp(std::chrono::ceil<milliseconds>(seen.round_trip),
+                                         k_min_connect_time, k_port_timeout);
+    step = check_for_hang(
+        http, port, connect_time, deadline,
+        [seen = std::move(seen), done = std::move(done)](const Result<void>& checked) mutable {
+            seen.is_postgres_hung = !checked && checked.error().kind == ErrorKind::timeout;
+            done(std::move(seen));
+        });
+}
+
 }  // namespace
 
 void UncheckedMembers::note(const std::optional<Origin>& api,
@@ -76,7 +102,6 @@ void UncheckedMembers::note(const std::optional<Origin>& api,
     if (!api || !response || !response->version) {
         return;
     }
-    constexpr std::int64_t k_postgres_12 = 120000;
     if (*response->version < Version{3, 3, 9} ||
         response->server_version.value_or(k_postgres_12) < k_postgres_12) {
         apis_.insert(*api);
@@ -94,13 +119,18 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
         port->host = ip;
     }
     const auto later_port = checks.after_failure ? port : std::nullopt;
-    // A member on another host that publishes localhost does not mean the server on this one.
-    if (!checks.for_hang || !api || !port ||
-        (is_local_host(port->host) && !is_local_host(api->address.host))) {
+    const auto deadline = access.deadlines.total;
+    const bool can_probe = api && port && !is_local_to_other_host(*port, *api);
+    if (can_probe && checks.of_primary && !checks.for_hang) {
+        done = [&http, port, deadline, step,
+                then = std::move(done)](topology::Observation seen) mutable {
+            probe_primary(http, *port, std::move(seen), deadline, *step, std::move(then));
+        };
+    }
+    if (!can_probe || !checks.for_hang) {
         query(http, api, later_port, checks.depth, std::move(access), step, std::move(done));
         return Operation([step] { step->cancel(); });
     }
-    const auto deadline = access.deadlines.total;
     *step = check_for_hang(http, *port, port_timeout(deadline), deadline,
                            [&http, api, later_port, checks, access = std::move(access), step,
                             done = std::move(done)](Result<void> checked) mutable {

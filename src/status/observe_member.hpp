@@ -22,6 +22,9 @@ struct PortChecks {
     /// Afterwards, if Patroni does not respond or cannot reach PostgreSQL.
     bool after_failure = true;
     PortDepth depth = PortDepth::listener;  ///< Of that check.
+    /// Afterwards, for a primary without the check `for_hang`. Patroni's own session keeps working
+    /// while the postmaster is hung.
+    bool of_primary = false;
 };
 
 /// The members that get no check for a hang. Their Patroni starts a thread for each request, or

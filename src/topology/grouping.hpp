@@ -23,7 +23,7 @@ struct Observation {
     std::vector<std::string> postgres_addresses = {};
     /// Set by `assign_responses` if another member responded at its address.
     std::optional<Error> mismatch = {};
-    bool is_postgres_hung = false;           ///< Then Patroni was not queried.
+    bool is_postgres_hung = false;           ///< See `MemberHealth::is_postgres_hung`.
     std::optional<bool> is_stalled = false;  ///< See `MemberHealth::is_stalled`.
     std::optional<bool> is_replay_stalled = false;
     bool postgres_refuses_logins = false;  ///< See `MemberHealth::postgres_refuses_logins`.

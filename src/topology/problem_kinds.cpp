@@ -34,6 +34,8 @@ constexpr std::array k_rows = {
     ProblemKind{nobody_answered, "No member responds", critical, {30s}},
     ProblemKind{writes_wait, "Commits blocked", critical, {15s}, Remedy::end_strict_mode},
     ProblemKind{standby_unseen, "Synchronous standby lost", critical, {15s}, Remedy::doctor},
+    ProblemKind{read_only, "Primary is read-only", critical, {15s}, Remedy::doctor},
+    ProblemKind{connections_hang, "New connections hang", critical, {15s}, Remedy::doctor},
     ProblemKind{service_address, "Service misses primary", critical, {30s}},
     ProblemKind{role_label, "Pod has the wrong role label", warning, {60s}},
     ProblemKind{shared_address, "Members share an address", critical, {15s}},

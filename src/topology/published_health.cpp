@@ -135,8 +135,19 @@ std::vector<ClusterProblem> published_problems(const Cluster& cluster) {
                             "holds the leader lock, but is not a running primary"});
     } else {
         std::ranges::move(service_problems(cluster), std::back_inserter(problems));
+        std::ranges::move(read_only_problems(leader->name, cluster.config),
+                          std::back_inserter(problems));
     }
     return problems;
+}
+
+std::vector<ClusterProblem> read_only_problems(const std::string& leader, const Value& config) {
+    if (!settings::is_read_only(config) || settings::is_standby_cluster(config)) {
+        return {};
+    }
+    return {{problem_kind::read_only, leader,
+             "is read-only: default_transaction_read_only is on in the dynamic configuration. "
+             "Remove that parameter with patctl edit-config"}};
 }
 
 std::vector<ClusterProblem> service_problems(const Cluster& cluster) {

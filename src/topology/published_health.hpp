@@ -18,4 +18,7 @@ std::vector<ClusterProblem> service_problems(const Cluster& cluster);
 
 Verdict published_verdict(const Cluster& cluster, bool has_problem);
 
+/// `read_only`, if the dynamic configuration makes the writes to a primary fail.
+std::vector<ClusterProblem> read_only_problems(const std::string& leader, const Value& config);
+
 }  // namespace patroni::topology

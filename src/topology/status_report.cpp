@@ -403,6 +403,7 @@ private:
         if (status_.leader() != nullptr) {
             find_commit_path();
             add(find_sync_problems);
+            add(find_write_problems);
             add(find_candidate_problems);
             add(find_config_problems);
             add(find_slot_problems);

@@ -97,9 +97,12 @@ void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member, const 
          ""});
 }
 
-const char* state_of_primary(const ClusterStatus& status, bool is_outage) {
-    if (is_outage) {
+const char* state_of_primary(const ClusterStatus& status) {
+    if (patroni::topology::commit_path(status).is_blocked()) {
         return " is running, but commits are blocked.";
+    }
+    if (patroni::advice::fails_writers(status)) {
+        return " is running, but new clients cannot write.";
     }
     if (patroni::advice::is_primary_unresponsive(status)) {
         return " is running, but Patroni cannot query it.";
@@ -115,7 +118,7 @@ std::string leader_text(const WatchedCluster& cluster) {
     const auto outage = write_outage(cluster);
     const std::string down = outage ? since_text(*outage) + " " : "";
     if (status.primary) {
-        return down + "Primary " + *status.primary + state_of_primary(status, outage.has_value());
+        return down + "Primary " + *status.primary + state_of_primary(status);
     }
     if (status.standby_leader) {
         return "Standby leader " + *status.standby_leader + " replicates from another cluster.";

@@ -41,6 +41,8 @@ constexpr std::array k_phrases{
            "have a primary without the leader lock",
            {problem_kind::without_lock}},
     Phrase{"cannot commit", "cannot commit", {problem_kind::writes_wait}},
+    Phrase{"is read-only", "are read-only", {problem_kind::read_only}},
+    Phrase{"takes no new clients", "take no new clients", {problem_kind::connections_hang}},
     Phrase{"has lost a synchronous standby",
            "have lost a synchronous standby",
            {problem_kind::standby_unseen}},

@@ -407,7 +407,8 @@ void WatchedStore::poll(const Name& name, const WatchedCluster& cluster) {
             loop_.http(), members[i].api, members[i].postgres,
             {.tls = member_tls_, .deadlines = {.total = steady_clock::now() + timeout}},
             {.for_hang = !unchecked_.contains(members[i].api),
-             .depth = patroni::port_depth_for(members[i])},
+             .depth = patroni::port_depth_for(members[i]),
+             .of_primary = true},
             [weak = weak_from_this(), poll, i](Observation response) {
                 if (const auto self = weak.lock()) {
                     self->on_response(*poll, i, std::move(response));

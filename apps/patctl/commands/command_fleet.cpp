@@ -5,7 +5,10 @@
 #include "patctl/render/words.hpp"
 #include "patctl/source/source.hpp"
 
+#include <patroni/problem_kind.hpp>
 #include <patroni/store.hpp>
+
+#include <algorithm>
 
 namespace patctl {
 
@@ -34,6 +37,12 @@ int run_fleet(const Options& options, Terminal& terminal) {
         }
         if (fleet.clusters.empty()) {
             return options.check ? int{check_unknown} : int{exit_nothing};
+        }
+        const auto is_read_only = [](const patroni::FleetCluster& cluster) {
+            return std::ranges::count(cluster.reasons, patroni::problem_kind::read_only) > 0;
+        };
+        if (options.check && std::ranges::any_of(fleet.clusters, is_read_only)) {
+            return check_no_leader;
         }
         // The worst cluster is first.
         return options.check ? check_code(fleet.clusters.front().verdict) : int{exit_done};

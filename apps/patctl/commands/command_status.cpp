@@ -1,3 +1,4 @@
+#include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "config/known_members.hpp"
@@ -36,6 +37,7 @@ constexpr std::chrono::seconds k_repeat{2};
 bool has_no_single_primary(const patroni::ClusterStatus& cluster) {
     return cluster.verdict == patroni::Verdict::degraded &&
            (cluster.has_problem(problem_kind::unfenced_leader) ||
+            patroni::advice::fails_writers(cluster) ||
             std::ranges::any_of(cluster.problems, patroni::topology::is_problem_of_partners));
 }
 

@@ -402,7 +402,7 @@ constexpr std::array k_rows = {
          k_output}},
     Row{&put<&Options::check>,
         {"check", "--check", k_switch,
-         "exit code: 0 ok, 1 degraded, 2 no leader or split brain, 3 unknown", "", "", k_output,
+         "exit code: 0 ok, 1 degraded, 2 writes fail or split brain, 3 unknown", "", "", k_output,
          "status"}},
     Row{&put<&Options::logs>,
         {"logs", "--logs", k_text,

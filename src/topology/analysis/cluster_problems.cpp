@@ -56,6 +56,19 @@ bool waits_for_data(const MemberHealth& member) {
 
 }  // namespace
 
+Problems find_write_problems(const ClusterStatus& cluster, const PublishedView& published) {
+    if (!cluster.primary) {
+        return {};
+    }
+    Problems problems = read_only_problems(*cluster.primary, published.config());
+    if (cluster.leader()->is_postgres_hung) {
+        problems.push_back({problem_kind::connections_hang, *cluster.primary,
+                            "accepts connections on its PostgreSQL port, but does not respond to "
+                            "them. Check its disk, and whether the postmaster is suspended"});
+    }
+    return problems;
+}
+
 Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published) {
     const Cluster* stored = published.cluster();
     if (stored != nullptr && stored->waiting_switchover) {

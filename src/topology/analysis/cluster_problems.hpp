@@ -18,6 +18,8 @@ Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView
 Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// `writes_wait`, `standby_unseen`, `not_synchronous`, `few_standbys`: from its CommitPath.
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published);
+/// `read_only`, `connections_hang`
+Problems find_write_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// `switchover_overdue`, `switchover_waits`
 Problems find_schedule_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// `shared_address`: members publish the same address of PostgreSQL.
