@@ -399,6 +399,10 @@ private:
             std::ranges::move(find(status_, view_), std::back_inserter(status_.problems));
         };
         add(find_fencing_problems);
+        if (has_unknown_recent_leader_ && discovery_.source == "api") {
+            std::ranges::move(find_unnamed_former_leader(status_),
+                              std::back_inserter(status_.problems));
+        }
         add(find_schedule_problems);
         if (status_.leader() != nullptr) {
             find_commit_path();

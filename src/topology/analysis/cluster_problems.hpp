@@ -15,6 +15,8 @@ using Problems = std::vector<ClusterProblem>;
 
 /// `unfenced_leader`, `former_leader_unseen`: a former primary may still accept writes.
 Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView& published);
+/// `former_leader_unseen`, for a former primary that neither the source nor the history names.
+Problems find_unnamed_former_leader(const ClusterStatus& cluster);
 Problems find_candidate_problems(const ClusterStatus& cluster, const PublishedView& published);
 /// `writes_wait`, `standby_unseen`, `not_synchronous`, `few_standbys`: from its CommitPath.
 Problems find_sync_problems(const ClusterStatus& cluster, const PublishedView& published);

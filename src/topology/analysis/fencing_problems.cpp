@@ -110,4 +110,25 @@ Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView
     return problems;
 }
 
+/// A primary must restart to become a replica. It does so at most a ttl before the promotion, when
+/// it has lost the DCS.
+Problems find_unnamed_former_leader(const ClusterStatus& cluster) {
+    // It has no name that a user could forget.
+    constexpr std::chrono::minutes k_max_age{5};
+    if (!cluster.primary || !cluster.promoted_at ||
+        cluster.leader()->observed_at > *cluster.promoted_at + k_max_age) {
+        return {};
+    }
+    const auto may_be_former_leader = [&](const MemberHealth& member) {
+        const auto& started = member.postmaster_start_time;
+        return !started || !started->time || *started->time > *cluster.promoted_at - cluster.ttl;
+    };
+    if (std::ranges::any_of(cluster.members, may_be_former_leader)) {
+        return {};
+    }
+    return {{problem_kind::former_leader_unseen, "",
+             *cluster.primary + " has just been promoted, and the primary before it is not among "
+                                "these members. Make sure that it is stopped"}};
+}
+
 }  // namespace patroni::topology
