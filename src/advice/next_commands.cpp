@@ -71,6 +71,9 @@ private:
             add_restart(shell_word(stopped->name));
         } else if (cluster_.leader() == nullptr && awaits_failover(cluster_)) {
             add({"Wait for the next primary", "wait --for primary"});
+            if (cluster_.starting_leader() != nullptr) {
+                add(find_cause());  // In a crash loop, the wait does not end.
+            }
         }
         if (is_paused() &&
             (has_no_leader || cluster_.verdict == Verdict::split || has_former_leader())) {

@@ -105,7 +105,7 @@ std::string starting_line(const ClusterStatus& cluster) {
     }
     std::string line = "Wait for " + escape_untrusted(leader->name);
     if (timeout > 0) {
-        line += ", up to " + std::to_string(timeout) + " s";
+        line += ", up to " + std::to_string(timeout) + " s for each start";
     }
     return line + ". A manual failover now would also wait for this start";
 }

@@ -15,6 +15,9 @@ std::optional<WriteOutage> write_outage(const WatchedCluster& cluster) {
     }
     const patroni::ClusterStatus& status = cluster.status();
     WriteOutage outage{*cluster.writes_down_since()};
+    if (status.starting_leader() != nullptr && !status.promotion_within) {
+        return outage;
+    }
     const std::chrono::seconds loop_wait(
         patroni::settings::number_in_effect(cluster.published().config, "loop_wait"));
     const patroni::WallTime latest =

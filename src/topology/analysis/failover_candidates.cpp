@@ -205,11 +205,12 @@ FailoverForecast forecast_failover(const ClusterStatus& cluster) {
     const std::string promotion = "Patroni will promote " + joined(next, " or ");
     if (cluster.starting_leader() != nullptr) {
         const auto timeout = cluster.primary_start_timeout.count();
-        return {
-            promotion + (timeout == 0 ? " in its next HA loop (primary_start_timeout is 0)"
-                                      : " if the leader does not start within " +
-                                            std::to_string(timeout) + " s (primary_start_timeout)"),
-            cluster.primary_start_timeout};
+        if (timeout == 0) {
+            return {promotion + " in its next HA loop (primary_start_timeout is 0)",
+                    std::chrono::seconds(0)};
+        }
+        return {promotion + " only if one start takes more than " + std::to_string(timeout) +
+                " s (primary_start_timeout). Each crash restarts that time"};
     }
     if (cluster.lock_holder || cluster.lock_source == FactSource::none) {
         return {promotion + " when the leader lock expires (within " +

@@ -33,8 +33,8 @@ TEST(Explain, SuggestsNoFailoverWhileTheLeaderIsStarting) {
                        member("pg2", Role::replica, "running")};
     cluster.members[1].can_take_over = cluster.members[1].takes_over = true;
     cluster.members[0].can_take_over = false;
-    EXPECT_THAT(explained(cluster),
-                AllOf(HasSubstr("Wait for pg1, up to 300 s."), Not(HasSubstr("patctl failover"))));
+    EXPECT_THAT(explained(cluster), AllOf(HasSubstr("Wait for pg1, up to 300 s for each start."),
+                                          Not(HasSubstr("patctl failover"))));
     cluster.paused = true;
     cluster.members[0].reasons = {"not_running"};
     EXPECT_THAT(explained(cluster), AllOf(HasSubstr("Wait for pg1"), Not(HasSubstr("  patctl"))))

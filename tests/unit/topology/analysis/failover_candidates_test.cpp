@@ -277,8 +277,8 @@ TEST(FailoverDescription, WaitsForAStartingLeader) {
     cluster.members[0].state = "starting";
     topology::check_candidates(cluster, {}, 1048576);
     EXPECT_EQ(topology::forecast_failover(cluster).text,
-              "Patroni will promote pg2 if the leader does not start within 300 s "
-              "(primary_start_timeout)");
+              "Patroni will promote pg2 only if one start takes more than 300 s "
+              "(primary_start_timeout). Each crash restarts that time");
     cluster.primary_start_timeout = std::chrono::seconds(0);
     EXPECT_EQ(topology::forecast_failover(cluster).text,
               "Patroni will promote pg2 in its next HA loop (primary_start_timeout is 0)");
