@@ -9,8 +9,12 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace console {
+
+/// The `cause` of work that ends when its member has recovered.
+inline constexpr std::string_view k_until_recovered = "until_recovered";
 
 /// What code needs to know about an event of the kinds "leader" and "work".
 struct EventFacts {

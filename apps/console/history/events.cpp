@@ -268,6 +268,9 @@ void EventLog::on_planned_work(const std::string& store, const std::string& clus
                       : ": silences " + target + " until " + time_text(work.until) + " UTC") +
                  (work.reason.empty() ? "" : ": " + work.reason);
     event.facts = {.user = work.user, .reason = work.reason};
+    if (work.awaits != PlannedWork::Awaits::nothing) {
+        event.facts.cause = k_until_recovered;
+    }
     add(std::move(event));
 }
 
@@ -278,6 +281,9 @@ std::vector<PlannedWork> EventLog::planned_work(const std::string& store,
         if (event.kind == k_work && event.store == store && event.cluster == cluster &&
             event.ended) {
             works.push_back({event.facts.user, event.member, *event.ended, event.facts.reason});
+            if (event.facts.cause == k_until_recovered) {
+                works.back().awaits = PlannedWork::Awaits::shutdown;
+            }
         }
     }
     return works;

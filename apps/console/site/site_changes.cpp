@@ -193,10 +193,13 @@ Response Site::silence(const Request& request, const Visitor& visitor, bool ends
                        "expected scope and seconds (at most one day), and optionally store, member "
                        "and reason (at most 500 bytes)\n");
     }
-    const PlannedWork work{
+    PlannedWork work{
         visitor.text(), text_field(body, "member"),
         patroni::wall_now() + std::chrono::seconds(static_cast<std::int64_t>(*seconds)),
         text_field(body, "reason")};
+    if (const Value* flag = body.find("until_recovered"); flag != nullptr && *flag == Value(true)) {
+        work.awaits = PlannedWork::Awaits::shutdown;
+    }
     const std::string store = text_field(body, "store");
     auto rows = find_rows(fleet_, store, cluster);
     if (!rows.empty() && rows.front().store != rows.back().store) {

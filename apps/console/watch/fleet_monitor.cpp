@@ -180,6 +180,14 @@ void FleetMonitor::add_planned_work(const Row& row, const PlannedWork& work) {
     changed_(*row.store, &cluster);
 }
 
+void FleetMonitor::end_finished_work(const WatchedStore& store, const WatchedCluster& cluster) {
+    const auto now = patroni::wall_now();
+    WatchedCluster& watched = *store.clusters().at({cluster.scope(), cluster.group()});
+    for (const PlannedWork& work : watched.end_finished_work(now)) {
+        events_.on_planned_work(store.name(), cluster.name(), work, now);
+    }
+}
+
 bool FleetMonitor::forget(const Row& row, const std::string& member) {
     if (!row.cluster->can_forget(member)) {
         return false;
@@ -296,6 +304,7 @@ void FleetMonitor::on_change(const WatchedStore& store, const WatchedCluster* cl
     if (change != nullptr) {
         events_.on_leader_change(store.name(), cluster->name(), *change);
     } else if (cluster != nullptr) {
+        end_finished_work(store, *cluster);
         events_.on_problems(store.name(), *cluster);
         events_.on_vanished(store.name(), *cluster, patroni::wall_now());
     } else if (store.outage()) {

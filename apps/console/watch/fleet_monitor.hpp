@@ -97,6 +97,7 @@ private:
     void on_change(const WatchedStore& store, const WatchedCluster* cluster,
                    const LeaderChange* change);
     void restore(const WatchedStore& store, WatchedCluster& cluster);
+    void end_finished_work(const WatchedStore& store, const WatchedCluster& cluster);
     void update_lost_hosts();
     void update_alerts();
     void save_outages(patroni::WallTime now);

@@ -164,6 +164,25 @@ void WatchedCluster::add_planned_work(PlannedWork work, WallTime now) {
     }
 }
 
+std::vector<PlannedWork> WatchedCluster::end_finished_work(WallTime now) {
+    // Patroni needs an HA loop or two to make the member a synchronous standby again.
+    constexpr std::chrono::seconds k_settling_time{30};
+    std::vector<PlannedWork> finished;
+    for (PlannedWork& work : planned_work_) {
+        const patroni::MemberHealth* member = status_.find(work.member);
+        // The switchover of the drain restarts only PostgreSQL, so Patroni keeps responding.
+        const bool is_down = member == nullptr || !member->observed_at;
+        if (work.awaits == PlannedWork::Awaits::shutdown && is_down) {
+            work.awaits = PlannedWork::Awaits::recovery;
+        } else if (work.awaits == PlannedWork::Awaits::recovery && !is_down && member->healthy) {
+            work.awaits = PlannedWork::Awaits::nothing;
+            work.until = std::min<WallTime>(work.until, now + k_settling_time);
+            finished.push_back(work);
+        }
+    }
+    return finished;
+}
+
 bool WatchedCluster::can_forget(const std::string& member) const {
     const patroni::MemberHealth* found = status_.find(member);
     return found != nullptr && found->role == patroni::Role::gone &&

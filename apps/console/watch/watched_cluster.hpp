@@ -53,6 +53,9 @@ struct PlannedWork {
     std::string member;  ///< Empty: the whole cluster.
     patroni::WallTime until{};
     std::string reason = {};
+    /// What ends it before `until`. A silence of `drain` waits for both, one after the other.
+    enum class Awaits { nothing, shutdown, recovery };
+    Awaits awaits = Awaits::nothing;
 
     /// False for a split brain. The silence of a member covers no critical problem.
     bool explains(const patroni::ClusterProblem& problem) const;
@@ -95,6 +98,9 @@ public:
     void add_planned_work(PlannedWork work, patroni::WallTime now);
     /// The silences that have not ended.
     std::vector<PlannedWork> planned_work(patroni::WallTime now) const;
+    /// Call it after a poll. Returns the silences that now end early, because their members have
+    /// been down and are healthy again.
+    std::vector<PlannedWork> end_finished_work(patroni::WallTime now);
     /// True for a member that has no member key and does not respond.
     bool can_forget(const std::string& member) const;
     /// The member is no longer expected, until it has a member key again.

@@ -166,13 +166,14 @@ private:
             has_consul_token ? "" : options.token_file.value_or(""));
         for (const DrainedMember& member : report.members) {
             const auto until = silence(options, terminal_, token_file, member.cluster,
-                                       member.member, k_maintenance);
+                                       member.member, k_maintenance, SilenceEnd::at_recovery);
             if (!until) {
                 reporter_.warn(member.cluster, "alerts were not suppressed in the console: " +
                                                    to_line(until.error()));
             } else {
                 print_advice(terminal_, render::safe(member.cluster + ": " + member.member +
-                                                     " is silenced until " + *until));
+                                                     " is silenced until " + *until +
+                                                     ", or until it is back"));
             }
         }
     }

@@ -56,12 +56,14 @@ patroni::Result<patroni::Value> query_console(const Options& options, Terminal& 
 
 patroni::Result<std::string> silence(const Options& options, Terminal& terminal,
                                      const std::string& token_file, const std::string& cluster,
-                                     const std::string& member, std::chrono::milliseconds length) {
+                                     const std::string& member, std::chrono::milliseconds length,
+                                     SilenceEnd end) {
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(length).count();
     const patroni::Value work =
         patroni::Value::object({{"scope", cluster},
                                 {"member", member},
                                 {"seconds", std::int64_t{seconds}},
+                                {"until_recovered", end == SilenceEnd::at_recovery},
                                 {"store", options.stores.empty() ? "" : options.stores.back()},
                                 {"reason", options.reason.value_or("")}});
     const auto answer =
