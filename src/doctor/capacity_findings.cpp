@@ -1,6 +1,5 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
-#include "codec/dcs_values.hpp"
 #include "doctor/doctor.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
@@ -12,9 +11,6 @@
 
 namespace patroni::doctor {
 namespace {
-
-/// A standby that is briefly away also leaves WAL behind.
-constexpr std::uint64_t k_min_retained_bytes = std::uint64_t{100} << 20U;
 
 constexpr const char* k_end_transaction = "End it if its client no longer needs it";
 
@@ -58,25 +54,13 @@ std::string slot_remedy(const ClusterFacts& cluster, const Slot& slot) {
 }
 
 Finding inactive_slot(const ClusterFacts& cluster, const ServerFacts& leader, const Slot& slot) {
-    const std::string name = escape_untrusted(slot.name);
-    const std::string kind = slot.is_logical ? "logical replication slot " : "replication slot ";
-    const bool is_lost = slot.wal_status == "lost";
-    const bool is_large = slot.retained_bytes >= k_min_retained_bytes;
-    return {.kind = "slot_keeps_wal",
-            .cause = is_lost ? "has removed WAL that the " + kind + name + " needs"
-                             : "keeps " + byte_size_text(slot.retained_bytes) + " of WAL for the " +
-                                   kind + name + ", which is inactive",
-            .severity = is_large || is_lost ? std::optional(Severity::warning) : std::nullopt,
-            .member = leader.member,
-            .effect = is_lost ? "Its consumer cannot continue" : slot_effect(cluster, leader),
-            .remedy = slot_remedy(cluster, slot)};
-}
-
-/// The problems of a missing member are reported with that member.
-bool is_slot_of_member(const ClusterFacts& cluster, const Slot& slot) {
-    return std::ranges::any_of(cluster.status.members, [&](const MemberHealth& member) {
-        return codec::slot_name_from_member_name(topology::name_in_patroni(member)) == slot.name;
-    });
+    return {
+        .kind = "slot_keeps_wal",
+        .cause = escape_untrusted(slot.description()),
+        .severity = slot.is_neglected() ? std::optional(Severity::warning) : std::nullopt,
+        .member = leader.member,
+        .effect = slot.is_lost() ? "Its consumer cannot continue" : slot_effect(cluster, leader),
+        .remedy = slot_remedy(cluster, slot)};
 }
 
 void add_slots(const ClusterFacts& cluster, const ServerFacts& leader,
@@ -85,8 +69,8 @@ void add_slots(const ClusterFacts& cluster, const ServerFacts& leader,
         return;
     }
     for (const Slot& slot : *leader.slots.seen()) {
-        const bool is_used = slot.retained_bytes > 0 || slot.wal_status == "lost";
-        if (is_used && !slot.is_active && !is_slot_of_member(cluster, slot)) {
+        const bool is_used = slot.retained_bytes > 0 || slot.is_lost();
+        if (is_used && !slot.is_active && !topology::is_slot_of_member(cluster.status, slot.name)) {
             findings.push_back(inactive_slot(cluster, leader, slot));
         }
     }
@@ -103,14 +87,13 @@ std::string archiver_text(const std::string& command) {
 
 void add_archiver(const ClusterFacts& cluster, const ServerFacts& leader,
                   std::vector<Finding>& findings) {
-    constexpr std::chrono::minutes k_max_wait{2};
     const Archiver archiver = leader.archiver.value_or(Archiver());
     const bool is_logged =
         std::ranges::any_of(cluster.log_of(leader.member), [&](const LogError& error) {
-            return error.known->area == LogArea::archive && is_recent(error, leader, k_max_wait);
+            return error.known->area == LogArea::archive &&
+                   is_recent(error, leader, postgres::k_max_archive_wait);
         });
-    const bool is_stuck =
-        archiver.waiting_files > 1 && (archiver.longest_wait > k_max_wait || is_logged);
+    const bool is_stuck = archiver.is_stuck() || (archiver.waiting_files > 1 && is_logged);
     if (!archiver.is_failing && !is_stuck) {
         return;
     }
@@ -203,9 +186,7 @@ void add_transactions(const ClusterFacts& cluster, const ServerFacts& leader,
 /// A server without a free connection may refuse this login as well.
 void add_refused_logins(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     for (const ServerFacts& server : cluster.servers) {
-        const std::string text = server.failure ? server.failure->text : "";
-        if (contains(text, "too many clients already") ||
-            contains(text, "remaining connection slots are reserved")) {
+        if (server.failure && postgres::lacks_free_connection(server.failure->text)) {
             findings.push_back({.kind = "connections_used_up",
                                 .cause = "has no free connection: all of max_connections are in "
                                          "use",
@@ -266,13 +247,13 @@ void add_checksum_failures(const ClusterFacts& cluster, const ServerFacts& serve
 }
 
 void add_connections(const ServerFacts& leader, std::vector<Finding>& findings) {
-    if (leader.max_connections == 0 || leader.connections < leader.max_connections) {
+    if (!leader.connections.is_exhausted()) {
         return;
     }
-    const ClientGroup& group = leader.largest_group;
+    const postgres::ClientGroup& group = leader.connections.largest_group;
     findings.push_back(
         {.kind = "connections_used_up",
-         .cause = "has no free connection: all " + std::to_string(leader.max_connections) +
+         .cause = "has no free connection: all " + std::to_string(leader.connections.limit) +
                   " connections for ordinary users are in use (max_connections)",
          .severity = Severity::critical,
          .member = leader.member,

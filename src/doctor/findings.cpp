@@ -59,9 +59,8 @@ const ServerFacts* ClusterFacts::leader() const {
 }
 
 bool ClusterFacts::has_waiting_commits() const {
-    constexpr std::chrono::seconds k_min_time{3};
     const ServerFacts* server = leader();
-    return server != nullptr && server->commit_wait.longest >= k_min_time;
+    return server != nullptr && server->commit_wait.is_blocked();
 }
 
 bool ClusterFacts::is_blocked_by_strict_mode() const {

@@ -3,6 +3,7 @@
 #include "base/read.hpp"
 #include "doctor/log_summary.hpp"
 #include "postgres/connection.hpp"
+#include "postgres/primary_facts.hpp"
 #include "postgres/server_settings.hpp"
 
 #include <chrono>
@@ -14,22 +15,8 @@
 
 namespace patroni::doctor {
 
-struct Slot {
-    std::string name = {};
-    bool is_logical = false;
-    bool is_active = false;
-    std::uint64_t retained_bytes = 0;  ///< WAL that the server keeps for it.
-    std::string wal_status = {};       ///< "reserved", "lost"; empty before PostgreSQL 13.
-};
-
-struct Archiver {
-    std::string failed_file = {};
-    std::string failed_at = {};  ///< Empty if it never failed.
-    std::int64_t waiting_files = 0;
-    std::chrono::seconds longest_wait{0};  ///< Of a file. A hung command does not count as failed.
-    bool is_failing = false;               ///< The last attempt failed.
-    std::string command = {};  ///< `archive_command`. Untrusted, and may contain a password.
-};
+using postgres::Archiver;
+using postgres::Slot;
 
 /// A client connection with an open transaction.
 struct Transaction {
@@ -48,20 +35,6 @@ struct LockWait {
     Transaction holder;
     std::int64_t sessions = 0;
     std::chrono::seconds longest{0};
-};
-
-/// Commits that wait for a synchronous standby.
-struct CommitWait {
-    std::int64_t sessions = 0;
-    std::chrono::seconds longest{0};
-};
-
-/// The connections of one application.
-struct ClientGroup {
-    std::string user = {};
-    std::string application = {};
-    std::string host = {};
-    std::int64_t connections = 0;
 };
 
 /// The replay of a standby.
@@ -118,11 +91,9 @@ struct ServerFacts {
     std::int64_t oldest_xid_age = 0;
     std::int64_t oldest_multixact_age = 0;
     std::vector<LockWait> lock_waits = {};
-    CommitWait commit_wait = {};
+    postgres::CommitWait commit_wait = {};
     std::int64_t checksum_failures = 0;
-    std::int64_t connections = 0;
-    std::int64_t max_connections = 0;  ///< Without those that are reserved for superusers.
-    ClientGroup largest_group = {};    ///< Of the connections.
+    postgres::ConnectionUse connections = {};
     std::vector<std::string> at_connection_limit = {};  ///< "role app", "database shop".
     std::vector<std::string> read_only_databases = {};
 

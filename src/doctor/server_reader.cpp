@@ -14,21 +14,10 @@
 namespace patroni::doctor {
 namespace {
 
-using Rows = std::vector<postgres::QueryResult::Row>;
-
-std::string text_of(const std::optional<std::string>& cell) {
-    return cell.value_or("");
-}
-std::int64_t integer_of(const std::optional<std::string>& cell) {
-    return parse_integer<std::int64_t>(text_of(cell)).value_or(0);
-}
-/// Sizes can be negative for a moment, because positions are read one after the other.
-std::uint64_t size_of(const std::optional<std::string>& cell) {
-    return static_cast<std::uint64_t>(std::max(integer_of(cell), std::int64_t{0}));
-}
-bool is_true(const std::optional<std::string>& cell) {
-    return cell == "t";
-}
+using postgres::integer_of;
+using postgres::is_true;
+using postgres::size_of;
+using postgres::text_of;
 
 /// The first columns of each query for transactions.
 Transaction transaction_of(const postgres::QueryResult::Row& row) {
@@ -41,19 +30,6 @@ Transaction transaction_of(const postgres::QueryResult::Row& row) {
             .age = std::chrono::seconds(integer_of(row[6]))};
 }
 
-/// The message of a server is not shown, because it can quote data.
-Gap gap_of(const std::optional<postgres::QueryFailure>& failure) {
-    if (!failure) {
-        return {"a query has returned other columns"};
-    }
-    // Class 57: PostgreSQL has ended the query, for example after statement_timeout.
-    if (failure->sqlstate.empty() || failure->sqlstate.starts_with("57")) {
-        return {"some queries did not end in time", "Repeat the command"};
-    }
-    return {"a query has failed with SQLSTATE " + shown_word(failure->sqlstate),
-            "The log of that server has the error"};
-}
-
 class Reader {
 public:
     Reader(const postgres::Query& query, ServerFacts& facts) : query_(query), facts_(facts) {}
@@ -61,16 +37,17 @@ public:
     void read(Depth depth) {
         read_identity();
         if (facts_.version == 0) {
+            facts_.failure = reader_.failure();
             return;
         }
         read_settings();
-        read_slots();
+        facts_.slots = postgres::read_slots(reader_);
         read_logins();
         read_dynamic_config();
         if (depth == Depth::risks) {
             return;
         }
-        read_connections();
+        facts_.connections = postgres::read_connections(reader_);
         read_restrictions();
         facts_.is_standby ? read_replay() : read_primary();
         read_log();
@@ -84,39 +61,8 @@ public:
     }
 
 private:
-    /// A query that this user may not run, or that this version lacks, counts as not attempted.
-    Read<Rows> query(const std::string& text, std::size_t columns) {
-        auto answer = query_(text);
-        if (!answer.failure && answer.result.columns.size() == columns) {
-            return std::move(answer.result.rows);
-        }
-        if (answer.failure && answer.failure->sqlstate.empty() && facts_.version == 0) {
-            facts_.failure = answer.failure;
-        }
-        // Class 42: "Syntax Error or Access Rule Violation".
-        if (answer.failure && answer.failure->sqlstate.starts_with("42")) {
-            return {};
-        }
-        facts_.gaps.push_back(gap_of(answer.failure));
-        return facts_.gaps.back();
-    }
-
-    /// For a part that only shows what is there.
-    Rows rows(const std::string& text, std::size_t columns) {
-        const Read<Rows> read = query(text, columns);
-        return read.seen() != nullptr ? *read.seen() : Rows();
-    }
-
-    /// Converts each row.
-    template <class Items, class Convert>
-    Read<Items> read_all(const std::string& text, std::size_t columns, Convert convert) {
-        const Read<Rows> read = query(text, columns);
-        if (read.whole() == nullptr) {
-            return read.gap() ? Read<Items>(read.failure()) : Read<Items>();
-        }
-        Items items;
-        std::ranges::transform(*read.whole(), std::inserter(items, items.end()), convert);
-        return items;
+    postgres::Rows rows(const std::string& text, std::size_t columns) {
+        return reader_.rows(text, columns);
     }
 
     /// The role pg_monitor exists since PostgreSQL 10, so this fails before.
@@ -140,7 +86,7 @@ private:
     }
 
     void read_settings() {
-        facts_.settings = read_all<std::map<std::string, std::string>>(
+        facts_.settings = reader_.read_all<std::map<std::string, std::string>>(
             "SELECT name, setting FROM pg_settings WHERE name IN ('archive_command', "
             "'archive_library', 'archive_mode', 'max_slot_wal_keep_size', "
             "'recovery_min_apply_delay', "
@@ -149,23 +95,6 @@ private:
             "'max_wal_senders', 'max_worker_processes', 'synchronous_commit', "
             "'wal_log_hints', 'data_checksums', 'lc_messages', 'log_destination')",
             2, [](const auto& row) { return std::pair(text_of(row[0]), text_of(row[1])); });
-    }
-
-    /// `reserved_connections` exists since PostgreSQL 16.
-    void read_connections() {
-        for (const auto& row :
-             rows("SELECT usename, application_name, coalesce(client_addr::text, 'local'), "
-                  "count(*), sum(count(*)) OVER (), current_setting('max_connections')::int - "
-                  "current_setting('superuser_reserved_connections')::int - "
-                  "coalesce(current_setting('reserved_connections', true), '0')::int FROM "
-                  "pg_stat_activity WHERE backend_type = 'client backend' AND pid <> "
-                  "pg_backend_pid() GROUP BY 1, 2, 3 ORDER BY 4 DESC LIMIT 1",
-                  6)) {
-            facts_.largest_group = {text_of(row[0]), text_of(row[1]), text_of(row[2]),
-                                    integer_of(row[3])};
-            facts_.connections = integer_of(row[4]);
-            facts_.max_connections = integer_of(row[5]);
-        }
     }
 
     /// The holder that does not wait itself, with the most waiting sessions. If there is only one,
@@ -199,19 +128,6 @@ private:
             facts_.lock_waits.push_back({transaction_of(row), integer_of(row[7]),
                                          std::chrono::seconds(integer_of(row[8]))});
         }
-    }
-
-    /// `wal_status` exists since PostgreSQL 13.
-    void read_slots() {
-        facts_.slots = read_all<std::vector<Slot>>(
-            "SELECT slot_name, slot_type = 'logical', active, CASE WHEN NOT "
-            "pg_is_in_recovery() "
-            "THEN trunc(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) END, "
-            "row_to_json(s) ->> 'wal_status' FROM pg_replication_slots s WHERE NOT temporary",
-            5, [](const auto& row) {
-                return Slot{text_of(row[0]), is_true(row[1]), is_true(row[2]), size_of(row[3]),
-                            text_of(row[4])};
-            });
     }
 
     /// Parallel workers and autovacuum do not count for a limit.
@@ -252,7 +168,7 @@ private:
         if (!facts_.is_superuser) {
             return;
         }
-        facts_.hba_rules = read_all<std::vector<HbaRule>>(
+        facts_.hba_rules = reader_.read_all<std::vector<HbaRule>>(
             "SELECT type, array_to_string(database, ','), array_to_string(user_name, ','), "
             "address, netmask, auth_method FROM pg_hba_file_rules WHERE type IS NOT NULL",
             6, [](const auto& row) {
@@ -288,14 +204,15 @@ private:
                                     1)) {
             facts_.wal_rate = std::strtod(text_of(row[0]).c_str(), nullptr);
         }
-        read_archiver();
-        for (const auto& row :
-             rows("SELECT count(*), trunc(extract(epoch FROM max(now() - query_start))), (SELECT "
-                  "sum((to_jsonb(d) ->> 'checksum_failures')::bigint) FROM pg_stat_database d) "
-                  "FROM pg_stat_activity WHERE wait_event = 'SyncRep'",
-                  3)) {
-            facts_.commit_wait = {integer_of(row[0]), std::chrono::seconds(integer_of(row[1]))};
-            facts_.checksum_failures = integer_of(row[2]);
+        facts_.archiver = postgres::read_archiver(reader_);
+        if (facts_.archiver && facts_.setting("archive_library").empty()) {
+            facts_.archiver->command = facts_.setting("archive_command");
+        }
+        facts_.commit_wait = postgres::read_commit_wait(reader_);
+        for (const auto& row : rows("SELECT sum((to_jsonb(d) ->> 'checksum_failures')::bigint) "
+                                    "FROM pg_stat_database d",
+                                    1)) {
+            facts_.checksum_failures = integer_of(row[0]);
         }
         // Without a snapshot and changes of its own, a transaction does not hold back VACUUM.
         for (const auto& row :
@@ -308,32 +225,6 @@ private:
                   "prepared < now() - interval '5 minutes' ORDER BY 7 DESC LIMIT 5",
                   7)) {
             facts_.old_transactions.push_back(transaction_of(row));
-        }
-    }
-
-    void read_archiver() {
-        if (facts_.setting("archive_mode") == "off") {
-            return;
-        }
-        for (const auto& row :
-             rows("SELECT last_failed_wal, last_failed_time, last_failed_time > "
-                  "coalesce(last_archived_time, '-infinity') FROM pg_stat_archiver",
-                  3)) {
-            const bool has_library = !facts_.setting("archive_library").empty();
-            facts_.archiver = {.failed_file = text_of(row[0]),
-                               .failed_at = text_of(row[1]),
-                               .is_failing = is_true(row[2]),
-                               .command = has_library ? "" : facts_.setting("archive_command")};
-        }
-        // Since PostgreSQL 12.
-        for (const auto& row :
-             rows("SELECT count(*), trunc(extract(epoch FROM now() - min(modification))) FROM "
-                  "pg_ls_archive_statusdir() WHERE name LIKE '%.ready'",
-                  2)) {
-            if (facts_.archiver) {
-                facts_.archiver->waiting_files = integer_of(row[0]);
-                facts_.archiver->longest_wait = std::chrono::seconds(integer_of(row[1]));
-            }
         }
     }
 
@@ -412,6 +303,7 @@ private:
 
     const postgres::Query& query_;
     ServerFacts& facts_;
+    postgres::RowReader reader_{query_, facts_.gaps};
 };
 
 }  // namespace

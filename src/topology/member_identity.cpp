@@ -1,6 +1,7 @@
 #include "topology/member_identity.hpp"
 
 #include "base/text.hpp"
+#include "codec/dcs_values.hpp"
 #include "codec/member_names.hpp"
 #include "topology/member_health.hpp"
 
@@ -71,6 +72,12 @@ const MemberHealth* find_by_name_in_patroni(const ClusterStatus& cluster, std::s
 bool has_name_of(const ReplicationConnection& standby, const MemberHealth& member) {
     return !has_only_container_name(member) &&
            equals_ignoring_case(standby.application_name, name_in_patroni(member));
+}
+
+bool is_slot_of_member(const ClusterStatus& cluster, std::string_view slot) {
+    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        return codec::slot_name_from_member_name(name_in_patroni(member)) == slot;
+    });
 }
 
 }  // namespace patroni::topology

@@ -48,4 +48,7 @@ const MemberHealth* find_by_name_in_patroni(const ClusterStatus& cluster, std::s
 /// True if the connection has the `application_name` of the member.
 bool has_name_of(const ReplicationConnection& standby, const MemberHealth& member);
 
+/// The problems of such a replication slot are reported with its member.
+bool is_slot_of_member(const ClusterStatus& cluster, std::string_view slot);
+
 }  // namespace patroni::topology

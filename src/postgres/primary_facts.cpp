@@ -1,0 +1,110 @@
+#include "postgres/primary_facts.hpp"
+
+#include "base/byte_size.hpp"
+#include "base/text.hpp"
+
+namespace patroni::postgres {
+
+bool Slot::is_neglected() const {
+    // A consumer that is briefly away also leaves WAL behind.
+    constexpr std::uint64_t k_min_retained_bytes = std::uint64_t{100} << 20U;
+    return !is_active && (is_lost() || retained_bytes >= k_min_retained_bytes);
+}
+
+std::string Slot::description() const {
+    const std::string slot =
+        (is_logical ? "logical replication slot " : "replication slot ") + name;
+    if (is_lost()) {
+        return "has removed WAL that the " + slot + " needs";
+    }
+    return "keeps " + byte_size_text(retained_bytes) + " of WAL for the " + slot +
+           ", which is inactive";
+}
+
+bool Archiver::is_stuck() const {
+    return waiting_files > 1 && longest_wait > k_max_archive_wait;
+}
+
+bool CommitWait::is_blocked() const {
+    constexpr std::chrono::seconds k_min_time{3};
+    return longest >= k_min_time;
+}
+
+bool lacks_free_connection(std::string_view error) {
+    return contains(error, "too many clients already") ||
+           contains(error, "remaining connection slots are reserved");
+}
+
+/// `wal_status` exists since PostgreSQL 13.
+Read<std::vector<Slot>> read_slots(RowReader& reader) {
+    return reader.read_all<std::vector<Slot>>(
+        "SELECT slot_name, slot_type = 'logical', active, CASE WHEN NOT "
+        "pg_is_in_recovery() "
+        "THEN trunc(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) END, "
+        "row_to_json(s) ->> 'wal_status' FROM pg_replication_slots s WHERE NOT temporary",
+        5, [](const auto& row) {
+            return Slot{text_of(row[0]), is_true(row[1]), is_true(row[2]), size_of(row[3]),
+                        text_of(row[4])};
+        });
+}
+
+std::optional<Archiver> read_archiver(RowReader& reader) {
+    const Rows found = reader.rows(
+        "SELECT last_failed_wal, last_failed_time, last_failed_time > "
+        "coalesce(last_archived_time, '-infinity') FROM pg_stat_archiver "
+        "WHERE current_setting('archive_mode') <> 'off'",
+        3);
+    if (found.empty()) {
+        return std::nullopt;
+    }
+    Archiver archiver{.failed_file = text_of(found[0][0]),
+                      .failed_at = text_of(found[0][1]),
+                      .is_failing = is_true(found[0][2])};
+    // A refused call would be logged. The function exists since PostgreSQL 12.
+    if (reader
+            .rows("SELECT 1 FROM pg_proc WHERE proname = 'pg_ls_archive_statusdir' AND "
+                  "has_function_privilege(oid, 'EXECUTE')",
+                  1)
+            .empty()) {
+        return archiver;
+    }
+    for (const auto& row :
+         reader.rows("SELECT count(*), trunc(extract(epoch FROM now() - min(modification))) FROM "
+                     "pg_ls_archive_statusdir() WHERE name LIKE '%.ready'",
+                     2)) {
+        archiver.waiting_files = integer_of(row[0]);
+        archiver.longest_wait = std::chrono::seconds(integer_of(row[1]));
+    }
+    return archiver;
+}
+
+CommitWait read_commit_wait(RowReader& reader) {
+    CommitWait wait;
+    for (const auto& row :
+         reader.rows("SELECT count(*), trunc(extract(epoch FROM max(now() - query_start))) "
+                     "FROM pg_stat_activity WHERE wait_event = 'SyncRep'",
+                     2)) {
+        wait = {integer_of(row[0]), std::chrono::seconds(integer_of(row[1]))};
+    }
+    return wait;
+}
+
+/// `reserved_connections` exists since PostgreSQL 16.
+ConnectionUse read_connections(RowReader& reader) {
+    ConnectionUse use;
+    for (const auto& row :
+         reader.rows("SELECT usename, application_name, coalesce(client_addr::text, 'local'), "
+                     "count(*), sum(count(*)) OVER (), current_setting('max_connections')::int - "
+                     "current_setting('superuser_reserved_connections')::int - "
+                     "coalesce(current_setting('reserved_connections', true), '0')::int FROM "
+                     "pg_stat_activity WHERE backend_type = 'client backend' AND pid <> "
+                     "pg_backend_pid() GROUP BY 1, 2, 3 ORDER BY 4 DESC LIMIT 1",
+                     6)) {
+        use.largest_group = {text_of(row[0]), text_of(row[1]), text_of(row[2]), integer_of(row[3])};
+        use.used = integer_of(row[4]);
+        use.limit = integer_of(row[5]);
+    }
+    return use;
+}
+
+}  // namespace patroni::postgres
