@@ -4,8 +4,10 @@
 #include "base/system.hpp"
 
 #include <algorithm>
+#include <array>
 #include <condition_variable>
 #include <cstdlib>
+#include <future>
 #include <mutex>
 #include <poll.h>
 #include <string_view>
@@ -33,9 +35,9 @@ std::string text_of(const char* text) {
 
 using Clock = std::chrono::steady_clock;
 
-std::string exceeded_limit(int socket, Clock::time_point deadline) {
+std::string exceeded_limit(int socket, Clock::time_point deadline, std::uint64_t bytes_before) {
     constexpr std::uint64_t k_max_bytes = 16'000'000;
-    if (received_bytes(socket) > k_max_bytes) {
+    if (received_bytes(socket) > bytes_before + k_max_bytes) {
         return "it sent more than 16 MB";
     }
     return Clock::now() >= deadline ? "no response in time" : "";
@@ -44,8 +46,9 @@ std::string exceeded_limit(int socket, Clock::time_point deadline) {
 /// Closes a connection that exceeds its limits. libpq itself has none.
 class Watchdog {
 public:
-    Watchdog(int socket, Clock::time_point deadline)
-        : thread_(start_thread([this, socket, deadline] { watch(socket, deadline); })) {}
+    Watchdog(int socket, Clock::time_point deadline, std::uint64_t bytes_before)
+        : thread_(start_thread(
+              [this, socket, deadline, bytes_before] { watch(socket, deadline, bytes_before); })) {}
     ~Watchdog() { stop(); }
     Watchdog(const Watchdog&) = delete;
     Watchdog& operator=(const Watchdog&) = delete;
@@ -57,12 +60,12 @@ public:
     }
 
 private:
-    void watch(int socket, Clock::time_point deadline) {
+    void watch(int socket, Clock::time_point deadline, std::uint64_t bytes_before) {
         constexpr std::chrono::milliseconds k_pause{10};
         std::unique_lock lock(mutex_);
         while (exceeded_.empty() &&
                !stopped_.wait_for(lock, k_pause, [&] { return is_stopped_; })) {
-            exceeded_ = exceeded_limit(socket, deadline);
+            exceeded_ = exceeded_limit(socket, deadline, bytes_before);
         }
         if (!exceeded_.empty()) {
             ::shutdown(socket, SHUT_RDWR);
@@ -88,7 +91,31 @@ private:
 };
 
 /// libpq's own function prints notices to standard error.
-void drop_notice(void*, const char*) {}
+void note_notice(void* has_notice, const char*) {
+    *static_cast<bool*>(has_notice) = true;
+}
+
+/// PQcancel has no time limit, and blocks while the postmaster is hung. So it gets a thread that
+/// can be left behind. The result is ready when that thread no longer affects the connection.
+std::future<void> start_canceller(const Libpq* libpq, Libpq::Handle* connection,
+                                  std::future<void> answered, std::function<bool()> must_cancel) {
+    std::shared_ptr<Libpq::Cancel> request(libpq->get_cancel(connection), libpq->free_cancel);
+    std::packaged_task<void()> task([libpq, request = std::move(request),
+                                     answered = std::move(answered),
+                                     must_cancel = std::move(must_cancel)] {
+        constexpr std::chrono::milliseconds k_pause{50};
+        std::array<char, 256> error{};
+        // A request has no effect if it arrives before the statement, so it is repeated.
+        while (answered.wait_for(k_pause) == std::future_status::timeout) {
+            if (must_cancel()) {
+                libpq->cancel(request.get(), error.data(), static_cast<int>(error.size()));
+            }
+        }
+    });
+    std::future<void> ended = task.get_future();
+    start_thread(std::move(task)).detach();
+    return ended;
+}
 
 }  // namespace
 
@@ -117,13 +144,14 @@ Result<Connection> Connection::open_warily(Parameters parameters, std::chrono::m
 
 void Connection::set_limit(std::chrono::milliseconds limit) {
     deadline_ = Clock::now() + limit;
+    bytes_before_limit_ = handle_ ? received_bytes(libpq_->socket(handle_.get())).value_or(0) : 0;
 }
 
 template <class Work>
 auto Connection::within_limits(Work work) {
     std::optional<Watchdog> watchdog;
     if (deadline_ && handle_) {
-        watchdog.emplace(libpq_->socket(handle_.get()), *deadline_);
+        watchdog.emplace(libpq_->socket(handle_.get()), *deadline_, bytes_before_limit_);
     }
     auto result = work();
     if (watchdog && abort_reason_.empty()) {
@@ -144,7 +172,7 @@ void Connection::connect(const Parameters& parameters) {
     const auto start = deadline_ ? libpq_->connect_start : libpq_->connect;
     handle_.reset(start(keywords.data(), values.data(), 0));
     if (handle_) {
-        libpq_->set_notice_processor(handle_.get(), &drop_notice, nullptr);
+        libpq_->set_notice_processor(handle_.get(), &note_notice, has_notice_.get());
     }
     if (handle_ && deadline_) {
         wait_for_connection();
@@ -163,7 +191,7 @@ void Connection::wait_for_connection() {
         const auto left =
             std::chrono::ceil<std::chrono::milliseconds>(*deadline_ - Clock::now()).count();
         const int ready = ::poll(&socket, 1, static_cast<int>(std::max<std::int64_t>(left, 0)));
-        abort_reason_ = exceeded_limit(socket.fd, *deadline_);
+        abort_reason_ = exceeded_limit(socket.fd, *deadline_, bytes_before_limit_);
         if (!abort_reason_.empty()) {
             return;
         }
@@ -263,6 +291,21 @@ QueryAnswer Connection::query(const std::string& statements) {
             out.failure = failure_of(answer.get());
     }
     return out;
+}
+
+QueryAnswer Connection::query_or_cancel(const std::string& statement,
+                                        std::function<bool()> must_cancel) {
+    std::promise<void> answered;
+    const auto canceller =
+        start_canceller(libpq_, handle_.get(), answered.get_future(), std::move(must_cancel));
+    *has_notice_ = false;
+    QueryAnswer answer = query(statement);
+    answer.has_notice = *has_notice_;
+    answered.set_value();
+    if (canceller.wait_for(*deadline_ - Clock::now()) == std::future_status::timeout) {
+        handle_.reset();  // The request could cancel a later statement.
+    }
+    return answer;
 }
 
 }  // namespace patroni::postgres

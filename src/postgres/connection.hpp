@@ -40,6 +40,9 @@ struct QueryResult {
 struct QueryAnswer {
     std::optional<QueryFailure> failure;
     QueryResult result;
+    /// Only from `query_or_cancel`. A commit whose wait for a standby was cancelled succeeds with a
+    /// warning.
+    bool has_notice = false;
 };
 
 /// Runs a statement, through any kind of connection.
@@ -62,11 +65,14 @@ public:
     bool is_open() const noexcept { return handle_ != nullptr; }
     const QueryFailure& failure() const noexcept { return failure_; }
 
-    /// Replaces the time limit. It starts now.
+    /// Replaces the time limit. Both limits start now.
     void set_limit(std::chrono::milliseconds limit);
 
     /// Runs one or more statements, separated by semicolons. The connection must be open.
     QueryAnswer query(const std::string& statements);
+    /// Also sends a cancel request as soon as `must_cancel` is true, which another thread calls. It
+    /// needs a limit. If the request is still on its way then, the connection is closed.
+    QueryAnswer query_or_cancel(const std::string& statement, std::function<bool()> must_cancel);
 
 private:
     struct Closer {
@@ -90,9 +96,11 @@ private:
     QueryResult rows_of(const Libpq::Answer* answer) const;
 
     const Libpq* libpq_;
+    std::unique_ptr<bool> has_notice_ = std::make_unique<bool>();  ///< libpq has its address.
     std::unique_ptr<Libpq::Handle, Closer> handle_;
     QueryFailure failure_;
     std::optional<std::chrono::steady_clock::time_point> deadline_;
+    std::uint64_t bytes_before_limit_ = 0;
     std::string abort_reason_;  ///< Set when a limit has closed the connection.
 };
 

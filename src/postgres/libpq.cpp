@@ -42,6 +42,9 @@ std::string find_all(void* library, Libpq& libpq) {
     lookup.find(libpq.set_client_encoding, "PQsetClientEncoding");
     lookup.find(libpq.set_notice_processor, "PQsetNoticeProcessor");
     lookup.find(libpq.finish, "PQfinish");
+    lookup.find(libpq.get_cancel, "PQgetCancel");
+    lookup.find(libpq.cancel, "PQcancel");
+    lookup.find(libpq.free_cancel, "PQfreeCancel");
     lookup.find(libpq.execute, "PQexec");
     lookup.find(libpq.result_status, "PQresultStatus");
     lookup.find(libpq.result_error_message, "PQresultErrorMessage");

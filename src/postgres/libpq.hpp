@@ -9,6 +9,7 @@ namespace patroni::postgres {
 struct Libpq {
     struct Handle;  ///< libpq's PGconn.
     struct Answer;  ///< libpq's PGresult.
+    struct Cancel;  ///< libpq's PGcancel.
 
     int (*version)();  ///< 160003 for 16.3.
 
@@ -24,6 +25,10 @@ struct Libpq {
     void (*(*set_notice_processor)(Handle* connection, void (*processor)(void*, const char*),
                                    void* argument))(void*, const char*);
     void (*finish)(Handle* connection);
+
+    Cancel* (*get_cancel)(Handle* connection);
+    int (*cancel)(Cancel* request, char* error, int error_size);
+    void (*free_cancel)(Cancel* request);
 
     Answer* (*execute)(Handle* connection, const char* command);
     int (*result_status)(const Answer* result);
