@@ -7,6 +7,7 @@
 #include <patroni/result.hpp>
 #include <patroni/runtime.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/sql_options.hpp>
 #include <patroni/status.hpp>
 #include <patroni/tls_settings.hpp>
 #include <patroni/writable_primary.hpp>
@@ -58,6 +59,7 @@ struct ClientOptions {
     /// pods publish, and adds the problem "not_queried" to the report. Otherwise it is `unknown`.
     bool accepts_published = false;
     PartnerOptions partners = {};  ///< For standby clusters and their upstream clusters.
+    SqlOptions sql = {};           ///< Whether `status` logs in to the primary.
 };
 
 /// Finds the members of Patroni clusters and reports their status. To find out where to connect,
@@ -103,7 +105,8 @@ public:
     /// Finds the members, queries all of them in parallel, and rates each cluster. Each member gets
     /// `GET /patroni`. A member that does not respond has a row with its error. If the source does
     /// not respond, the members known from before are queried, and the first problem of the report
-    /// describes it. Throws like `discover`. Takes at most `timeout`.
+    /// describes it. Throws like `discover`. Takes at most `timeout`, plus `SqlOptions::timeout`
+    /// with a login.
     ///
     /// Without a DCS, one member also gets `GET /cluster`, unless the members have lost their DCS.
     /// Later calls reuse that response until a member reports a change, for less than a minute. So

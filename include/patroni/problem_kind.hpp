@@ -9,10 +9,12 @@ namespace [[gnu::visibility("default")]] patroni {
 namespace problem_kind {
 
 inline constexpr const char* ambiguous_cluster = "ambiguous_cluster";
+inline constexpr const char* archiving_fails = "archiving_fails";
 inline constexpr const char* bad_value = "bad_value";
 inline constexpr const char* certificate_expires = "certificate_expires";
 inline constexpr const char* cluster_unread = "cluster_unread";
 inline constexpr const char* connections_hang = "connections_hang";
+inline constexpr const char* connections_used_up = "connections_used_up";
 inline constexpr const char* demoted = "demoted";
 inline constexpr const char* failsafe = "failsafe";
 inline constexpr const char* few_standbys = "few_standbys";
@@ -44,11 +46,13 @@ inline constexpr const char* scope_mismatch = "scope_mismatch";
 inline constexpr const char* service_address = "service_address";
 inline constexpr const char* shared_address = "shared_address";
 inline constexpr const char* slot_keeps_wal = "slot_keeps_wal";
+inline constexpr const char* sql_unread = "sql_unread";
 inline constexpr const char* standby_unseen = "standby_unseen";
 inline constexpr const char* store_silent = "store_silent";
 inline constexpr const char* store_unseen = "store_unseen";
 inline constexpr const char* switchover_overdue = "switchover_overdue";
 inline constexpr const char* switchover_waits = "switchover_waits";
+inline constexpr const char* test_write_failed = "test_write_failed";
 inline constexpr const char* tls_failed = "tls_failed";
 inline constexpr const char* two_primaries = "two_primaries";
 inline constexpr const char* two_system_identifiers = "two_system_identifiers";

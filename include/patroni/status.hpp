@@ -203,6 +203,16 @@ struct Partnership {
     friend bool operator==(const Partnership&, const Partnership&) = default;
 };
 
+/// On what `ClusterStatus::accepts_writes` rests.
+enum class WriteEvidence {
+    patroni,     ///< The reports of Patroni, and the port of PostgreSQL.
+    login,       ///< Also a login to the primary; see SqlOptions.
+    test_write,  ///< Also a test write that was committed, has waited, or has failed.
+};
+
+/// "patroni", "login", "test_write".
+std::string_view to_string(WriteEvidence evidence) noexcept;
+
 /// The status of one cluster, identified by scope and system identifier. Two clusters with the same
 /// scope are listed separately.
 struct ClusterStatus {
@@ -244,6 +254,9 @@ struct ClusterStatus {
     /// for its next HA loop. nullopt while there is a leader, or if no time is known.
     std::optional<std::chrono::seconds> promotion_within = {};
     std::vector<PartnerStatus> partners = {};  ///< Those that are known; see `PartnerOptions`.
+    WriteEvidence write_evidence = WriteEvidence::patroni;  ///< For `accepts_writes`.
+    /// The kinds of problems that the login could not look for, because its role may not read them.
+    std::vector<std::string> unchecked = {};
     struct Notes;
     std::shared_ptr<const Notes> notes = {};  ///< Internal: only the library itself uses this.
 
@@ -252,6 +265,9 @@ struct ClusterStatus {
     const MemberHealth* find(std::string_view member) const noexcept;
     /// True if `problems` has this constant of `problem_kind`.
     bool has_problem(std::string_view kind) const noexcept;
+    /// True if one primary is running, and nothing is known to make writes fail. Only
+    /// `WriteEvidence::test_write` proves that they succeed.
+    bool accepts_writes() const;
 
     /// The primary, or the standby leader. nullptr if there is none.
     const MemberHealth* leader() const noexcept;

@@ -115,7 +115,9 @@ bool is_primary_unresponsive(const ClusterStatus& cluster) {
 bool fails_writers(const ClusterStatus& cluster) {
     return topology::commit_path(cluster).is_blocked() ||
            cluster.has_problem(problem_kind::read_only) ||
-           cluster.has_problem(problem_kind::connections_hang);
+           cluster.has_problem(problem_kind::connections_hang) ||
+           cluster.has_problem(problem_kind::connections_used_up) ||
+           cluster.has_problem(problem_kind::test_write_failed);
 }
 
 bool accepts_writes(const ClusterStatus& cluster) {
@@ -138,6 +140,7 @@ bool stops_writes(const ClusterStatus& cluster, const ClusterProblem& problem) {
         });
     }
     return problem.kind == problem_kind::writes_wait || problem.kind == problem_kind::read_only ||
+           problem.kind == problem_kind::test_write_failed ||
            (cluster.verdict == Verdict::no_leader &&
             topology::ProblemAges::identity(problem).first == problem_kind::no_leader);
 }
@@ -186,3 +189,7 @@ std::string recent_promotion(const ClusterStatus& cluster, WallTime now) {
 }
 
 }  // namespace patroni::advice
+
+bool patroni::ClusterStatus::accepts_writes() const {
+    return advice::accepts_writes(*this);
+}

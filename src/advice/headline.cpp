@@ -11,7 +11,7 @@ namespace {
 
 std::string writes_part(const ClusterStatus& cluster) {
     if (advice::accepts_writes(cluster)) {
-        return " is running";
+        return " " + advice::evidence_text(cluster.write_evidence);
     }
     if (advice::is_primary_unresponsive(cluster)) {
         return ", but Patroni cannot query it";
@@ -24,6 +24,12 @@ std::string writes_part(const ClusterStatus& cluster) {
     }
     if (topology::commit_path(cluster).is_blocked()) {
         return ", but commits are blocked";
+    }
+    if (cluster.has_problem(problem_kind::connections_used_up)) {
+        return ", but it has no free connection";
+    }
+    if (cluster.has_problem(problem_kind::test_write_failed)) {
+        return ", but a test write has failed";
     }
     if (!topology::commit_path(cluster).is_open()) {
         return ", but commits may be blocked";
@@ -136,6 +142,9 @@ std::string to_line(const ClusterStatus& cluster) {
     if (!cluster.problems.empty()) {
         line += "; " + std::to_string(cluster.problems.size()) +
                 (cluster.problems.size() == 1 ? " problem" : " problems");
+    }
+    if (!cluster.unchecked.empty()) {
+        line += "; partly checked";
     }
     line += successor_part(cluster);
     if (const auto& planned = cluster.scheduled_switchover) {

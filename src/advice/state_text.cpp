@@ -186,4 +186,23 @@ std::string pending_restart_text(const MemberHealth& member) {
            });
 }
 
+std::string evidence_text(WriteEvidence evidence) {
+    switch (evidence) {
+        case WriteEvidence::test_write:
+            return "has committed a test write";
+        case WriteEvidence::login:
+            return "responds to SQL";
+        case WriteEvidence::patroni:
+            break;
+    }
+    return "is running";
+}
+
+std::string unchecked_text(const ClusterStatus& cluster) {
+    const bool hides_setting = std::ranges::count(cluster.unchecked, problem_kind::read_only) > 0;
+    return "Unknown with this login: " + joined(cluster.unchecked) +
+           ". Use a role with pg_monitor" +
+           (hides_setting ? " that does not set default_transaction_read_only" : "");
+}
+
 }  // namespace patroni::advice

@@ -44,4 +44,10 @@ std::string pending_restart_text(const MemberHealth& member);
 /// The lag behind this partner, or else its role.
 std::string partner_text(const PartnerStatus& partner);
 
+/// What was seen of a primary without a known fault: "is running".
+std::string evidence_text(WriteEvidence evidence);
+
+/// Names `ClusterStatus::unchecked`, and the remedy.
+std::string unchecked_text(const ClusterStatus& cluster);
+
 }  // namespace patroni::advice

@@ -10,6 +10,8 @@ namespace {
 
 void add_conclusions(Value& object, const ClusterStatus& cluster) {
     object.set("accepts_writes", accepts_writes(cluster));
+    object.set("write_evidence", std::string(to_string(cluster.write_evidence)));
+    object.set("unchecked", codec::array_of(cluster.unchecked));
     std::vector<std::string> commands;
     if (cluster.verdict != Verdict::ok) {
         for (const NextCommand& command : next_commands(cluster)) {

@@ -7,6 +7,7 @@
 #include "client/primary_search.hpp"
 #include "client/runtime_impl.hpp"
 #include "client/shared_store.hpp"
+#include "client/sql_check.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "discovery/discover.hpp"
 #include "roster/listing.hpp"
@@ -39,7 +40,8 @@ public:
           known_store_(options.known.store),
           roster_(std::make_shared<roster::Roster>(
               roster::with_keys(std::move(options.known), seeds_.kind))),
-          partners_(loop_.http(), std::move(options.partners)) {
+          partners_(loop_.http(), std::move(options.partners)),
+          sql_(loop_, std::move(options.sql)) {
         if (seeds_.endpoints.empty() && !dcs::must_find_endpoints(seeds_)) {
             throw Failure(
                 Error{.kind = ErrorKind::config, .message = "the seeds have no endpoint"});
@@ -104,6 +106,7 @@ public:
         return loop_.block<T>(std::move(start_operation), [this] {
             store_.reset();
             partners_.disconnect();
+            sql_.disconnect();
         });
     }
 
@@ -114,6 +117,19 @@ public:
     }
 
 private:
+    /// Of one status.
+    struct Steps {
+        Operation round;
+        Operation partners;
+        Operation logins;
+
+        void cancel() {
+            round.cancel();
+            partners.cancel();
+            logins.cancel();
+        }
+    };
+
     Operation start_rounds(discovery::Request request, Callback<void(Result<StatusReport>)> done) {
         auto finish = [this, done = std::move(done)](Result<StatusReport> report) mutable {
             if (report) {
@@ -124,26 +140,38 @@ private:
         };
         const auto timer =
             std::make_shared<boost::asio::steady_timer>(loop_.runtime().impl().context);
-        const auto steps = std::make_shared<Operation>();
+        const auto steps = std::make_shared<Steps>();
         auto on_report = [this, timer, steps, request,
                           finish = std::move(finish)](Result<StatusReport> report) mutable {
             timer->cancel();
             if (!report) {
                 return finish(std::move(report));
             }
-            // The callback keeps `steps` alive, through which the check is cancelled.
-            *steps = partners_.start(
+            // The callback keeps `steps` alive, through which the checks are cancelled.
+            steps->partners = partners_.start(
                 std::move(request), *std::move(report),
-                [steps, finish = std::move(finish)](Result<StatusReport> complete) mutable {
-                    finish(std::move(complete));
+                [this, steps, finish = std::move(finish)](Result<StatusReport> compared) mutable {
+                    log_in(steps, std::move(compared), std::move(finish));
                 });
         };
         const auto round = std::make_shared<StatusRound>(loop_.http(), std::move(request), memory_,
                                                          std::move(on_report));
-        *steps = operation_of(round);
+        steps->round = operation_of(round);
         start_waiting_timer(round, *timer);
         round->start();
         return operation_of(steps);
+    }
+
+    void log_in(const std::shared_ptr<Steps>& steps, Result<StatusReport> report,
+                Callback<void(Result<StatusReport>)> done) {
+        if (!report) {
+            return done(std::move(report));
+        }
+        steps->logins =
+            sql_.start(*std::move(report),
+                       [steps, done = std::move(done)](Result<StatusReport> complete) mutable {
+                           done(std::move(complete));
+                       });
     }
 
     /// A caller that repeats `status` is waiting for something. It gets the lower rate only while
@@ -228,6 +256,7 @@ private:
     KnownStore known_store_;
     std::shared_ptr<roster::Roster> roster_;
     PartnerCheck partners_;
+    SqlCheck sql_;
     std::shared_ptr<RoundMemory> memory_ =
         std::make_shared<RoundMemory>(RoundMemory{.poll = {.checks_health = true}});
     RequestBudget budget_;

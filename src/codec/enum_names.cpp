@@ -47,6 +47,10 @@ std::string_view to_string(Severity severity) noexcept {
     return name_of<Severity::critical>(severity, {"warning", "critical"});
 }
 
+std::string_view to_string(WriteEvidence evidence) noexcept {
+    return name_of<WriteEvidence::test_write>(evidence, {"patroni", "login", "test_write"});
+}
+
 std::string_view to_string(Topology::Kind kind) noexcept {
     return name_of<Topology::Kind::with_standby_leader>(
         kind, {"unknown", "no_leader", "with_leader", "with_standby_leader"});

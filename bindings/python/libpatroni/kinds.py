@@ -44,15 +44,16 @@ EventKind = Literal[
 ]
 #: A problem of a cluster or a member. docs/reference/status.md explains the problems.
 ProblemKind = Literal[
-    "ambiguous_cluster", "bad_value", "certificate_expires", "cluster_unread", "connections_hang", "demoted",
-    "failsafe", "few_standbys", "former_leader_unseen", "gone", "lagging", "leader_unseen",
-    "lock_without_primary", "misconfigured", "name_mismatch", "no_address", "no_answer", "no_candidate",
-    "no_leader", "no_writable_site", "nobody_answered", "not_running", "not_streaming", "not_synchronous",
-    "other_timeline", "pod_not_ready", "promotion_overdue", "read_only", "replay_lag", "replay_paused",
-    "role_label", "role_unknown", "scope_mismatch", "service_address", "shared_address", "slot_keeps_wal",
-    "standby_unseen", "store_silent", "store_unseen", "switchover_overdue", "switchover_waits", "tls_failed",
-    "two_primaries", "two_system_identifiers", "unfenced_leader", "uninitialized", "unlisted_member",
-    "without_lock", "writable_partner", "writes_wait",
+    "ambiguous_cluster", "archiving_fails", "bad_value", "certificate_expires", "cluster_unread",
+    "connections_hang", "connections_used_up", "demoted", "failsafe", "few_standbys", "former_leader_unseen",
+    "gone", "lagging", "leader_unseen", "lock_without_primary", "misconfigured", "name_mismatch", "no_address",
+    "no_answer", "no_candidate", "no_leader", "no_writable_site", "nobody_answered", "not_running",
+    "not_streaming", "not_synchronous", "other_timeline", "pod_not_ready", "promotion_overdue", "read_only",
+    "replay_lag", "replay_paused", "role_label", "role_unknown", "scope_mismatch", "service_address",
+    "shared_address", "slot_keeps_wal", "sql_unread", "standby_unseen", "store_silent", "store_unseen",
+    "switchover_overdue", "switchover_waits", "test_write_failed", "tls_failed", "two_primaries",
+    "two_system_identifiers", "unfenced_leader", "uninitialized", "unlisted_member", "without_lock",
+    "writable_partner", "writes_wait",
 ]
 #: A problem that only a source can have. docs/reference/status.md explains the problems.
 SourceProblemKind = Literal[
