@@ -179,6 +179,7 @@ int follow_source(const Options& options, Terminal& terminal) {
     if (options.scope) {
         source->seeds.scope = *options.scope;  // The URL of a member names only its own cluster.
     }
+    source->client.sql = patctl::sql_options(options, *source);
     try {
         source->client.known = known_members(options, source->seeds, terminal);
         return follow(options, *source, terminal);

@@ -2,6 +2,7 @@
 
 #include <patroni/member.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/sql_options.hpp>
 
 #include <string>
 #include <string_view>
@@ -17,6 +18,7 @@ namespace [[gnu::visibility("default")]] patroni {
 struct PatroniFile {
     Seeds seeds;            ///< The DCS with the namespace and scope of the file.
     MemberOptions members;  ///< TLS and credentials of the members' REST API.
+    SqlOptions sql = {};    ///< From `ctl.sql` and `ctl.test_write`, for `ClientOptions::sql`.
 
     /// Reads a `patroni.yml` or `patronictl.yaml`, or a directory of them. As in Patroni,
     /// `PATRONI_*` environment variables override the file. Without a name, it searches the same

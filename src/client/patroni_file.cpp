@@ -22,6 +22,7 @@ Result<PatroniFile> PatroniFile::read(std::string_view file) {
     }
     PatroniFile read{.seeds = std::move(settings->store->seeds), .members = {}};
     read.members.tls = std::move(settings->members->tls);
+    read.sql = std::move(settings->members->sql);
     if (auto& auth = settings->members->auth) {
         read.members.user = std::move(auth->user);
         read.members.password = std::move(auth->password);

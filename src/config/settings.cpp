@@ -125,8 +125,9 @@ Configuration with_namespace(Configuration read) {
     return read;
 }
 
-constexpr std::array<std::string_view, 7> k_ctl_keys = {
-    "authentication", "auth", "cacert", "certfile", "insecure", "keyfile", "keyfile_password"};
+constexpr std::array<std::string_view, 9> k_ctl_keys = {
+    "authentication",   "auth", "cacert",    "certfile", "insecure", "keyfile",
+    "keyfile_password", "sql",  "test_write"};
 
 /// `make_effective` has set `auth`. A password can contain colons, a user name cannot.
 Result<std::optional<MemberAuth>> read_auth(const Configuration& configuration) {
@@ -163,6 +164,8 @@ Result<MemberSettings> member_settings(const Configuration& configuration) {
         configuration.dialect() == Dialect::patronictl && !tls.certificate_file.empty();
     tls.verify = !insecure || keeps_chain;
     tls.verify_name = !insecure;
+    settings.sql.logs_in = ctl.boolean("sql").value_or(false);
+    settings.sql.tests_writes = ctl.boolean("test_write").value_or(false);
     settings.warnings = ctl.unknown_keys(k_ctl_keys);
     std::ranges::copy(ctl.warnings(), std::back_inserter(settings.warnings));
     auto auth = read_auth(configuration);

@@ -6,6 +6,7 @@
 #include <patroni/result.hpp>
 #include <patroni/secret.hpp>
 #include <patroni/seeds.hpp>
+#include <patroni/sql_options.hpp>
 #include <patroni/tls_settings.hpp>
 
 #include <optional>
@@ -26,6 +27,7 @@ struct MemberSettings {
     TlsSettings tls;
     std::optional<MemberAuth> auth;
     std::vector<std::string> warnings = {};  ///< Unsafe settings.
+    SqlOptions sql = {};
 };
 
 struct StoreSettings {

@@ -1,4 +1,5 @@
 #include "advice/cluster_state.hpp"
+#include "base/start_thread.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "config/known_members.hpp"
@@ -41,6 +42,16 @@ bool has_no_single_primary(const patroni::ClusterStatus& cluster) {
             std::ranges::any_of(cluster.problems, patroni::topology::is_problem_of_partners));
 }
 
+int code_of(const patroni::ClusterStatus& cluster) {
+    if (has_no_single_primary(cluster)) {
+        return check_no_leader;
+    }
+    if (cluster.has_problem(problem_kind::sql_unread)) {
+        return check_unknown;
+    }
+    return check_code(cluster.verdict);
+}
+
 /// A missing leader (2) is worse than an unknown state (3).
 int worst_code(const StatusReport& report) {
     if (report.clusters.empty()) {
@@ -52,8 +63,7 @@ int worst_code(const StatusReport& report) {
         std::ranges::any_of(report.problems, patroni::topology::hides_container);
     int worst = lacks_partner || lacks_container ? check_unknown : check_ok;
     for (const auto& cluster : report.clusters) {
-        const int code =
-            has_no_single_primary(cluster) ? int{check_no_leader} : check_code(cluster.verdict);
+        const int code = code_of(cluster);
         if (code == check_no_leader) {
             return code;
         }
@@ -161,6 +171,7 @@ void print_problems(const StatusReport& report, Terminal& terminal) {
         for (const auto& problem : cluster.problems) {
             if (problem.kind == problem_kind::nobody_answered ||
                 problem.kind == problem_kind::tls_failed ||
+                problem.kind == problem_kind::sql_unread ||
                 patroni::topology::is_problem_of_partners(problem)) {
                 print(cluster.scope, problem.message);
             }
@@ -253,8 +264,17 @@ public:
     }
 
 private:
+    /// Ctrl-C takes effect only after a waiting test write has been cancelled.
+    StatusReport read(patroni::Client& client) const {
+        std::optional<patroni::BlockedSignals> blocked;
+        if (source_.client.sql.tests_writes) {
+            blocked.emplace();
+        }
+        return client.status(options_.timeout);
+    }
+
     int show(patroni::Client& client, const Screen& screen) {
-        StatusReport report = client.status(options_.timeout);
+        StatusReport report = read(client);
         waiting_.clear();
         save_known_members(source_.seeds, client.known(), terminal_.environment);
         save_new_partnerships(report);
@@ -330,6 +350,11 @@ int run_status(const Options& options, Terminal& terminal) {
     if (options.quiet) {
         return run_quiet_check(options, terminal);
     }
+    if (options.all && (options.sql || options.test_write)) {
+        return report_read_failure(
+            misuse("--all reads only the DCS. Leave it out to log in to each primary"), options,
+            terminal);
+    }
     if (options.all) {
         return run_fleet(options, terminal);
     }
@@ -352,6 +377,11 @@ int run_status(const Options& options, Terminal& terminal) {
     source->client.partners.are_read = true;
     source->client.partners.named = *std::move(partner);
     Options selected = options;
+    source->client.sql = sql_options(options, *source);
+    if (source->client.sql.is_enabled() && options.has_timeout) {
+        source->client.sql.timeout = options.timeout * 2 / 3;
+        selected.timeout -= source->client.sql.timeout;
+    }
     if (source->pod) {
         selected.scope = source->seeds.scope;
     }

@@ -83,6 +83,8 @@ struct QueryOptions {
     std::optional<std::string> role;
     std::string awaited = "primary";                    ///< Of `wait`: also "member=pg2:streaming".
     std::optional<std::chrono::milliseconds> patience;  ///< Of `dsn --wait`.
+    bool sql = false;
+    bool test_write = false;
     bool uri = false;
     bool pooler = false;
     std::optional<std::string> data;     ///< File of the body; "-": standard input.

@@ -198,6 +198,9 @@ std::string cluster_block(const ClusterStatus& cluster, const StatusStyle& style
                 safe(problem.message) + duration(problem.lasted) + "  [" + safe(problem.kind) +
                 "]\n";
     }
+    if (!cluster.unchecked.empty()) {
+        text += "? " + patroni::advice::unchecked_text(cluster) + "\n";
+    }
     for (const auto& partner : cluster.partners) {
         text += "- " + patroni::advice::partner_text(partner) + "\n";
     }

@@ -441,6 +441,13 @@ Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
     return source;
 }
 
+patroni::SqlOptions sql_options(const Options& options, const ResolvedSource& source) {
+    auto sql = source.configured ? source.configured->members->sql : patroni::SqlOptions();
+    sql.logs_in |= options.sql;
+    sql.tests_writes |= options.test_write;
+    return sql;
+}
+
 bool names_source(const SourceOptions& options) {
     return options != SourceOptions();
 }

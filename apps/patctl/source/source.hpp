@@ -38,6 +38,9 @@ patroni::Result<ResolvedSource> resolve_source(const Options& options, Terminal&
 patroni::Result<ResolvedSource> resolve_store(const Options& options, Terminal& terminal,
                                               const std::string& what);
 
+/// For the commands with `--sql`: from the options and the configuration.
+patroni::SqlOptions sql_options(const Options& options, const ResolvedSource& source);
+
 bool names_source(const SourceOptions& options);
 Options without_source(Options options);
 
