@@ -291,6 +291,7 @@ void serve(const Options& options, Terminal& terminal) {
         }
     });
     for (auto& [name, source, arguments] : sources) {
+        source.client.sql = patctl::sql_options(options, source);
         fleet.add(name, std::move(source.seeds), std::move(source.client), source.described,
                   api_login_options(options));
     }

@@ -97,7 +97,7 @@ void add_stop_steps(std::vector<Step>& steps, const MemberHealth& member, const 
          ""});
 }
 
-const char* state_of_primary(const ClusterStatus& status) {
+std::string state_of_primary(const ClusterStatus& status) {
     if (patroni::topology::commit_path(status).is_blocked()) {
         return " is running, but commits are blocked.";
     }
@@ -110,7 +110,9 @@ const char* state_of_primary(const ClusterStatus& status) {
     if (status.has_problem(problem_kind::without_lock)) {
         return " is running without the leader lock.";
     }
-    return " is running.";
+    const std::string seen = " " + patroni::advice::evidence_text(status.write_evidence) + ".";
+    return status.unchecked.empty() ? seen
+                                    : seen + " " + patroni::advice::unchecked_text(status) + ".";
 }
 
 std::string leader_text(const WatchedCluster& cluster) {

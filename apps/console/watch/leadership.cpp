@@ -192,8 +192,8 @@ void Leadership::finish_change(std::optional<Outage> outage) {
 
 void Leadership::on_poll(const ClusterStatus& status, Writes writes, WallTime now) {
     auto outage = writes_.add(status, writes, now);
-    if (status.primaries_seen.size() >
-        1) {  // The event must not wait for the end of a split brain.
+    // The event must not wait for the end of a split brain.
+    if (status.primaries_seen.size() > 1) {
         return finish_change(std::nullopt);
     }
     const auto* leader = status.leader();

@@ -53,6 +53,9 @@ public:
                       patroni::WallTime at);
     void on_poll(const patroni::ClusterStatus& status, patroni::advice::Writes writes,
                  patroni::WallTime now);
+    void on_test(const std::string& member, patroni::advice::Writes writes, WriteMeter::Span test) {
+        writes_.add_test(member, writes, test);
+    }
     /// Finishes a change without a known outage if no new primary was seen within a minute.
     void expire_change(const patroni::ClusterStatus& status, patroni::WallTime now);
 

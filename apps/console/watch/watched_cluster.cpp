@@ -68,6 +68,22 @@ bool has_fresh_commit(const ClusterStatus& status) {
     });
 }
 
+Writes writes_in(const patroni::sql::Evidence& evidence) {
+    using patroni::sql::TestResult;
+    if (evidence.login == patroni::sql::LoginResult::server_down || evidence.is_read_only == true ||
+        evidence.test == TestResult::waited || evidence.test == TestResult::failed) {
+        return Writes::refused;
+    }
+    return evidence.test == TestResult::committed ? Writes::accepted : Writes::unknown;
+}
+
+/// The part that can be critical.
+auto urgent_part(const patroni::sql::Evidence& evidence) {
+    return std::tuple(evidence.member, evidence.login, evidence.test, evidence.is_read_only,
+                      evidence.statistics.commit_wait.is_blocked(),
+                      evidence.statistics.connections.is_exhausted());
+}
+
 }  // namespace
 
 bool is_split_brain(const patroni::ClusterProblem& problem) {
@@ -309,6 +325,9 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     if (has_lost_keys() && !is_store_down) {
         add_lost_keys(status_);
     }
+    if (evidence_) {
+        patroni::sql::add_evidence(*evidence_, status_);
+    }
     add_write_sample(now);
     roles_.add(status_, now);
     if (compare) {
@@ -322,13 +341,22 @@ void WatchedCluster::on_poll(patroni::Discovery polled,
     checked_at_ = now;
 }
 
+bool WatchedCluster::on_evidence(const patroni::sql::Evidence& evidence) {
+    leadership_.on_test(evidence.member, writes_in(evidence), {evidence.began, evidence.ended});
+    const auto before = std::exchange(evidence_, evidence);
+    return !before || urgent_part(*before) != urgent_part(evidence);
+}
+
 void WatchedCluster::add_write_sample(WallTime now) {
     Writes writes = patroni::advice::writes_of(status_);
     if (writes == Writes::refused && patroni::settings::is_standby_cluster(published_->config)) {
         writes = Writes::unknown;  // It is not meant to accept any.
     }
     if (writes == Writes::accepted || status_.standby_leader) {
-        is_busy_ = writes == Writes::accepted && has_fresh_commit(status_);
+        // Test writes are commits too, and make frequent polls needless.
+        is_busy_ = writes == Writes::accepted &&
+                   status_.write_evidence != patroni::WriteEvidence::test_write &&
+                   has_fresh_commit(status_);
     }
     leadership_.on_poll(status_, writes, now);
 }

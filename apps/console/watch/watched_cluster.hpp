@@ -5,6 +5,7 @@
 #include "console/watch/role_history.hpp"
 #include "console/watch/without_keys.hpp"
 #include "roster/roster.hpp"
+#include "sql/evidence.hpp"
 #include "topology/grouping.hpp"
 #include "topology/problem_ages.hpp"
 
@@ -126,6 +127,8 @@ public:
                  const std::vector<patroni::topology::Observation>& responses,
                  patroni::WallTime now, bool is_store_down = false,
                  const Compare& compare = nullptr);
+    /// Later polls include it. Returns true if the members should be polled immediately.
+    bool on_evidence(const patroni::sql::Evidence& evidence);
 
     const patroni::Cluster& published() const { return *published_; }
     /// Only valid after the first poll.
@@ -179,6 +182,7 @@ private:
     /// Members whose keys have expired. PostgreSQL may still run there if Patroni is hung.
     std::unique_ptr<patroni::roster::Roster> roster_ = std::make_unique<patroni::roster::Roster>();
     patroni::ClusterStatus status_;
+    std::optional<patroni::sql::Evidence> evidence_;  ///< The latest.
     std::optional<patroni::WallTime> checked_at_;
     std::vector<TimedProblem> problems_;
     std::vector<PlannedWork> planned_work_;

@@ -73,6 +73,7 @@ WatchedStore::WatchedStore(patroni::Runtime& runtime, std::string name, patroni:
       member_tls_(
           std::make_shared<const patroni::TlsSettings>(std::move(client_options.member_tls))),
       loop_(&runtime, {.log = patroni::log_of(client_options)}),
+      sql_(loop_, std::move(client_options.sql), std::bind_front(&WatchedStore::on_evidence, this)),
       backend_(patroni::dcs::make_backend(loop_.http(), seeds_).value()),
       poll_timer_(runtime.impl().context),
       retry_timer_(runtime.impl().context),
@@ -388,6 +389,7 @@ void WatchedStore::poll_due_clusters() {
             poll(name, *cluster->second);
         }
     }
+    sql_.update(clusters_);
     poll_timer_.start(k_poll_tick, [this] { poll_due_clusters(); });
 }
 
@@ -453,6 +455,13 @@ void WatchedStore::check_stalls(const std::shared_ptr<Poll>& poll) {
                 self->finish_poll(*poll);
             }
         });
+}
+
+void WatchedStore::on_evidence(const Name& name, const patroni::sql::Evidence& evidence) {
+    const auto cluster = clusters_.find(name);
+    if (cluster != clusters_.end() && cluster->second->on_evidence(evidence)) {
+        next_polls_[name] = steady_clock::now();
+    }
 }
 
 void WatchedStore::finish_poll(Poll& poll) {

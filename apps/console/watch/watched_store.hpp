@@ -4,6 +4,7 @@
 #include "client/store_watcher.hpp"
 #include "console/watch/absence_detector.hpp"
 #include "console/watch/quorum_watch.hpp"
+#include "console/watch/sql_watch.hpp"
 #include "console/watch/watched_cluster.hpp"
 #include "dcs/backend.hpp"
 #include "serve/metrics_page.hpp"
@@ -116,6 +117,7 @@ private:
     void on_response(Poll& poll, std::size_t index, patroni::topology::Observation response);
     void check_stalls(const std::shared_ptr<Poll>& poll);
     void finish_poll(Poll& poll);
+    void on_evidence(const Name& name, const patroni::sql::Evidence& evidence);
 
     std::string name_;
     patroni::Seeds seeds_;
@@ -124,6 +126,7 @@ private:
     Compare compare_;
     std::shared_ptr<const patroni::TlsSettings> member_tls_;
     patroni::CallLoop loop_;
+    SqlWatch sql_;
     std::shared_ptr<patroni::dcs::Backend> backend_;
     std::shared_ptr<patroni::StoreWatcher> watch_;
     /// Expires when the watch is replaced, so that late callbacks are ignored.

@@ -73,19 +73,48 @@ std::optional<Outage> WriteMeter::add(const ClusterStatus& status, Writes writes
         return std::nullopt;
     }
 
-    Memory next = accepted_sample(status, *primary, poll.from);
+    // Commits can be blocked since the last test, without a sign in the poll.
+    const bool is_tested =
+        status.write_evidence == patroni::WriteEvidence::test_write && tested_at_;
+    if (is_tested && state_.down_since && !resumed_at_) {
+        return std::nullopt;  // That test is older than the outage.
+    }
+    Memory next = accepted_sample(status, *primary, is_tested ? *tested_at_ : poll.from);
     std::optional<Outage> outage;
     if (was_down(next)) {
-        outage = ended_outage(next, poll.until);
+        outage = ended_outage(next, resumed_at_.value_or(poll.until));
     }
+    resumed_at_.reset();
     state_ = std::move(next);
     signs_ = {.had_pending_restart = primary->pending_restart == true};
     return outage;
 }
 
+void WriteMeter::add_test(const std::string& member, Writes writes, Span test) {
+    const bool was_committed = std::exchange(tested_at_, std::nullopt).has_value();
+    if (writes == Writes::refused && test.from >= state_.last_write_at) {
+        state_.is_writing = false;
+        add_refusal(test);
+    }
+    if (writes != Writes::accepted) {
+        resumed_at_.reset();
+        return;
+    }
+    tested_at_ = test.from;
+    refused_since_.reset();
+    if (was_committed && !resumed_at_ && !state_.down_since && member == state_.primary) {
+        state_.last_write_at = test.from;
+    } else if (!resumed_at_) {
+        resumed_at_ = test.until;
+    }
+}
+
 void WriteMeter::add_refusal(Span poll) {
     if (!state_.last_write_at) {
         return;  // The cluster may never have had a primary.
+    }
+    if (poll.from > resumed_at_) {
+        resumed_at_.reset();
     }
     state_.down_since = state_.down_since.value_or(poll.until);
     refused_since_ = refused_since_.value_or(poll.until);

@@ -46,6 +46,9 @@ public:
     /// Adds the sample of a poll that has ended `now`. Returns the outage that it ends, if any.
     std::optional<Outage> add(const patroni::ClusterStatus& status, patroni::advice::Writes writes,
                               patroni::WallTime now);
+    /// Adds the sample of a test write. It narrows the limits; only a poll ends an outage, because
+    /// it shows what has happened.
+    void add_test(const std::string& member, patroni::advice::Writes writes, Span test);
 
     /// The console has not observed the cluster since that time.
     void on_absence(patroni::WallTime since);
@@ -77,6 +80,8 @@ private:
     Signs signs_;
     std::optional<patroni::WallTime> refused_since_;  ///< The begin of the current run.
     std::optional<patroni::WallTime> sampled_at_;
+    std::optional<patroni::WallTime> tested_at_;   ///< The last test, if it was committed.
+    std::optional<patroni::WallTime> resumed_at_;  ///< The first committed test of an outage.
 };
 
 }  // namespace console

@@ -1,0 +1,48 @@
+#include "console/watch/sql_watch.hpp"
+
+#include "settings/setting_value.hpp"
+
+namespace console {
+namespace {
+
+constexpr std::chrono::seconds k_test_interval{1};
+constexpr std::chrono::seconds k_statistics_interval{5};
+
+}  // namespace
+
+void SqlWatch::update(const std::map<Name, std::unique_ptr<WatchedCluster>>& clusters) {
+    if (!options_.is_enabled()) {
+        return;
+    }
+    std::erase_if(watches_, [&](const auto& watch) {
+        return !clusters.contains(watch.first) && !watch.second.worker->is_busy();
+    });
+    for (const auto& [name, cluster] : clusters) {
+        if (cluster->checked_at() &&
+            !patroni::settings::is_standby_cluster(cluster->published().config)) {
+            check(name, cluster->status());
+        }
+    }
+}
+
+/// The holder of the lock may accept writes before a poll shows it, or while its Patroni is hung.
+void SqlWatch::check(const Name& name, const patroni::ClusterStatus& status) {
+    const auto* primary = status.find(status.primary.value_or(status.lock_holder.value_or("")));
+    if (primary == nullptr) {
+        return;
+    }
+    Watch& watch = watches_[name];
+    if (!watch.worker) {
+        watch.worker = std::make_shared<patroni::SqlWorker>(
+            loop_, options_,
+            options_.tests_writes ? k_statistics_interval : std::chrono::seconds(0));
+    }
+    const auto now = std::chrono::steady_clock::now();
+    if (now < watch.due || watch.worker->is_busy()) {
+        return;
+    }
+    watch.due = now + (options_.tests_writes ? k_test_interval : k_statistics_interval);
+    watch.worker->start(patroni::sql::target_of(*primary, status), std::bind_front(found_, name));
+}
+
+}  // namespace console
