@@ -44,11 +44,14 @@ type ClusterStatus struct {
 	ScheduledSwitchover *ScheduledSwitchover `json:"scheduled_switchover"`
 	SystemIdentifier    string               `json:"system_identifier"`
 
-	AcceptsWrites          bool     `json:"accepts_writes"`           // As Patroni reports it. False also if that is unknown.
+	AcceptsWrites          bool     `json:"accepts_writes"`           // As far as WriteEvidence shows it. False also if that is unknown.
 	PromotionWithinSeconds *int     `json:"promotion_within_seconds"` // If a problem announces a promotion. 0: in the next HA loop.
 	NextCommands           []string `json:"next_commands"`            // Of patctl, without the source and the cluster.
 
 	Partners []Partner `json:"partners"` // Those that are known.
+
+	WriteEvidence string   `json:"write_evidence"` // "patroni", "login" or "test_write". Only a test write proves that writes succeed.
+	Unchecked     []string `json:"unchecked"`      // The kinds of problems that the login could not look for.
 }
 
 // Partner is a cluster with the same data at another site. One of the two follows the other, or was

@@ -55,7 +55,7 @@ func keyOf(scope string, group *int) clusterKey {
 }
 
 // WatchOption is an option of Watch: Scope, APICredentials, DCSCredentials, ConsulToken, Logger,
-// KnownFile, Program or Arguments.
+// KnownFile, SQL, TestWrite, Program or Arguments.
 type WatchOption interface{ watch(*watchSettings) }
 
 type watchSettings struct {
@@ -83,6 +83,13 @@ func Program(path string) WatchOption {
 func Arguments(arguments ...string) WatchOption {
 	return watchOption(func(settings *watchSettings) { settings.arguments = append(settings.arguments, arguments...) })
 }
+
+// SQL makes Status also log in to each primary, with PGUSER and ~/.pgpass. It stands for Arguments("--sql").
+// See docs/operations/write-checks.md.
+func SQL() WatchOption { return Arguments("--sql") }
+
+// TestWrite implies SQL, and makes Status also commit an empty message to the WAL.
+func TestWrite() WatchOption { return Arguments("--test-write") }
 
 // Scope is the name of a cluster. Watch then follows this one only, and Select chooses it from several.
 type Scope string

@@ -26,6 +26,7 @@ from .kinds import (
     SynchronousModeSetting,
     SyncMode,
     Verdict,
+    WriteEvidence,
 )
 from .model import (
     Cluster,
@@ -59,5 +60,5 @@ __all__ = [
     "MemberRole", "MemberState", "MemberStatus", "Monitor", "Outcome", "OutcomeKind", "OutcomeReason", "Partner",
     "PatroniError", "PatroniTimeout", "Plan", "Problem", "ProblemKind", "ReplicationState", "ScheduledSwitchover",
     "SelectOptions", "Selection", "Severity", "SourceKind", "SourceProblem", "SourceProblemKind", "StatusReport",
-    "SyncMode", "Synchronous", "SynchronousModeSetting", "Target", "Verdict", "is_retryable",
+    "SyncMode", "Synchronous", "SynchronousModeSetting", "Target", "Verdict", "WriteEvidence", "is_retryable",
 ]

@@ -47,6 +47,9 @@ class BaseMonitor:
     `known_file` is a file from `save_known`. patctl reads it at each start, in addition to its cache. A missing file means a first run, and an
     invalid file raises ConfigurationError.
 
+    With `sql`, `status_report` also logs in to each primary, with `PGUSER` and `~/.pgpass`. `test_write` implies that, and also commits an empty
+    message to the WAL. They stand for the options `--sql` and `--test-write`; see docs/operations/write-checks.md.
+
     The source `unix:/PATH` is the socket of a shared `patctl follow --listen unix:/PATH`. The Monitor then starts no process, and refuses
     `options`, `program`, `known_file` and credentials. It connects again if the socket is missing or closed. Changes and `forget` are not
     supported there.
@@ -67,7 +70,8 @@ class BaseMonitor:
     def __init__(self, source: str | os.PathLike[str] | None, scope: str | None = None, *, options: Iterable[str] = (),
                  program: str | None = None, hung_read_limit: float | None = None, known_file: str | os.PathLike[str] | None = None,
                  api_user: str | None = None, api_password: str | None = None,
-                 dcs_user: str | None = None, dcs_password: str | None = None, consul_token: str | None = None) -> None:
+                 dcs_user: str | None = None, dcs_password: str | None = None, consul_token: str | None = None,
+                 sql: bool = False, test_write: bool = False) -> None:
         credentials = Credentials(api_user=api_user, api_password=api_password,
                                   dcs_user=dcs_user, dcs_password=dcs_password, consul_token=consul_token)
         if hung_read_limit is not None and not 0 < hung_read_limit < math.inf:
@@ -77,6 +81,8 @@ class BaseMonitor:
             hung_read_limit = None
         if isinstance(options, str):
             raise ConfigurationError('options is a string. Use a list, such as ["--user=app"]', "config")
+        if sql or test_write:
+            options = [*options, "--test-write" if test_write else "--sql"]
         source = None if source is None else os.fspath(source)
         if source and source.startswith(UNIX):
             socket_path(source)

@@ -42,6 +42,8 @@ EventKind = Literal[
     "member_left", "role", "state", "tags", "timeline", "paused", "resumed", "failsafe", "switchover_scheduled",
     "store_lost", "store_back", "ended", "draining",
 ]
+#: On what `ClusterStatus.accepts_writes` rests.
+WriteEvidence = Literal["patroni", "login", "test_write"]
 #: A problem of a cluster or a member. docs/reference/status.md explains the problems.
 ProblemKind = Literal[
     "ambiguous_cluster", "archiving_fails", "bad_value", "certificate_expires", "cluster_unread",

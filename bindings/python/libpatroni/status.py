@@ -20,6 +20,7 @@ from .kinds import (
     SourceProblemKind,
     SyncMode,
     Verdict,
+    WriteEvidence,
 )
 from .model import HostPort, ScheduledSwitchover, find_member, known_fields, time_from
 from .times import aware_time
@@ -199,7 +200,7 @@ class ClusterStatus:
     sync: Synchronous | None = None
     scheduled_switchover: ScheduledSwitchover | None = None
     system_identifier: str | None = None
-    #: Whether `primary` accepts writes, as Patroni reports it. False also if that is unknown.
+    #: Whether `primary` accepts writes, as far as `write_evidence` shows it. False also if that is unknown.
     accepts_writes: bool = False
     #: If a problem announces a promotion: the longest time until Patroni can begin it. 0 stands for its next HA loop.
     promotion_within_seconds: int | None = None
@@ -207,6 +208,10 @@ class ClusterStatus:
     next_commands: tuple[str, ...] = ()
     #: Those that are known.
     partners: tuple[Partner, ...] = ()
+    #: `patroni`, `login` or `test_write`. Only a test write proves that writes succeed.
+    write_evidence: WriteEvidence = "patroni"
+    #: The problems that the login could not look for, because its role may not read them.
+    unchecked: tuple[ProblemKind, ...] = ()
 
     def find(self, member: str | None) -> MemberStatus | None:
         """The member with this `name`, otherwise the only member with this `patroni_name` or `alias`, or None."""
@@ -221,6 +226,7 @@ class ClusterStatus:
             problems=tuple(known_fields(Problem, one) for one in fields["problems"]),
             sync=sync and known_fields(Synchronous, sync, standbys=tuple(sync["standbys"])),
             next_commands=tuple(fields.get("next_commands", ())),  # An older patctl has none.
+            unchecked=tuple(fields.get("unchecked", ())),
             partners=tuple(known_fields(Partner, one) for one in fields.get("partners", ())),
             scheduled_switchover=ScheduledSwitchover.from_fields(fields["scheduled_switchover"]))
 

@@ -41,6 +41,7 @@ VALUES = [
     ("MemberRole", in_schema("status", "$defs/member/role")),
     ("MemberRole", in_header("member_status", "Role")),
     ("Verdict", in_schema("status", "$defs/cluster/verdict")),
+    ("WriteEvidence", in_schema("status", "$defs/cluster/write_evidence")),
     ("ClusterKind", in_schema("follow", "cluster/kind")),
     ("EventKind", in_schema("follow", "event") - {"alive", "answer", "clear"}),  # The Monitor handles these itself.
     ("OutcomeKind", in_schema("operation", "outcome/kind")),
