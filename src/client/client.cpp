@@ -41,7 +41,7 @@ public:
           roster_(std::make_shared<roster::Roster>(
               roster::with_keys(std::move(options.known), seeds_.kind))),
           partners_(loop_.http(), std::move(options.partners)),
-          sql_(loop_, std::move(options.sql)) {
+          sql_(loop_, std::move(options.sql), is_store(seeds_.kind) ? "" : seeds_.scope) {
         if (seeds_.endpoints.empty() && !dcs::must_find_endpoints(seeds_)) {
             throw Failure(
                 Error{.kind = ErrorKind::config, .message = "the seeds have no endpoint"});

@@ -1,5 +1,6 @@
 #include "client/sql_check.hpp"
 
+#include "base/cluster_name.hpp"
 #include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "base/start_thread.hpp"
@@ -142,7 +143,8 @@ Operation SqlCheck::start(StatusReport report, Callback<void(Result<StatusReport
     logins->report = std::move(report);
     logins->done = std::move(done);
     for (ClusterStatus& cluster : logins->report.clusters) {
-        if (!cluster.primary || cluster.leader()->is_postgres_hung) {
+        if (!selects_cluster(scope_, cluster.scope) || !cluster.primary ||
+            cluster.leader()->is_postgres_hung) {
             continue;
         }
         auto& worker = workers_[cluster.scope + "/" + cluster.system_identifier.value_or("")];

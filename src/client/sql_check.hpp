@@ -44,7 +44,9 @@ private:
 /// Completes the reports of one Client with what a login to each primary shows.
 class SqlCheck {
 public:
-    SqlCheck(CallLoop& loop, SqlOptions options) : loop_(loop), options_(std::move(options)) {}
+    /// `scope`: the only cluster to log in to, although the source lists others. Empty: all.
+    SqlCheck(CallLoop& loop, SqlOptions options, std::string scope)
+        : loop_(loop), options_(std::move(options)), scope_(std::move(scope)) {}
 
     /// `done` is called before this function returns if there is nothing to check.
     Operation start(StatusReport report, Callback<void(Result<StatusReport>)> done);
@@ -53,6 +55,7 @@ public:
 private:
     CallLoop& loop_;
     SqlOptions options_;
+    std::string scope_;
     std::map<std::string, std::shared_ptr<SqlWorker>>
         workers_;  ///< By scope and system identifier.
 };

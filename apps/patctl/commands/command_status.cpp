@@ -378,6 +378,9 @@ int run_status(const Options& options, Terminal& terminal) {
     source->client.partners.named = *std::move(partner);
     Options selected = options;
     source->client.sql = sql_options(options, *source);
+    if (source->client.sql.is_enabled() && options.scope && !is_store(source->seeds.kind)) {
+        source->seeds.scope = *options.scope;  // A list can have the members of other clusters.
+    }
     if (source->client.sql.is_enabled() && options.has_timeout) {
         source->client.sql.timeout = options.timeout * 2 / 3;
         selected.timeout -= source->client.sql.timeout;
