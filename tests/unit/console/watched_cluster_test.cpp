@@ -263,6 +263,23 @@ TEST(WatchedCluster, SilencesOnlyTheProblemsOfPlannedWork) {
     EXPECT_FALSE(about("pg3").is_silenced()) << "the work should have ended";
 }
 
+TEST(WatchedCluster, TheSilenceOfADrainEndsAfterTheReboot) {
+    ClusterScript script = healthy_cluster();
+    script.cluster.add_planned_work(
+        {"anna", "pg3", script.now() + std::chrono::hours(1), "", PlannedWork::Awaits::shutdown},
+        script.now());
+    const auto ends_with = [&](const char* role) {
+        script.respond("pg3", role);
+        script.advance();
+        return !script.cluster.end_finished_work(script.now()).empty();
+    };
+    EXPECT_FALSE(ends_with("demoted"));
+    EXPECT_FALSE(ends_with("replica")) << "that was only the switchover";
+    EXPECT_FALSE(ends_with("stopped"));
+    EXPECT_TRUE(ends_with("replica"));
+    EXPECT_TRUE(script.cluster.planned_work(script.now() + seconds(30)).empty());
+}
+
 TEST(WatchedCluster, TheSilenceOfAMemberDoesNotCoverWrites) {
     for (const std::string member : {"pg1", ""}) {
         ClusterScript script = healthy_cluster();

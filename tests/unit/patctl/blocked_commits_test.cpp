@@ -40,6 +40,14 @@ TEST_F(BlockedCommits, AreReportedIfTheSynchronousStandbyReceivesNothing) {
     EXPECT_THAT(status(), StartsWith("OK"));
 }
 
+TEST_F(BlockedCommits, ExitLikeAMissingLeader) {
+    start(SimulatedSync::sync);
+    sim_.stall_replication("pg2");
+    sim_.write(100);
+    EXPECT_EQ(
+        patctl({"status", "etcd3://" + sim_.etcd().text(), "--check", "--timeout", "60"}).code, 2);
+}
+
 TEST_F(BlockedCommits, WaitForTheReplayOnlyWithRemoteApply) {
     start(SimulatedSync::sync);
     sim_.write(100);
