@@ -263,6 +263,12 @@ def truth(_options: Options) -> list[Step]:
     return [*steps, Step("truth/oracle", oracle, Load.WAITS, needed, (*LAB_FILES, "tests/oracle/*"))]
 
 
+def evidence(_options: Options) -> list[Step]:
+    """what status and the console report about writes, with and without a login, judged by real commits"""
+    return [Step(f"evidence/{group}", f"{offline_with('dev')} tests/evidence/run {group}", Load.LAB, (needs.PROGRAMS, needs.SERVERS),
+                 (*HOST_FILES, "tests/evidence/*")) for group in ("faults", "commits", "outages")]
+
+
 def incidents(_options: Options) -> list[Step]:
     """whether patctl names the cause of each incident, and its advice works. The incidents take turns with the versions"""
     # The lengths of the cycles have no common divisor, so that no version always comes with the same other one.
@@ -317,4 +323,4 @@ DEFAULT: list[Part] = [source, unit, story, recorded, postmortem]
 CI: list[Part] = [source, unit, bindings, products, recorded, postmortem, story, demo, lint]
 FULL: list[Part] = [descriptors, source, unit, bindings, recorded, postmortem, demo, lint,  # servers includes story and products
                     headers, release, tidy, tsan, fuzz, installs, distributions,
-                    servers, browser, day, truth, lease, failover, patronis, incidents, systemd, chaos]
+                    servers, browser, day, truth, evidence, lease, failover, patronis, incidents, systemd, chaos]
