@@ -51,8 +51,10 @@ void HaLoop::start_postgres(MemberState& member, std::function<void(MemberState&
 void HaLoop::connect(MemberState& member) {
     member.connected = false;
     step(member, cluster_.timings.connect, [this](MemberState& standby) {
-        const bool possible = cluster_.source() != nullptr && !standby.primary;
-        standby.connected = standby.primary || possible;
+        // Several attempts can be pending. A failed one does not end the connection of another.
+        if (standby.primary || cluster_.source() != nullptr) {
+            standby.connected = true;
+        }
     });
 }
 
