@@ -1,3 +1,4 @@
+#include "base/text.hpp"
 #include "check.hpp"
 #include "codec/registrator_id.hpp"
 #include "dcs/etcd2/etcd2_dialogues.hpp"
@@ -44,6 +45,15 @@ bool is_rest_port(const dcs::Entry& entry) {
     return !identity || identity->container_port != 5432;
 }
 
+/// One problem stands for all keys with that address.
+bool has_reported_local_address(const dcs::Entry& entry, const Discovery& discovery) {
+    const auto address = parse_host_port(trim(entry.value));
+    return address && std::ranges::any_of(discovery.problems, [&](const Problem& problem) {
+               return problem.kind == "local_address" &&
+                      contains(problem.message, " at " + address->host + ",");
+           });
+}
+
 /// With SERVICE_ID, a key has no host and container, and both ports have the same ID.
 bool has_port_of(const std::vector<dcs::Entry>& ports, const DiscoveredMember& member) {
     return std::ranges::any_of(ports, [&](const dcs::Entry& entry) {
@@ -62,12 +72,12 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const dcs::Snapshot postgres = parts.size() > 1 ? read(parts[1]) : dcs::Snapshot{};
     const Discovery discovery = discovery::members_of_registrator("/demo-8008", rest, postgres);
     fuzz::check(discovery.members.size() <= rest.entries.size(), "no member is invented");
-    // One such problem stands for all keys with that address.
-    if (std::ranges::count(discovery.problems, "local_address", &Problem::kind) == 0) {
-        fuzz::check(std::ssize(discovery.members) + std::ssize(discovery.problems) >=
-                        std::ranges::count_if(rest.entries, is_rest_port),
-                    "every key is a member or a problem");
-    }
+    const auto is_counted = [&](const dcs::Entry& entry) {
+        return is_rest_port(entry) && !has_reported_local_address(entry, discovery);
+    };
+    fuzz::check(std::ssize(discovery.members) + std::ssize(discovery.problems) >=
+                    std::ranges::count_if(rest.entries, is_counted),
+                "every key is a member or a problem");
     std::vector<dcs::Entry> postgres_ports = postgres.entries;
     std::ranges::remove_copy_if(rest.entries, std::back_inserter(postgres_ports), is_rest_port);
     std::set<HostPort> addresses;
