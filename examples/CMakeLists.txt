@@ -3,7 +3,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(patroni_examples LANGUAGES CXX)
 
-find_package(patroni 0.2 REQUIRED OPTIONAL_COMPONENTS asio)
+find_package(patroni 0.3 REQUIRED OPTIONAL_COMPONENTS asio)
 
 foreach(example 01_status 02_callback 03_discover_registrator 06_switchover 11_maintenance)
     add_executable(${example} ${example}.cpp)
