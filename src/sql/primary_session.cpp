@@ -76,6 +76,8 @@ struct PrimarySession::Identity {
     bool can_monitor = false;
     std::optional<bool> is_read_only = {};
     bool skips_standbys = false;  ///< Unlike those of other roles, its commits do not wait.
+    std::string login_settings =
+        {};  ///< A hash of all that ALTER DATABASE and ALTER ROLE have set.
     bool is_new_login = false;
 };
 
@@ -109,7 +111,8 @@ std::optional<PrimarySession::Identity> PrimarySession::log_in(const Target& tar
         connection_->set_limit(time_until(deadline) / 3);
         identity = read_identity();
     }
-    const bool is_new_login = !identity;
+    // Those settings apply only to a new session.
+    const bool is_new_login = !identity || identity->login_settings != login_settings_;
     if (is_new_login) {
         if (!connect(target, deadline, evidence)) {
             return std::nullopt;
@@ -134,6 +137,7 @@ std::optional<PrimarySession::Identity> PrimarySession::log_in(const Target& tar
         return std::nullopt;
     }
     address_ = target.address;
+    login_settings_ = identity->login_settings;
     connection_->set_limit(time_until(deadline));
     evidence.login = LoginResult::accepted;
     evidence.is_read_only = identity->is_read_only;
@@ -177,7 +181,8 @@ Result<PrimarySession::Identity> PrimarySession::read_identity() {
         "CASE WHEN 'default_transaction_read_only' NOT IN (TABLE own) THEN "
         "current_setting('transaction_read_only')::bool END, "
         "'synchronous_commit' IN (TABLE own) AND "
-        "current_setting('synchronous_commit') IN ('off', 'local') FROM pg_control_system()");
+        "current_setting('synchronous_commit') IN ('off', 'local'), "
+        "(SELECT sum(hashtext(s::text)) FROM pg_db_role_setting s) FROM pg_control_system()");
     if (answer.failure && answer.failure->sqlstate == "42704") {  // The role does not exist.
         return Error{.kind = ErrorKind::unsupported,
                      .message = "that needs PostgreSQL 10 or later"};
@@ -185,7 +190,7 @@ Result<PrimarySession::Identity> PrimarySession::read_identity() {
     if (answer.failure) {
         return Error{.kind = ErrorKind::reset, .message = first_line(answer.failure->text)};
     }
-    if (answer.result.rows.size() != 1 || answer.result.columns.size() != 5) {
+    if (answer.result.rows.size() != 1 || answer.result.columns.size() != 6) {
         return Error{.kind = ErrorKind::protocol, .message = "a query has returned other columns"};
     }
     const auto& row = answer.result.rows.front();
@@ -193,7 +198,8 @@ Result<PrimarySession::Identity> PrimarySession::read_identity() {
                           std::to_string(static_cast<std::uint64_t>(postgres::integer_of(row[0]))),
                       .is_standby = postgres::is_true(row[1]),
                       .can_monitor = postgres::is_true(row[2]),
-                      .skips_standbys = postgres::is_true(row[4])};
+                      .skips_standbys = postgres::is_true(row[4]),
+                      .login_settings = postgres::text_of(row[5])};
     if (row[3]) {
         identity.is_read_only = postgres::is_true(row[3]);
     }

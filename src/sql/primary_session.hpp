@@ -44,6 +44,7 @@ private:
 
     std::optional<postgres::Connection> connection_;
     std::optional<HostPort> address_;  ///< Of the last accepted login.
+    std::string login_settings_;       ///< At that login.
     StallWatch stalls_;
     Statistics statistics_;
     Time statistics_due_{};

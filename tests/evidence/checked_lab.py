@@ -33,6 +33,14 @@ class CheckedLab(Lab):
     def wait_ok(self):
         wait_until("status is OK", lambda: self.status()["code"] == 0, 180, 1)
 
+    def from_console(self, path=""):
+        return self.run("admin", f"curl -sf http://127.0.0.1:8010/api/v1/clusters/etcd3/{self.setup.scope}{path}").stdout
+
+    def start_console(self, repair):
+        self.start("admin", "console", f"{login('monitor')} patctl serve --test-write")
+        repair(self.stop, "admin", "console")
+        wait_until("a test write", lambda: '"test_write"' in self.from_console(), 60, 0.5)
+
     def set_synchronous(self):
         """Returns the primary and its synchronous standby."""
         self.configure({"synchronous_mode": True})

@@ -4,7 +4,6 @@ import itertools
 import json
 import time
 
-from checked_lab import login
 from hosts.observer import PostgresObserver
 from lab.waiting import wait_until
 
@@ -12,12 +11,8 @@ RUNS = 3
 ALLOWANCE = 1  # seconds; see README.md
 
 
-def from_console(lab, path):
-    return lab.run("admin", f"curl -sf http://127.0.0.1:8010/api/v1/clusters/etcd3/{lab.setup.scope}{path}").stdout
-
-
 def outages(lab):
-    return json.loads(from_console(lab, "/outages"))["outages"]
+    return json.loads(lab.from_console("/outages"))["outages"]
 
 
 def compare(lab, prepare):
@@ -27,19 +22,18 @@ def compare(lab, prepare):
             cause = prepare(repair)
             writer = PostgresObserver(lab)
             repair(writer.end)
-            lab.start("admin", "console", f"{login('monitor')} patctl serve --test-write")
-            repair(lab.stop, "admin", "console")
-            wait_until("a test write", lambda: '"test_write"' in from_console(lab, ""), 60, 0.5)
+            lab.start_console(repair)
             begin = time.time()
             time.sleep(2)
+            assert not outages(lab), outages(lab)
             cause()
             wait_until("an outage", lambda: outages(lab), 120, 1)
             time.sleep(2)
             times = [at for at, _ in writer.commits(begin, time.time())]
-            real = max(later - earlier for earlier, later in itertools.pairwise(times))
+            real = max(later - earlier for earlier, later in itertools.pairwise([*times, time.time()]))
             limits = [(outage["at_least_seconds"], outage["at_most_seconds"]) for outage in outages(lab)]
             print(f"        writer {real:.1f} s, console {limits}", flush=True)
-            assert len(limits) == 1 and limits[0][0] - ALLOWANCE <= real <= limits[0][1] + ALLOWANCE
+            assert len(limits) == 1 and limits[0][0] - ALLOWANCE <= real <= limits[0][1] + ALLOWANCE, outages(lab)
 
 
 def switchover(lab):

@@ -53,6 +53,14 @@ def read_only_by_alter_system(lab):
         assert not lab.expect("read_only", 2, user="app")["accepts_writes"]
 
 
+def read_only_database_with_a_kept_connection(lab):
+    with lab.fault() as repair:
+        lab.start_console(repair)
+        repair(lab.sql, lab.primary(), "ALTER DATABASE postgres RESET ALL", "app")
+        lab.sql(lab.primary(), "ALTER DATABASE postgres SET default_transaction_read_only = on", "app")
+        wait_until("the problem", lambda: '"read_only"' in lab.from_console(), 60, 0.5)
+
+
 def read_only_role(lab):
     with lab.fault() as repair:
         repair(lab.sql, lab.primary(), "ALTER ROLE monitor RESET ALL")
@@ -172,6 +180,7 @@ def after_a_switchover(lab):
     wait_until("OK from a URL", lambda: lab.status(from_url("db1"))["code"] == 0, 30, 1)
 
 
-CASES = [idle, under_pgbench, firewall, read_only_in_the_dynamic_configuration, read_only_by_alter_system, read_only_role, suspended_postmaster,
+CASES = [idle, under_pgbench, firewall, read_only_in_the_dynamic_configuration, read_only_by_alter_system,
+         read_only_database_with_a_kept_connection, read_only_role, suspended_postmaster,
          exhausted_connections, failing_archiver, neglected_slot, blocked_replay, cut_links, lost_confirmations, interrupted_tests,
          unfenced_first_primary, after_a_switchover]
