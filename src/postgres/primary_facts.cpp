@@ -3,6 +3,8 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
 
+#include <thread>
+
 namespace patroni::postgres {
 
 bool Slot::is_neglected() const {
@@ -68,25 +70,36 @@ std::optional<Archiver> read_archiver(RowReader& reader) {
             .empty()) {
         return archiver;
     }
-    for (const auto& row :
-         reader.rows("SELECT count(*), trunc(extract(epoch FROM now() - min(modification))) FROM "
-                     "pg_ls_archive_statusdir() WHERE name LIKE '%.ready'",
-                     2)) {
+    for (const auto& row : reader.rows(
+             "SELECT count(*), trunc(extract(epoch FROM now() - greatest(min(modification), "
+             "(SELECT last_archived_time FROM pg_stat_archiver)))) FROM "
+             "pg_ls_archive_statusdir() WHERE name LIKE '%.ready'",
+             2)) {
         archiver.waiting_files = integer_of(row[0]);
         archiver.longest_wait = std::chrono::seconds(integer_of(row[1]));
     }
     return archiver;
 }
 
+/// The server knows only when a statement began. A long one, or a procedure with many commits, may
+/// wait just briefly. So the same transaction must still be waiting a moment later.
 CommitWait read_commit_wait(RowReader& reader) {
-    CommitWait wait;
-    for (const auto& row :
-         reader.rows("SELECT count(*), trunc(extract(epoch FROM max(now() - query_start))) "
-                     "FROM pg_stat_activity WHERE wait_event = 'SyncRep'",
-                     2)) {
-        wait = {integer_of(row[0]), std::chrono::seconds(integer_of(row[1]))};
+    constexpr std::chrono::milliseconds k_pause{300};
+    const std::string query =
+        "SELECT count(*) OVER (), trunc(extract(epoch FROM now() - query_start)), backend_xid "
+        "FROM pg_stat_activity WHERE wait_event = 'SyncRep' ORDER BY query_start LIMIT 1";
+    const Rows first = reader.rows(query, 3);
+    if (first.empty()) {
+        return {};
     }
-    return wait;
+    const CommitWait wait{integer_of(first[0][0]), std::chrono::seconds(integer_of(first[0][1]))};
+    if (!wait.is_blocked()) {
+        return wait;
+    }
+    std::this_thread::sleep_for(k_pause);
+    const Rows second = reader.rows(query, 3);
+    const bool still_waits = !second.empty() && second[0][2] == first[0][2];
+    return still_waits ? wait : CommitWait();
 }
 
 /// `reserved_connections` exists since PostgreSQL 16.

@@ -33,7 +33,7 @@ struct Archiver {
     std::string failed_file = {};
     std::string failed_at = {};  ///< Empty if it never failed.
     std::int64_t waiting_files = 0;
-    std::chrono::seconds longest_wait{0};  ///< Of a file. A hung command does not count as failed.
+    std::chrono::seconds longest_wait{0};  ///< Without progress. A hung command does not fail.
     bool is_failing = false;               ///< The last attempt failed.
     std::string command = {};  ///< `archive_command`. Untrusted, and may contain a password.
 

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cstdlib>
 #include <functional>
-#include <thread>
 
 namespace patroni::sql {
 namespace {
@@ -55,17 +54,6 @@ postgres::Parameters login_to(const Target& target, const SqlOptions& options) {
 /// Too few resources, a limit such as wraparound, or an I/O error.
 bool fails_every_write(std::string_view sqlstate) {
     return sqlstate.starts_with("53") || sqlstate.starts_with("54") || sqlstate.starts_with("58");
-}
-
-/// The server knows only when a statement began. The commit of a long one may wait just briefly.
-postgres::CommitWait read_lasting_commit_wait(postgres::RowReader& reader) {
-    constexpr milliseconds k_pause{500};
-    const postgres::CommitWait wait = postgres::read_commit_wait(reader);
-    if (!wait.is_blocked()) {
-        return wait;
-    }
-    std::this_thread::sleep_for(k_pause);
-    return postgres::read_commit_wait(reader);
 }
 
 }  // namespace
@@ -251,7 +239,7 @@ Statistics PrimarySession::read_statistics(const Identity& identity, const Targe
         found.slots = *slots.seen();
     }
     if (identity.can_monitor) {
-        found.commit_wait = read_lasting_commit_wait(reader);
+        found.commit_wait = postgres::read_commit_wait(reader);
         found.connections = postgres::read_connections(reader);
         if (!identity.is_new_login) {
             ++found.connections.used;  // No other client can get this one.

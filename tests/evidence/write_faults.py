@@ -30,6 +30,18 @@ def under_pgbench(lab):
             assert lab.status("--test-write --timeout 30")["code"] == 0
 
 
+def batch_with_a_synchronous_standby(lab):
+    batch = "DO $$ BEGIN FOR i IN 1..1000000 LOOP PERFORM pg_logical_emit_message(true, i::text, i::text); COMMIT; END LOOP; END $$"
+    with lab.fault() as repair:
+        repair(lab.configure, {"synchronous_mode": None})
+        primary, _ = lab.set_synchronous()
+        lab.start(primary, "batch", f"psql -h /run/postgresql -c '{batch}'")
+        repair(lab.sql, primary, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE query ^@ 'DO'")
+        wait_until("a long statement", lambda: lab.sql(primary, "SELECT 1 FROM pg_stat_activity WHERE query ^@ 'DO' AND now() - query_start > '3 s'"), 30, 0.5)
+        for _ in range(10):
+            assert "writes_wait" not in lab.status("--test-write --timeout 30")["kinds"]
+
+
 def firewall(lab):
     with lab.fault() as repair:
         repair(lab.heal)
@@ -180,7 +192,7 @@ def after_a_switchover(lab):
     wait_until("OK from a URL", lambda: lab.status(from_url("db1"))["code"] == 0, 30, 1)
 
 
-CASES = [idle, under_pgbench, firewall, read_only_in_the_dynamic_configuration, read_only_by_alter_system,
+CASES = [idle, under_pgbench, batch_with_a_synchronous_standby, firewall, read_only_in_the_dynamic_configuration, read_only_by_alter_system,
          read_only_database_with_a_kept_connection, read_only_role, suspended_postmaster,
          exhausted_connections, failing_archiver, neglected_slot, blocked_replay, cut_links, lost_confirmations, interrupted_tests,
          unfenced_first_primary, after_a_switchover]
