@@ -404,10 +404,10 @@ private:
                               std::back_inserter(status_.problems));
         }
         add(find_schedule_problems);
+        add(find_write_problems);
         if (status_.leader() != nullptr) {
             find_commit_path();
             add(find_sync_problems);
-            add(find_write_problems);
             add(find_candidate_problems);
             add(find_config_problems);
             add(find_slot_problems);

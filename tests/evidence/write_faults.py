@@ -84,10 +84,12 @@ def suspended_postmaster(lab):
     primary = lab.primary()
     pid = lab.must(primary, f"head -1 {lab.setup.data_dir}/postmaster.pid")
     with lab.fault() as repair:
+        lab.start_console(repair)
         repair(lab.must, primary, f"kill -CONT {pid}")
         lab.must(primary, f"kill -STOP {pid}")
         lab.expect("connections_hang", 2, "")
         lab.expect("connections_hang", 2)
+        wait_until("the same in repeated polls", lambda: '"connections_hang"' in lab.from_console(), 60, 0.5)
 
 
 def exhausted_connections(lab):

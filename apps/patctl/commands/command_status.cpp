@@ -38,12 +38,11 @@ constexpr std::chrono::seconds k_repeat{2};
 bool has_no_single_primary(const patroni::ClusterStatus& cluster) {
     return cluster.verdict == patroni::Verdict::degraded &&
            (cluster.has_problem(problem_kind::unfenced_leader) ||
-            patroni::advice::fails_writers(cluster) ||
             std::ranges::any_of(cluster.problems, patroni::topology::is_problem_of_partners));
 }
 
 int code_of(const patroni::ClusterStatus& cluster) {
-    if (has_no_single_primary(cluster)) {
+    if (has_no_single_primary(cluster) || patroni::advice::fails_writers(cluster)) {
         return check_no_leader;
     }
     if (cluster.has_problem(problem_kind::sql_unread)) {

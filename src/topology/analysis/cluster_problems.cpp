@@ -57,12 +57,16 @@ bool waits_for_data(const MemberHealth& member) {
 }  // namespace
 
 Problems find_write_problems(const ClusterStatus& cluster, const PublishedView& published) {
-    if (!cluster.primary) {
-        return {};
+    Problems problems;
+    if (cluster.primary) {
+        problems = read_only_problems(*cluster.primary, published.config());
     }
-    Problems problems = read_only_problems(*cluster.primary, published.config());
-    if (cluster.leader()->is_postgres_hung) {
-        problems.push_back({problem_kind::connections_hang, *cluster.primary,
+    // If the hang was seen before the request, Patroni was not asked for the role.
+    const MemberHealth* primary =
+        cluster.find(cluster.primary.value_or(cluster.lock_holder.value_or("")));
+    if (primary != nullptr && primary->is_postgres_hung &&
+        !settings::is_standby_cluster(published.config())) {
+        problems.push_back({problem_kind::connections_hang, primary->name,
                             "accepts connections on its PostgreSQL port, but does not respond to "
                             "them. Check its disk, and whether the postmaster is suspended"});
     }
