@@ -41,7 +41,8 @@ void SqlWatch::check(const Name& name, const patroni::ClusterStatus& status) {
     if (now < watch.due || watch.worker->is_busy()) {
         return;
     }
-    watch.due = now + (options_.tests_writes ? k_test_interval : k_statistics_interval);
+    const bool is_urgent = options_.tests_writes || !status.accepts_writes();
+    watch.due = now + (is_urgent ? k_test_interval : k_statistics_interval);
     watch.worker->start(patroni::sql::target_of(*primary, status), std::bind_front(found_, name));
 }
 

@@ -349,6 +349,10 @@ bool WatchedCluster::on_evidence(const patroni::sql::Evidence& evidence) {
 
 void WatchedCluster::add_write_sample(WallTime now) {
     Writes writes = patroni::advice::writes_of(status_);
+    if (writes == Writes::accepted && evidence_ && evidence_->member == status_.primary &&
+        writes_in(*evidence_) == Writes::refused) {
+        writes = Writes::unknown;  // Only the next login can end that outage.
+    }
     if (writes == Writes::refused && patroni::settings::is_standby_cluster(published_->config)) {
         writes = Writes::unknown;  // It is not meant to accept any.
     }
