@@ -55,6 +55,18 @@ void add_blocked_commits(ClusterStatus& cluster, const std::string& sign) {
     add_problem(cluster, problem_kind::writes_wait, sign);
 }
 
+/// The standby is still a problem, because a failover needs it.
+void end_doubt_about_commits(ClusterStatus& cluster) {
+    const bool had_doubt = topology::commit_path(cluster).state() == CommitPath::State::unknown;
+    observe_commits(cluster, CommitPath::State::open);
+    for (ClusterProblem& problem : cluster.problems) {
+        if (had_doubt && problem.kind == problem_kind::not_synchronous) {
+            problem.message =
+                "commits are confirmed, but a synchronous standby is not known to have them";
+        }
+    }
+}
+
 void add_commits(const Evidence& evidence, ClusterStatus& cluster) {
     const postgres::CommitWait& wait = evidence.statistics.commit_wait;
     if (evidence.test != TestResult::unknown) {
@@ -73,7 +85,7 @@ void add_commits(const Evidence& evidence, ClusterStatus& cluster) {
                                          duration_text(k_max_commit_time) +
                                          ". Check its synchronous standbys and its disk");
     } else if (evidence.test == TestResult::committed) {
-        observe_commits(cluster, CommitPath::State::open);
+        end_doubt_about_commits(cluster);
         refute(cluster, problem_kind::writes_wait);
         refute(cluster, problem_kind::standby_unseen);
     }
