@@ -170,7 +170,7 @@ bool has_writable_primary(const ClusterStatus& cluster) {
         return false;
     }
     const bool is_standby_unreachable =
-        !primary->replication.empty() &&
+        commits.first(topology::CommitPath::Condition::unknown) != nullptr &&
         std::ranges::any_of(cluster.members, [](const auto& one) { return one.error.has_value(); });
     return commits.is_open() || is_standby_unreachable;
 }

@@ -45,11 +45,6 @@ std::string replicates_from(const Value& tags) {
     return is_set(tag) ? scalar_text(*tag) : std::string();
 }
 
-std::string cascades_from(const Value& tags, std::string_view member, std::string_view primary) {
-    const std::string upstream = replicates_from(tags);
-    return upstream == member || upstream == primary ? std::string() : upstream;
-}
-
 bool may_be_delayed(const Value& tags) {
     return !allows_promotion(tags) && is_truthy(tags.find("noloadbalance"));
 }

@@ -22,8 +22,6 @@ bool is_archive_replica(const Value& tags);
 /// The member in the tag `replicatefrom`; empty without one. Patroni ignores it if it names no
 /// other replica.
 std::string replicates_from(const Value& tags);
-/// The same while `primary` leads; also empty if the tag names that primary or the member itself.
-std::string cascades_from(const Value& tags, std::string_view member, std::string_view primary);
 /// True if the member is neither promoted nor read, as a delayed replica should be. Patroni does
 /// not report `recovery_min_apply_delay`.
 bool may_be_delayed(const Value& tags);

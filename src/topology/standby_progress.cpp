@@ -9,15 +9,11 @@
 
 namespace patroni::topology {
 
-bool should_receive_wal(const MemberHealth& member) {
-    return member.healthy && !settings::is_archive_replica(member.tags);
-}
-
 bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster) {
     const MemberHealth* leader = cluster.leader();
     const auto target = leader != nullptr ? position_of(last_position(*leader)) : std::nullopt;
-    return target && should_receive_wal(member) &&
-           !has_caught_up(position_of(last_position(member)), *target);
+    const bool should_stream = member.healthy && !settings::is_archive_replica(member.tags);
+    return target && should_stream && !has_caught_up(position_of(last_position(member)), *target);
 }
 
 std::optional<bool> is_stalled(std::optional<Lsn> before, std::optional<Lsn> after,

@@ -13,10 +13,8 @@ namespace patroni::topology {
 /// A working standby that lacks WAL makes progress within this time.
 inline constexpr std::chrono::milliseconds k_stall_time{1000};
 
-/// True for a healthy member that should get its WAL by streaming.
-bool should_receive_wal(const MemberHealth& member);
-
-/// True if it should, and is not known to have all WAL of the leader. It needs a second sample.
+/// True for a healthy member that should stream, and is not known to have all WAL of the leader. It
+/// needs a second sample.
 bool lacks_wal(const MemberHealth& member, const ClusterStatus& cluster);
 
 /// A restart sets the positions back, which is no progress.
