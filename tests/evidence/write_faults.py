@@ -63,6 +63,7 @@ def read_only_by_alter_system(lab):
     with lab.fault() as repair:
         lab.alter_system(lab.primary(), "default_transaction_read_only", "on", repair)
         assert not lab.expect("read_only", 2, user="app")["accepts_writes"]
+        assert "is read-only" in lab.run("admin", f"{login('app')} patctl status --sql -f tsv 2>&1").stdout
 
 
 def read_only_database_with_a_kept_connection(lab):

@@ -168,11 +168,11 @@ void print_problems(const StatusReport& report, Terminal& terminal) {
     }
     for (const auto& cluster : report.clusters) {
         for (const auto& problem : cluster.problems) {
-            if (problem.kind == problem_kind::nobody_answered ||
-                problem.kind == problem_kind::tls_failed ||
-                problem.kind == problem_kind::sql_unread ||
-                patroni::topology::is_problem_of_partners(problem)) {
+            const patroni::MemberHealth* member = cluster.find(problem.member);
+            if (member == nullptr) {
                 print(cluster.scope, problem.message);
+            } else if (!member->has_reason(problem.kind)) {
+                print(cluster.scope, member->name + " " + problem.message);
             }
         }
     }
