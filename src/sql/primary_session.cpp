@@ -134,8 +134,13 @@ std::optional<PrimarySession::Identity> PrimarySession::log_in(const Target& tar
 }
 
 bool PrimarySession::connect(const Target& target, Time deadline, Evidence& evidence) {
+    constexpr std::chrono::seconds k_password_pause{60};  // Many failures can lock an account.
     connection_.reset();
     stalls_ = {};
+    if (steady_clock::now() < next_login_at_) {
+        evidence.error = password_error_;
+        return false;
+    }
     auto opened =
         postgres::Connection::open_warily(login_to(target, options_), time_until(deadline));
     if (!opened) {
@@ -157,6 +162,10 @@ bool PrimarySession::connect(const Target& target, Time deadline, Evidence& evid
     }
     evidence.error = first_line(text) + ". Check that psql can log in to " +
                      target.address->text() + " from this host, with PGUSER and ~/.pgpass";
+    if (contains(text, "authentication failed")) {
+        next_login_at_ = steady_clock::now() + k_password_pause;
+        password_error_ = evidence.error;
+    }
     return false;
 }
 
@@ -204,7 +213,7 @@ void PrimarySession::test_write(const Identity& identity, Time deadline, Evidenc
     const Time began = steady_clock::now();
     const Time cancel_at = std::min<Time>(began + k_max_commit_time, deadline - k_cancel_time);
     if (cancel_at <= began) {
-        evidence.error = "no time was left. Increase the timeout";
+        evidence.error = "no time was left. Allow at least 8 s";
         return;
     }
     const postgres::QueryAnswer answer =
@@ -216,7 +225,7 @@ void PrimarySession::test_write(const Identity& identity, Time deadline, Evidenc
     if (is_cancelled && steady_clock::now() - began >= k_max_commit_time) {
         evidence.test = TestResult::waited;
     } else if (is_cancelled && steady_clock::now() >= cancel_at) {
-        evidence.error = "it was not confirmed in the time that was left. Increase the timeout";
+        evidence.error = "it was not confirmed in the time that was left. Allow at least 8 s";
     } else if (is_cancelled) {
         evidence.error =
             "it was cancelled, or has ended with a warning. Read the log of PostgreSQL";
@@ -247,7 +256,7 @@ Statistics PrimarySession::read_statistics(const Identity& identity, const Targe
         if (auto stalls = stalls_.check(reader, target.standbys, deadline)) {
             found.stalls = *std::move(stalls);
         } else {
-            found.gaps.push_back({"no time was left to watch the standbys. Increase the timeout"});
+            found.gaps.push_back({"no time was left to watch the standbys. Allow at least 8 s"});
         }
     } else {
         found.unchecked = {problem_kind::writes_wait, problem_kind::not_streaming,

@@ -45,6 +45,8 @@ private:
     std::optional<postgres::Connection> connection_;
     std::optional<HostPort> address_;  ///< Of the last accepted login.
     std::string login_settings_;       ///< At that login.
+    Time next_login_at_{};
+    std::string password_error_;  ///< Why there is no login until then.
     StallWatch stalls_;
     Statistics statistics_;
     Time statistics_due_{};
