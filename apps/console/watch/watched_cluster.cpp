@@ -193,6 +193,7 @@ std::vector<PlannedWork> WatchedCluster::end_finished_work(WallTime now) {
         } else if (work.awaits == PlannedWork::Awaits::recovery && !is_down && member->healthy) {
             work.awaits = PlannedWork::Awaits::nothing;
             work.until = std::min<WallTime>(work.until, now + k_settling_time);
+            work.reason = "shortened, because it is healthy again";
             finished.push_back(work);
         }
     }
