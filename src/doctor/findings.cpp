@@ -321,10 +321,11 @@ std::string reason_against_reinit(std::string_view member, const ClusterStatus& 
 }  // namespace
 
 std::vector<Finding> findings_of(const ClusterFacts& cluster) {
-    constexpr std::array k_groups = {&pod_findings,         &startup_findings,   &patroni_findings,
-                                     &replication_findings, &replay_findings,    &client_findings,
-                                     &login_findings,       &tls_findings,       &capacity_findings,
-                                     &setting_findings,     &bootstrap_findings, &risk_findings};
+    constexpr std::array k_groups = {&pod_findings,         &startup_findings, &patroni_findings,
+                                     &replication_findings, &replay_findings,  &client_findings,
+                                     &login_findings,       &tls_findings,     &disk_findings,
+                                     &capacity_findings,    &setting_findings, &bootstrap_findings,
+                                     &risk_findings};
     std::vector<Finding> findings;
     for (const auto group : k_groups) {
         std::ranges::move(group(cluster), std::back_inserter(findings));

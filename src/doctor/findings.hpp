@@ -75,7 +75,9 @@ std::vector<Finding> replay_findings(const ClusterFacts& cluster);
 /// Why a PostgreSQL is not running, and what a starting one waits for.
 std::vector<Finding> pod_findings(const ClusterFacts& cluster);
 std::vector<Finding> startup_findings(const ClusterFacts& cluster);
-/// What will stop the cluster soon: WAL that piles up, old transactions, full disks.
+/// Volumes that fill up, and what keeps WAL on them.
+std::vector<Finding> disk_findings(const ClusterFacts& cluster);
+/// What stops the primary now or soon: locks, old transactions, too many connections.
 std::vector<Finding> capacity_findings(const ClusterFacts& cluster);
 /// Why clients cannot work with a server that Patroni calls healthy.
 std::vector<Finding> client_findings(const ClusterFacts& cluster);

@@ -19,7 +19,7 @@ constexpr std::uint64_t k_mb = std::uint64_t{1} << 20U;
 TEST_F(Findings, AHealthyClusterHasNone) {
     replica().replay = Replay{};
     for (const auto group : {&replication_findings, &replay_findings, &startup_findings,
-                             &capacity_findings, &patroni_findings}) {
+                             &capacity_findings, &disk_findings, &patroni_findings}) {
         EXPECT_THAT(group(cluster), IsEmpty());
     }
 }
@@ -113,18 +113,18 @@ TEST_F(Findings, AnInactiveSlotIsAProblemWhenItRetainsMuch) {
         std::vector<Slot>{{.name = "backup", .retained_bytes = 16 * k_mb},
                           {.name = "pg2", .retained_bytes = 900 * k_mb},
                           {.name = "feed", .is_active = true, .retained_bytes = 900 * k_mb}};
-    auto findings = capacity_findings(cluster);
+    auto findings = disk_findings(cluster);
     ASSERT_THAT(findings, SizeIs(1));
     EXPECT_FALSE(findings[0].severity);
     primary().slots = std::vector<Slot>{{.name = "backup", .retained_bytes = 300 * k_mb}};
-    EXPECT_EQ(capacity_findings(cluster).at(0).severity, patroni::Severity::warning);
+    EXPECT_EQ(disk_findings(cluster).at(0).severity, patroni::Severity::warning);
 }
 
 TEST_F(Findings, TheSlotOfAContainerHasItsNameInPatroni) {
     status.members[1].name = "container-pg2";
     status.members[1].patroni_name = "pg2";
     primary().slots = std::vector<Slot>{{.name = "pg2", .retained_bytes = 900 * k_mb}};
-    EXPECT_THAT(capacity_findings(cluster), IsEmpty());
+    EXPECT_THAT(disk_findings(cluster), IsEmpty());
 }
 
 TEST_F(Findings, ASlotMayBelongToAContainerThatIsDown) {
@@ -132,13 +132,13 @@ TEST_F(Findings, ASlotMayBelongToAContainerThatIsDown) {
     status.members[1].patroni_name.clear();
     status.members[1].error = patroni::Error{.kind = patroni::ErrorKind::connect_refused};
     primary().slots = std::vector<Slot>{{.name = "pg2", .retained_bytes = 900 * k_mb}};
-    EXPECT_THAT(capacity_findings(cluster).at(0).remedy,
+    EXPECT_THAT(disk_findings(cluster).at(0).remedy,
                 ::testing::StartsWith("The slot may belong to container-pg2"));
 }
 
 TEST_F(Findings, TheArgumentsOfArchiveCommandStaySecret) {
     primary().archiver = Archiver{.is_failing = true, .command = "s3cp --key=tiger %p"};
-    const auto findings = capacity_findings(cluster);
+    const auto findings = disk_findings(cluster);
     ASSERT_THAT(findings, SizeIs(1));
     EXPECT_THAT(findings[0].cause, HasSubstr("(s3cp)"));
     EXPECT_THAT(findings[0].cause + findings[0].evidence, Not(HasSubstr("tiger")));
@@ -150,7 +150,7 @@ TEST_F(Findings, TheDiskIsFullAtACertainTime) {
          .data = DataDirectory{.disk_bytes = 100'000 * k_mb, .free_bytes = 36'000 * k_mb}}};
     primary().wal_rate = 10.0 * k_mb;
     primary().slots = std::vector<Slot>{{.name = "backup", .retained_bytes = 300 * k_mb}};
-    EXPECT_THAT(capacity_findings(cluster).at(0).effect, HasSubstr("full in about 60 min"));
+    EXPECT_THAT(disk_findings(cluster).at(0).effect, HasSubstr("full in about 60 min"));
 }
 
 TEST_F(Findings, TheDataOfAnotherClusterIsFoundWithoutItsServer) {
@@ -317,11 +317,11 @@ TEST_F(Findings, NoReinitIsAdvisedForACauseOutsideTheMember) {
 
 TEST_F(Findings, OnlyTheLogShowsThatTheArchiveCommandDoesNotExist) {
     primary().archiver = Archiver{.waiting_files = 2};
-    EXPECT_THAT(capacity_findings(cluster), IsEmpty());
+    EXPECT_THAT(disk_findings(cluster), IsEmpty());
     primary().log =
         log_with("2026-12-23 05:17:16 UTC [1] FATAL:  archive command failed with exit code 127\n");
     primary().log_read_at = "2026-12-23 05:17:20";
-    EXPECT_EQ(capacity_findings(cluster).at(0).kind, "archiving_fails");
+    EXPECT_EQ(disk_findings(cluster).at(0).kind, "archiving_fails");
 }
 
 TEST_F(Findings, ADivergedMemberMayHaveTheOnlyCopy) {

@@ -1,0 +1,149 @@
+// Volumes that fill up, and what keeps WAL on them.
+#include "base/byte_size.hpp"
+#include "base/text.hpp"
+#include "doctor/doctor.hpp"
+#include "doctor/findings.hpp"
+#include "doctor/log_errors.hpp"
+#include "topology/member_identity.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+namespace patroni::doctor {
+namespace {
+
+/// Returns when the disk of pg_wal is full; empty if that is unknown or far away.
+std::string disk_text(const ClusterFacts& cluster, const ServerFacts& leader) {
+    const DataDirectory* data = cluster.host(leader.member).data.seen();
+    if (data == nullptr || data->disk_bytes == 0) {
+        return "The WAL can fill the disk, and then PostgreSQL stops";
+    }
+    const std::string free = "The disk of pg_wal has " + byte_size_text(data->free_bytes) + " free";
+    const double rate = leader.wal_rate.value_or(0);
+    constexpr double k_max_seconds = 30.0 * 24 * 3600;
+    const double seconds = rate > 0 ? static_cast<double>(data->free_bytes) / rate : k_max_seconds;
+    return seconds >= k_max_seconds
+               ? free
+               : free + ". At the present rate it is full in about " +
+                     duration_text(std::chrono::seconds(std::llround(seconds)));
+}
+
+std::string slot_effect(const ClusterFacts& cluster, const ServerFacts& leader) {
+    const std::string limit = leader.setting("max_slot_wal_keep_size");
+    return !limit.empty() && limit != "-1"
+               ? "At max_slot_wal_keep_size PostgreSQL removes the WAL, and the consumer needs a "
+                 "new copy"
+               : disk_text(cluster, leader);
+}
+
+std::string slot_remedy(const ClusterFacts& cluster, const Slot& slot) {
+    // A list or registrator cannot tell Patroni's name of a member whose key has expired.
+    const auto unnamed = std::ranges::find_if(cluster.status.members, [](const MemberHealth& one) {
+        return one.error && one.patroni_name.empty();
+    });
+    if (!slot.is_logical && unnamed != cluster.status.members.end()) {
+        return "The slot may belong to " + escape_untrusted(unnamed->name) +
+               ", which does not respond. Start that member first";
+    }
+    return "Start the consumer of the slot. If it is no longer needed, remove the slot from slots "
+           "with patctl edit-config. If it is in ignore_slots, run SELECT "
+           "pg_drop_replication_slot('" +
+           escape_untrusted(slot.name) + "')";
+}
+
+Finding inactive_slot(const ClusterFacts& cluster, const ServerFacts& leader, const Slot& slot) {
+    return {
+        .kind = "slot_keeps_wal",
+        .cause = escape_untrusted(slot.description()),
+        .severity = slot.is_neglected() ? std::optional(Severity::warning) : std::nullopt,
+        .member = leader.member,
+        .effect = slot.is_lost() ? "Its consumer cannot continue" : slot_effect(cluster, leader),
+        .remedy = slot_remedy(cluster, slot)};
+}
+
+void add_slots(const ClusterFacts& cluster, const ServerFacts& leader,
+               std::vector<Finding>& findings) {
+    if (leader.slots.seen() == nullptr) {
+        return;
+    }
+    for (const Slot& slot : *leader.slots.seen()) {
+        const bool is_used = slot.retained_bytes > 0 || slot.is_lost();
+        if (is_used && !slot.is_active && !topology::is_slot_of_member(cluster.status, slot.name)) {
+            findings.push_back(inactive_slot(cluster, leader, slot));
+        }
+    }
+}
+
+/// Returns the setting with the name of the program. Arguments and variables can contain passwords.
+std::string archiver_text(const std::string& command) {
+    const std::string program = command.substr(0, command.find(' '));
+    return command.empty() ? "archive_library"
+           : program.find('=') != std::string::npos
+               ? "archive_command"
+               : "archive_command (" + escape_untrusted(program) + ")";
+}
+
+void add_archiver(const ClusterFacts& cluster, const ServerFacts& leader,
+                  std::vector<Finding>& findings) {
+    const Archiver archiver = leader.archiver.value_or(Archiver());
+    const bool is_logged =
+        std::ranges::any_of(cluster.log_of(leader.member), [&](const LogError& error) {
+            return error.known->area == LogArea::archive &&
+                   is_recent(error, leader, postgres::k_max_archive_wait);
+        });
+    const bool is_stuck = archiver.is_stuck() || (archiver.waiting_files > 1 && is_logged);
+    if (!archiver.is_failing && !is_stuck) {
+        return;
+    }
+    const std::string name = archiver_text(archiver.command);
+    const LogSummary* log = cluster.postgres_log(leader.member);
+    const std::string output = log != nullptr ? log->command_output : "";
+    findings.push_back(
+        {.kind = "archiving_fails",
+         .cause =
+             "cannot archive WAL: " + name + (archiver.is_failing ? " fails" : " hangs or fails"),
+         .member = leader.member,
+         .evidence = (archiver.is_failing ? escape_untrusted(archiver.failed_file) + " failed at " +
+                                                escape_untrusted(archiver.failed_at) + ", "
+                                          : "") +
+                     std::to_string(archiver.waiting_files) + " files wait" +
+                     (output.empty() ? "" : std::string(k_between_lines) + output),
+         .effect = "Backups are incomplete. " + disk_text(cluster, leader),
+         .remedy =
+             "Correct archive_command or its target" +
+             (output.empty() ? ". The PostgreSQL log on the host of " +
+                                   escape_untrusted(leader.member) + " has the error of the command"
+                             : "")});
+}
+
+void add_disk(const HostFacts& host, std::vector<Finding>& findings) {
+    constexpr std::uint64_t k_min_free = std::uint64_t{1} << 30U;
+    const DataDirectory* data = host.data.seen();
+    if (data == nullptr || data->disk_bytes == 0 || data->free_bytes > data->disk_bytes / 20 ||
+        data->free_bytes > k_min_free) {
+        return;
+    }
+    findings.push_back(
+        {.kind = "disk_full",
+         .cause = "has only " + byte_size_text(data->free_bytes) + " free on the disk of pg_wal",
+         .severity = Severity::critical,
+         .member = host.member,
+         .effect = "PostgreSQL stops when the disk is full",
+         .remedy = "Free space on that host, but never delete files in pg_wal"});
+}
+
+}  // namespace
+
+std::vector<Finding> disk_findings(const ClusterFacts& cluster) {
+    std::vector<Finding> findings;
+    for (const HostFacts& host : cluster.hosts) {
+        add_disk(host, findings);
+    }
+    if (const ServerFacts* leader = cluster.leader()) {
+        add_archiver(cluster, *leader, findings);
+        add_slots(cluster, *leader, findings);
+    }
+    return findings;
+}
+
+}  // namespace patroni::doctor
