@@ -4,7 +4,7 @@
 #include "doctor/doctor.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
-#include "topology/member_identity.hpp"
+#include "doctor/slot_owner.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -13,13 +13,13 @@ namespace patroni::doctor {
 namespace {
 
 /// Returns when the disk of pg_wal is full; empty if that is unknown or far away.
-std::string disk_text(const ClusterFacts& cluster, const ServerFacts& leader) {
-    const DataDirectory* data = cluster.host(leader.member).data.seen();
+std::string disk_text(const ClusterFacts& cluster, const ServerFacts& server) {
+    const DataDirectory* data = cluster.host(server.member).data.seen();
     if (data == nullptr || data->disk_bytes == 0) {
         return "The WAL can fill the disk, and then PostgreSQL stops";
     }
     const std::string free = "The disk of pg_wal has " + byte_size_text(data->free_bytes) + " free";
-    const double rate = leader.wal_rate.value_or(0);
+    const double rate = server.wal_rate.value_or(0);
     constexpr double k_max_seconds = 30.0 * 24 * 3600;
     const double seconds = rate > 0 ? static_cast<double>(data->free_bytes) / rate : k_max_seconds;
     return seconds >= k_max_seconds
@@ -28,15 +28,19 @@ std::string disk_text(const ClusterFacts& cluster, const ServerFacts& leader) {
                      duration_text(std::chrono::seconds(std::llround(seconds)));
 }
 
-std::string slot_effect(const ClusterFacts& cluster, const ServerFacts& leader) {
-    const std::string limit = leader.setting("max_slot_wal_keep_size");
+std::string slot_effect(const ClusterFacts& cluster, const ServerFacts& server) {
+    const std::string limit = server.setting("max_slot_wal_keep_size");
     return !limit.empty() && limit != "-1"
                ? "At max_slot_wal_keep_size PostgreSQL removes the WAL, and the consumer needs a "
                  "new copy"
-               : disk_text(cluster, leader);
+               : disk_text(cluster, server);
 }
 
-std::string slot_remedy(const ClusterFacts& cluster, const Slot& slot) {
+std::string slot_remedy(const ClusterFacts& cluster, const ServerFacts& server, const Slot& slot) {
+    const SlotOwner owner = owner_of(slot, cluster);
+    if (owner == SlotOwner::member) {
+        return "Repair the replication of the member with that slot, or remove that member";
+    }
     // A list or registrator cannot tell Patroni's name of a member whose key has expired.
     const auto unnamed = std::ranges::find_if(cluster.status.members, [](const MemberHealth& one) {
         return one.error && one.patroni_name.empty();
@@ -45,31 +49,67 @@ std::string slot_remedy(const ClusterFacts& cluster, const Slot& slot) {
         return "The slot may belong to " + escape_untrusted(unnamed->name) +
                ", which does not respond. Start that member first";
     }
-    return "Start the consumer of the slot. If it is no longer needed, remove the slot from slots "
-           "with patctl edit-config. If it is in ignore_slots, run SELECT "
-           "pg_drop_replication_slot('" +
-           escape_untrusted(slot.name) + "')";
+    const std::string name = escape_untrusted(slot.name);
+    if (slot.is_active) {
+        return "Unless this shrinks, repair the consumer of " + name +
+               ". One whose tables do not change needs a heartbeat";
+    }
+    const std::string start = "Start the consumer of the slot. If it is no longer needed, ";
+    const std::string remove = "remove the slot from slots with patctl edit-config";
+    const std::string drop =
+        "run SELECT pg_drop_replication_slot('" + name + "') on " + escape_untrusted(server.member);
+    if (owner == SlotOwner::permanent) {
+        return start + remove;
+    }
+    if (owner == SlotOwner::unknown) {
+        return start + remove + ". If it is not listed there, " + drop;
+    }
+    return start + drop;
 }
 
-Finding inactive_slot(const ClusterFacts& cluster, const ServerFacts& leader, const Slot& slot) {
-    return {
+/// A working consumer is also behind. A server with more writes has a higher `max_wal_size`.
+bool is_far_behind(const Slot& slot, const ServerFacts& server) {
+    constexpr std::uint64_t k_min_bytes = std::uint64_t{256} << 20U;
+    return slot.retained_bytes >= std::max(k_min_bytes, server.wal.max_bytes / 4);
+}
+
+std::optional<Finding> slot_finding(const ClusterFacts& cluster, const ServerFacts& server,
+                                    const Slot& slot) {
+    const SlotOwner owner = owner_of(slot, cluster);
+    const bool is_on_leader = cluster.status.is_led_by(server.member);
+    const bool is_only_here = owner == SlotOwner::user || owner == SlotOwner::nobody;
+    if (!is_on_leader && !is_only_here) {
+        return std::nullopt;  // It follows the slot on the leader.
+    }
+    Finding finding{
         .kind = "slot_keeps_wal",
         .cause = escape_untrusted(slot.description()),
-        .severity = slot.is_neglected() ? std::optional(Severity::warning) : std::nullopt,
-        .member = leader.member,
-        .effect = slot.is_lost() ? "Its consumer cannot continue" : slot_effect(cluster, leader),
-        .remedy = slot_remedy(cluster, slot)};
+        .member = server.member,
+        .effect = slot.is_lost() ? "Its consumer cannot continue" : slot_effect(cluster, server),
+        .remedy = slot_remedy(cluster, server, slot)};
+    if (slot.is_active || owner == SlotOwner::member) {
+        return is_far_behind(slot, server) ? std::optional(as_risk(finding)) : std::nullopt;
+    }
+    if (slot.is_neglected()) {
+        return finding;
+    }
+    // Patroni itself drops the slot of a removed member.
+    const bool may_grow = slot.is_logical || owner != SlotOwner::nobody;
+    if (may_grow && slot.retained_bytes > 0) {
+        finding.severity.reset();
+        return finding;
+    }
+    return std::nullopt;
 }
 
-void add_slots(const ClusterFacts& cluster, const ServerFacts& leader,
+void add_slots(const ClusterFacts& cluster, const ServerFacts& server,
                std::vector<Finding>& findings) {
-    if (leader.slots.seen() == nullptr) {
+    if (server.slots.seen() == nullptr) {
         return;
     }
-    for (const Slot& slot : *leader.slots.seen()) {
-        const bool is_used = slot.retained_bytes > 0 || slot.is_lost();
-        if (is_used && !slot.is_active && !topology::is_slot_of_member(cluster.status, slot.name)) {
-            findings.push_back(inactive_slot(cluster, leader, slot));
+    for (const Slot& slot : *server.slots.seen()) {
+        if (auto finding = slot_finding(cluster, server, slot)) {
+            findings.push_back(*std::move(finding));
         }
     }
 }
@@ -83,36 +123,36 @@ std::string archiver_text(const std::string& command) {
                : "archive_command (" + escape_untrusted(program) + ")";
 }
 
-void add_archiver(const ClusterFacts& cluster, const ServerFacts& leader,
+void add_archiver(const ClusterFacts& cluster, const ServerFacts& server,
                   std::vector<Finding>& findings) {
-    const Archiver archiver = leader.archiver.value_or(Archiver());
+    const Archiver archiver = server.archiver.value_or(Archiver());
     const bool is_logged =
-        std::ranges::any_of(cluster.log_of(leader.member), [&](const LogError& error) {
+        std::ranges::any_of(cluster.log_of(server.member), [&](const LogError& error) {
             return error.known->area == LogArea::archive &&
-                   is_recent(error, leader, postgres::k_max_archive_wait);
+                   is_recent(error, server, postgres::k_max_archive_wait);
         });
     const bool is_stuck = archiver.is_stuck() || (archiver.waiting_files > 1 && is_logged);
     if (!archiver.is_failing && !is_stuck) {
         return;
     }
     const std::string name = archiver_text(archiver.command);
-    const LogSummary* log = cluster.postgres_log(leader.member);
+    const LogSummary* log = cluster.postgres_log(server.member);
     const std::string output = log != nullptr ? log->command_output : "";
     findings.push_back(
         {.kind = "archiving_fails",
          .cause =
              "cannot archive WAL: " + name + (archiver.is_failing ? " fails" : " hangs or fails"),
-         .member = leader.member,
+         .member = server.member,
          .evidence = (archiver.is_failing ? escape_untrusted(archiver.failed_file) + " failed at " +
                                                 escape_untrusted(archiver.failed_at) + ", "
                                           : "") +
                      std::to_string(archiver.waiting_files) + " files wait" +
                      (output.empty() ? "" : std::string(k_between_lines) + output),
-         .effect = "Backups are incomplete. " + disk_text(cluster, leader),
+         .effect = "Backups are incomplete. " + disk_text(cluster, server),
          .remedy =
              "Correct archive_command or its target" +
              (output.empty() ? ". The PostgreSQL log on the host of " +
-                                   escape_untrusted(leader.member) + " has the error of the command"
+                                   escape_untrusted(server.member) + " has the error of the command"
                              : "")});
 }
 
@@ -139,9 +179,9 @@ std::vector<Finding> disk_findings(const ClusterFacts& cluster) {
     for (const HostFacts& host : cluster.hosts) {
         add_disk(host, findings);
     }
-    if (const ServerFacts* leader = cluster.leader()) {
-        add_archiver(cluster, *leader, findings);
-        add_slots(cluster, *leader, findings);
+    for (const ServerFacts& server : cluster.servers) {
+        add_archiver(cluster, server, findings);
+        add_slots(cluster, server, findings);
     }
     return findings;
 }

@@ -67,6 +67,14 @@ struct HbaRule {
     std::string method;
 };
 
+/// The settings that decide how much WAL a server keeps. 0 if they are unknown.
+struct WalSettings {
+    std::uint64_t segment_bytes = 0;
+    std::uint64_t max_bytes = 0;  ///< `max_wal_size`.
+    std::uint64_t kept_bytes =
+        0;  ///< `wal_keep_size`, or `wal_keep_segments` before PostgreSQL 13.
+};
+
 /// What the PostgreSQL of one member reports. A part that is no `Read` only shows what is
 /// there: it is empty if this user may not read it, or if its query is among the `gaps`.
 struct ServerFacts {
@@ -85,6 +93,7 @@ struct ServerFacts {
 
     /// How much WAL is written per second, since the last checkpoint.
     std::optional<double> wal_rate = {};
+    WalSettings wal = {};
     Read<std::vector<Slot>> slots = {};
     std::optional<Archiver> archiver = {};
     std::vector<Transaction> old_transactions = {};  ///< Older than an hour, the oldest first.

@@ -49,6 +49,7 @@ public:
         }
         facts_.connections = postgres::read_connections(reader_);
         read_restrictions();
+        read_kept_wal();
         facts_.is_standby ? read_replay() : read_primary();
         read_log();
         read_files();
@@ -196,6 +197,24 @@ private:
         }
     }
 
+    void read_kept_wal() {
+        for (const auto& row :
+             rows("SELECT segment, pg_size_bytes(current_setting('max_wal_size')), "
+                  "coalesce(pg_size_bytes(current_setting('wal_keep_size', true)), "
+                  "current_setting('wal_keep_segments', true)::int * segment) "
+                  "FROM pg_size_bytes(current_setting('wal_segment_size')) segment",
+                  3)) {
+            facts_.wal = {size_of(row[0]), size_of(row[1]), size_of(row[2])};
+        }
+        if (facts_.is_standby && facts_.setting("archive_mode") != "always") {
+            return;
+        }
+        facts_.archiver = postgres::read_archiver(reader_);
+        if (facts_.archiver && facts_.setting("archive_library").empty()) {
+            facts_.archiver->command = facts_.setting("archive_command");
+        }
+    }
+
     void read_primary() {
         read_lock_waits();
         for (const auto& row : rows("SELECT pg_wal_lsn_diff(pg_current_wal_lsn(), redo_lsn) / "
@@ -203,10 +222,6 @@ private:
                                     "FROM pg_control_checkpoint()",
                                     1)) {
             facts_.wal_rate = std::strtod(text_of(row[0]).c_str(), nullptr);
-        }
-        facts_.archiver = postgres::read_archiver(reader_);
-        if (facts_.archiver && facts_.setting("archive_library").empty()) {
-            facts_.archiver->command = facts_.setting("archive_command");
         }
         facts_.commit_wait = postgres::read_commit_wait(reader_);
         for (const auto& row : rows("SELECT sum((to_jsonb(d) ->> 'checksum_failures')::bigint) "

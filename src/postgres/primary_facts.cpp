@@ -20,7 +20,8 @@ std::string Slot::description() const {
         return "has removed WAL that the " + slot + " needs";
     }
     return "keeps " + byte_size_text(retained_bytes) + " of WAL for the " + slot +
-           ", which is inactive";
+           (is_active ? ", whose consumer is connected but has not confirmed it"
+                      : ", which is inactive");
 }
 
 bool Archiver::is_stuck() const {
@@ -37,16 +38,22 @@ bool lacks_free_connection(std::string_view error) {
            contains(error, "remaining connection slots are reserved");
 }
 
-/// `wal_status` exists since PostgreSQL 13.
+/// `wal_status` exists since PostgreSQL 13, and `failover` since 17.
 Read<std::vector<Slot>> read_slots(RowReader& reader) {
     return reader.read_all<std::vector<Slot>>(
-        "SELECT slot_name, slot_type = 'logical', active, CASE WHEN NOT "
-        "pg_is_in_recovery() "
-        "THEN trunc(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) END, "
-        "row_to_json(s) ->> 'wal_status' FROM pg_replication_slots s WHERE NOT temporary",
-        5, [](const auto& row) {
-            return Slot{text_of(row[0]), is_true(row[1]), is_true(row[2]), size_of(row[3]),
-                        text_of(row[4])};
+        "SELECT slot_name, slot_type = 'logical', active, trunc(CASE WHEN pg_is_in_recovery() "
+        "THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - restart_lsn), "
+        "row_to_json(s) ->> 'wal_status', database, plugin, (row_to_json(s) ->> 'failover')::bool "
+        "FROM pg_replication_slots s WHERE NOT temporary",
+        8, [](const auto& row) {
+            return Slot{.name = text_of(row[0]),
+                        .is_logical = is_true(row[1]),
+                        .is_active = is_true(row[2]),
+                        .retained_bytes = size_of(row[3]),
+                        .wal_status = text_of(row[4]),
+                        .database = text_of(row[5]),
+                        .plugin = text_of(row[6]),
+                        .has_failover = is_true(row[7])};
         });
 }
 

@@ -21,6 +21,9 @@ struct Slot {
     bool is_active = false;
     std::uint64_t retained_bytes = 0;  ///< WAL that the server keeps for it.
     std::string wal_status = {};       ///< "reserved", "lost"; empty before PostgreSQL 13.
+    std::string database = {};         ///< Of a logical slot.
+    std::string plugin = {};
+    bool has_failover = false;  ///< PostgreSQL itself copies it to the standbys.
 
     bool is_lost() const { return wal_status == "lost"; }
     /// True if it has no consumer, and keeps much WAL or has lost it.

@@ -1,0 +1,59 @@
+#include "doctor/slot_owner.hpp"
+
+#include "codec/fields.hpp"
+#include "topology/member_identity.hpp"
+
+#include <algorithm>
+
+namespace patroni::doctor {
+namespace {
+
+/// The first two are former names of the section.
+bool is_permanent(const Slot& slot, const Value& dynamic) {
+    for (const char* name : {"permanent_replication_slots", "permanent_slots", "slots"}) {
+        const Value* section = dynamic.find(name);
+        if (section != nullptr && section->find(slot.name) != nullptr) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool matches(const Value& pattern, const Slot& slot) {
+    const auto allows = [&](const char* field, std::string_view value) {
+        const std::string wanted = codec::text_field(pattern, field);
+        return wanted.empty() || wanted == value;
+    };
+    return allows("name", slot.name) && allows("type", slot.is_logical ? "logical" : "physical") &&
+           allows("database", slot.database) && allows("plugin", slot.plugin);
+}
+
+/// Patroni also ignores the slots with which Citus moves shards.
+bool is_ignored(const Slot& slot, const Value& dynamic) {
+    return slot.name.starts_with("citus_shard_") ||
+           std::ranges::any_of(codec::list_field(dynamic, "ignore_slots"),
+                               [&](const Value& pattern) { return matches(pattern, slot); });
+}
+
+}  // namespace
+
+SlotOwner owner_of(const Slot& slot, const ClusterFacts& cluster) {
+    if (topology::is_slot_of_member(cluster.status, slot.name)) {
+        return SlotOwner::member;
+    }
+    if (is_permanent(slot, cluster.dynamic)) {
+        return SlotOwner::permanent;
+    }
+    if (slot.has_failover) {
+        return SlotOwner::postgres;
+    }
+    if (is_ignored(slot, cluster.dynamic)) {
+        return SlotOwner::user;
+    }
+    if (cluster.dynamic.is_null() || cluster.status.has_problem(problem_kind::unlisted_member)) {
+        return SlotOwner::unknown;
+    }
+    return SlotOwner::nobody;
+}
+
+}  // namespace patroni::doctor
