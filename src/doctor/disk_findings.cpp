@@ -12,16 +12,29 @@
 namespace patroni::doctor {
 namespace {
 
-/// Returns when the disk of pg_wal is full; empty if that is unknown or far away.
+/// nullptr if it is unknown.
+const Volume* volume_of_wal(const HostFacts& host) {
+    const std::vector<Volume>* volumes = host.volumes.seen();
+    if (volumes == nullptr) {
+        return nullptr;
+    }
+    const auto found =
+        std::ranges::find_if(*volumes, [](const Volume& one) { return one.wal_bytes.has_value(); });
+    return found != volumes->end() ? &*found : nullptr;
+}
+
+/// Tells when the disk of pg_wal is full, as far as that is known.
 std::string disk_text(const ClusterFacts& cluster, const ServerFacts& server) {
-    const DataDirectory* data = cluster.host(server.member).data.seen();
-    if (data == nullptr || data->disk_bytes == 0) {
+    const Volume* volume = volume_of_wal(cluster.host(server.member));
+    if (volume == nullptr) {
         return "The WAL can fill the disk, and then PostgreSQL stops";
     }
-    const std::string free = "The disk of pg_wal has " + byte_size_text(data->free_bytes) + " free";
+    const std::string free =
+        "The disk of pg_wal has " + byte_size_text(volume->free_bytes) + " free";
     const double rate = server.wal_rate.value_or(0);
     constexpr double k_max_seconds = 30.0 * 24 * 3600;
-    const double seconds = rate > 0 ? static_cast<double>(data->free_bytes) / rate : k_max_seconds;
+    const double seconds =
+        rate > 0 ? static_cast<double>(volume->free_bytes) / rate : k_max_seconds;
     return seconds >= k_max_seconds
                ? free
                : free + ". At the present rate it is full in about " +
@@ -156,20 +169,86 @@ void add_archiver(const ClusterFacts& cluster, const ServerFacts& server,
                              : "")});
 }
 
-void add_disk(const HostFacts& host, std::vector<Finding>& findings) {
-    constexpr std::uint64_t k_min_free = std::uint64_t{1} << 30U;
-    const DataDirectory* data = host.data.seen();
-    if (data == nullptr || data->disk_bytes == 0 || data->free_bytes > data->disk_bytes / 20 ||
-        data->free_bytes > k_min_free) {
+/// One reason for which a server keeps WAL.
+struct KeptWal {
+    std::uint64_t bytes = 0;
+    std::string keeper;
+    std::string remedy;
+};
+
+/// The others keep a part of the same files, so only this one can free space.
+KeptWal most_kept_wal(const ClusterFacts& cluster, const ServerFacts& server) {
+    const std::string keep_setting =
+        server.version >= 130000 ? "wal_keep_size" : "wal_keep_segments";
+    std::vector<KeptWal> reasons = {{server.wal.kept_bytes, keep_setting,
+                                     "Lower " + keep_setting + " with patctl edit-config"}};
+    if (server.archiver) {
+        const auto files = static_cast<std::uint64_t>(server.archiver->waiting_files);
+        reasons.push_back({files * server.wal.segment_bytes, "the archiver",
+                           "Correct archive_command or its target"});
+    }
+    if (server.replay) {
+        reasons.push_back(
+            {server.replay->waiting_bytes, "the pending replay", "Let the replay continue"});
+    }
+    if (server.slots.seen() != nullptr) {
+        for (const Slot& slot : *server.slots.seen()) {
+            reasons.push_back({slot.retained_bytes, "the slot " + escape_untrusted(slot.name),
+                               slot_remedy(cluster, server, slot)});
+        }
+    }
+    return std::ranges::max(reasons, {}, &KeptWal::bytes);
+}
+
+void explain_large_wal(const ClusterFacts& cluster, std::uint64_t wal_bytes, Finding& finding) {
+    finding.evidence += ", and pg_wal has " + byte_size_text(wal_bytes);
+    const ServerFacts* server = cluster.server(finding.member);
+    if (server == nullptr || server->wal.segment_bytes == 0) {
+        finding.remedy +=
+            ". With a login to the running PostgreSQL, doctor shows what keeps the WAL";
         return;
     }
-    findings.push_back(
-        {.kind = "disk_full",
-         .cause = "has only " + byte_size_text(data->free_bytes) + " free on the disk of pg_wal",
-         .severity = Severity::critical,
-         .member = host.member,
-         .effect = "PostgreSQL stops when the disk is full",
-         .remedy = "Free space on that host, but never delete files in pg_wal"});
+    const KeptWal kept = most_kept_wal(cluster, *server);
+    if (kept.bytes >= wal_bytes / 2) {
+        finding.evidence += ", of which " + kept.keeper + " keeps " +
+                            byte_size_text(std::min(kept.bytes, wal_bytes));
+        finding.remedy = kept.remedy;
+    } else {
+        finding.evidence += "; max_wal_size is " + byte_size_text(server->wal.max_bytes);
+        finding.remedy =
+            "Lower max_wal_size and min_wal_size with patctl edit-config, or enlarge that volume";
+    }
+    finding.remedy += ". The next CHECKPOINT then frees the space";
+}
+
+/// The limits are 10 % and 5 %, but 200 GB and 50 GB on a large volume.
+void add_volume(const ClusterFacts& cluster, const HostFacts& host, const Volume& volume,
+                std::vector<Finding>& findings) {
+    constexpr std::uint64_t k_gigabyte = std::uint64_t{1} << 30U;
+    const bool is_filling = volume.free_bytes < std::min(volume.bytes / 10, 200 * k_gigabyte);
+    const bool is_full = volume.free_bytes < std::min(volume.bytes / 20, 50 * k_gigabyte);
+    if (!is_filling) {
+        return;
+    }
+    Finding finding{.kind = "disk_full",
+                    .cause = "has only " + byte_size_text(volume.free_bytes) +
+                             " free on the disk of " + joined(volume.contents, " and "),
+                    .severity = Severity::critical,
+                    .member = host.member,
+                    .evidence = "the volume " + shown_word(volume.mount_point) + " has a size of " +
+                                byte_size_text(volume.bytes),
+                    .effect = volume.wal_bytes ? "PostgreSQL stops when the disk is full"
+                                               : "Writes fail when the disk is full",
+                    .remedy = "On the host of " + escape_untrusted(host.member) +
+                              ", enlarge that volume, or remove files that are not PostgreSQL's"};
+    if (volume.wal_bytes) {
+        const bool is_wal_large = *volume.wal_bytes >= volume.bytes / 5;
+        if (is_wal_large) {
+            explain_large_wal(cluster, *volume.wal_bytes, finding);
+        }
+        finding.remedy += ". Never delete files in pg_wal";
+    }
+    findings.push_back(is_full ? finding : as_risk(finding));
 }
 
 }  // namespace
@@ -177,7 +256,12 @@ void add_disk(const HostFacts& host, std::vector<Finding>& findings) {
 std::vector<Finding> disk_findings(const ClusterFacts& cluster) {
     std::vector<Finding> findings;
     for (const HostFacts& host : cluster.hosts) {
-        add_disk(host, findings);
+        if (host.volumes.seen() == nullptr) {
+            continue;
+        }
+        for (const Volume& volume : *host.volumes.seen()) {
+            add_volume(cluster, host, volume, findings);
+        }
     }
     for (const ServerFacts& server : cluster.servers) {
         add_archiver(cluster, server, findings);

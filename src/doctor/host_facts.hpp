@@ -56,8 +56,15 @@ struct DataDirectory {
     Value dynamic = {};  ///< Patroni's copy of the dynamic configuration.
     /// The `waldir` of `basebackup`, if it has files although there is no data.
     std::string used_wal_directory = {};
-    std::uint64_t disk_bytes = 0;  ///< Of the disk of pg_wal; 0 without one.
+};
+
+/// A file system with files of PostgreSQL.
+struct Volume {
+    std::string mount_point = {};
+    std::vector<std::string> contents = {};  ///< "the data directory", "pg_wal", "a tablespace".
+    std::uint64_t bytes = 0;                 ///< Without the part that is reserved for root.
     std::uint64_t free_bytes = 0;
+    std::optional<std::uint64_t> wal_bytes = {};  ///< Only for the volume of pg_wal.
 };
 
 /// The programs of PostgreSQL.
@@ -140,6 +147,7 @@ struct HostFacts {
     Read<Accounts> accounts = {};
     Read<Systemd> systemd = {};
     Read<DataDirectory> data = {};
+    Read<std::vector<Volume>> volumes = {};
     Read<std::optional<Postmaster>> postmaster = {};
     Read<Suspended> suspended = {};
     Read<Programs> programs = {};

@@ -5,8 +5,6 @@
 #include "codec/json.hpp"
 #include "doctor/systemd_reader.hpp"
 
-#include <sstream>
-
 namespace patroni::doctor {
 namespace {
 
@@ -32,8 +30,7 @@ put_file() { if present "$data/$2"; then name=$1 file=$data/$2; shift 2; put "$n
 put_file version PG_VERSION head -c 20
 put_file identifier global/pg_control od -An -N8 -tu8
 put_file altered postgresql.auto.conf sed 's/[ =].*//'
-put_file dynamic patroni.dynamic.json head -c 1000000
-put_file disk pg_wal df -Pk)sh"};
+put_file dynamic patroni.dynamic.json head -c 1000000)sh"};
 
 /// postmaster.pid survives a crash, and another process can get its pid. A postmaster works in its
 /// data directory. Not every user may see that, but everyone sees a port that listens (state 0A).
@@ -128,20 +125,6 @@ std::string wal_directory(const MemberConfig& config) {
     return {};
 }
 
-/// The second line of `df -Pk` has the name, the size, the used and the free part.
-void read_disk(const std::string& table, DataDirectory& data) {
-    constexpr std::uint64_t k_unit = 1024;
-    std::istringstream line(table.substr(table.find('\n') + 1));
-    std::string name;
-    std::uint64_t size = 0;
-    std::uint64_t used = 0;
-    std::uint64_t free = 0;
-    if (line >> name >> size >> used >> free) {
-        data.disk_bytes = size * k_unit;
-        data.free_bytes = free * k_unit;
-    }
-}
-
 Read<Accounts> read_accounts(HostShell& shell, const MemberConfig& config) {
     const auto* programs = config.configuration.place("postgresql.bin_dir");
     const auto read = shell.facts(k_read_accounts, {"/proc/" + config.pid, config.data_directory(),
@@ -177,7 +160,6 @@ Read<DataDirectory> read_data(HostShell& shell, const MemberConfig& config) {
     if (auto dynamic = codec::parse_json(facts["dynamic"])) {
         data.dynamic = *std::move(dynamic);
     }
-    read_disk(facts["disk"], data);
     if (facts.contains("wal") && data.version.empty()) {
         data.used_wal_directory = wal;
     }
@@ -289,6 +271,7 @@ bool read_host(HostShell& shell, HostFacts& host) {
     }
     host.systemd = read_systemd(shell, *config);
     host.data = read_data(shell, *config);
+    host.volumes = read_volumes(shell, host);
     host.postmaster = read_postmaster(shell, *config);
     host.suspended = read_suspended(shell, *config, host);
     host.programs = read_programs(shell, *config, host.data);

@@ -24,6 +24,9 @@ void summarize_output(const Read<LogText>& output, HostFacts& host);
 Read<std::string> postgres_log_prefix(HostShell& shell, const Value& dynamic,
                                       const HostFacts& host);
 
+/// Measures the volumes of the data directory, of pg_wal and of the tablespaces.
+Read<std::vector<Volume>> read_volumes(HostShell& shell, const HostFacts& host);
+
 /// Reads the certificates that the configuration names. Of a key, no byte leaves the host.
 Read<std::vector<TlsFile>> read_tls_files(HostShell& shell, const HostFacts& host);
 

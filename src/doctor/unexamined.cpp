@@ -60,6 +60,7 @@ std::vector<Gap> gaps_in(const HostFacts& host, const ServerFacts* server) {
         {"its users", host.accounts.gap()},
         {"its unit of systemd", host.systemd.gap()},
         {"its data directory", host.data.gap()},
+        {"its disks", host.volumes.gap()},
         {"its postmaster", host.postmaster.gap()},
         {"its processes", host.suspended.gap()},
         {"the programs of PostgreSQL", host.programs.gap()},

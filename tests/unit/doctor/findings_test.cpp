@@ -145,9 +145,9 @@ TEST_F(Findings, TheArgumentsOfArchiveCommandStaySecret) {
 }
 
 TEST_F(Findings, TheDiskIsFullAtACertainTime) {
-    cluster.hosts = {
-        {.member = "pg1",
-         .data = DataDirectory{.disk_bytes = 100'000 * k_mb, .free_bytes = 36'000 * k_mb}}};
+    cluster.hosts = {{.member = "pg1",
+                      .volumes = std::vector<Volume>{
+                          {.bytes = 100'000 * k_mb, .free_bytes = 36'000 * k_mb, .wal_bytes = 0}}}};
     primary().wal_rate = 10.0 * k_mb;
     primary().slots = std::vector<Slot>{{.name = "backup", .retained_bytes = 300 * k_mb}};
     EXPECT_THAT(disk_findings(cluster).at(0).effect, HasSubstr("full in about 60 min"));
