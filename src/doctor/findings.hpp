@@ -97,6 +97,8 @@ std::vector<Finding> bootstrap_findings(const ClusterFacts& cluster);
 std::vector<Finding> risk_findings(const ClusterFacts& cluster);
 /// The part of these that concerns the promotion of one member.
 std::vector<Finding> promotion_risks(const ClusterFacts& cluster, std::string_view candidate);
+/// The part of these that concerns the restart of one member.
+std::vector<Finding> restart_risks(const ClusterFacts& cluster, const ServerFacts& server);
 /// The part of these that the test logins of one host have shown.
 std::vector<Finding> login_risks(const HostFacts& host);
 

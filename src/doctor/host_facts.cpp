@@ -1,10 +1,18 @@
 #include "doctor/host_facts.hpp"
 
+#include "base/text.hpp"
+
 namespace patroni::doctor {
 
 const Postmaster* HostFacts::running() const {
     const auto* found = postmaster.seen();
     return found != nullptr && *found ? &**found : nullptr;
+}
+
+bool HostFacts::refuses_patroni() const {
+    const std::string* refusal = own_refusal.seen();
+    return refusal != nullptr && (contains(*refusal, "password authentication failed") ||
+                                  contains(*refusal, "pg_hba.conf"));
 }
 
 const Unit* HostFacts::unit() const {

@@ -166,6 +166,8 @@ struct HostFacts {
     const Postmaster* running() const;
     /// True if it is known that none runs.
     bool is_stopped() const { return postmaster.whole() != nullptr && running() == nullptr; }
+    /// True if its PostgreSQL refuses the login of Patroni, whichever account has tried it.
+    bool refuses_patroni() const;
     /// Returns the unit of its Patroni; nullptr if there is none, or if it is unknown.
     const Unit* unit() const;
     /// Returns the directory of PostgreSQL's programs; empty if it is unknown.

@@ -45,8 +45,11 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
     if (!can_log_in(host)) {
         return;
     }
-    if (member.observed_at && member.state != "running") {
+    if (member.observed_at && !member.is_postgres_hung) {
         host.own_refusal = test_own_login(shell, host);
+    }
+    if (host.refuses_patroni()) {
+        return;
     }
     // These logins cost a server something, so an unhealthy cluster gets none.
     if (status.verdict == Verdict::ok) {

@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/hba_rules.hpp"
+#include "doctor/slot_owner.hpp"
 
 #include <algorithm>
 #include <set>
@@ -108,13 +109,14 @@ void add_rewind(const ClusterFacts& cluster, const ServerFacts& leader,
 }
 
 /// Patroni or PostgreSQL copies each slot that survives.
-void add_lost_slots(const ServerFacts& leader, const ServerFacts& candidate,
-                    std::vector<Finding>& findings) {
+void add_lost_slots(const ClusterFacts& cluster, const ServerFacts& leader,
+                    const ServerFacts& candidate, std::vector<Finding>& findings) {
     if (leader.slots.seen() == nullptr || candidate.slots.whole() == nullptr) {
         return;
     }
     for (const Slot& slot : *leader.slots.seen()) {
-        if (slot.is_logical && slot.wal_status != "lost" &&
+        const bool has_own_finding = owner_of(slot, cluster) == SlotOwner::nobody;
+        if (slot.is_logical && !slot.is_lost() && !has_own_finding &&
             std::ranges::count(*candidate.slots.whole(), slot.name, &Slot::name) == 0) {
             findings.push_back(as_risk(
                 {.kind = "slot_not_copied",
@@ -210,7 +212,7 @@ std::vector<Finding> promotion_risks(const ClusterFacts& cluster, std::string_vi
     const ServerFacts* server = cluster.server(candidate);
     if (leader != nullptr && server != nullptr) {
         add_lockouts(cluster, *leader, *server, findings);
-        add_lost_slots(*leader, *server, findings);
+        add_lost_slots(cluster, *leader, *server, findings);
         add_rewind(cluster, *leader, *server, findings);
         add_libraries(*leader, *server, findings);
     }

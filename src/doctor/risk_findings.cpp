@@ -158,6 +158,9 @@ std::vector<Finding> risk_findings(const ClusterFacts& cluster) {
         add_new(login_risks(host), findings);
         add_rival_unit(host, findings);
     }
+    for (const ServerFacts& server : cluster.servers) {
+        add_new(restart_risks(cluster, server), findings);
+    }
     for (const MemberHealth* member : cluster.status.successors()) {
         if (settings::allows_promotion(member->tags)) {
             add_new(promotion_risks(cluster, member->name), findings);

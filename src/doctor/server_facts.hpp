@@ -112,8 +112,10 @@ struct ServerFacts {
     // Only for a superuser.
     postgres::ServerFiles files = {};
     Read<std::vector<HbaRule>> hba_rules = {};
-    std::string rewind_user = {};  ///< The only other user with the permissions for pg_rewind.
-    Value dynamic = {};            ///< Patroni's copy of the dynamic configuration.
+    std::string hba_text = {};          ///< The whole of pg_hba.conf, which can have passwords.
+    bool was_program_replaced = false;  ///< The installed `postgres` is not the running one.
+    std::string rewind_user = {};       ///< The only other user with the permissions for pg_rewind.
+    Value dynamic = {};                 ///< Patroni's copy of the dynamic configuration.
 
     Read<LogSummary> log = {};     ///< Not attempted without a log file, or the right to read it.
     std::string log_read_at = {};  ///< In the time zone of the log.

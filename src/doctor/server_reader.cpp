@@ -44,6 +44,7 @@ public:
         facts_.slots = postgres::read_slots(reader_);
         read_logins();
         read_dynamic_config();
+        read_installation();
         if (depth == Depth::risks) {
             return;
         }
@@ -194,6 +195,23 @@ private:
             if (auto dynamic = codec::parse_json(text_of(row[0]))) {
                 facts_.dynamic = *std::move(dynamic);
             }
+        }
+    }
+
+    /// /proc/self/exe is the running program, even after a package has replaced its file.
+    void read_installation() {
+        if (!facts_.is_superuser) {
+            return;
+        }
+        for (const auto& row :
+             rows("SELECT encode(pg_read_binary_file(current_setting('hba_file'), 0, 1000000, "
+                  "true), 'escape'), "
+                  "(pg_stat_file('/proc/self/exe', true)).modification <> "
+                  "(pg_stat_file(setting || '/postgres', true)).modification "
+                  "FROM pg_config WHERE name = 'BINDIR'",
+                  2)) {
+            facts_.hba_text = text_of(row[0]);
+            facts_.was_program_replaced = is_true(row[1]);
         }
     }
 

@@ -18,7 +18,7 @@ inline constexpr const char* k_session_options =
     "-c lock_timeout=500";
 
 enum class Depth {
-    risks,  ///< Only what shows whether a leader change would do harm.
+    risks,  ///< Only what shows whether a restart or a promotion would do harm.
     all,
 };
 

@@ -208,7 +208,7 @@ Found other_store(const ClusterFacts& cluster, const HostFacts& host) {
                   " correct that file, and restart Patroni"};
 }
 
-Found locked_out_patroni(const ClusterFacts&, const HostFacts& host) {
+Found refused_patroni(const HostFacts& host) {
     const std::string* refusal = host.own_refusal.seen();
     if (refusal == nullptr || refusal->empty()) {
         return std::nullopt;
@@ -229,6 +229,13 @@ Found locked_out_patroni(const ClusterFacts&, const HostFacts& host) {
                              ", and reload Patroni"),
         .command = contains(*refusal, "pg_hba.conf") ? pg_ctl_command(host, "reload")
                                                      : patroni_command(host, "reload")};
+}
+
+/// A Patroni that reports a running PostgreSQL still has its old session.
+Found locked_out_patroni(const ClusterFacts& cluster, const HostFacts& host) {
+    const MemberHealth* member = cluster.status.find(host.member);
+    const bool has_session = member != nullptr && member->state == "running";
+    return has_session ? std::nullopt : refused_patroni(host);
 }
 
 std::vector<Finding> starting_leader(const ClusterFacts& cluster) {
@@ -444,6 +451,11 @@ Found start_risk(const ClusterFacts& cluster, const HostFacts& host) {
             found->effect = "The member would not come back after a restart or a reboot";
             return as_risk(*std::move(found));
         }
+    }
+    if (host.refuses_patroni()) {
+        Finding finding = *refused_patroni(host);
+        finding.effect = "Patroni still has its old session. After a restart, it is locked out";
+        return as_risk(std::move(finding));
     }
     return taken_name(cluster, host);  // The healthy member with this name is on another host.
 }

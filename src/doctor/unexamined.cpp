@@ -106,6 +106,10 @@ std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& clust
         if (server.failure && member != nullptr && !member->healthy && host.is_stopped()) {
             continue;  // There is no server to examine.
         }
+        if (server.failure && member != nullptr && member->healthy && host.refuses_patroni()) {
+            add(server.member, Gap{"PostgreSQL, until the login of Patroni works"});
+            continue;
+        }
         auto gap = gap_in(server, password);
         const bool lacks_host = member != nullptr && host.member.empty();
         if (lacks_host && !member->healthy && !gap) {

@@ -208,12 +208,12 @@ std::string headline(const DoctorReport& report) {
         return "FAIL  " + first_failure(report);
     }
     const auto risks = std::ranges::count_if(report.findings, &patroni::DoctorFinding::is_risk);
-    if (risks > 0 && report.unexamined.empty()) {
-        return "AT RISK  no problems found now, but " + std::to_string(risks) +
-               (risks == 1 ? " risk" : " risks");
+    const std::string but_risks =
+        ", but " + std::to_string(risks) + (risks == 1 ? " risk" : " risks");
+    if (!report.unexamined.empty()) {
+        return "INCOMPLETE  no problems found in what was examined" + (risks > 0 ? but_risks : "");
     }
-    return report.unexamined.empty() ? "OK  no problems found"
-                                     : "INCOMPLETE  no problems found in what was examined";
+    return risks > 0 ? "AT RISK  no problems found now" + but_risks : "OK  no problems found";
 }
 
 /// If the cluster was not found, the configuration may be the problem.

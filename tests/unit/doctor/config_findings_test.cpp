@@ -12,6 +12,7 @@ using ::testing::SizeIs;
 
 TEST_F(Findings, APatroniThatCannotLogInIsTheCause) {
     status.members[1].healthy = false;
+    status.members[1].state = "unknown";
     cluster.hosts = {{.member = "pg2",
                       .config = usual_config(),
                       .own_refusal = std::string("FATAL:  no pg_hba.conf entry")}};

@@ -48,6 +48,7 @@ protected:
                  .rewind_user = "rewind"});
         }
         leader().logins = {{"replicator", "", "10.0.0.2", false, "pg2"}};
+        cluster_.dynamic.set("ignore_slots", Value::Array{Value::object({{"name", "debezium"}})});
     }
 
     ServerFacts& leader() { return cluster_.servers[0]; }

@@ -1,0 +1,127 @@
+// Differences between a running server and what Patroni restores at its next start.
+#include "base/postgres_version.hpp"
+#include "base/text.hpp"
+#include "doctor/findings.hpp"
+#include "doctor/slot_owner.hpp"
+#include "settings/setting_value.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <sstream>
+
+namespace patroni::doctor {
+namespace {
+
+using HbaLine = std::vector<std::string>;
+
+/// Returns the words of each line, without comments.
+std::set<HbaLine> hba_lines(std::string_view text) {
+    std::set<HbaLine> lines;
+    for (const std::string_view line : split(text, '\n')) {
+        std::istringstream words{std::string(line.substr(0, line.find('#')))};
+        lines.emplace(std::istream_iterator<std::string>(words),
+                      std::istream_iterator<std::string>());
+    }
+    lines.erase(HbaLine());
+    return lines;
+}
+
+/// Returns the lines that Patroni writes; none if it leaves the file alone.
+std::set<HbaLine> configured_hba_lines(const ClusterFacts& cluster, const HostFacts& host) {
+    const bool has_own_file = host.parameter("hba_file") != nullptr ||
+                              cluster.dynamic_value("postgresql.parameters.hba_file") != nullptr;
+    const Value* list = host.configured("postgresql.pg_hba");
+    if (list == nullptr) {
+        list = cluster.dynamic_value("postgresql.pg_hba");
+    }
+    if (has_own_file || list == nullptr || list->if_array() == nullptr) {
+        return {};
+    }
+    return hba_lines(joined(*list->if_array(), "\n", &settings::scalar_text));
+}
+
+/// The options after the method can have a password.
+std::string without_options(HbaLine line) {
+    line.erase(
+        std::ranges::find_if(line, [](const std::string& word) { return contains(word, "="); }),
+        line.end());
+    return escape_untrusted(joined(line, " "), 200);
+}
+
+void add_edited_hba(const ClusterFacts& cluster, const ServerFacts& server,
+                    std::vector<Finding>& findings) {
+    const HostFacts& host = cluster.host(server.member);
+    const std::set<HbaLine> configured = configured_hba_lines(cluster, host);
+    const std::set<HbaLine> present = hba_lines(server.hba_text);
+    const bool knows_file = host.config.whole() != nullptr;
+    std::vector<HbaLine> added;
+    std::ranges::set_difference(present, configured, std::back_inserter(added));
+    const bool seems_to_have_own_list = !knows_file && added.size() > present.size() / 2 &&
+                                        !std::ranges::includes(present, configured);
+    if (configured.empty() || added.empty() || seems_to_have_own_list) {
+        return;
+    }
+    Finding finding{.kind = "pg_hba_edited",
+                    .cause = "has a line in pg_hba.conf that Patroni will overwrite",
+                    .member = server.member,
+                    .evidence = without_options(added.front()),
+                    .effect = "The next restart or reload removes it",
+                    .remedy = "Add it to postgresql.pg_hba with patctl edit-config"};
+    if (added.size() > 1) {
+        finding.evidence += ", and " + std::to_string(added.size() - 1) + " more";
+    }
+    if (!knows_file) {
+        finding.effect += ", unless its patroni.yml has a list with that line";
+    }
+    if (host.configured("postgresql.pg_hba") != nullptr) {
+        finding.remedy = "Add it to postgresql.pg_hba in " + host.config_file();
+    }
+    findings.push_back(as_risk(std::move(finding)));
+}
+
+void add_unlisted_slots(const ClusterFacts& cluster, const ServerFacts& server,
+                        std::vector<Finding>& findings) {
+    if (server.slots.seen() == nullptr) {
+        return;
+    }
+    for (const Slot& slot : *server.slots.seen()) {
+        const bool may_be_of_removed_member = !slot.is_logical && !slot.is_active;
+        if (may_be_of_removed_member || owner_of(slot, cluster) != SlotOwner::nobody) {
+            continue;
+        }
+        const std::string name = shown_word(slot.name);
+        findings.push_back(
+            as_risk({.kind = "slot_not_listed",
+                     .cause = "has the replication slot " + name + ", which Patroni will drop",
+                     .member = server.member,
+                     .evidence = "it is in neither slots nor ignore_slots",
+                     .effect = "After a restart or a leader change, its consumer misses WAL",
+                     .remedy = "Add " + name + " to slots with patctl edit-config"}));
+    }
+}
+
+void add_new_packages(const ServerFacts& server, std::vector<Finding>& findings) {
+    if (server.was_program_replaced) {
+        findings.push_back(
+            as_risk({.kind = "update_pending",
+                     .cause = "still runs PostgreSQL " + postgres_version(server.version) +
+                              ", but other programs were installed since its start",
+                     .member = server.member,
+                     .effect = "Until its restart, new processes such as the WAL receiver can fail "
+                               "to load their libraries",
+                     .remedy = "Restart each updated member, the replicas first"}));
+    }
+}
+
+}  // namespace
+
+std::vector<Finding> restart_risks(const ClusterFacts& cluster, const ServerFacts& server) {
+    std::vector<Finding> findings;
+    add_edited_hba(cluster, server, findings);
+    add_unlisted_slots(cluster, server, findings);
+    add_new_packages(server, findings);
+    return findings;
+}
+
+}  // namespace patroni::doctor
