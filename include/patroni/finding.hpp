@@ -47,7 +47,7 @@ struct Finding {
         not_checked,      ///< The source does not show everything that the change affects.
         other_clusters,   ///< Leaders of clusters that were not selected stay on the host.
         plan,             ///< A warning or the refusal of a step; see OperationPlan.
-        risk,             ///< The promotion would break something; see DoctorFinding.
+        risk,             ///< The change would break something; see DoctorFinding.
     };
     enum class Severity {
         note,

@@ -3,27 +3,48 @@
 #include "doctor/findings.hpp"
 #include "doctor/server_reader.hpp"
 
+#include <algorithm>
 #include <chrono>
 
 namespace patroni::doctor {
 
-std::vector<DoctorFinding> leader_change_risks(const ClusterStatus& status,
-                                               const std::string& candidate, const Value& dynamic,
-                                               const postgres::Parameters& login,
-                                               const config::Environment& environment) {
-    const MemberHealth* next = candidate.empty() ? status.heir() : status.find(candidate);
-    if (next == nullptr || status.leader() == nullptr) {
-        return {};
-    }
+std::vector<DoctorFinding> change_risks(const ClusterStatus& status, const AffectedMembers& members,
+                                        const Value& dynamic, const postgres::Parameters& login,
+                                        const config::Environment& environment) {
+    const auto is_restarted = [&](const std::string& name) {
+        return std::ranges::count(members.restarted, name) > 0;
+    };
     ClusterFacts cluster{.status = status, .dynamic = dynamic};
     const bool can_log_in = !login.empty() || has_libpq_user(environment);
-    for (const MemberHealth* member : {status.leader(), next}) {
-        if (can_log_in && member->postgres && !member->error) {
+    // After a promotion, each replica starts a new WAL receiver.
+    const bool affects_all = members.promoted != nullptr && status.leader() != nullptr;
+    for (const MemberHealth& member : status.members) {
+        const bool is_affected = affects_all || is_restarted(member.name);
+        if (can_log_in && is_affected && member.postgres && !member.error) {
             cluster.servers.push_back(
-                read_server(*member, login, environment, std::chrono::seconds(1), Depth::risks));
+                read_server(member, login, environment, std::chrono::seconds(1), Depth::risks));
         }
     }
-    return promotion_risks(cluster, next->name);
+    std::vector<DoctorFinding> risks;
+    if (members.promoted != nullptr) {
+        risks = promotion_risks(cluster, members.promoted->name);
+    }
+    for (const ServerFacts& server : cluster.servers) {
+        if (dynamic.is_null()) {
+            cluster.dynamic = server.dynamic;
+        }
+        for (Finding& risk : restart_risks(cluster, server)) {
+            const bool is_update = risk.kind == "update_pending";
+            if (is_update && is_restarted(server.member)) {
+                risk.effect = "This restart begins to use them";
+                risk.remedy = "Make sure that the other hosts get the same version";
+            }
+            if (is_update || is_restarted(server.member)) {
+                risks.push_back(std::move(risk));
+            }
+        }
+    }
+    return risks;
 }
 
 }  // namespace patroni::doctor

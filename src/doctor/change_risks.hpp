@@ -11,12 +11,16 @@
 
 namespace patroni::doctor {
 
-/// Returns the risks of promoting `candidate`, or the best one if it is empty. It opens one
-/// connection to the leader and one to the candidate. Without a `login` or a user in libpq's
-/// variables, it sends nothing.
-std::vector<DoctorFinding> leader_change_risks(const ClusterStatus& status,
-                                               const std::string& candidate, const Value& dynamic,
-                                               const postgres::Parameters& login,
-                                               const config::Environment& environment);
+/// The members that a change affects.
+struct AffectedMembers {
+    std::vector<std::string> restarted;
+    const MemberHealth* promoted = nullptr;
+};
+
+/// Returns the risks of these restarts and of that promotion. It opens one connection to each
+/// member that it needs. Without a `login` or a user in libpq's variables, it sends nothing.
+std::vector<DoctorFinding> change_risks(const ClusterStatus& status, const AffectedMembers& members,
+                                        const Value& dynamic, const postgres::Parameters& login,
+                                        const config::Environment& environment);
 
 }  // namespace patroni::doctor

@@ -74,25 +74,17 @@ std::vector<std::string> restarted_members(const OperationPlan& plan, const Clus
     return names;
 }
 
-}  // namespace
-
-bool ServerLogin::is_possible() const {
-    return is_enabled && (!parameters.empty() || doctor::has_libpq_user(environment));
+Finding warning_of(const DoctorFinding& risk) {
+    return {.kind = Finding::Kind::risk,
+            .member = risk.member,
+            .message = shown_word(risk.member) + " " + risk.cause +
+                       (risk.evidence.empty() ? "" : ": " + risk.evidence) + ". " + risk.effect +
+                       ". " + risk.remedy};
 }
 
-std::vector<Finding> check_files_of(const std::vector<std::string>& members,
-                                    const ClusterStatus& now, const ServerLogin& login,
-                                    bool anyway) {
-    if (!login.is_enabled || members.empty()) {
-        return {};
-    }
-    if (!login.is_possible()) {
-        return {{.kind = Finding::Kind::server_files,
-                 .severity = Finding::Severity::note,
-                 .message = "it was not checked whether PostgreSQL would start again. That needs a "
-                            "login, such as PGUSER"}};
-    }
-    FileCheck check = read_files(now, members, login);
+std::vector<Finding> check_servers(const doctor::AffectedMembers& members, const ClusterStatus& now,
+                                   const Value& config, const ServerLogin& login, bool anyway) {
+    FileCheck check = login.is_possible() ? read_files(now, members.restarted, login) : FileCheck();
     if (!check.fault.empty() && !anyway) {
         return {{.kind = Finding::Kind::server_files,
                  .severity = Finding::Severity::refusal,
@@ -105,25 +97,34 @@ std::vector<Finding> check_files_of(const std::vector<std::string>& members,
     for (std::string& warning : check.warnings) {
         findings.push_back({.kind = Finding::Kind::server_files, .message = std::move(warning)});
     }
+    for (const DoctorFinding& risk :
+         doctor::change_risks(now, members, config, login.parameters, login.environment)) {
+        findings.push_back(warning_of(risk));
+    }
     return findings;
+}
+
+}  // namespace
+
+bool ServerLogin::is_possible() const {
+    return !parameters.empty() || doctor::has_libpq_user(environment);
+}
+
+std::vector<Finding> check_files_of(const std::vector<std::string>& members,
+                                    const ClusterStatus& now, const ServerLogin& login,
+                                    bool anyway) {
+    return check_servers({members}, now, Value(), login, anyway);
 }
 
 std::vector<Finding> check_files_before(const OperationPlan& plan, const ClusterStatus& now,
                                         const ServerLogin& login, bool anyway) {
-    auto findings = check_files_of(restarted_members(plan, now), now, login,
-                                   anyway || std::holds_alternative<FailOver>(plan.action));
-    if (plan.leader_request && find_refusal(findings) == nullptr) {
-        for (const DoctorFinding& risk :
-             doctor::leader_change_risks(now, plan.leader_request->candidate.value_or(""),
-                                         plan.seen.config, login.parameters, login.environment)) {
-            findings.push_back({.kind = Finding::Kind::risk,
-                                .member = risk.member,
-                                .message = shown_word(risk.member) + " " + risk.cause +
-                                           (risk.evidence.empty() ? "" : ": " + risk.evidence) +
-                                           ". " + risk.effect + ". " + risk.remedy});
-        }
+    doctor::AffectedMembers members{restarted_members(plan, now)};
+    if (plan.leader_request) {
+        const auto& candidate = plan.leader_request->candidate;
+        members.promoted = candidate ? now.find(*candidate) : now.heir();
     }
-    return findings;
+    return check_servers(members, now, plan.seen.config, login,
+                         anyway || std::holds_alternative<FailOver>(plan.action));
 }
 
 void check_files_after(const ClusterStatus& now, const ServerLogin& login, ChangeReport& report) {

@@ -16,14 +16,12 @@ struct ServerLogin {
     config::Environment environment = {};
     /// The user and the password. Empty: those of libpq's variables.
     postgres::Parameters parameters = {};
-    /// If false, the other fields are empty, and the missing login is no finding.
-    bool is_enabled = true;
 
     bool is_possible() const;
 };
 
 /// Queries members before their PostgreSQL is restarted. Returns warnings, or a refusal if a member
-/// would not start. With `anyway`, that is a warning too. Without a login, it returns a note.
+/// would not start. With `anyway`, that is a warning too. Without a login, it finds nothing.
 std::vector<Finding> check_files_of(const std::vector<std::string>& members,
                                     const ClusterStatus& now, const ServerLogin& login,
                                     bool anyway);

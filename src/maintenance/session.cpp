@@ -41,7 +41,7 @@ Error interrupted(const std::string& last) {
 
 ServerLogin login_of(const MaintenanceOptions& options) {
     if (!options.checks_server_files) {
-        return {.is_enabled = false};
+        return {};
     }
     ServerLogin login{.environment = config::Environment::of_process()};
     if (!options.postgres_user.empty()) {

@@ -359,8 +359,10 @@ TEST_F(MaintainedCluster, HasAFindingIfItsFilesCannotBeChecked) {
             .plan.findings;
     };
     const auto is_about_files = Field(&Finding::kind, Finding::Kind::server_files);
-    EXPECT_THAT(findings_with({}), Contains(is_about_files));
-    EXPECT_THAT(findings_with({.checks_server_files = false}), Not(Contains(is_about_files)));
+    EXPECT_THAT(findings_with({}), Not(Contains(is_about_files)));
+    MaintenanceOptions disabled{.postgres_user = "postgres"};
+    disabled.checks_server_files = false;
+    EXPECT_THAT(findings_with(disabled), Not(Contains(is_about_files)));
     // The simulator has no SQL, so the login fails.
     EXPECT_THAT(findings_with({.postgres_user = "postgres"}),
                 Contains(::testing::AllOf(is_about_files,
