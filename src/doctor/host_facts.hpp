@@ -125,6 +125,16 @@ struct TlsFile {
     std::optional<ValidityPeriod> validity = {};
 };
 
+/// A program or a file that a command in the configuration needs.
+struct NeededFile {
+    enum class State { usable, missing, not_executable };
+
+    std::string setting = {};  ///< "archive_command".
+    std::string path = {};     ///< Absolute, or the name of a program on the PATH.
+    bool is_program = true;
+    State state = State::usable;
+};
+
 /// A login that a member needs after a failover, and that has failed.
 struct RefusedLogin {
     bool is_for_rewind = false;  ///< Otherwise it is for replication.
@@ -156,6 +166,9 @@ struct HostFacts {
     Read<LogSummary> patroni_log = {};
     Read<StartCheck> start = {};
     Read<std::vector<TlsFile>> tls_files = {};
+    Read<std::vector<NeededFile>> needed_files = {};
+    /// The error of a connection to each other member whose REST API it cannot reach.
+    Read<HostShell::Facts> api_errors = {};
     Read<std::vector<RefusedLogin>> refused_logins = {};
     /// The error of a connection to each database that has refused one.
     Read<HostShell::Facts> database_errors = {};

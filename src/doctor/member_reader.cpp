@@ -3,6 +3,7 @@
 #include "doctor/findings.hpp"
 #include "doctor/host_logins.hpp"
 #include "doctor/host_reader.hpp"
+#include "doctor/leader_needs.hpp"
 #include "doctor/server_reader.hpp"
 #include "settings/member_tags.hpp"
 
@@ -42,6 +43,8 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
     read_logs(shell, dynamic, pod_output, host);
     host.start = check_start(shell, host);
     host.tls_files = read_tls_files(shell, host);
+    const ClusterFacts known{.status = status, .hosts = {host}, .dynamic = dynamic};
+    host.needed_files = read_needed_files(shell, host, known.dynamic_for(host));
     if (!can_log_in(host)) {
         return;
     }
@@ -53,7 +56,7 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
     }
     // These logins cost a server something, so an unhealthy cluster gets none.
     if (status.verdict == Verdict::ok) {
-        const ClusterFacts known{.status = status, .hosts = {host}, .dynamic = dynamic};
+        host.api_errors = test_other_apis(shell, host, status);
         host.database_errors = test_databases(shell, host);
         host.refused_logins = test_logins(shell, host, future_upstreams(status, member),
                                           known.is_on(member.name, "use_pg_rewind") == true);

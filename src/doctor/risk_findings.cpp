@@ -127,6 +127,64 @@ void add_rival_unit(const HostFacts& host, std::vector<Finding>& findings) {
     }
 }
 
+Finding unusable_program(const HostFacts& host, const NeededFile& file) {
+    const std::string on_host = "On the host of " + escape_untrusted(host.member);
+    const std::string path = escape_untrusted(file.path);
+    const std::string setting = shown_word(file.setting);
+    Finding finding{.kind = "command_cannot_run",
+                    .cause = "cannot run " + setting + ": " + path,
+                    .member = host.member};
+    if (file.state == NeededFile::State::missing) {
+        finding.cause += " does not exist";
+        finding.remedy = on_host + ", install or create it, or correct " + setting;
+    } else {
+        finding.cause += " is not executable for the user of Patroni";
+        finding.remedy = on_host + ", correct the permissions of " + path + " with chmod";
+    }
+    if (file.setting == "archive_command") {
+        finding.effect = "As the primary, it archives no WAL";
+    } else if (contains(file.setting, ".callbacks.")) {
+        finding.effect = "Patroni goes on without that callback, and does not repeat it";
+    }
+    return as_risk(std::move(finding));
+}
+
+void add_unusable_programs(const ClusterFacts& cluster, const HostFacts& host,
+                           std::vector<Finding>& findings) {
+    if (host.needed_files.seen() == nullptr) {
+        return;
+    }
+    const MemberHealth* member = cluster.status.find(host.member);
+    const bool can_lead = member == nullptr || settings::allows_promotion(member->tags);
+    std::set<std::string> reported;  // One script often serves all callbacks.
+    for (const NeededFile& file : *host.needed_files.seen()) {
+        const bool is_needed = can_lead || file.setting != "archive_command";
+        if (is_needed && file.state != NeededFile::State::usable &&
+            reported.insert(file.path).second) {
+            findings.push_back(unusable_program(host, file));
+        }
+    }
+}
+
+void add_unreachable_apis(const HostFacts& host, std::vector<Finding>& findings) {
+    if (host.api_errors.seen() == nullptr) {
+        return;
+    }
+    for (const auto& [member, error] : *host.api_errors.seen()) {
+        const std::string other = shown_word(member);
+        findings.push_back(as_risk(
+            {.kind = "rest_api_unreachable",
+             .cause = "cannot reach the REST API of " + other,
+             .member = host.member,
+             .evidence = escape_untrusted(error, 200),
+             .effect =
+                 "A switchover can be refused, and a failover can promote a member that is behind",
+             .remedy =
+                 "Open that port between the members, or correct restapi.connect_address of " +
+                 other}));
+    }
+}
+
 void add_trade_offs(const ClusterFacts& cluster, const MemberHealth& leader,
                     std::vector<Finding>& findings) {
     const HostFacts& host = cluster.host(leader.name);
@@ -157,6 +215,8 @@ std::vector<Finding> risk_findings(const ClusterFacts& cluster) {
     for (const HostFacts& host : cluster.hosts) {
         add_new(login_risks(host), findings);
         add_rival_unit(host, findings);
+        add_unusable_programs(cluster, host, findings);
+        add_unreachable_apis(host, findings);
     }
     for (const ServerFacts& server : cluster.servers) {
         add_new(restart_risks(cluster, server), findings);

@@ -69,6 +69,8 @@ std::vector<Gap> gaps_in(const HostFacts& host, const ServerFacts* server) {
         {"the log of Patroni", host.patroni_log.gap()},
         {"the next start of PostgreSQL", host.start.gap()},
         {"its certificates", host.tls_files.gap()},
+        {"the programs that its configuration names", host.needed_files.gap()},
+        {"its connections to other REST APIs", host.api_errors.gap()},
         {"the login of Patroni", host.own_refusal.gap()},
         {"its databases", host.database_errors.gap()},
         {"its logins to other members", host.refused_logins.gap()}};

@@ -134,6 +134,9 @@ std::string message_of(const ParsedMessage& parsed) {
             return "PostgreSQL was restarted but is still starting after the time limit";
         case Reason::restart_failed:
             return "the restart failed. Check with patctl status whether PostgreSQL is running";
+        case Reason::no_candidate:
+            return "this member cannot reach the REST API of any candidate, or each one has the "
+                   "nofailover tag or lacks its watchdog. Run patctl doctor --ssh";
         case Reason::switchover_failed:
             return "it failed: the leader is still the same";
         case Reason::busy:
