@@ -37,6 +37,11 @@ std::optional<Gap> gap_in(const ServerFacts& server, const std::string& password
         return Gap{"the statistics that only members of pg_monitor may read",
                    "As a superuser, run: GRANT pg_monitor TO " + sql_name(server.user)};
     }
+    if (!server.is_superuser) {
+        return Gap{
+            "the files with its settings, pg_hba.conf and its log, which only a superuser may read",
+            "Add --ssh --sudo, or log in as a superuser"};
+    }
     return std::nullopt;
 }
 
