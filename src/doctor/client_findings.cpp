@@ -1,9 +1,9 @@
 // Why clients cannot work with a server that Patroni calls healthy.
 #include "base/text.hpp"
 #include "doctor/findings.hpp"
+#include "doctor/log_evidence.hpp"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace patroni::doctor {
@@ -15,16 +15,8 @@ bool cannot_fork(std::string_view error) {
            contains(error, "server sent an error response during SSL exchange");
 }
 
-/// These are about one login, or have their own finding.
 bool is_about_server(std::string_view error) {
-    constexpr std::array<std::string_view, 12> k_others = {
-        "pg_hba.conf",      "authentication",         "password",
-        "does not exist",   "permitted to log in",    "permission denied",
-        "certificate",      "the database system is", "too many",
-        "connection slots", "startup parameter",      "terminating connection"};
-    const auto is_in_error = [&](std::string_view one) { return contains(error, one); };
-    return cannot_fork(error) ||
-           (is_in_error("FATAL:  ") && std::ranges::none_of(k_others, is_in_error));
+    return cannot_fork(error) || (contains(error, "FATAL:  ") && !is_about_one_session(error));
 }
 
 /// On a replica, it matters only after a promotion.

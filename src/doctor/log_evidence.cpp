@@ -148,6 +148,13 @@ bool ends_server(const LogRecord& fatal, Records records) {
     return fatal.pid == 0 && next != later.end() && begins_with(next->message, k_ends);
 }
 
+/// A plain log does not name the process, and a WAL receiver can fail with any first message.
+bool may_be_of_server(const LogRecord& fatal, Records records) {
+    const bool has_statement =
+        &fatal != &records.back() && std::next(&fatal)->severity == "STATEMENT";
+    return fatal.process.empty() && !has_statement && !is_about_one_session(fatal.message);
+}
+
 /// Returns where the first exception of Python begins: "MaxRetryError(...".
 std::size_t exception_in(std::string_view text) {
     std::size_t end = std::string_view::npos;
@@ -245,6 +252,16 @@ std::vector<PatroniRecord> last_records(std::string_view log) {
 
 }  // namespace
 
+bool is_about_one_session(std::string_view error) {
+    constexpr auto k_parts = std::to_array<std::string_view>(
+        {"pg_hba.conf", "authentication", "password", "does not exist", "permitted to log in",
+         "permission denied", "certificate", "the database system is", "too many",
+         "connection slots", "startup pa", "terminating ", "connection to client lost",
+         "frontend "});
+    return std::ranges::any_of(k_parts,
+                               [&](std::string_view part) { return contains(error, part); });
+}
+
 std::string record_text(const LogRecord& record) {
     return escaped(text_of(record));
 }
@@ -262,10 +279,15 @@ std::string postgres_evidence(std::string_view log, std::string_view file, bool 
     const std::vector<LogRecord> all = read_records(log);
     const std::set<std::int64_t> pids = server_processes(all);
     const Records records = since_recovery(all);
-    const auto last = std::find_if(records.rbegin(), records.rend(), [&](const LogRecord& record) {
+    auto last = std::find_if(records.rbegin(), records.rend(), [&](const LogRecord& record) {
         return is_fatal(record) && (!has_sessions || record.severity == "PANIC" ||
                                     is_of_server(record, pids) || ends_server(record, records));
     });
+    if (last == records.rend()) {
+        last = std::find_if(records.rbegin(), records.rend(), [&](const LogRecord& record) {
+            return is_fatal(record) && may_be_of_server(record, records);
+        });
+    }
     if (last == records.rend()) {
         return {};
     }

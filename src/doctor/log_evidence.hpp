@@ -16,8 +16,11 @@ std::string record_text(const LogRecord& record);
 std::string quoted(std::string_view file, const std::string& time, std::string_view zone,
                    const std::string& text);
 
+/// True for the usual reasons for which a server refuses or ends one session.
+bool is_about_one_session(std::string_view error);
+
 /// Returns the last FATAL or PANIC of the postmaster, the startup process or the WAL receiver,
-/// unless the server has recovered since. Lines of client sessions are never returned.
+/// unless the server has recovered since. Without one, it is that of an unknown process.
 /// `has_sessions` is false if the log cannot have any.
 std::string postgres_evidence(std::string_view log, std::string_view file,
                               bool has_sessions = true);

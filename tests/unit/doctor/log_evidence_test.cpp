@@ -119,5 +119,12 @@ TEST(PostgresContext, AnOldRecordDoesNotGetTheTimeOfANewOne) {
     EXPECT_THAT(text, ::testing::Not(::testing::HasSubstr("fork")));
 }
 
+TEST(UnknownProcess, HasItsFatalErrorShown) {
+    const std::string log =
+        "2030-01-31 03:00:00 UTC [7] FATAL:  could not load library\n"
+        "2030-01-31 03:00:01 UTC [8] FATAL:  role \"ann\" does not exist\n";
+    EXPECT_THAT(postgres_evidence(log, "log"), ::testing::EndsWith("could not load library"));
+}
+
 }  // namespace
 }  // namespace patroni::doctor
