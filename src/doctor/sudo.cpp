@@ -43,7 +43,9 @@ Result<void> change_user(ShellChannel& channel, SudoLogin& login, const std::str
     if (reason.empty()) {
         return Error{.kind = ErrorKind::unreachable, .message = "sudo did not respond in time"};
     }
-    if (contains(reason, "a password is required")) {
+    // The second text is that of sudo-rs.
+    if (contains(reason, "a password is required") ||
+        contains(reason, "interactive authentication is required")) {
         login.lacks_password = true;
     }
     return refusal(escape_untrusted(reason, 300));
