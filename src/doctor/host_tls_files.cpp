@@ -55,7 +55,8 @@ std::vector<TlsFile> files_of_patroni(const MemberConfig& config) {
 /// A bundle keeps working while one of its authorities does.
 std::optional<ValidityPeriod> validity_in(const std::string& pem, const TlsFile& file) {
     const auto periods = transport::validities_in(pem);
-    if (periods.empty()) {
+    // Citus creates an expired certificate on purpose.
+    if (periods.empty() || transport::common_name_in(pem) == "citus-auto-ssl") {
         return std::nullopt;
     }
     return is_authority(file.setting) ? std::ranges::max(periods, {}, &ValidityPeriod::ends)

@@ -4,6 +4,7 @@
 #include <openssl/pem.h>
 #include <openssl/x509.h>
 
+#include <array>
 #include <chrono>
 #include <ctime>
 #include <memory>
@@ -45,6 +46,20 @@ std::vector<ValidityPeriod> validities_in(std::string_view pem) {
     }
     ERR_clear_error();  // The end of the text counts as one.
     return periods;
+}
+
+std::string common_name_in(std::string_view pem) {
+    const std::unique_ptr<BIO, decltype(&BIO_free)> input(
+        BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())), &BIO_free);
+    const std::unique_ptr<X509, decltype(&X509_free)> certificate(
+        input ? PEM_read_bio_X509(input.get(), nullptr, nullptr, nullptr) : nullptr, &X509_free);
+    std::array<char, 256> name{};
+    if (certificate) {
+        X509_NAME_get_text_by_NID(X509_get_subject_name(certificate.get()), NID_commonName,
+                                  name.data(), static_cast<int>(name.size()));
+    }
+    ERR_clear_error();
+    return name.data();
 }
 
 }  // namespace patroni::transport

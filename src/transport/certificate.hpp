@@ -5,6 +5,7 @@
 #include <openssl/types.h>
 
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -15,5 +16,8 @@ std::optional<ValidityPeriod> validity_of(const X509* certificate);
 
 /// Returns that of each certificate in a PEM text.
 std::vector<ValidityPeriod> validities_in(std::string_view pem);
+
+/// Returns that of the first certificate in a PEM text; empty without one.
+std::string common_name_in(std::string_view pem);
 
 }  // namespace patroni::transport
