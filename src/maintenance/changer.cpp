@@ -10,6 +10,7 @@
 #include "change/plan_match.hpp"
 #include "maintenance/announced_change.hpp"
 #include "maintenance/catch_up_wait.hpp"
+#include "maintenance/citus_check.hpp"
 #include "maintenance/commit_check.hpp"
 #include "maintenance/findings.hpp"
 #include "maintenance/pod_change.hpp"
@@ -129,6 +130,7 @@ Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& pa
         }
         change::add_findings(plan, *std::move(findings));
     }
+    change::add_findings(plan, check_coordinator(session_, plan));
     if (auto checked = check_other_site(plan, partner); !checked) {
         return checked;
     }
@@ -245,6 +247,7 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
     for (const std::string& warning : plan.warnings) {
         findings.push_back({.message = warning});
     }
+    change::add_findings(plan, check_coordinator(session_, plan));
     if (auto checked = check_replication(plan); !checked) {
         return std::move(checked).error();
     }
@@ -325,6 +328,9 @@ Result<OperationResult> Changer::execute(ChangeReport& report) {
     report.elapsed = loop().change_duration();
     if (loss) {
         report_loss(report, *loss);
+    }
+    if (report.is_verified) {
+        check_worker_address(session_, report);
     }
     if (watch) {
         last_seen_ = watch->now();

@@ -4,6 +4,7 @@
 #include "advice/state_text.hpp"
 #include "advice/status_document.hpp"
 #include "advice/words.hpp"
+#include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
@@ -218,6 +219,22 @@ std::string cluster_block(const ClusterStatus& cluster, const StatusStyle& style
     return text;
 }
 
+/// For a report with only this cluster.
+std::string closing_lines(const ClusterStatus& cluster, const StatusReport& report,
+                          const StatusStyle& style) {
+    std::string text;
+    if (const auto name = patroni::ClusterName::parse(cluster.scope); name.group) {
+        text += "This is only group " + std::to_string(*name.group) + " of the Citus cluster " +
+                safe(name.scope) + "\n";
+    }
+    const std::string promotion = patroni::advice::recent_promotion(cluster, report.observed_at);
+    if (promotion.empty()) {
+        return text;
+    }
+    return text + promotion + ". To see why: patctl postmortem" + safe(style.source) + " " +
+           patroni::shell_word(cluster.scope) + "\n";
+}
+
 /// Several clusters have one line each, the worst first; `-v` shows their tables.
 std::string pretty(const StatusReport& report, const StatusStyle& style) {
     std::vector<const ClusterStatus*> clusters;
@@ -253,13 +270,8 @@ std::string pretty(const StatusReport& report, const StatusStyle& style) {
     if (!may_lack_clusters) {
         add_problems();
     }
-    if (const std::string promotion =
-            clusters.size() == 1
-                ? patroni::advice::recent_promotion(*clusters.front(), report.observed_at)
-                : "";
-        !promotion.empty()) {
-        text += promotion + ". To see why: patctl postmortem" + safe(style.source) + " " +
-                patroni::shell_word(clusters.front()->scope) + "\n";
+    if (clusters.size() == 1) {
+        text += closing_lines(*clusters.front(), report, style);
     }
     if (bad && !style.details) {
         text += next_steps(*clusters.front(), clusters.size() == 1, style);
