@@ -231,6 +231,10 @@ std::string closing_lines(const ClusterStatus& cluster, const StatusReport& repo
     if (promotion.empty()) {
         return text;
     }
+    // Patroni's history does not tell a switchover from a failover.
+    if (cluster.verdict == Verdict::ok) {
+        return text + promotion + "\n";
+    }
     return text + promotion + ". To see why: patctl postmortem" + safe(style.source) + " " +
            patroni::shell_word(cluster.scope) + "\n";
 }
