@@ -68,6 +68,11 @@ void warn(OperationPlan& plan, std::string text) {
     plan.warnings.push_back(std::move(text));
 }
 
+void add_effect(OperationPlan& plan, std::string text) {
+    plan.findings.push_back({.severity = Finding::Severity::note, .message = text});
+    warn(plan, std::move(text));
+}
+
 void request_any_member(OperationPlan& plan, const char* call, std::string summary) {
     plan.one_is_enough = true;
     plan.summary = std::move(summary);

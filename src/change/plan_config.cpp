@@ -87,9 +87,9 @@ void warn_of_new_role(OperationPlan& plan, const Value& now) {
     };
     if (settings::is_standby_cluster(now)) {
         if (!settings::is_standby_cluster(before)) {
-            warn(plan,
-                 "the cluster becomes read-only, and its members become copies of the source "
-                 "server. Commits that only this cluster has are lost");
+            add_effect(plan,
+                       "the cluster becomes read-only, and its members become copies of the source "
+                       "server");
         } else if (names_other("host") || names_other("port") || names_other("restore_command")) {
             warn(
                 plan,
@@ -97,9 +97,9 @@ void warn_of_new_role(OperationPlan& plan, const Value& now) {
                 "copy of the same data");
         }
     } else if (settings::is_standby_cluster(before)) {
-        warn(plan,
-             "the cluster stops replicating and accepts writes. Make sure that its source is no "
-             "longer the primary for the same clients");
+        add_effect(plan,
+                   "the cluster stops replicating and accepts writes, so its source must no longer "
+                   "be the primary for the same clients");
     }
 }
 
@@ -168,7 +168,7 @@ void warn_of_restart(OperationPlan& plan, const Value& config,
     if (waiting.empty()) {
         return;
     }
-    warn(plan, "takes effect after a restart of PostgreSQL: " + joined(waiting));
+    add_effect(plan, "takes effect after a restart of PostgreSQL: " + joined(waiting));
     const Value* parameters = config.find("postgresql");
     parameters = parameters != nullptr ? parameters->find("parameters") : nullptr;
     const Value* libraries =
@@ -194,7 +194,7 @@ void plan_action(OperationPlan& plan, const SetPause& action) {
     request_any_member(plan, "PATCH /config",
                        action.on ? "pause automatic failover" : "resume automatic failover");
     if (action.on) {
-        warn(plan, "there is no automatic failover while the cluster is paused");
+        add_effect(plan, "there is no automatic failover while the cluster is paused");
         if (plan.seen.waiting_switchover) {
             warn(plan,
                  "a leader change is pending in the DCS. Even during the pause it can promote a "

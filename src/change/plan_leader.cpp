@@ -114,7 +114,8 @@ void check_switchover(OperationPlan& plan, const SwitchLeader& action) {
 
 /// Patroni restarts PostgreSQL on the old leader.
 void warn_of_leader_restart(OperationPlan& plan) {
-    warn(plan, "all connections to the leader " + in_quotes(*plan.seen.leader) + " are closed");
+    add_effect(plan,
+               "all connections to the leader " + in_quotes(*plan.seen.leader) + " are closed");
     const Value pending = pending_on_leader(plan);
     if (pending.if_object() != nullptr && !pending.if_object()->empty()) {
         warn(plan,

@@ -155,7 +155,7 @@ void plan_action(OperationPlan& plan, const RestartMembers& action) {
         "no member needs a restart. Patroni notices ALTER SYSTEM only after a reload");
     warn_of_kept_limits(plan);
     if (!action.how.schedule && !plan.refusal) {
-        warn(plan, "all connections to these members are closed");
+        add_effect(plan, "all connections to these members are closed");
         warn_of_raised_limits(plan);
         warn_of_overridden_settings(plan);
     }

@@ -27,6 +27,8 @@ void plan_action(OperationPlan& plan, const RemoveCluster& action);
 
 void refuse(OperationPlan& plan, Reason reason, std::string message);
 void warn(OperationPlan& plan, std::string text);
+/// For what the action always does. It is among the `warnings`, but its finding is only a note.
+void add_effect(OperationPlan& plan, std::string text);
 
 /// Plans a request that any member can carry out for the whole cluster.
 void request_any_member(OperationPlan& plan, const char* call, std::string summary);

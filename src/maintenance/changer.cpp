@@ -245,7 +245,9 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
                                                    const ClusterStatus& now, OperationPlan plan) {
     std::vector<Finding> findings;
     for (const std::string& warning : plan.warnings) {
-        findings.push_back({.message = warning});
+        if (std::ranges::count(plan.findings, warning, &Finding::message) == 0) {
+            findings.push_back({.message = warning});
+        }
     }
     change::add_findings(plan, check_coordinator(session_, plan));
     if (auto checked = check_replication(plan); !checked) {

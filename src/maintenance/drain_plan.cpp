@@ -210,7 +210,7 @@ std::optional<Finding> Drainer::choose_candidate(DrainedMember& local) {
     local.findings.push_back(make_note(Finding::Kind::new_leader, local.candidate,
                                        from + " to " + escape_untrusted(local.candidate)));
     local.findings.push_back(
-        make_warning(Finding::Kind::downtime, "", "writes are interrupted for a few seconds"));
+        make_note(Finding::Kind::downtime, "", "writes are interrupted for a few seconds"));
     return std::nullopt;
 }
 

@@ -148,9 +148,10 @@ public:
             return check_new_site(
                 *std::ranges::find(partners, Partner::Link::downstream, &Partner::link));
         }
-        warn(Finding::Kind::not_checked,
-             "it is unknown whether the new upstream has all WAL, because its cluster was not "
-             "found. Name that cluster as the partner");
+        warn(
+            Finding::Kind::not_checked,
+            "it is unknown whether the new upstream has all WAL, because its cluster was not "
+            "found. Commits that only this cluster has are lost. Name that cluster as the partner");
     }
 
 private:

@@ -114,7 +114,9 @@ Html plan_details(const EventLog& events, const Change& change) {
         }
         for (const char* field : {"notices", "warnings"}) {
             for (const Value& warning : list_field(step, field)) {
-                html << "<li class=warn>"_html << *warning.if_string();
+                if (std::ranges::count(list_field(step, "notes"), warning) == 0) {
+                    html << "<li class=warn>"_html << *warning.if_string();
+                }
             }
         }
         for (const Value& note : list_field(step, "notes")) {

@@ -203,7 +203,7 @@ private:
     void print_way_back(const DrainReport& report) const {
         if (!report.has_paused_cluster) {
             reporter_.say(
-                "! While its members are running, Patroni may promote them after a failure. The "
+                "While its members are running, Patroni may promote them after a failure. The "
                 "nofailover tag prevents that.\n");
         }
         reporter_.say(report.has_synchronous_cluster

@@ -127,12 +127,14 @@ std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs) {
     if (plan.leader_request && plan.status) {
         text += "Failover candidates:\n" + candidate_lines(*plan.status);
     }
+    std::vector<std::string> warnings = plan.warnings;
     for (const patroni::Finding& finding : plan.findings) {
         if (finding.severity == patroni::Finding::Severity::note) {
+            std::erase(warnings, finding.message);
             text += "  " + finding.message + "\n";
         }
     }
-    for (const auto& warning : plan.warnings) {
+    for (const auto& warning : warnings) {
         text += "! " + warning + "\n";
     }
     return text;
