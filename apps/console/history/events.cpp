@@ -4,6 +4,7 @@
 #include "base/wall_now.hpp"
 #include "codec/json.hpp"
 #include "codec/known_document.hpp"
+#include "console/history/cause_words.hpp"
 #include "console/pages/shapes.hpp"
 #include "topology/member_health.hpp"
 #include "topology/problem_kinds.hpp"
@@ -164,7 +165,7 @@ void EventLog::note(Event event) {
 }
 
 void EventLog::set_cause(Event outage, std::string cause, std::string explanation) {
-    outage.text += "; cause: " + cause;
+    outage.text += "; cause: " + cause_in_words(cause);
     outage.facts.cause = std::move(cause);
     outage.facts.reason = std::move(explanation);
     if (Event* known = find(outage.id)) {

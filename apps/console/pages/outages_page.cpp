@@ -1,5 +1,6 @@
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "console/history/cause_words.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 
@@ -32,7 +33,7 @@ void add_outage(Html& html, const Event& event, bool is_operator) {
     if (event.facts.cause.empty()) {
         html << "<span class=dim>cause unknown</span>"_html;
     } else {
-        html << "<code>"_html << event.facts.cause << "</code> "_html
+        html << "<strong>"_html << cause_in_words(event.facts.cause) << ".</strong> "_html
              << (is_operator ? event.facts.reason : "");
     }
 }

@@ -1,0 +1,11 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace console {
+
+/// Returns a text for people for the stored cause of an outage, such as "host_lost or dcs_down".
+std::string cause_in_words(std::string_view cause);
+
+}  // namespace console
