@@ -2,6 +2,7 @@
 #include "postmortem/clues.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace patroni::postmortem::clue {
 namespace {
@@ -25,6 +26,24 @@ bool had_dcs_again_before(WallTime failure, const std::string& member, const Evi
                nullptr;
 }
 
+std::set<std::string> failed_endpoints(const std::string& member, Span span,
+                                       const Evidence& evidence) {
+    std::set<std::string> endpoints;
+    for (const Event* error : evidence.all({Kind::dcs_error}, span, of(member))) {
+        endpoints.insert(error->subject);
+    }
+    endpoints.erase("");
+    return endpoints;
+}
+
+/// With etcd v3, a replica keeps logging heartbeats from its cache. It has lost the DCS too if each
+/// node that failed for the leader still fails for it after the demotion.
+bool has_lost_same_nodes(const std::string& member, Span after, const Course& course) {
+    const auto of_leader = failed_endpoints(course.outage.leader, course.span, course.evidence);
+    const auto own = failed_endpoints(member, after, course.evidence);
+    return of_leader.size() > 1 && std::ranges::includes(own, of_leader);
+}
+
 /// A heartbeat can have the view of an HA loop that began before the DCS failed. So an error that
 /// follows within `ttl` outweighs it.
 DcsWitness witness_of(const std::string& member, const Course& course) {
@@ -34,6 +53,9 @@ DcsWitness witness_of(const std::string& member, const Course& course) {
                     std::min(failure + k_usual_ttl, course.span.end + k_usual_loop)};
     if (const Event* loss = evidence.first_or_run({Kind::dcs_lost}, span, member)) {
         return {.loss = had_dcs_again_before(failure, member, evidence) ? nullptr : loss};
+    }
+    if (const Span after{failure, span.end}; has_lost_same_nodes(member, after, course)) {
+        return {.loss = evidence.first({Kind::dcs_error}, after, of(member))};
     }
     const bool has_errors = evidence.first({Kind::dcs_error}, {failure - k_usual_loop, span.end},
                                            of(member)) != nullptr;
