@@ -332,6 +332,7 @@ Result<PostmortemReport> find_incidents(std::vector<Log> logs, const ClusterPast
     add_unexplained_rewinds(evidence, drafts);
     std::erase_if(drafts,
                   [&](const Draft& draft) { return !is_in_period(draft.incident, period); });
+    join_crash_loops(drafts);
     report.is_utc = !drafts.empty() || std::ranges::all_of(evidence.events(), &Event::has_zone);
     for (Draft& draft : drafts) {
         report.is_utc = report.is_utc && std::ranges::all_of(draft.cited, &Event::has_zone);

@@ -40,6 +40,9 @@ void advise(const Course& course, const Diagnosis& diagnosis, const ClusterPast&
 /// Adds the events that tell the story of an outage.
 void add_story(const Course& course, Draft& draft);
 
+/// Makes one incident of the crashes of a leader that follow each other closely.
+void join_crash_loops(std::vector<Draft>& drafts);
+
 /// Returns the incident with its timeline.
 Incident finish(Draft draft, const Evidence& evidence);
 

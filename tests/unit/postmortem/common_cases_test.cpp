@@ -20,5 +20,18 @@ TEST_F(CommonCases, ALostQuorumIsProvenByAReplicaWithHeartbeats) {
     EXPECT_EQ(only_incident().cause, "dcs_down");
 }
 
+TEST_F(CommonCases, ACrashLoopIsOneIncident) {
+    leads("a", 0, 300);
+    follows("b", "a", 0, 300);
+    for (const int second : {22, 42, 62, 82, 252}) {
+        postgres("a", second, "terminating any other active server processes");
+        postgres("a", second + 3, k_ready);
+    }
+    const auto incidents = report().incidents;
+    ASSERT_EQ(incidents.size(), 2U);
+    EXPECT_THAT(incidents[0].summary, ::testing::HasSubstr("4 crashes"));
+    EXPECT_EQ(incidents[0].writes_down, std::chrono::seconds(12));
+}
+
 }  // namespace
 }  // namespace patroni::postmortem
