@@ -5,6 +5,7 @@
 #include "postmortem/statements.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace patroni::postmortem {
 namespace {
@@ -47,7 +48,48 @@ Draft crash_loop(std::span<const Draft> crashes) {
     return loop;
 }
 
+Draft stop_of_unknown_role(const Event& stop, const Evidence& evidence) {
+    const bool is_crash = stop.is({Kind::crash, Kind::disk_full});
+    Draft draft{{.began = stop.time,
+                 .summary = "PostgreSQL on " + shown_word(stop.member) +
+                            (is_crash ? " crashes" : " is stopped"),
+                 .missing = missing_logs_at(evidence, stop.time)}};
+    if (is_crash) {
+        draft.incident.cause = name_of(Cause::crashed);
+    }
+    draft.incident.explanation = draft.incident.summary +
+                                 ". The logs do not show whether it was the primary." +
+                                 draft.cite({&stop}, evidence);
+    draft.incident.data = "Unknown.";
+    return draft;
+}
+
 }  // namespace
+
+void add_stops_of_unknown_role(const Evidence& evidence, std::vector<Draft>& drafts) {
+    std::set<WallTime> reported;
+    for (const Draft& draft : drafts) {
+        for (const Event* event : draft.cited) {
+            reported.insert(event->time);
+        }
+    }
+    for (const Event* stop : evidence.all(k_stops, {})) {
+        const Span earlier{.end = stop->time + k_lead_time};
+        const bool is_leader_known =
+            evidence.first(k_sightings, earlier) != nullptr ||
+            evidence.first({Kind::in_standby_cluster}, earlier) != nullptr ||
+            evidence.first(k_promotions, {.end = stop->time}) != nullptr;
+        if (is_leader_known || stops_standby(*stop, evidence)) {
+            continue;
+        }
+        const auto next = reported.lower_bound(stop->time - k_lead_time);
+        const bool is_reported = next != reported.end() && *next <= stop->time + k_lead_time;
+        if (!is_reported) {
+            drafts.push_back(stop_of_unknown_role(*stop, evidence));
+        }
+        reported.insert(stop->time);
+    }
+}
 
 void join_crash_loops(std::vector<Draft>& drafts) {
     std::vector<Draft> result;

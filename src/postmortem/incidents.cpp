@@ -330,6 +330,7 @@ Result<PostmortemReport> find_incidents(std::vector<Log> logs, const ClusterPast
         drafts.push_back(draft_of(outage, evidence, cluster));
     }
     add_unexplained_rewinds(evidence, drafts);
+    add_stops_of_unknown_role(evidence, drafts);
     std::erase_if(drafts,
                   [&](const Draft& draft) { return !is_in_period(draft.incident, period); });
     join_crash_loops(drafts);

@@ -144,24 +144,6 @@ bool has_restart(const std::string& member, Span span, const Evidence& evidence)
                           of(member)) != nullptr;
 }
 
-/// True if the log of its PostgreSQL shows that the member was in recovery until this stop.
-bool stops_standby(const Event& stop, const Evidence& evidence) {
-    const Event* role = evidence.last({Kind::standby, Kind::streaming, Kind::new_timeline,
-                                       Kind::promoting, Kind::promoted, Kind::ready, Kind::leads},
-                                      {.end = stop.time}, of(stop.member));
-    if (role != nullptr && role->is({Kind::standby, Kind::streaming, Kind::new_timeline}) &&
-        is_earlier(*role, stop) &&
-        evidence.covers(stop.member, Program::postgres, {role->time, stop.time})) {
-        return true;
-    }
-    // Before it enters standby mode, a former primary logs how it has stopped.
-    const Event* start = evidence.first(
-        {Kind::standby, Kind::was_shut_down, Kind::interrupted, Kind::unclean, Kind::restored},
-        {stop.time, stop.time + k_lead_time}, of(stop.member));
-    return start != nullptr && start->kind == Kind::standby &&
-           evidence.covers(stop.member, Program::postgres, {stop.time, start->time});
-}
-
 /// Patroni logs the end of a demotion only after the shutdown, which can wait for lost standbys.
 bool has_begun_before(const Event& demotion, WallTime time, const Evidence& evidence) {
     const Event* last = evidence.last({Kind::demotes_without_dcs, Kind::leads, Kind::promoted},
@@ -327,6 +309,23 @@ bool stops_postgres_too(const Event& event, const Evidence& evidence) {
         evidence.first({Kind::leads, Kind::shut_down, Kind::postgres_down, Kind::promoted},
                        {event.time + k_slack, event.time + k_lead_time}, own);
     return next == nullptr || next->kind != Kind::leads;
+}
+
+bool stops_standby(const Event& stop, const Evidence& evidence) {
+    const Event* role = evidence.last({Kind::standby, Kind::streaming, Kind::new_timeline,
+                                       Kind::promoting, Kind::promoted, Kind::ready, Kind::leads},
+                                      {.end = stop.time}, of(stop.member));
+    if (role != nullptr && role->is({Kind::standby, Kind::streaming, Kind::new_timeline}) &&
+        is_earlier(*role, stop) &&
+        evidence.covers(stop.member, Program::postgres, {role->time, stop.time})) {
+        return true;
+    }
+    // Before it enters standby mode, a former primary logs how it has stopped.
+    const Event* start = evidence.first(
+        {Kind::standby, Kind::was_shut_down, Kind::interrupted, Kind::unclean, Kind::restored},
+        {stop.time, stop.time + k_lead_time}, of(stop.member));
+    return start != nullptr && start->kind == Kind::standby &&
+           evidence.covers(stop.member, Program::postgres, {stop.time, start->time});
 }
 
 bool stops_primary(const Event& stop, const Evidence& evidence) {

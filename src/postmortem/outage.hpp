@@ -126,6 +126,9 @@ bool was_standby_cluster_until(const Event& event, const Evidence& evidence);
 /// True if systemd stops a Patroni with this event, and no pause keeps PostgreSQL running.
 bool stops_postgres_too(const Event& event, const Evidence& evidence);
 
+/// True if the logs prove that this stop was one of a standby.
+bool stops_standby(const Event& stop, const Evidence& evidence);
+
 /// True if the logs prove that this stop was one of a primary.
 bool stops_primary(const Event& stop, const Evidence& evidence);
 

@@ -40,6 +40,9 @@ void advise(const Course& course, const Diagnosis& diagnosis, const ClusterPast&
 /// Adds the events that tell the story of an outage.
 void add_story(const Course& course, Draft& draft);
 
+/// Without a heartbeat, the role of a server can be unknown. Adds the stops of such servers.
+void add_stops_of_unknown_role(const Evidence& evidence, std::vector<Draft>& drafts);
+
 /// Makes one incident of the crashes of a leader that follow each other closely.
 void join_crash_loops(std::vector<Draft>& drafts);
 

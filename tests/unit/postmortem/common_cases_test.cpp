@@ -33,5 +33,18 @@ TEST_F(CommonCases, ACrashLoopIsOneIncident) {
     EXPECT_EQ(incidents[0].writes_down, std::chrono::seconds(12));
 }
 
+TEST_F(CommonCases, ACrashNeedsNoHeartbeat) {
+    postgres("a", 20, "terminating any other active server processes");
+    EXPECT_EQ(only_incident().cause, "postgres_crashed");
+    EXPECT_FALSE(only_incident().old_leader);
+}
+
+TEST_F(CommonCases, TheStopOfAStandbyIsNoIncident) {
+    postgres("a", 20, k_shutdown);
+    EXPECT_EQ(only_incident().summary, "PostgreSQL on a is stopped");
+    postgres("a", 0, "entering standby mode");
+    EXPECT_THAT(report().incidents, ::testing::IsEmpty());
+}
+
 }  // namespace
 }  // namespace patroni::postmortem
