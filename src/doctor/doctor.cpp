@@ -392,24 +392,6 @@ Request with_locked_trace(Request request) {
     return request;
 }
 
-/// Trade-offs distract from a failure. Without a failure, an earlier error has had no effect.
-bool is_irrelevant(const DoctorFinding& finding, bool is_healthy) {
-    const bool is_trade_off = finding.kind == "no_watchdog" || finding.kind == "no_failsafe_mode" ||
-                              (finding.kind == "few_dcs_nodes" && !finding.is_risk);
-    return is_healthy ? finding.kind == "recent_error" : is_trade_off;
-}
-
-/// A primary without its Patroni, causes and critical failures, other failures, risks, notes.
-int rank_of(const DoctorFinding& finding) {
-    if (is_most_urgent(finding)) {
-        return 0;
-    }
-    if (is_cause(finding) || finding.severity == Severity::critical) {
-        return 1;
-    }
-    return finding.severity ? 2 : finding.is_risk ? 3 : 4;
-}
-
 DoctorReport examine(const Request& request) {
     const auto timeout = request.options.timeout;
     const Deadline end = std::chrono::steady_clock::now() + timeout * 7 / 4;
@@ -443,21 +425,14 @@ DoctorReport examine(const Request& request) {
     report.endpoints = store.get().endpoints;
     report.store_message = store.get().store_message;
     report.store_advice = store.get().store_advice;
-    if (report.scope.found == true) {
+    if (report.scope.found == true || has_lost_quorum(store.get())) {
         append(store.get().findings, report.findings);
     }
-    std::erase_if(report.findings, [is_healthy = report.is_healthy()](const DoctorFinding& one) {
-        return is_irrelevant(one, is_healthy);
-    });
-    std::ranges::stable_sort(report.findings, {}, &rank_of);
+    order_findings(report);
     return report;
 }
 
 }  // namespace
-
-bool is_most_urgent(const DoctorFinding& finding) {
-    return finding.kind == "second_primary" || finding.kind == "unmanaged_primary";
-}
 
 Request request_for(const Seeds& seeds, const DoctorOptions& options) {
     Request request{

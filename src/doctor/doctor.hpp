@@ -17,6 +17,9 @@ namespace patroni::doctor {
 /// Separates the lines of several logs in the evidence of a finding.
 inline constexpr std::string_view k_between_lines = " | ";
 
+/// The kind of a finding that explains most others.
+inline constexpr std::string_view k_quorum_lost = "dcs_quorum_lost";
+
 /// The arguments of `run_doctor`, after the configuration was loaded.
 struct Request {
     Seeds seeds;
@@ -52,6 +55,8 @@ DoctorReport run(const Request& request);
 
 /// True for a primary without its Patroni. It precedes even a failure of the DCS.
 bool is_most_urgent(const DoctorFinding& finding);
+
+bool has_lost_quorum(const DoctorReport& report);
 
 /// Returns the configured values for the DCS and the members, with their places. `store` is the
 /// section of the DCS. Secrets are "(set)".

@@ -120,6 +120,9 @@ Finding* first_cause_of(std::string_view member, std::vector<Finding>& findings)
 /// Makes a finding a risk.
 Finding as_risk(Finding finding);
 
+/// Puts causes first, and their consequences below them. Removes what would only distract.
+void order_findings(DoctorReport& report);
+
 /// Returns the parts that could not be examined. `password` is masked in them.
 std::vector<DoctorReport::Unexamined> unexamined_parts(const ClusterFacts& cluster,
                                                        const std::string& password);

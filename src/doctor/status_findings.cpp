@@ -121,6 +121,13 @@ void add_host_findings(const ClusterFacts& cluster, std::vector<Finding>& findin
         if (is_listed && !errors.empty() && !gists.insert(gist_of(errors.back())).second) {
             continue;  // Another member has the same reason.
         }
+        const bool had_no_chance =
+            cluster.status.lock_holder || advice::has_dcs_problem(cluster.status);
+        const bool has_own_fault =
+            cluster.lacks_patroni(host) || fails_pre_promote({finding.evidence});
+        if (is_listed && had_no_chance && !has_own_fault) {
+            finding.severity.reset();
+        }
         if (is_missing || !finding.evidence.empty() ||
             (!is_listed && cluster.lacks_patroni(host))) {
             findings.push_back(std::move(finding));

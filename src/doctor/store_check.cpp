@@ -30,6 +30,13 @@ void check_quorum(const Seeds& seeds, DoctorReport& report) {
                                " has lost its quorum: " + std::to_string(unresponsive) + " of " +
                                std::to_string(endpoints.size()) +
                                " endpoints do not respond, and no other one can serve a read";
+        report.findings.push_back(
+            {.kind = std::string(k_quorum_lost),
+             .cause = report.store_message,
+             .severity = Severity::critical,
+             .effect = "There is no failover. Without failsafe_mode, the primary demotes itself",
+             .remedy = "Start the servers of the DCS that do not respond. Patroni then recovers by "
+                       "itself"});
     }
 }
 

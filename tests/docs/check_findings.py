@@ -7,6 +7,7 @@ import sys
 from documents import ROOT, Report, read, section
 
 found = {"certificate_expires"}  # a problem of `status`
+found |= set(re.findall(r'k_quorum_lost = "([a-z_]+)"', read("src/doctor/doctor.hpp")))
 for path in sorted(ROOT.glob("src/doctor/*.cpp")):
     text = path.read_text(encoding="utf-8")
     found |= set(re.findall(r'\bKnownError\{\s*"([a-z_]+)"', text))

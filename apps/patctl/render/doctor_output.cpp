@@ -43,10 +43,18 @@ std::string advice_line(const std::string& advice) {
     return advice.empty() ? std::string() : "       -> " + safe(advice) + "\n";
 }
 
-std::string result_line(bool ok, const std::string& subject, const std::string& message,
+/// A lost quorum is one finding. Its details are no further failures.
+const char* mark_of(bool ok, const DoctorReport& report) {
+    if (ok) {
+        return "  ok   ";
+    }
+    return patroni::doctor::has_lost_quorum(report) ? "  --   " : "  FAIL ";
+}
+
+std::string result_line(const char* mark, const std::string& subject, const std::string& message,
                         const std::string& advice) {
-    return std::string(ok ? "  ok   " : "  FAIL ") + subject +
-           (message.empty() ? std::string() : "  " + message) + "\n" + advice_line(advice);
+    return mark + subject + (message.empty() ? std::string() : "  " + message) + "\n" +
+           advice_line(advice);
 }
 
 std::string settings_lines(const DoctorReport& report) {
@@ -69,11 +77,12 @@ std::string store_lines(const DoctorReport& report) {
     for (auto one = endpoints.begin(); one != endpoints.end(); ++one) {
         const bool follows = std::ranges::count(one + 1, endpoints.end(), one->advice,
                                                 &DoctorReport::Endpoint::advice) > 0;
-        text += result_line(!one->diagnosis.error, one->diagnosis.endpoint.text(), describe(*one),
-                            follows ? "" : one->advice);
+        text += result_line(mark_of(!one->diagnosis.error, report), one->diagnosis.endpoint.text(),
+                            describe(*one), follows ? "" : one->advice);
     }
-    if (!report.store_message.empty()) {
-        text += result_line(false, safe(report.store_message), "", report.store_advice);
+    if (!report.store_message.empty() && !patroni::doctor::has_lost_quorum(report)) {
+        text += result_line(mark_of(false, report), safe(report.store_message), "",
+                            report.store_advice);
     }
     return text.empty() ? text : "DCS (" + report.source + ")\n" + text + "\n";
 }
@@ -127,7 +136,7 @@ std::string scope_lines(const DoctorReport& report) {
         message += (message.empty() ? "" : "; ") + ("clusters: " + cluster_names(scope));
     }
     return "Scope (namespace " + safe(scope.name_space) + ")\n" +
-           result_line(ok, subject, message, scope.advice) + "\n";
+           result_line(mark_of(ok, report), subject, message, scope.advice) + "\n";
 }
 
 std::string member_lines(const DoctorReport& report) {
@@ -136,7 +145,7 @@ std::string member_lines(const DoctorReport& report) {
         const bool is_shown = std::ranges::count(report.findings, safe(member.advice),
                                                  &patroni::DoctorFinding::remedy) > 0;
         text += result_line(
-            member.ok,
+            mark_of(member.ok, report),
             safe(member.name) + "  " + (member.api_url.empty() ? std::string("?") : member.api_url),
             safe(member.message), is_shown ? "" : member.advice);
     }
