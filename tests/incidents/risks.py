@@ -2,6 +2,8 @@
 
 import json
 
+from hosts.layout import PASSWORD, REST_PORT
+from hosts.machines import DB_HOSTS
 from incident import Hazard, parameters
 from lab.waiting import TimedOut, wait_until
 
@@ -69,3 +71,70 @@ class members_would_not_come_back(Warned):
     def weaken(self):
         self.edit("db2", {"postgresql": {"connect_address": "db2:6432"}})
         self.edit("db3", parameters(shared_preload_libraries="absent"))
+
+
+class restart_would_undo_changes(Warned):
+    """db1 has a line in pg_hba.conf and a slot that were made by hand, and db2 has new programs"""
+
+    expected = frozenset({"pg_hba_edited", "slot_not_listed", "update_pending"})
+
+    def weaken(self):
+        self.lab.must("db1", f"echo 'host all ann 10.9.9.9/32 md5' >> {self.setup.config_dir}/pg_hba.conf")
+        self.lab.sql("db1", "SELECT pg_create_logical_replication_slot('feed', 'pgoutput')", "app")
+        program = self.lab.sql("db2", "SELECT setting || '/postgres' FROM pg_config WHERE name = 'BINDIR'")
+        self.lab.must("db2", f"cp {program} /var/log/postgres && mount --bind /var/log/postgres {program}", "root")
+
+    def faults(self, engineer):
+        yield from super().faults(engineer)
+        plan = self.lab.run("admin", f"PGUSER=postgres PGPASSWORD={PASSWORD['postgres']} patctl switchover --dry-run -f pretty")
+        if plan.returncode or not all(words in plan.stdout for words in ("will overwrite", "will drop", "other programs")):
+            yield f"the plan of a switchover: {plan.stdout}"
+
+
+class patroni_has_an_old_password(Warned):
+    """the password of the superuser was changed, but not in the files of Patroni"""
+
+    expected = frozenset({"patroni_login"})
+
+    def weaken(self):
+        self.lab.configure({"postgresql": {"pg_hba": ["local all all scram-sha-256", "host all,replication all all scram-sha-256"]}})
+        self.lab.must("db1", f"PGPASSWORD={PASSWORD['postgres']} psql -h /run/postgresql -c \"ALTER USER postgres PASSWORD 'new'\"")
+
+
+class candidates_lack_what_a_leader_needs(Warned):
+    """db2 lacks the program that archives, and db3 cannot reach the REST API of db2"""
+
+    expected = frozenset({"command_cannot_run", "rest_api_unreachable"})
+
+    def weaken(self):
+        self.edit("db2", parameters(archive_command="absent-tool push %p"))
+        self.lab.cut("db3", "db2", REST_PORT)
+
+
+class tablespace_fills_up(Warned):
+    """a tablespace of db1 is almost full"""
+
+    expected = frozenset({"disk_full"})
+
+    def weaken(self):
+        for host in DB_HOSTS:
+            self.lab.must(host, "mkdir /run/space && mount -t tmpfs -o size=100m space /run/space && chown postgres: /run/space", "root")
+        self.lab.sql("db1", "CREATE TABLESPACE space LOCATION '/run/space'")
+        self.lab.must("db1", "head -c 93M /dev/zero > /run/space/dump")
+
+
+class quorum_is_lost(Hazard):
+    """two of three nodes of etcd are killed; doctor must report one failure"""
+
+    uses_ssh = True
+
+    def faults(self, engineer):
+        engineer.run(["patctl", "status", "--timeout", "10"])  # doctor needs the known members.
+        for host in ("db2", "db3"):
+            self.lab.stop(host, "dcs", "KILL")
+        self.wait_answer("db1", "SELECT pg_is_in_recovery()")
+        self.wait_running("db1")
+        output, _ = engineer.run(["patctl", "doctor", "--ssh", "--timeout", "10", "-f", "pretty"], 60)
+        failures = [line for line in output.text.splitlines() if line.startswith("  FAIL")]
+        if len(failures) != 1 or "quorum" not in failures[0]:
+            yield f"the failures are {failures}"
