@@ -279,4 +279,35 @@ TEST_F(StoredBy44b8e4a5, HistoryKeepsTheStateOfEachCluster) {
                                      "shop3 http://127.0.0.1:8003 127.0.0.1:5403"));
 }
 
+/// The files describe a simulated cluster, whose primary pg1 was killed after the cache was
+/// written.
+class StoredBy030 : public StoredCopy {
+protected:
+    StoredBy030() : StoredCopy("v0.3.0") {}
+};
+
+TEST_F(StoredBy030, CacheKeepsContainers) {
+    const auto known = patroni::config::load_known_members(
+        patroni::Seeds::registrator("etcd://127.0.0.1:56111/patroni-8008").value(), with_cache());
+
+    ASSERT_THAT(lines_of(known.members),
+                ElementsAre("shop container-pg1 http://127.0.0.1:43347 127.0.0.1:46723",
+                            "shop container-pg2 http://127.0.0.1:45771 127.0.0.1:51571",
+                            "shop container-pg3 http://127.0.0.1:40817 127.0.0.1:57065"));
+    EXPECT_TRUE(known.members[0].notes.was_primary);
+    EXPECT_EQ(known.members[0].notes.key, "762876273594537");
+    EXPECT_EQ(known.members[1].led_by, "pg1");
+}
+
+TEST_F(StoredBy030, HistoryKeepsAnOutageAndTheLeader) {
+    const auto on_error = [](const std::string& line) { ADD_FAILURE() << line; };
+    const auto history = console::EventHistory::open(file("history.db"), on_error).value();
+
+    const console::Outage outage = history->read_outages({}, 10).at(0).facts.outage.value();
+    EXPECT_EQ(outage.limits.at_least.count(), 20'819);
+    EXPECT_EQ(outage.limits.at_most.value().count(), 29'932);
+    const auto shop = console::decode_cluster_memory(history->read_states().at({"etcd3", "shop"}));
+    EXPECT_EQ(shop.leadership.leader, "pg2");
+}
+
 }  // namespace
