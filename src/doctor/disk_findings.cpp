@@ -63,11 +63,12 @@ std::string slot_remedy(const ClusterFacts& cluster, const ServerFacts& server, 
                ", which does not respond. Start that member first";
     }
     const std::string name = escape_untrusted(slot.name);
+    std::string start = "Start the consumer of the slot. If it is no longer needed, ";
     if (slot.is_active) {
-        return "Unless this shrinks, repair the consumer of " + name +
-               ". One whose tables do not change needs a heartbeat";
+        start = "Unless this shrinks, repair the consumer of " + name + ". ";
+        start += slot.is_logical ? "It needs a heartbeat if its tables do not change. " : "";
+        start += "If it is no longer needed, stop it, and ";
     }
-    const std::string start = "Start the consumer of the slot. If it is no longer needed, ";
     const std::string remove = "remove the slot from slots with patctl edit-config";
     const std::string drop =
         "run SELECT pg_drop_replication_slot('" + name + "') on " + escape_untrusted(server.member);
@@ -83,12 +84,16 @@ std::string slot_remedy(const ClusterFacts& cluster, const ServerFacts& server, 
 /// A working consumer is also behind. A server with more writes has a higher `max_wal_size`.
 bool is_far_behind(const Slot& slot, const ServerFacts& server) {
     constexpr std::uint64_t k_min_bytes = std::uint64_t{256} << 20U;
-    return slot.retained_bytes >= std::max(k_min_bytes, server.wal.max_bytes / 4);
+    return slot.retained_bytes >=
+           slot.confirmed_bytes + std::max(k_min_bytes, server.wal.max_bytes / 4);
 }
 
 std::optional<Finding> slot_finding(const ClusterFacts& cluster, const ServerFacts& server,
                                     const Slot& slot) {
     const SlotOwner owner = owner_of(slot, cluster);
+    if (owner == SlotOwner::member) {
+        return std::nullopt;  // The lag or the failure of that member is the finding.
+    }
     const bool is_on_leader = cluster.status.is_led_by(server.member);
     const bool is_only_here = owner == SlotOwner::user || owner == SlotOwner::nobody;
     if (!is_on_leader && !is_only_here) {
@@ -100,7 +105,7 @@ std::optional<Finding> slot_finding(const ClusterFacts& cluster, const ServerFac
         .member = server.member,
         .effect = slot.is_lost() ? "Its consumer cannot continue" : slot_effect(cluster, server),
         .remedy = slot_remedy(cluster, server, slot)};
-    if (slot.is_active || owner == SlotOwner::member) {
+    if (slot.is_active) {
         return is_far_behind(slot, server) ? std::optional(as_risk(finding)) : std::nullopt;
     }
     if (slot.is_neglected()) {

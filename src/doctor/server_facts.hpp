@@ -70,9 +70,8 @@ struct HbaRule {
 /// The settings that decide how much WAL a server keeps. 0 if they are unknown.
 struct WalSettings {
     std::uint64_t segment_bytes = 0;
-    std::uint64_t max_bytes = 0;  ///< `max_wal_size`.
-    std::uint64_t kept_bytes =
-        0;  ///< `wal_keep_size`, or `wal_keep_segments` before PostgreSQL 13.
+    std::uint64_t max_bytes = 0;   ///< `max_wal_size`.
+    std::uint64_t kept_bytes = 0;  ///< `wal_keep_size` or `wal_keep_segments`.
 };
 
 /// What the PostgreSQL of one member reports. A part that is no `Read` only shows what is

@@ -20,8 +20,7 @@ std::string Slot::description() const {
         return "has removed WAL that the " + slot + " needs";
     }
     return "keeps " + byte_size_text(retained_bytes) + " of WAL for the " + slot +
-           (is_active ? ", whose consumer is connected but has not confirmed it"
-                      : ", which is inactive");
+           (is_active ? ", whose consumer is connected but behind" : ", which is inactive");
 }
 
 bool Archiver::is_stuck() const {
@@ -43,9 +42,9 @@ Read<std::vector<Slot>> read_slots(RowReader& reader) {
     return reader.read_all<std::vector<Slot>>(
         "SELECT slot_name, slot_type = 'logical', active, trunc(CASE WHEN pg_is_in_recovery() "
         "THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - restart_lsn), "
-        "row_to_json(s) ->> 'wal_status', database, plugin, (row_to_json(s) ->> 'failover')::bool "
-        "FROM pg_replication_slots s WHERE NOT temporary",
-        8, [](const auto& row) {
+        "row_to_json(s) ->> 'wal_status', database, plugin, (row_to_json(s) ->> 'failover')::bool, "
+        "trunc(confirmed_flush_lsn - restart_lsn) FROM pg_replication_slots s WHERE NOT temporary",
+        9, [](const auto& row) {
             return Slot{.name = text_of(row[0]),
                         .is_logical = is_true(row[1]),
                         .is_active = is_true(row[2]),
@@ -53,7 +52,8 @@ Read<std::vector<Slot>> read_slots(RowReader& reader) {
                         .wal_status = text_of(row[4]),
                         .database = text_of(row[5]),
                         .plugin = text_of(row[6]),
-                        .has_failover = is_true(row[7])};
+                        .has_failover = is_true(row[7]),
+                        .confirmed_bytes = size_of(row[8])};
         });
 }
 

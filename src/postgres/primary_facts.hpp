@@ -24,6 +24,8 @@ struct Slot {
     std::string database = {};         ///< Of a logical slot.
     std::string plugin = {};
     bool has_failover = false;  ///< PostgreSQL itself copies it to the standbys.
+    /// The part of `retained_bytes` that its consumer has confirmed. Open transactions need it.
+    std::uint64_t confirmed_bytes = 0;
 
     bool is_lost() const { return wal_status == "lost"; }
     /// True if it has no consumer, and keeps much WAL or has lost it.

@@ -109,10 +109,12 @@ TEST_F(Findings, AHostileNameStaysInsideItsQuotes) {
 }
 
 TEST_F(Findings, AnInactiveSlotIsAProblemWhenItRetainsMuch) {
-    primary().slots =
-        std::vector<Slot>{{.name = "backup", .retained_bytes = 16 * k_mb},
-                          {.name = "pg2", .retained_bytes = 900 * k_mb},
-                          {.name = "feed", .is_active = true, .retained_bytes = 900 * k_mb}};
+    primary().slots = std::vector<Slot>{{.name = "backup", .retained_bytes = 16 * k_mb},
+                                        {.name = "pg2", .retained_bytes = 900 * k_mb},
+                                        {.name = "feed",
+                                         .is_active = true,
+                                         .retained_bytes = 900 * k_mb,
+                                         .confirmed_bytes = 890 * k_mb}};
     auto findings = disk_findings(cluster);
     ASSERT_THAT(findings, SizeIs(1));
     EXPECT_FALSE(findings[0].severity);
