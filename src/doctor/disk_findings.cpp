@@ -1,7 +1,7 @@
 // Volumes that fill up, and what keeps WAL on them.
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
-#include "doctor/doctor.hpp"
+#include "codec/pod_text.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
 #include "doctor/slot_owner.hpp"
@@ -135,10 +135,13 @@ void add_slots(const ClusterFacts& cluster, const ServerFacts& server,
 /// Returns the setting with the name of the program. Arguments and variables can contain passwords.
 std::string archiver_text(const std::string& command) {
     const std::string program = command.substr(0, command.find(' '));
-    return command.empty() ? "archive_library"
-           : program.find('=') != std::string::npos
-               ? "archive_command"
-               : "archive_command (" + escape_untrusted(program) + ")";
+    if (command.empty()) {
+        return "archive_library";
+    }
+    if (contains(program, "=")) {
+        return "archive_command";
+    }
+    return "archive_command (" + escape_untrusted(program) + ")";
 }
 
 void add_archiver(const ClusterFacts& cluster, const ServerFacts& server,
@@ -153,25 +156,27 @@ void add_archiver(const ClusterFacts& cluster, const ServerFacts& server,
     if (!archiver.is_failing && !is_stuck) {
         return;
     }
-    const std::string name = archiver_text(archiver.command);
+    Finding finding{.kind = "archiving_fails",
+                    .cause = "cannot archive WAL: " + archiver_text(archiver.command),
+                    .member = server.member,
+                    .effect = "Backups are incomplete. " + disk_text(cluster, server),
+                    .remedy = "Correct archive_command or its target"};
+    if (archiver.is_failing) {
+        finding.cause += " fails";
+        finding.evidence =
+            escape_untrusted(archiver.failed_file + " failed at " + archiver.failed_at + ", ");
+    } else {
+        finding.cause += " hangs or fails";
+    }
+    finding.evidence += std::to_string(archiver.waiting_files) + " files wait";
     const LogSummary* log = cluster.postgres_log(server.member);
-    const std::string output = log != nullptr ? log->command_output : "";
-    findings.push_back(
-        {.kind = "archiving_fails",
-         .cause =
-             "cannot archive WAL: " + name + (archiver.is_failing ? " fails" : " hangs or fails"),
-         .member = server.member,
-         .evidence = (archiver.is_failing ? escape_untrusted(archiver.failed_file) + " failed at " +
-                                                escape_untrusted(archiver.failed_at) + ", "
-                                          : "") +
-                     std::to_string(archiver.waiting_files) + " files wait" +
-                     (output.empty() ? "" : std::string(k_between_lines) + output),
-         .effect = "Backups are incomplete. " + disk_text(cluster, server),
-         .remedy =
-             "Correct archive_command or its target" +
-             (output.empty() ? ". The PostgreSQL log on the host of " +
-                                   escape_untrusted(server.member) + " has the error of the command"
-                             : "")});
+    if (log != nullptr && !log->command_output.empty()) {
+        add_evidence_line(log->command_output, finding);
+    } else {
+        finding.remedy += ". The PostgreSQL log on the host of " + escape_untrusted(server.member) +
+                          " has the error of the command";
+    }
+    findings.push_back(std::move(finding));
 }
 
 /// One reason for which a server keeps WAL.
@@ -181,8 +186,8 @@ struct KeptWal {
     std::string remedy;
 };
 
-/// The others keep a part of the same files, so only this one can free space.
-KeptWal most_kept_wal(const ClusterFacts& cluster, const ServerFacts& server) {
+/// They keep the same files, so space is freed only if each large one ends.
+std::vector<KeptWal> kept_wal(const ClusterFacts& cluster, const ServerFacts& server) {
     const std::string keep_setting =
         server.version >= 130000 ? "wal_keep_size" : "wal_keep_segments";
     std::vector<KeptWal> reasons = {{server.wal.kept_bytes, keep_setting,
@@ -202,7 +207,7 @@ KeptWal most_kept_wal(const ClusterFacts& cluster, const ServerFacts& server) {
                                slot_remedy(cluster, server, slot)});
         }
     }
-    return std::ranges::max(reasons, {}, &KeptWal::bytes);
+    return reasons;
 }
 
 void explain_large_wal(const ClusterFacts& cluster, std::uint64_t wal_bytes, Finding& finding) {
@@ -213,17 +218,20 @@ void explain_large_wal(const ClusterFacts& cluster, std::uint64_t wal_bytes, Fin
             ". With a login to the running PostgreSQL, doctor shows what keeps the WAL";
         return;
     }
-    const KeptWal kept = most_kept_wal(cluster, *server);
-    if (kept.bytes >= wal_bytes / 2) {
-        finding.evidence += ", of which " + kept.keeper + " keeps " +
-                            byte_size_text(std::min(kept.bytes, wal_bytes));
-        finding.remedy = kept.remedy;
-    } else {
-        finding.evidence += "; max_wal_size is " + byte_size_text(server->wal.max_bytes);
-        finding.remedy =
-            "Lower max_wal_size and min_wal_size with patctl edit-config, or enlarge that volume";
+    std::string remedies;
+    for (const KeptWal& kept : kept_wal(cluster, *server)) {
+        if (kept.bytes >= wal_bytes / 2) {
+            add_evidence_line(
+                kept.keeper + " keeps " + byte_size_text(std::min(kept.bytes, wal_bytes)), finding);
+            remedies += kept.remedy + ". ";
+        }
     }
-    finding.remedy += ". The next CHECKPOINT then frees the space";
+    if (remedies.empty()) {
+        add_evidence_line("max_wal_size is " + byte_size_text(server->wal.max_bytes), finding);
+        finding.remedy += ". Lower values of max_wal_size and min_wal_size free space only slowly";
+    } else {
+        finding.remedy = remedies + "The next CHECKPOINT then removes or reuses that WAL";
+    }
 }
 
 /// The limits are 10 % and 5 %, but 200 GB and 50 GB on a large volume.
@@ -231,14 +239,16 @@ void add_volume(const ClusterFacts& cluster, const HostFacts& host, const Volume
                 std::vector<Finding>& findings) {
     constexpr std::uint64_t k_gigabyte = std::uint64_t{1} << 30U;
     const bool is_filling = volume.free_bytes < std::min(volume.bytes / 10, 200 * k_gigabyte);
-    const bool is_full = volume.free_bytes < std::min(volume.bytes / 20, 50 * k_gigabyte);
+    const bool is_urgent = volume.free_bytes < std::min(volume.bytes / 20, 50 * k_gigabyte);
+    // Only then can it be the cause of another failure.
+    const bool is_full = volume.free_bytes < std::min(volume.bytes / 20, k_gigabyte);
     if (!is_filling) {
         return;
     }
-    Finding finding{.kind = "disk_full",
+    Finding finding{.kind = is_full ? "disk_full" : "disk_almost_full",
                     .cause = "has only " + byte_size_text(volume.free_bytes) +
                              " free on the disk of " + joined(volume.contents, " and "),
-                    .severity = Severity::critical,
+                    .severity = is_full ? Severity::critical : Severity::warning,
                     .member = host.member,
                     .evidence = "the volume " + shown_word(volume.mount_point) + " has a size of " +
                                 byte_size_text(volume.bytes),
@@ -246,6 +256,9 @@ void add_volume(const ClusterFacts& cluster, const HostFacts& host, const Volume
                                                : "Writes fail when the disk is full",
                     .remedy = "On the host of " + escape_untrusted(host.member) +
                               ", enlarge that volume, or remove files that are not PostgreSQL's"};
+    if (host.is_pod) {
+        finding.remedy = codec::k_enlarge_volume;
+    }
     if (volume.wal_bytes) {
         const bool is_wal_large = *volume.wal_bytes >= volume.bytes / 5;
         if (is_wal_large) {
@@ -253,7 +266,7 @@ void add_volume(const ClusterFacts& cluster, const HostFacts& host, const Volume
         }
         finding.remedy += ". Never delete files in pg_wal";
     }
-    findings.push_back(is_full ? finding : as_risk(finding));
+    findings.push_back(is_urgent ? finding : as_risk(finding));
 }
 
 }  // namespace

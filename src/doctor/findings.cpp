@@ -186,11 +186,11 @@ void ClusterFacts::add_psql(const ServerFacts& server, const std::string& statem
 }
 
 bool is_cause(const Finding& finding) {
-    constexpr std::array<std::string_view, 13> k_others = {
-        "archiving_fails", "certificate_expires", "checksum_failures",    "clock_differs",
-        "invalid_setting", "old_transaction",     "prepared_transaction", "process_killed",
-        "slot_keeps_wal",  "wraparound",          "login_refused",        "certificate_expired",
-        "failsafe_refused"};
+    constexpr std::array<std::string_view, 14> k_others = {
+        "archiving_fails",  "certificate_expires", "checksum_failures",    "clock_differs",
+        "invalid_setting",  "old_transaction",     "prepared_transaction", "process_killed",
+        "slot_keeps_wal",   "wraparound",          "login_refused",        "certificate_expired",
+        "failsafe_refused", "disk_almost_full"};
     return finding.severity && std::ranges::count(k_others, finding.kind) == 0;
 }
 

@@ -53,7 +53,7 @@ void adapt_to_pod(const ClusterFacts& cluster, Finding& finding) {
     if (member == nullptr || !member->pod) {
         return;
     }
-    if (finding.kind == "disk_full" || contains(finding.evidence, "No space left on device")) {
+    if (contains(finding.evidence, "No space left on device")) {
         finding.remedy = std::string(codec::k_enlarge_volume) + ". Never delete files in pg_wal";
     } else if (finding.kind == "process_killed") {
         finding.remedy = codec::k_add_memory;

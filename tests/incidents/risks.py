@@ -114,7 +114,7 @@ class candidates_lack_what_a_leader_needs(Warned):
 class tablespace_fills_up(Warned):
     """a tablespace of db1 is almost full"""
 
-    expected = frozenset({"disk_full"})
+    expected = frozenset({"disk_almost_full"})
 
     def weaken(self):
         for host in DB_HOSTS:

@@ -21,7 +21,8 @@ TEST_F(Disks, HaveLimitsThatFitTheirSize) {
     EXPECT_THAT(findings_with({.bytes = 10'000 * k_gb, .free_bytes = 400 * k_gb}), IsEmpty());
     EXPECT_TRUE(findings_with({.bytes = 10'000 * k_gb, .free_bytes = 100 * k_gb}).at(0).is_risk);
     EXPECT_EQ(findings_with({.bytes = 200 * k_gb, .free_bytes = 2 * k_gb}).at(0).severity,
-              Severity::critical);
+              Severity::warning);
+    EXPECT_FALSE(is_cause(disk_findings(cluster).at(0)));
 }
 
 TEST_F(Disks, GetTheRemedyForWhatKeepsTheMostWal) {
