@@ -87,17 +87,24 @@ void add_unlisted_slots(const ClusterFacts& cluster, const ServerFacts& server,
     }
     for (const Slot& slot : *server.slots.seen()) {
         const bool may_be_of_removed_member = !slot.is_logical && !slot.is_active;
-        if (may_be_of_removed_member || owner_of(slot, cluster) != SlotOwner::nobody) {
+        const bool is_of_postgres = slot.name.starts_with("pg_") && contains(slot.name, "_sync_");
+        if (may_be_of_removed_member || is_of_postgres ||
+            owner_of(slot, cluster) != SlotOwner::nobody) {
             continue;
         }
         const std::string name = shown_word(slot.name);
+        // A permanent slot is also created on the leader, where it would have no consumer.
+        const bool can_be_permanent =
+            uses_slots(cluster) && cluster.status.is_led_by(server.member);
+        const std::string section = can_be_permanent ? "slots" : "ignore_slots";
         findings.push_back(
             as_risk({.kind = "slot_not_listed",
                      .cause = "has the replication slot " + name + ", which Patroni will drop",
                      .member = server.member,
-                     .evidence = "it is in neither slots nor ignore_slots",
+                     .evidence = uses_slots(cluster) ? "it is in neither slots nor ignore_slots"
+                                                     : "use_slots is off",
                      .effect = "After a restart or a leader change, its consumer misses WAL",
-                     .remedy = "Add " + name + " to slots with patctl edit-config"}));
+                     .remedy = "Add " + name + " to " + section + " with patctl edit-config"}));
     }
 }
 

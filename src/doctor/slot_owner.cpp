@@ -1,6 +1,7 @@
 #include "doctor/slot_owner.hpp"
 
 #include "codec/fields.hpp"
+#include "settings/setting_value.hpp"
 #include "topology/member_identity.hpp"
 
 #include <algorithm>
@@ -37,11 +38,16 @@ bool is_ignored(const Slot& slot, const Value& dynamic) {
 
 }  // namespace
 
+bool uses_slots(const ClusterFacts& cluster) {
+    const Value* setting = cluster.dynamic_value("postgresql.use_slots");
+    return setting == nullptr || settings::parse_bool(*setting) == true;
+}
+
 SlotOwner owner_of(const Slot& slot, const ClusterFacts& cluster) {
     if (topology::is_slot_of_member(cluster.status, slot.name)) {
         return SlotOwner::member;
     }
-    if (is_permanent(slot, cluster.dynamic)) {
+    if (uses_slots(cluster) && is_permanent(slot, cluster.dynamic)) {
         return SlotOwner::permanent;
     }
     if (slot.has_failover) {

@@ -14,6 +14,9 @@ enum class SlotOwner {
     nobody,     ///< Patroni drops it as soon as it can.
 };
 
+/// Otherwise Patroni ignores the section `slots`, but still drops unknown slots.
+bool uses_slots(const ClusterFacts& cluster);
+
 SlotOwner owner_of(const Slot& slot, const ClusterFacts& cluster);
 
 }  // namespace patroni::doctor

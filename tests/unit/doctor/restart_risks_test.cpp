@@ -41,5 +41,12 @@ TEST_F(RestartRisks, IncludeASlotThatPatroniDoesNotKnow) {
     EXPECT_THAT(risks(), IsEmpty());
 }
 
+TEST_F(RestartRisks, IncludeAListedSlotWithoutUseSlots) {
+    primary().slots = std::vector<Slot>{{.name = "barman", .is_active = true}};
+    cluster.dynamic =
+        Value::parse(R"({"slots": {"barman": null}, "postgresql": {"use_slots": false}})").value();
+    EXPECT_THAT(risks().at(0).remedy, ::testing::HasSubstr("ignore_slots"));
+}
+
 }  // namespace
 }  // namespace patroni::doctor
