@@ -62,6 +62,10 @@ std::vector<Words> simple_commands(std::string_view command) {
     std::vector<Words> commands(1);
     std::istringstream words{std::string(command)};
     for (std::string word; words >> word;) {
+        const bool is_quoted = word.size() > 2 && word.front() == '"' && word.back() == '"';
+        if (is_quoted) {
+            word = word.substr(1, word.size() - 2);
+        }
         const bool changes_environment =
             word == "." || word == "source" || word.starts_with("PATH=");
         if (changes_environment || word.find_first_of("'\"`$\\(#;") != std::string::npos) {
@@ -72,6 +76,9 @@ std::vector<Words> simple_commands(std::string_view command) {
             commands.emplace_back();
         } else if (!is_variable) {
             commands.back().push_back(word);
+        }
+        if (commands.back().size() == 2 && commands.back().front() == "envdir") {
+            commands.emplace_back();
         }
     }
     return commands;
@@ -194,7 +201,7 @@ Read<HostShell::Facts> test_other_apis(HostShell& shell, const HostFacts& host,
     Words arguments{host.config.seen()->search_path};
     for (const MemberHealth& member : status.members) {
         const auto& api = member.discovered.api;
-        if (member.name != host.member && api && !is_behind_proxy(api)) {
+        if (member.name != host.member && member.observed_at && api && !is_behind_proxy(api)) {
             arguments.insert(arguments.end(),
                              {member.name, api->tls ? "https" : "http", api->address.host,
                               std::to_string(api->address.port)});

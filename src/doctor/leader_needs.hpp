@@ -19,7 +19,7 @@ std::vector<NeededFile> files_in_command(const std::string& setting, std::string
 Read<std::vector<NeededFile>> read_needed_files(HostShell& shell, const HostFacts& host,
                                                 const Value& dynamic);
 
-/// Sends one `GET /liveness` to each other member. Returns the errors of the connections.
+/// Sends one `GET /liveness` to each other member that responds. Returns the connection errors.
 Read<HostShell::Facts> test_other_apis(HostShell& shell, const HostFacts& host,
                                        const ClusterStatus& status);
 

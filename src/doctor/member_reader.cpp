@@ -45,6 +45,9 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
     host.tls_files = read_tls_files(shell, host);
     const ClusterFacts known{.status = status, .hosts = {host}, .dynamic = dynamic};
     host.needed_files = read_needed_files(shell, host, known.dynamic_for(host));
+    if (member.healthy) {
+        host.api_errors = test_other_apis(shell, host, status);
+    }
     if (!can_log_in(host)) {
         return;
     }
@@ -56,7 +59,6 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
     }
     // These logins cost a server something, so an unhealthy cluster gets none.
     if (status.verdict == Verdict::ok) {
-        host.api_errors = test_other_apis(shell, host, status);
         host.database_errors = test_databases(shell, host);
         host.refused_logins = test_logins(shell, host, future_upstreams(status, member),
                                           known.is_on(member.name, "use_pg_rewind") == true);

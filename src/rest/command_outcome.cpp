@@ -136,7 +136,7 @@ std::string message_of(const ParsedMessage& parsed) {
             return "the restart failed. Check with patctl status whether PostgreSQL is running";
         case Reason::no_candidate:
             return "this member cannot reach the REST API of any candidate, or each one has the "
-                   "nofailover tag or lacks its watchdog. Run patctl doctor --ssh";
+                   "nofailover tag or lacks its watchdog. Run patctl doctor --ssh --sudo";
         case Reason::switchover_failed:
             return "it failed: the leader is still the same";
         case Reason::busy:

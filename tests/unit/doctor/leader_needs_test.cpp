@@ -15,6 +15,7 @@ TEST(NeededFiles, AreProgramsScriptsAndTheArchive) {
     EXPECT_EQ(needs_of("test ! -f /wal/%f && cp %p /wal/%f"), "test cp /wal");
     EXPECT_EQ(needs_of("KEY=tiger /usr/bin/wal-g wal-push %p"), "/usr/bin/wal-g");
     EXPECT_EQ(needs_of("/bin/bash /etc/vip.sh eth0"), "/bin/bash /etc/vip.sh");
+    EXPECT_EQ(needs_of(R"(envdir "/run/env" wal-g wal-push "%p")"), "envdir /run/env wal-g");
     EXPECT_EQ(needs_of("mkdir -p /wal && cp %p /wal/%f"), "mkdir cp");
 }
 
