@@ -185,7 +185,8 @@ Result<void> Changer::check_other_site(OperationPlan& plan, const std::optional<
     if (!now) {
         change::add_findings(
             plan, {make_warning(Finding::Kind::not_checked, "",
-                                "the other site was not checked: " + to_line(now.error()))});
+                                "the other site was not checked, so commits can be lost: " +
+                                    to_line(now.error()))});
         return {};
     }
     auto checked = check_sites(session_, plan, *now, partner);
@@ -243,12 +244,6 @@ std::string Changer::fingerprint_for(const OperationPlan& plan) const {
 
 Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
                                                    const ClusterStatus& now, OperationPlan plan) {
-    std::vector<Finding> findings;
-    for (const std::string& warning : plan.warnings) {
-        if (std::ranges::count(plan.findings, warning, &Finding::message) == 0) {
-            findings.push_back({.message = warning});
-        }
-    }
     change::add_findings(plan, check_coordinator(session_, plan));
     if (auto checked = check_replication(plan); !checked) {
         return std::move(checked).error();
@@ -264,8 +259,8 @@ Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
     if (find_refusal(files) != nullptr) {
         return files;
     }
+    std::vector<Finding> findings = findings_of(plan);
     const auto append = std::back_inserter(findings);
-    std::ranges::copy(plan.findings, append);
     std::ranges::copy(change::timing_risks(plan, now, run_options().announce.has_value()), append);
     std::ranges::copy(files, append);
     return findings;

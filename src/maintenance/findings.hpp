@@ -1,6 +1,7 @@
 #pragma once
 
 #include <patroni/finding.hpp>
+#include <patroni/operation_plan.hpp>
 
 #include <algorithm>
 #include <string>
@@ -21,6 +22,17 @@ inline Finding make_warning(Finding::Kind kind, std::string member, std::string 
 
 inline Finding make_note(Finding::Kind kind, std::string member, std::string message) {
     return {kind, Finding::Severity::note, std::move(member), std::move(message)};
+}
+
+/// Returns the findings of a plan, and its other warnings as findings.
+inline std::vector<Finding> findings_of(const OperationPlan& plan) {
+    std::vector<Finding> findings = plan.findings;
+    for (const std::string& warning : plan.warnings) {
+        if (std::ranges::count(plan.findings, warning, &Finding::message) == 0) {
+            findings.push_back({.message = warning});
+        }
+    }
+    return findings;
 }
 
 /// Leaves out repetitions, because the steps of a task share some checks.

@@ -319,9 +319,7 @@ void RollingRestarter::find_risks() {
             "interrupted until it is running again";
     }
     std::vector<Finding>& findings = report_.findings;
-    for (const std::string& warning : restart_.warnings) {
-        findings.push_back(make_warning(Finding::Kind::plan, "", warning));
-    }
+    append(findings, findings_of(restart_));
     append(findings,
            change::timing_risks(restart_, before_, session_.loop().options().announce.has_value()));
     for (const std::string& name : report_.members) {
