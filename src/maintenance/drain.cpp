@@ -78,7 +78,8 @@ void Drainer::replace(DrainedMember& old) {
     const ChangeReport& step = report_.steps.emplace_back(changer_.run_step(
         old.cluster, old.member, SwitchLeader{.leader = old.member, .candidate = candidate->name}));
     if (!step.succeeded()) {
-        old.was_replaced = step.outcome && step.outcome->reason == Reason::data_lost;
+        old.was_replaced =
+            step.outcome && (step.outcome->as_asked() || step.outcome->reason == Reason::data_lost);
         return set_failed(step.is_unknown() ? OutcomeKind::unknown : OutcomeKind::rejected);
     }
     const RunOptions& options = session_.loop().options();

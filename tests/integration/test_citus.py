@@ -62,7 +62,13 @@ class Citus(LabTestCase):
         self.assertIn("writes to this worker fail", result.out + result.err, f"\n{result}")
         self.assertNotEqual(result.exit, 0)
 
-    def test_4_the_coordinator_is_down(self):
+    def test_4_a_drain_has_the_same_check(self):
+        self.coordinator.sql("UPDATE pg_dist_node SET nodeport = 1")
+        result = self.on_worker("drain", self.worker.primary().name, "--yes", *self.login_of_members())
+        self.assertIn("writes to this worker fail", result.out + result.err, f"\n{result}")
+        self.assertNotEqual(result.exit, 0)
+
+    def test_5_the_coordinator_is_down(self):
         primary = self.worker.primary()
         self.coordinator.kill()
         result = self.switchover()
