@@ -34,8 +34,9 @@ constexpr std::string_view k_correct_password =
     "On the host of {member}, correct postgresql.authentication.replication in {file}, and reload "
     "Patroni there. Check the patroni.yml of the other members, too";
 constexpr std::string_view k_correct_pg_hba =
-    "Correct postgresql.pg_hba in the configuration of Patroni on the host of {upstream}, and "
-    "reload it. If there is no such list yet, first copy all lines of pg_hba.conf into it";
+    "Correct postgresql.pg_hba in the dynamic configuration, or in the patroni.yml of {upstream} "
+    "if that has the list, and "
+    "reload Patroni. If there is no such list yet, first copy all lines of pg_hba.conf into it";
 constexpr std::string_view k_check_network =
     "Check the network and the firewall between the hosts of {member} and {upstream}";
 constexpr std::string_view k_close_connections = "Close connections of clients to {upstream}";
