@@ -118,11 +118,12 @@ void warn_of_leader_restart(OperationPlan& plan) {
                "all connections to the leader " + in_quotes(*plan.seen.leader) + " are closed");
     const Value pending = pending_on_leader(plan);
     if (pending.if_object() != nullptr && !pending.if_object()->empty()) {
-        warn(plan,
-             in_quotes(*plan.seen.leader) + " restarts with its pending settings: " +
-                 joined(*pending.if_object(), ", ",
-                        [](const auto& setting) { return escape_untrusted(setting.first, 128); }) +
-                 ". With a wrong value it does not start again");
+        add_effect(plan, in_quotes(*plan.seen.leader) + " restarts with its pending settings: " +
+                             joined(*pending.if_object(), ", ",
+                                    [](const auto& setting) {
+                                        return escape_untrusted(setting.first, 128);
+                                    }) +
+                             ". With a wrong value it does not start again");
     }
 }
 

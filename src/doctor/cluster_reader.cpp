@@ -53,12 +53,12 @@ Gap gap_of_login(const Error& error, bool is_pod) {
                 "Your account needs the right to run /bin/sh with sudo. A password for it needs a "
                 "terminal"};
     }
-    if (error.kind != ErrorKind::unreachable) {
+    if (error.kind != ErrorKind::unreachable || contains(error.message, "No route to host")) {
         return {reason};
     }
     return {reason, is_pod
                         ? "Check that kubectl exec works"
-                        : "The login must work without a prompt. If it is slow, add --timeout 10"};
+                        : "The login must work without a prompt. If it is slow, raise --timeout"};
 }
 
 class ClusterReader {

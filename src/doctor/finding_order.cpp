@@ -11,7 +11,8 @@ namespace {
 bool is_irrelevant(const DoctorFinding& finding, bool is_healthy) {
     const bool is_trade_off = finding.kind == "no_watchdog" || finding.kind == "no_failsafe_mode" ||
                               (finding.kind == "few_dcs_nodes" && !finding.is_risk);
-    return is_healthy ? finding.kind == "recent_error" : is_trade_off;
+    const bool is_past = finding.kind == "recent_error" || finding.kind == "recent_promotion";
+    return is_healthy ? is_past : is_trade_off;
 }
 
 bool follows_from_lost_quorum(const DoctorFinding& finding) {

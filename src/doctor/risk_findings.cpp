@@ -231,7 +231,9 @@ std::vector<Finding> risk_findings(const ClusterFacts& cluster) {
     add_patroni_versions(cluster, findings);
     if (const MemberHealth* leader = cluster.status.leader()) {
         add_missing_watchdogs(cluster, findings);
-        add_trade_offs(cluster, *leader, findings);
+        if (cluster.status.primary) {
+            add_trade_offs(cluster, *leader, findings);
+        }
     }
     return findings;
 }

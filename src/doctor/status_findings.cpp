@@ -135,6 +135,12 @@ void add_host_findings(const ClusterFacts& cluster, std::vector<Finding>& findin
     }
 }
 
+/// Patroni then uses another node.
+bool is_about_one_dcs_node(const std::string& error) {
+    return contains(error, "Request to server ") ||
+           contains(error, "Failed to get list of machines");
+}
+
 /// The cause of a failure can be in the log of a member that works.
 void add_errors_of_healthy_members(const ClusterFacts& cluster, std::vector<Finding>& findings) {
     for (const HostFacts& host : cluster.hosts) {
@@ -143,7 +149,8 @@ void add_errors_of_healthy_members(const ClusterFacts& cluster, std::vector<Find
             continue;
         }
         const LogSummary* log = host.patroni_log.seen();
-        const std::vector<std::string> errors = host.logged_errors();
+        std::vector<std::string> errors = host.logged_errors();
+        std::erase_if(errors, is_about_one_dcs_node);
         if (log != nullptr && !log->repeated_error.empty()) {
             findings.push_back({.kind = "patroni_error",
                                 .cause = "logs the same error in each HA loop",

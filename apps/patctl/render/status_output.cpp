@@ -220,23 +220,14 @@ std::string cluster_block(const ClusterStatus& cluster, const StatusStyle& style
 }
 
 /// For a report with only this cluster.
-std::string closing_lines(const ClusterStatus& cluster, const StatusReport& report,
-                          const StatusStyle& style) {
+std::string closing_lines(const ClusterStatus& cluster, const StatusReport& report) {
     std::string text;
     if (const auto name = patroni::ClusterName::parse(cluster.scope); name.group) {
         text += "This is only group " + std::to_string(*name.group) + " of the Citus cluster " +
                 safe(name.scope) + "\n";
     }
     const std::string promotion = patroni::advice::recent_promotion(cluster, report.observed_at);
-    if (promotion.empty()) {
-        return text;
-    }
-    // Patroni's history does not tell a switchover from a failover.
-    if (cluster.verdict == Verdict::ok) {
-        return text + promotion + "\n";
-    }
-    return text + promotion + ". To see why: patctl postmortem" + safe(style.source) + " " +
-           patroni::shell_word(cluster.scope) + "\n";
+    return promotion.empty() ? text : text + promotion + "\n";
 }
 
 /// Several clusters have one line each, the worst first; `-v` shows their tables.
@@ -275,7 +266,7 @@ std::string pretty(const StatusReport& report, const StatusStyle& style) {
         add_problems();
     }
     if (clusters.size() == 1) {
-        text += closing_lines(*clusters.front(), report, style);
+        text += closing_lines(*clusters.front(), report);
     }
     if (bad && !style.details) {
         text += next_steps(*clusters.front(), clusters.size() == 1, style);
