@@ -37,6 +37,11 @@ Remedy remedy_of(const ClusterStatus& cluster, const ClusterProblem& problem) {
         !topology::commit_path(cluster).is_blocked_by_strict_mode()) {
         return Remedy::none;
     }
+    // The promotion of the site that was just demoted would undo the move.
+    if (row->remedy == Remedy::promote_cluster &&
+        std::ranges::none_of(cluster.partners, &PartnerStatus::is_upstream)) {
+        return Remedy::none;
+    }
     // A requested switchover may only be in progress.
     const bool is_early = row->remedy == Remedy::flush_switchover && problem.is_pending();
     return is_early ? Remedy::none : row->remedy;

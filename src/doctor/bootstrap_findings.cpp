@@ -122,6 +122,9 @@ std::vector<Finding> bootstrap_findings(const ClusterFacts& cluster) {
         if (written != nullptr && written->if_object() != nullptr && !cluster.dynamic.is_null()) {
             add_unused_keys(*written, &cluster.dynamic, "", keys);
         }
+        // A promotion removes these. Setting them again would demote the cluster.
+        std::erase_if(keys,
+                      [](const std::string& key) { return key.starts_with("standby_cluster"); });
         if (!keys.empty()) {
             add_note(host, "bootstrap.dcs",
                      "the dynamic configuration differs in " + first_ones(std::move(keys), ", "),

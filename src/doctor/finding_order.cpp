@@ -22,14 +22,14 @@ bool follows_from_lost_quorum(const DoctorFinding& finding) {
     return std::ranges::count(k_kinds, finding.kind) > 0;
 }
 
-enum class Rank { unmanaged_primary, lost_quorum, cause, other_failure, risk, note };
+enum class Rank { unmanaged_primary, shared_cause, cause, other_failure, risk, note };
 
 Rank rank_of(const DoctorFinding& finding) {
     if (is_most_urgent(finding)) {
         return Rank::unmanaged_primary;
     }
-    if (finding.kind == k_quorum_lost) {
-        return Rank::lost_quorum;
+    if (finding.kind == k_quorum_lost || finding.kind == problem_kind::no_writable_site) {
+        return Rank::shared_cause;
     }
     if (is_cause(finding) || finding.severity == Severity::critical) {
         return Rank::cause;

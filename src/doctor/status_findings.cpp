@@ -151,7 +151,9 @@ void add_errors_of_healthy_members(const ClusterFacts& cluster, std::vector<Find
         const LogSummary* log = host.patroni_log.seen();
         std::vector<std::string> errors = host.logged_errors();
         std::erase_if(errors, is_about_one_dcs_node);
-        if (log != nullptr && !log->repeated_error.empty()) {
+        const bool is_consequence = advice::has_dcs_problem(cluster.status) ||
+                                    cluster.status.has_problem(problem_kind::no_writable_site);
+        if (log != nullptr && !log->repeated_error.empty() && !is_consequence) {
             findings.push_back({.kind = "patroni_error",
                                 .cause = "logs the same error in each HA loop",
                                 .member = host.member,

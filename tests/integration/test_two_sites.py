@@ -96,10 +96,15 @@ class WithImmediateShutdown(SitesTestCase):
     VERSION = "3.3.11"
 
     def test_a_move_can_lose_commits_that_are_not_flushed(self):
+        self.status(self.dcs, "west")  # It stores which site follows the other.
         self.assert_exit(self.change("edit-config", self.east, "postgresql.parameters.synchronous_commit=off"), 0)
         self.assert_refused(self.demote(self.east, self.west), "immediate mode")
         self.assert_exit(self.change("edit-config", self.east, "postgresql.parameters.synchronous_commit=on"), 0)
         self.assert_exit(self.demote(self.east, self.west), 0)
+        self.assertNotIn("promote-cluster --dry-run", self.status(self.dcs, "east", code=2)["next_commands"])
+        self.assertIn("promote-cluster --dry-run", self.status(self.dcs, "west", code=2)["next_commands"])
+        report = self.patctl("doctor", self.dcs, "west", "-f", "json", "--timeout", "20").json
+        self.assertEqual(report["findings"][0]["kind"], "no_writable_site")
         result = self.change("promote-cluster", self.west)
         self.assert_exit(result, 0)
         self.assertIn("has all WAL", result.out)

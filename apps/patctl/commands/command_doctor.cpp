@@ -1,3 +1,4 @@
+#include "config/known_partners.hpp"
 #include "doctor/doctor.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
@@ -61,6 +62,8 @@ int run_doctor(const Options& options, Terminal& terminal) {
     // Each use of kubectl needs several round trips to the API server.
     const bool is_slow =
         source->seeds.kind == patroni::Seeds::Kind::kubernetes && !options.has_timeout;
+    source->client.partners.known = load_partnerships(terminal.environment);
+    source->client.partners.are_read = true;
     auto request = host_access(*source, options, terminal);
     request.options.timeout *= is_slow ? 4 : 1;
     try {
