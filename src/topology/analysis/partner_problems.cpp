@@ -69,8 +69,8 @@ const ClusterStatus* find_site(const std::vector<const SeenCluster*>& copies,
     return found != copies.end() ? (*found)->status : nullptr;
 }
 
-std::vector<ClusterProblem> find_write_problems(const ClusterStatus& cluster,
-                                                const ClusterStatus& partner) {
+std::vector<ClusterProblem> find_site_problems(const ClusterStatus& cluster,
+                                               const ClusterStatus& partner) {
     const std::string name = "its partner " + in_quotes(partner.scope);
     if (!cluster.primaries_seen.empty() && !partner.primaries_seen.empty()) {
         return {{problem_kind::writable_partner, "",
@@ -88,7 +88,7 @@ std::vector<ClusterProblem> find_write_problems(const ClusterStatus& cluster,
 }
 
 void check_writes(ClusterStatus& cluster, const ClusterStatus& partner) {
-    for (ClusterProblem& problem : find_write_problems(cluster, partner)) {
+    for (ClusterProblem& problem : find_site_problems(cluster, partner)) {
         if (cluster.has_problem(problem.kind)) {
             continue;
         }
