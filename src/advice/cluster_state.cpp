@@ -188,6 +188,16 @@ std::string recent_promotion(const ClusterStatus& cluster, WallTime now) {
            " ago";
 }
 
+bool shows_handover(const ClusterStatus& cluster) {
+    constexpr std::chrono::seconds k_max_distance{5};
+    return cluster.promoted_at &&
+           std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+               const auto& started = member.postmaster_start_time;
+               return !cluster.is_led_by(member.name) && started && started->time &&
+                      std::chrono::abs(*started->time - *cluster.promoted_at) < k_max_distance;
+           });
+}
+
 }  // namespace patroni::advice
 
 bool patroni::ClusterStatus::accepts_writes() const {

@@ -71,6 +71,10 @@ bool has_dcs_problem(const ClusterStatus& cluster);
 /// Returns "The last promotion was 3 min ago"; empty if there was none within a day.
 std::string recent_promotion(const ClusterStatus& cluster, WallTime now);
 
+/// True if a replica has started together with the last promotion, as a leader does that hands
+/// over. Patroni's history does not tell a switchover from a failover.
+bool shows_handover(const ClusterStatus& cluster);
+
 /// True for a missing member that neither the source nor Patroni names: only this client knows it.
 bool is_only_remembered(const MemberHealth& member);
 /// A sentence that names `--forget`, without a full stop. Untrusted text is escaped.

@@ -220,14 +220,19 @@ std::string cluster_block(const ClusterStatus& cluster, const StatusStyle& style
 }
 
 /// For a report with only this cluster.
-std::string closing_lines(const ClusterStatus& cluster, const StatusReport& report) {
+std::string closing_lines(const ClusterStatus& cluster, const StatusReport& report,
+                          const StatusStyle& style) {
     std::string text;
     if (const auto name = patroni::ClusterName::parse(cluster.scope); name.group) {
         text += "This is only group " + std::to_string(*name.group) + " of the Citus cluster " +
                 safe(name.scope) + "\n";
     }
     const std::string promotion = patroni::advice::recent_promotion(cluster, report.observed_at);
-    return promotion.empty() ? text : text + promotion + "\n";
+    if (!promotion.empty() && !patroni::advice::shows_handover(cluster)) {
+        text += promotion + ". If it was not planned: patctl postmortem" + safe(style.source) +
+                " " + patroni::shell_word(cluster.scope) + "\n";
+    }
+    return text;
 }
 
 /// Several clusters have one line each, the worst first; `-v` shows their tables.
@@ -266,7 +271,7 @@ std::string pretty(const StatusReport& report, const StatusStyle& style) {
         add_problems();
     }
     if (clusters.size() == 1) {
-        text += closing_lines(*clusters.front(), report);
+        text += closing_lines(*clusters.front(), report, style);
     }
     if (bad && !style.details) {
         text += next_steps(*clusters.front(), clusters.size() == 1, style);

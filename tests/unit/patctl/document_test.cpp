@@ -1,3 +1,4 @@
+#include "advice/cluster_state.hpp"
 #include "advice/status_document.hpp"
 #include "codec/documents.hpp"
 #include "codec/json.hpp"
@@ -194,6 +195,16 @@ TEST(StatusDocument, AdvisesNoRollingRestartWhileCommitsWait) {
     status.problems = {{"writes_wait", "pg2", ""}};
     expect_fields(advice::status_document(report_of({status})),
                   {{"clusters.0.next_commands", R"(["doctor"])"}});
+}
+
+TEST(LastPromotion, IsAHandoverIfAReplicaHasStartedWithIt) {
+    auto status =
+        cluster(Verdict::ok, {healthy("pg1", 1, Role::primary), healthy("pg2", 2, Role::replica)});
+    status.promoted_at = Timestamp::parse("2030-01-31T03:00:00Z")->time;
+    status.members[1].postmaster_start_time = Timestamp::parse("2030-01-31T03:00:02Z");
+    EXPECT_TRUE(advice::shows_handover(status));
+    status.members[1].postmaster_start_time = Timestamp::parse("2030-01-31T03:01:00Z");
+    EXPECT_FALSE(advice::shows_handover(status));
 }
 
 TEST(StatusDocument, OfAPrimaryOf090) {
