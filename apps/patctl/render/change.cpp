@@ -124,15 +124,15 @@ std::string plan_text(const patroni::OperationPlan& plan, bool has_dcs) {
     if (plan.leader_request && has_dcs) {
         text += "  if it does not respond: the request is written to the DCS\n";
     }
-    if (plan.leader_request && plan.status) {
-        text += "Failover candidates:\n" + candidate_lines(*plan.status);
-    }
     std::vector<std::string> warnings = plan.warnings;
     for (const patroni::Finding& finding : plan.findings) {
         if (finding.severity == patroni::Finding::Severity::note) {
             std::erase(warnings, finding.message);
             text += "  " + finding.message + "\n";
         }
+    }
+    if (plan.leader_request && plan.status) {
+        text += "Failover candidates:\n" + candidate_lines(*plan.status);
     }
     for (const auto& warning : warnings) {
         text += "! " + warning + "\n";
