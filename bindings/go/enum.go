@@ -309,6 +309,15 @@ const (
 
 func (m SyncMode) Value() SyncMode { return m }
 
+// WriteEvidence is that on which AcceptsWrites rests.
+type WriteEvidence string
+
+const (
+	WriteEvidencePatroni   WriteEvidence = "patroni"
+	WriteEvidenceLogin     WriteEvidence = "login"
+	WriteEvidenceTestWrite WriteEvidence = "test_write"
+)
+
 // SyncSetting is the value of synchronous_mode in the dynamic configuration.
 type SyncSetting string
 

@@ -114,6 +114,7 @@ var typeOfProperty = map[string]string{
 	".outcome.kind":       "OutcomeKind",
 	".delivery":           "Delivery",
 	".verdict":            "Verdict",
+	".write_evidence":     "WriteEvidence",
 	".sync.mode":          "SyncMode",
 	".synchronous_mode":   "SyncSetting",
 	".severity":           "Severity",

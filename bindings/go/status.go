@@ -50,8 +50,8 @@ type ClusterStatus struct {
 
 	Partners []Partner `json:"partners"` // Those that are known.
 
-	WriteEvidence string   `json:"write_evidence"` // "patroni", "login" or "test_write". Only a test write proves that writes succeed.
-	Unchecked     []string `json:"unchecked"`      // The kinds of problems that the login could not look for.
+	WriteEvidence WriteEvidence `json:"write_evidence"` // Only a test write proves that writes succeed.
+	Unchecked     []ProblemKind `json:"unchecked"`      // The kinds of problems that the login could not look for.
 }
 
 // Partner is a cluster with the same data at another site. One of the two follows the other, or was
