@@ -17,7 +17,12 @@ using Words = std::vector<std::string>;
 /// A new title, cursor up, a C1 control character, right-to-left text.
 const std::string k_name = "pg2\x1b]0;title\x07\x1b[1A\xc2\x9b\xe2\x80\xae";
 
-bool acts_on_terminal(const std::string& text) {
+bool acts_on_terminal(std::string text) {
+    // On a slow machine, status shows and erases a line of progress. `k_name` has no such sequence.
+    const std::string erase_line = "\r\x1b[K";
+    for (auto at = text.find(erase_line); at != std::string::npos; at = text.find(erase_line)) {
+        text.erase(at, erase_line.size());
+    }
     for (const char c : text) {
         const bool is_control = static_cast<unsigned char>(c) < 0x20 || c == 0x7f;
         if (is_control && c != '\n' && c != '\t') {
