@@ -10,7 +10,7 @@ namespace patroni::sql {
 using std::chrono::steady_clock;
 
 /// A query on a standby often holds up its replay for a moment. A base backup has no position.
-StallWatch::Sample StallWatch::take_sample(postgres::RowReader& reader) {
+StallWatch::Sample StallWatch::read_sample(postgres::RowReader& reader) {
     Sample sample{steady_clock::now(), {}};
     for (const auto& row : reader.rows(
              "SELECT application_name, write_lsn - '0/0', replay_lsn - '0/0', "
@@ -55,7 +55,7 @@ std::optional<Stalls> StallWatch::check(postgres::RowReader& reader,
                                         Time deadline) {
     constexpr std::chrono::seconds k_max_sample_age{10};
     constexpr std::chrono::milliseconds k_max_pause{200};
-    Sample after = take_sample(reader);
+    Sample after = read_sample(reader);
     const Sample before = last_ && after.at - last_->at < k_max_sample_age ? *last_ : after;
     // No commit waits for an asynchronous standby, so a busy one gets more time.
     const Time end = std::min(before.at + 2 * topology::k_stall_time, deadline - 2 * k_max_pause);
@@ -64,7 +64,7 @@ std::optional<Stalls> StallWatch::check(postgres::RowReader& reader,
     while (!stalls.empty() && after.at < end) {
         std::this_thread::sleep_for(pause);
         pause = std::min(2 * pause, k_max_pause);
-        after = take_sample(reader);
+        after = read_sample(reader);
         stalls = without_progress(before, after, standbys);
     }
     last_ = after;

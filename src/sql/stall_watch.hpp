@@ -33,7 +33,7 @@ private:
         std::map<std::string, Standby> standbys;
     };
 
-    static Sample take_sample(postgres::RowReader& reader);
+    static Sample read_sample(postgres::RowReader& reader);
     static Stalls without_progress(const Sample& before, const Sample& after,
                                    const std::vector<WatchedStandby>& standbys);
 
