@@ -1,4 +1,4 @@
-# patroni_layer(NAME LIBRARY...): builds one directory of src/ as an object library. tools/check_layers checks the
+# patroni_layer(NAME LIBRARY...): builds one directory of src/ as an object library. scripts/check-layers checks the
 # allowed includes.
 function(patroni_layer name)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp")

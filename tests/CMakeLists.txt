@@ -144,8 +144,8 @@ add_executable(simulated-etcd integration/simulated_etcd.cpp)
 target_link_libraries(simulated-etcd PRIVATE patroni::simulator patroni_compiler)
 set_target_properties(simulated-etcd PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
-# The table of calls, from which tools/write_rest_api makes documents.
-add_executable(capability_table "${PROJECT_SOURCE_DIR}/tools/capability_table.cpp")
+# The table of calls, from which scripts/generate/rest_api makes documents.
+add_executable(capability_table "${PROJECT_SOURCE_DIR}/scripts/generate/capability_table.cpp")
 target_include_directories(capability_table PRIVATE "${PROJECT_SOURCE_DIR}/src")
 target_link_libraries(capability_table PRIVATE patroni_whole patroni_compiler)
 set_target_properties(capability_table PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")

@@ -1,4 +1,5 @@
-// tools/write_postgres_settings writes the lists of this file. Each name has a blank behind it.
+// scripts/generate/postgres_settings writes the lists of this file. Each name has a blank behind
+// it.
 #pragma once
 
 #include "settings/postgres_settings.hpp"

@@ -28,7 +28,7 @@ if not program.exists():
         report.end()
     print("skipped: no capability_table next to $PATCTL")
     sys.exit(SKIP)
-done = subprocess.run([ROOT / "tools/write_rest_api", "--check", program], capture_output=True, text=True, check=False)
+done = subprocess.run([ROOT / "scripts/generate/rest_api", "--check", program], capture_output=True, text=True, check=False)
 if done.returncode:
     report.errors.append((done.stdout + done.stderr).strip())
 report.end()

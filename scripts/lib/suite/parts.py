@@ -95,7 +95,7 @@ def source(_options: Options) -> list[Step]:
     return [Step("source/scripts", "tests/scripts/run", Load.WAITS, reads=files),
             Step("source/suite", "/usr/bin/python3 -B tests/scripts/test_suite.py", Load.WAITS, reads=files),
             Step("source/chaos", "tests/chaos/self_test", Load.WAITS, reads=(*HOST_FILES, "tests/chaos/*")),
-            Step("source/layers", "tools/check_layers && tools/check_layers --self-test", Load.WAITS, reads=EVERYTHING)]
+            Step("source/layers", "scripts/check-layers && scripts/check-layers --self-test", Load.WAITS, reads=EVERYTHING)]
 
 
 def unit(options: Options) -> list[Step]:
@@ -246,7 +246,7 @@ def patronis(options: Options) -> list[Step]:
     # test_versions takes the versions that are installed. The tours prove that none is missing.
     return [*tours,
             Step("patronis/status", f"{run} --full test_versions", Load.WAITS, tuple(tours), INTEGRATION_FILES),
-            Step("patronis/results", f"tools/write_compatibility {TOURS}", Load.WAITS, tuple(tours), INTEGRATION_FILES)]
+            Step("patronis/results", f"scripts/generate/tour_results {TOURS}", Load.WAITS, tuple(tours), INTEGRATION_FILES)]
 
 
 def truth(_options: Options) -> list[Step]:

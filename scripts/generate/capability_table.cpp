@@ -1,4 +1,4 @@
-// Prints the table of Patroni's REST calls as JSON, for tools/write_rest_api.
+// Prints the table of Patroni's REST calls as JSON, for scripts/generate/rest_api.
 #include "codec/json.hpp"
 
 #include <patroni/capability.hpp>
