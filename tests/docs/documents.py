@@ -16,7 +16,7 @@ def read(path):
 
 def markdown_files():
     """Returns the pages of the project, without those of build directories."""
-    folders = ("bench", "bindings", "conformance", "docs", "fuzz", "src", "tests")
+    folders = ("bench", "bindings", "conformance", "docs", "src", "tests")
     pages = [path for folder in folders for path in (ROOT / folder).rglob("*.md") if "build" not in path.relative_to(ROOT).parts]
     return sorted([*ROOT.glob("*.md"), *pages])
 

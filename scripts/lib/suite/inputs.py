@@ -16,7 +16,7 @@ KNOWN_FINDINGS = "tests/known-findings.txt"
 # Only a step that names one of these files depends on it. Every step depends on all other files.
 # So a new directory causes needless runs at worst. In a pattern, * also matches a slash.
 SPECIFIC = (
-    "*.md", ".ci/*", ".github/*", "bench/*", "bindings/*", "conanfile.py", "fuzz/*",
+    "*.md", ".ci/*", ".github/*", "bench/*", "bindings/*", "conanfile.py", "tests/fuzz/*",
     "scripts/api-reference", "scripts/fuzz", "scripts/lint", "scripts/package*", "scripts/release", "scripts/test",
     "scripts/lib/debian_root.bash", "scripts/lib/packaging.bash", "scripts/lib/suite/needs.py", "scripts/lib/suite/parts.py", "scripts/lib/tidy",
     "tests/browser/*", "tests/chaos/*", "tests/compat/*", "tests/conan/*", "tests/distributions/*", "tests/docs/check_*", "tests/examples/*",

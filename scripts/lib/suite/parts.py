@@ -17,7 +17,7 @@ TOURS = "$PWD/build/test-results/tours"
 # What steps read, beside the files on which every step depends (inputs.py).
 EVERYTHING = ("*",)
 LAB_FILES = ("tests/integration/lab/*",)
-UNIT_FILES = ("README.md", "docs/*", "fuzz/*", "tests/compat/*", "tests/docs/*", "tests/support/*", "tests/unit/*")
+UNIT_FILES = ("README.md", "docs/*", "tests/fuzz/*", "tests/compat/*", "tests/docs/*", "tests/support/*", "tests/unit/*")
 INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "bindings/python/libpatroni/*", "tests/compat/*", "tests/docs/*", "tests/hosts/*", "tests/integration/*.py")
 HOST_FILES = (*LAB_FILES, "bindings/*", "tests/hosts/*")
 PACKAGED_FILES = ("README.md", "bindings/*", "scripts/lib/*.bash", "scripts/package*", "tests/examples/*")
@@ -200,7 +200,7 @@ def tsan(_options: Options) -> list[Step]:
 
 def fuzz(_options: Options) -> list[Step]:
     """each fuzzer for 20 s (longer: scripts/fuzz). The results are random, so a change can fail because of an older defect"""
-    return [Step("fuzz", f"{OFFLINE} scripts/fuzz --seconds 20", Load.COMPILES, (needs.build("asan", "fuzzers", "fuzzers"),), ("fuzz/*", "scripts/fuzz"))]
+    return [Step("fuzz", f"{OFFLINE} scripts/fuzz --seconds 20", Load.COMPILES, (needs.build("asan", "fuzzers", "fuzzers"),), ("tests/fuzz/*", "scripts/fuzz"))]
 
 
 def distributions(_options: Options) -> list[Step]:

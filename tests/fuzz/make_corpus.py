@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Creates fuzz/corpus from tests/data, with few inputs of different structure. Does not change `found-*`."""
+"""Creates tests/fuzz/corpus from tests/data, with few inputs of different structure. Does not change `found-*`."""
 import base64
 import glob
 import json
 import os
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-DATA = os.path.join(HERE, "..", "tests", "data")
+DATA = os.path.join(HERE, "..", "data")
 LIMIT = 30
 
 URLS = """http://pg1:8008/patroni|https://[fe80::1%25eth0]:8008/a?b=c|postgres://u:s3cret@h1:1,h2:2/db|pg1:8008|[::1]:8008

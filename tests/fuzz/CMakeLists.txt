@@ -1,5 +1,5 @@
 # With PATRONI_BUILD_FUZZERS (clang), the target fuzzers has a libFuzzer program for each file *_fuzz.cpp:
-#     build/asan/fuzz/fuzz_yaml fuzz/corpus/yaml
+#     build/asan/tests/fuzz/fuzz_yaml tests/fuzz/corpus/yaml
 # Each build with tests has one program that replays all corpora: ctest -L fuzz.
 file(GLOB fuzz_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/*_fuzz.cpp")
 
