@@ -1,10 +1,10 @@
 add_compile_options(${patroni_fuzzed_flags})
 
 # What patroni-router, `patctl serve` and `patctl follow` have in common: listeners, pages over HTTP, runs of patctl, systemd.
-file(GLOB serve_sources CONFIGURE_DEPENDS "serve/*.cpp")
-add_library(patroni_serve STATIC ${serve_sources})
-target_include_directories(patroni_serve PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/src")
-target_link_libraries(patroni_serve PUBLIC patroni_whole PRIVATE patroni_compiler patroni_boost)
+file(GLOB daemon_sources CONFIGURE_DEPENDS "daemon_support/*.cpp")
+add_library(patroni_daemon_support STATIC ${daemon_sources})
+target_include_directories(patroni_daemon_support PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/src")
+target_link_libraries(patroni_daemon_support PUBLIC patroni_whole PRIVATE patroni_compiler patroni_boost)
 
 add_subdirectory(patctl)
 add_subdirectory(compat)

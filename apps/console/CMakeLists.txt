@@ -15,5 +15,5 @@ add_custom_target(console_assets DEPENDS "${embedded}") # without it, the file w
 add_library(patctl_console STATIC ${sources} "${embedded}")
 add_dependencies(patctl_console console_assets)
 target_link_libraries(patctl_console
-    PUBLIC patctl_commands patroni_serve patroni_boost
+    PUBLIC patctl_commands patroni_daemon_support patroni_boost
     PRIVATE patroni_compiler patroni::zlib patroni::sqlite Threads::Threads ${CMAKE_DL_LIBS})

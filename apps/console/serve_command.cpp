@@ -3,6 +3,9 @@
 #include "base/text.hpp"
 #include "client/runtime_impl.hpp"
 #include "console/site/site.hpp"
+#include "daemon_support/listener.hpp"
+#include "daemon_support/process.hpp"
+#include "daemon_support/systemd.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
@@ -11,9 +14,6 @@
 #include "patctl/source/passwords.hpp"
 #include "patctl/source/source.hpp"
 #include "patctl/stop_signals.hpp"
-#include "serve/listener.hpp"
-#include "serve/process.hpp"
-#include "serve/systemd.hpp"
 
 #include <boost/asio/ip/address.hpp>
 
@@ -48,7 +48,7 @@ constexpr patctl::CommandRow k_serve{
 
 /// Messages can contain text from servers, so control characters are escaped.
 void write_log(const std::string& line) {
-    patroni::serve::log_line(patroni::escape_lines(patroni::without_userinfo(line)));
+    patroni::daemon_support::log_line(patroni::escape_lines(patroni::without_userinfo(line)));
 }
 
 std::string api_login_options(const Options& options) {
@@ -117,14 +117,15 @@ Result<std::vector<NamedSource>> named_sources(const Options& options, Terminal&
     return sources;
 }
 
-bool is_local(const patroni::serve::ListenAddress& address) {
+bool is_local(const patroni::daemon_support::ListenAddress& address) {
     boost::system::error_code error;
     const auto ip = boost::asio::ip::make_address(address.tcp.host, error);
     return !address.path.empty() || (!error && ip.is_loopback());
 }
 
-Result<std::pair<patroni::serve::ListenAddress, Access>> listen_settings(const Options& options) {
-    auto address = patroni::serve::parse_listen_address(
+Result<std::pair<patroni::daemon_support::ListenAddress, Access>> listen_settings(
+    const Options& options) {
+    auto address = patroni::daemon_support::parse_listen_address(
         options.listen.value_or(std::string(k_default_address)));
     if (!address) {
         return address.error();
@@ -220,7 +221,7 @@ std::optional<std::string> history_file(const Options& options, const Terminal& 
 
 /// The URL for links, without a slash at the end.
 Result<std::string> public_url(const Options& options,
-                               const patroni::serve::ListenAddress& address) {
+                               const patroni::daemon_support::ListenAddress& address) {
     if (!options.tls_key.empty() && options.tls_certificate.empty()) {
         return patctl::misuse("--tls-key needs --tls-cert");
     }
@@ -259,8 +260,8 @@ void log(const std::string& line) {
 void configure(Site& site, const Options& options, const std::string& url) {
     site.set_url(url);
     if (!options.tls_certificate.empty()) {
-        auto identity = std::make_unique<patroni::serve::TlsIdentity>(options.tls_certificate,
-                                                                      options.tls_key, log);
+        auto identity = std::make_unique<patroni::daemon_support::TlsIdentity>(
+            options.tls_certificate, options.tls_key, log);
         identity->read().value();
         site.use_tls(std::move(identity));
     }
@@ -278,8 +279,8 @@ void serve(const Options& options, Terminal& terminal) {
     auto peers = peer_settings(options, terminal).value();
     const std::string url = public_url(options, address).value();
 
-    patroni::serve::prepare_process();
-    patroni::serve::take_standard_input();
+    patroni::daemon_support::prepare_process();
+    patroni::daemon_support::take_standard_input();
     patroni::Runtime runtime;
     runtime.impl().awaits_logins = true;
     const patctl::StopSignals signals(runtime, [&] { runtime.stop(); }, k_grace);
@@ -301,14 +302,14 @@ void serve(const Options& options, Terminal& terminal) {
     Site site(runtime, fleet, std::move(access), std::move(changes), std::move(peers));
     pages = &site;
     configure(site, options, url);
-    patroni::serve::Listener listener(runtime.impl().context, log);
+    patroni::daemon_support::Listener listener(runtime.impl().context, log);
     listener.open(address).value();
     listener.set_handler([&](patroni::Descriptor client) {
-        site.serve(patroni::serve::socket_of(runtime.impl().context, std::move(client)));
+        site.serve(patroni::daemon_support::socket_of(runtime.impl().context, std::move(client)));
     });
     fleet.start();
     terminal.err("patctl: " + (address.path.empty() ? url + "/" : address.text()) + "\n");
-    patroni::serve::notify_systemd("READY=1");
+    patroni::daemon_support::notify_systemd("READY=1");
     runtime.run_until_stopped();
     site.stop_changes();
     fleet.stop();

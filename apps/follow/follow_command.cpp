@@ -4,6 +4,9 @@
 #include "base/text.hpp"
 #include "client/runtime_impl.hpp"
 #include "config/known_members.hpp"
+#include "daemon_support/listener.hpp"
+#include "daemon_support/process.hpp"
+#include "daemon_support/systemd.hpp"
 #include "follow/client_request.hpp"
 #include "follow/follower.hpp"
 #include "follow/input_reader.hpp"
@@ -15,9 +18,6 @@
 #include "patctl/source/source.hpp"
 #include "patctl/stop_signals.hpp"
 #include "roster/merge.hpp"
-#include "serve/listener.hpp"
-#include "serve/process.hpp"
-#include "serve/systemd.hpp"
 
 #include <csignal>
 #include <filesystem>
@@ -99,20 +99,21 @@ bool serve_standard_input(Followed& followed, const patroni::Descriptor& input,
 /// Changes are refused, because they would use the credentials of this process. Throws Failure.
 void serve_socket(Followed& followed, const std::string& address, Terminal& terminal) {
     constexpr int k_owner_and_group = 0660;
-    patroni::serve::prepare_process();
+    patroni::daemon_support::prepare_process();
     SocketClients clients(followed);
-    patroni::serve::Listener listener(
+    patroni::daemon_support::Listener listener(
         followed.runtime.impl().context,
         [&](const std::string& line) { terminal.err("patctl: " + line + "\n"); });
-    listener.open(patroni::serve::parse_listen_address(address).value(), k_owner_and_group).value();
+    listener.open(patroni::daemon_support::parse_listen_address(address).value(), k_owner_and_group)
+        .value();
     listener.set_handler([&](patroni::Descriptor client) { clients.add(std::move(client)); });
-    patroni::serve::notify_systemd("READY=1");
+    patroni::daemon_support::notify_systemd("READY=1");
     followed.runtime.run_until_stopped();
 }
 
 /// Runs until the client has finished, or the Monitor ends. Returns the exit code.
 int follow(const Options& options, const patctl::ResolvedSource& source, Terminal& terminal) {
-    const patroni::Descriptor input = patroni::serve::take_standard_input();
+    const patroni::Descriptor input = patroni::daemon_support::take_standard_input();
     patroni::Runtime runtime;
     runtime.impl().awaits_logins = true;
     const patctl::StopSignals signals(

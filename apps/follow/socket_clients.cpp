@@ -2,7 +2,7 @@
 
 #include "base/text.hpp"
 #include "client/runtime_impl.hpp"
-#include "serve/listener.hpp"
+#include "daemon_support/listener.hpp"
 
 #include <boost/asio/write.hpp>
 
@@ -21,7 +21,7 @@ constexpr std::size_t k_max_unsent_bytes = 16 * 1024 * 1024;
 
 class SocketClients::Connection : public std::enable_shared_from_this<Connection> {
 public:
-    Connection(SocketClients& owner, patroni::serve::Socket socket)
+    Connection(SocketClients& owner, patroni::daemon_support::Socket socket)
         : owner_(owner), socket_(std::move(socket)) {}
 
     void start() {
@@ -107,7 +107,7 @@ private:
     }
 
     SocketClients& owner_;
-    patroni::serve::Socket socket_;
+    patroni::daemon_support::Socket socket_;
     std::optional<Follower> follower_;  ///< Empty after `close`.
     std::array<char, 4096> buffer_{};
     std::string received_;  ///< An incomplete line.
@@ -125,7 +125,8 @@ SocketClients::~SocketClients() {
 
 void SocketClients::add(patroni::Descriptor connection) {
     const auto client = std::make_shared<Connection>(
-        *this, patroni::serve::socket_of(followed_.runtime.impl().context, std::move(connection)));
+        *this, patroni::daemon_support::socket_of(followed_.runtime.impl().context,
+                                                  std::move(connection)));
     clients_.insert(client);
     client->start();
 }

@@ -1,8 +1,8 @@
 #include "patroni-router/client_session.hpp"
 
 #include "base/text.hpp"
+#include "daemon_support/listener.hpp"
 #include "patroni-router/port.hpp"
-#include "serve/listener.hpp"
 
 #include <algorithm>
 #include <array>
@@ -352,7 +352,8 @@ std::string_view ClientSession::state() const noexcept {
 }
 
 std::string ClientSession::client() {
-    const HostPort peer = serve::peer_address(pair_ ? pair_->client() : client_socket_.number());
+    const HostPort peer =
+        daemon_support::peer_address(pair_ ? pair_->client() : client_socket_.number());
     return peer.host.empty() ? "" : peer.text();
 }
 

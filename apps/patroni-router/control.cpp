@@ -2,10 +2,10 @@
 
 #include "base/closest.hpp"
 #include "base/url_encoding.hpp"
+#include "daemon_support/unix_request.hpp"
 #include "patroni-router/router_settings.hpp"
 #include "protocol/request_text.hpp"
 #include "protocol/response_parser.hpp"
-#include "serve/unix_request.hpp"
 
 #include <algorithm>
 #include <array>
@@ -44,7 +44,8 @@ Result<protocol::Response> send_request(const std::string& control, const std::s
             .kind = ErrorKind::unauthorized,
             .message = "this user may not use " + control + ". Run this command with sudo"};
     }
-    const auto response = serve::send_unix_request(control, request, std::chrono::seconds(10));
+    const auto response =
+        daemon_support::send_unix_request(control, request, std::chrono::seconds(10));
     if (!response) {
         return response.error();
     }

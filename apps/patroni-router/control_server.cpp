@@ -11,10 +11,10 @@
 
 namespace patroni::route {
 
+using daemon_support::Listener;
+using daemon_support::respond;
 using protocol::Request;
 using protocol::Response;
-using serve::Listener;
-using serve::respond;
 
 namespace {
 
@@ -74,7 +74,7 @@ Result<void> ControlServer::open(const Place& place) {
         return opened;
     }
     listener->set_handler([this, server = place.server](Descriptor client) {
-        server->serve(serve::socket_of(context_, std::move(client)));
+        server->serve(daemon_support::socket_of(context_, std::move(client)));
     });
     listeners_[place.address.text()] = std::move(listener);
     return {};

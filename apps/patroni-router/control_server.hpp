@@ -1,9 +1,9 @@
 #pragma once
 
+#include "daemon_support/embedded_http_server.hpp"
+#include "daemon_support/listener.hpp"
 #include "patroni-router/router_pages.hpp"
 #include "patroni-router/router_settings.hpp"
-#include "serve/embedded_http_server.hpp"
-#include "serve/listener.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <functional>
@@ -35,8 +35,8 @@ public:
 private:
     struct Place {
         std::string name;  ///< For the log.
-        serve::ListenAddress address;
-        serve::HttpServer* server;
+        daemon_support::ListenAddress address;
+        daemon_support::HttpServer* server;
     };
     Result<void> open(const Place& place);
     void open_missing();
@@ -49,10 +49,10 @@ private:
     boost::asio::io_context& context_;
     Port::Log log_;
     Router router_;
-    serve::HttpServer status_server_;
-    serve::HttpServer command_server_;
-    std::map<std::string, std::unique_ptr<serve::Listener>> listeners_;  ///< By address.
-    std::vector<Place> missing_;                                         ///< Not open yet.
+    daemon_support::HttpServer status_server_;
+    daemon_support::HttpServer command_server_;
+    std::map<std::string, std::unique_ptr<daemon_support::Listener>> listeners_;  ///< By address.
+    std::vector<Place> missing_;                                                  ///< Not open yet.
     transport::LoopTimer retry_timer_;
 };
 

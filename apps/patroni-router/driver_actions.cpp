@@ -2,7 +2,7 @@
 
 #include "base/start_program.hpp"
 #include "base/text.hpp"
-#include "serve/unix_request.hpp"
+#include "daemon_support/unix_request.hpp"
 
 #include <algorithm>
 #include <array>
@@ -47,7 +47,7 @@ std::vector<std::string> environment_for(const DriverSettings& settings, const P
 
 std::optional<std::string> send_to_haproxy(const std::string& path, const std::string& commands,
                                            std::string& response) {
-    auto received = serve::send_unix_request(path, commands, k_haproxy_limit);
+    auto received = daemon_support::send_unix_request(path, commands, k_haproxy_limit);
     if (!received) {
         return "HAProxy: " + received.error().message;
     }

@@ -1,6 +1,6 @@
 #include "patroni-router/encryption_probe.hpp"
 
-#include "serve/listener.hpp"
+#include "daemon_support/listener.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <cstddef>
@@ -26,7 +26,7 @@ struct EncryptionProbe::Round {
 
     std::string request;
     transport::LoopTimer timer;
-    std::list<serve::Socket> sockets;
+    std::list<daemon_support::Socket> sockets;
     std::size_t missing_responses = 0;
     std::vector<Callback<void(bool)>> waiting;
 };
@@ -67,8 +67,8 @@ void EncryptionProbe::start(const std::shared_ptr<Round>& round) {
 void EncryptionProbe::send(const std::shared_ptr<Round>& round, Descriptor connection) {
     const int number = connection.number();
     ::send(number, round->request.data(), round->request.size(), MSG_NOSIGNAL);
-    round->sockets.push_back(serve::socket_of(context_, std::move(connection)));
-    round->sockets.back().async_wait(serve::Socket::wait_read,
+    round->sockets.push_back(daemon_support::socket_of(context_, std::move(connection)));
+    round->sockets.back().async_wait(daemon_support::Socket::wait_read,
                                      [this, weak = std::weak_ptr(round), number](const auto&) {
                                          if (const auto current = weak.lock()) {
                                              on_response(*current, number);

@@ -2,9 +2,9 @@
 #include "base/build_version.hpp"
 #include "base/text.hpp"
 #include "client/runtime_impl.hpp"
+#include "daemon_support/process.hpp"
 #include "patroni-router/control.hpp"
 #include "patroni-router/router.hpp"
-#include "serve/process.hpp"
 
 #include <patroni/patroni_file.hpp>
 #include <patroni/seeds.hpp>
@@ -129,7 +129,7 @@ Result<void> change_ports(const Options& options, std::vector<PortSettings>& por
     for (const auto& [given, port] :
          {std::pair{&options.primary, &ports[0]}, std::pair{&options.replica, &ports[1]}}) {
         if (*given) {
-            auto address = patroni::serve::parse_listen_address(**given);
+            auto address = patroni::daemon_support::parse_listen_address(**given);
             if (!address) {
                 return misuse("port " + port->name + ": " + address.error().message);
             }
@@ -221,7 +221,7 @@ void print_cluster(const patroni::route::ClusterSettings& cluster) {
                   << (port.listen.empty()
                           ? " (only for drivers)"
                           : " on " + patroni::joined(port.listen, ", ",
-                                                     &patroni::serve::ListenAddress::text))
+                                                     &patroni::daemon_support::ListenAddress::text))
                   << " routes to role " << to_string(port.selector.target) << rules_of(port)
                   << '\n';
     }
@@ -247,12 +247,12 @@ int check(const Options& options) {
 }
 
 int serve(const Options& options) {
-    patroni::serve::prepare_process();
+    patroni::daemon_support::prepare_process();
     patroni::Runtime runtime;
     runtime.impl().awaits_logins = true;
     patroni::route::Router router(
         runtime, [&options] { return read_settings(options); },
-        [](const std::string& line) { patroni::serve::log_line(timestamp() + line); },
+        [](const std::string& line) { patroni::daemon_support::log_line(timestamp() + line); },
         patroni::config::Environment::of_process());
     if (const auto started = router.start(); !started) {
         return fail(started.error(), started.error().kind == ErrorKind::config ? 2 : 1);

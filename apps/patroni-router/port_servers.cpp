@@ -1,6 +1,6 @@
 #include "patroni-router/port_servers.hpp"
 
-#include "serve/listener.hpp"
+#include "daemon_support/listener.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <algorithm>
@@ -17,18 +17,18 @@ constexpr std::chrono::seconds k_cancel_limit{10};
 struct CancelRequest : std::enable_shared_from_this<CancelRequest> {
     CancelRequest(boost::asio::io_context& context, Descriptor connection,
                   std::shared_ptr<void> on_end)
-        : socket(serve::socket_of(context, std::move(connection))),
+        : socket(daemon_support::socket_of(context, std::move(connection))),
           timer(context),
           done(std::move(on_end)) {}
 
     void send(const std::string& packet) {
         ::send(socket.native_handle(), packet.data(), packet.size(), MSG_NOSIGNAL);
-        socket.async_wait(serve::Socket::wait_read,
+        socket.async_wait(daemon_support::Socket::wait_read,
                           [self = shared_from_this()](const auto&) { self->timer.stop(); });
         timer.start(k_cancel_limit, [this] { socket.cancel(); });
     }
 
-    serve::Socket socket;
+    daemon_support::Socket socket;
     transport::LoopTimer timer;
     std::shared_ptr<void> done;
 };

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "daemon_support/metrics_page.hpp"
 #include "patroni-router/client_session.hpp"
 #include "patroni-router/port_route.hpp"
 #include "patroni-router/relay.hpp"
-#include "serve/metrics_page.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <cstddef>
@@ -28,8 +28,9 @@ struct PortCounters {
     std::uint64_t changes = 0;  ///< Of the route.
     ByReason refused;
     ByReason terminated;
-    serve::Histogram waited;    ///< From the client's request to the server's response.
-    serve::Histogram promoted;  ///< From a new leader lock until its holder accepts writes.
+    daemon_support::Histogram waited;  ///< From the client's request to the server's response.
+    daemon_support::Histogram
+        promoted;  ///< From a new leader lock until its holder accepts writes.
 };
 
 class PortSessions {

@@ -1,11 +1,11 @@
 #include "patroni-router/router.hpp"
 
 #include "client/runtime_impl.hpp"
+#include "daemon_support/listener.hpp"
+#include "daemon_support/systemd.hpp"
 #include "patroni-router/control_server.hpp"
 #include "patroni-router/port.hpp"
 #include "patroni-router/watched_clusters.hpp"
-#include "serve/listener.hpp"
-#include "serve/systemd.hpp"
 #include "transport/cares_resolver.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -25,7 +25,7 @@
 namespace patroni::route {
 namespace {
 
-using serve::Listener;
+using daemon_support::Listener;
 using std::chrono::steady_clock;
 
 constexpr std::chrono::milliseconds k_drain_check_interval{100};
@@ -85,7 +85,7 @@ public:
           sweep_timer_(context_) {}
 
     Result<void> start() {
-        for (const auto& [name, descriptor] : serve::sockets_of_systemd()) {
+        for (const auto& [name, descriptor] : daemon_support::sockets_of_systemd()) {
             auto listener = std::make_unique<Listener>(context_, log_);
             listener->adopt(descriptor);
             inherited_[name].push_back(listener->address());
@@ -100,7 +100,7 @@ public:
         signals_.add(SIGINT);
         signals_.add(SIGHUP);
         wait_for_signal();
-        serve::notify_systemd("READY=1");
+        daemon_support::notify_systemd("READY=1");
         runtime_.run_until_stopped();
         std::ranges::for_each(drivers_, [](const auto& driver) { driver->end(); });
     }
@@ -131,7 +131,7 @@ private:
     void shut_down(bool may_restart) {
         is_ending_ = true;
         log_("shutting down: new clients are refused, and sessions have time to end");
-        serve::notify_systemd("STOPPING=1");
+        daemon_support::notify_systemd("STOPPING=1");
         if (may_restart) {
             std::ranges::for_each(drivers_, &Driver::pause_for_restart);
         }
@@ -156,9 +156,9 @@ private:
     // ---------------------------------------------------------------- configuration
 
     Result<void> reload() {
-        serve::notify_systemd("RELOADING=1");
+        daemon_support::notify_systemd("RELOADING=1");
         auto reloaded = read_and_apply();
-        serve::notify_systemd("READY=1");
+        daemon_support::notify_systemd("READY=1");
         log_(reloaded ? "the configuration was reloaded"
                       : "the configuration was not changed: " + to_line(reloaded.error()));
         return reloaded;
@@ -345,7 +345,8 @@ private:
     Log log_;
     std::shared_ptr<transport::Resolver> resolver_;
     RouterSettings settings_;
-    std::map<std::string, std::vector<serve::ListenAddress>> inherited_;  ///< From systemd.
+    std::map<std::string, std::vector<daemon_support::ListenAddress>>
+        inherited_;  ///< From systemd.
     Poller poller_;
     Relay relay_;
     std::vector<std::shared_ptr<Driver>> drivers_;

@@ -27,7 +27,7 @@ namespace {
 
 using config::Configuration;
 using config::Section;
-using serve::ListenAddress;
+using daemon_support::ListenAddress;
 using std::chrono::milliseconds;
 
 constexpr std::array<std::string_view, 6> k_top_keys{"clusters", "limits",  "tcp",

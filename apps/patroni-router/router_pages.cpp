@@ -2,7 +2,7 @@
 
 #include "base/text.hpp"
 #include "codec/json.hpp"
-#include "serve/embedded_http_server.hpp"
+#include "daemon_support/embedded_http_server.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -14,7 +14,7 @@ namespace patroni::route {
 namespace {
 
 using Row = std::vector<std::string>;
-using serve::MetricsPage;
+using daemon_support::MetricsPage;
 
 /// Aligns all columns but the last one.
 std::string table(const std::vector<Row>& rows) {
@@ -56,7 +56,7 @@ Row status_row(const Port& port) {
     const auto& listen = port.settings().listen;
     const PortState& state = port.route().state();
     return {port.settings().name,
-            listen.empty() ? "nowhere" : joined(listen, ", ", &serve::ListenAddress::text),
+            listen.empty() ? "nowhere" : joined(listen, ", ", &daemon_support::ListenAddress::text),
             std::to_string(sessions_with_server(port)), std::to_string(port.waiting()),
             state.kind == PortState::Kind::open
                 ? names_of(state.servers)
@@ -293,7 +293,7 @@ Result<const Port*> find_port(const Views& clusters, const std::string& name) {
 protocol::Response page(std::string_view word, const std::string& name, const Views& clusters,
                         const std::vector<std::shared_ptr<Port>>& leaving,
                         const std::vector<std::shared_ptr<Driver>>& drivers) {
-    using serve::respond;
+    using daemon_support::respond;
     if (word.empty() || word == "status") {
         std::string text = status_text(clusters);
         for (const auto& port : leaving) {

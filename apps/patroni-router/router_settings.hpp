@@ -1,6 +1,6 @@
 #pragma once
 
-#include "serve/listener.hpp"
+#include "daemon_support/listener.hpp"
 
 #include <patroni/monitor.hpp>
 #include <patroni/seeds.hpp>
@@ -21,7 +21,7 @@ namespace patroni::route {
 struct PortSettings {
     std::string name;   ///< "demo/primary".
     std::string scope;  ///< Clients are refused if the source has another one.
-    std::vector<serve::ListenAddress> listen;  ///< Empty: the port is only for drivers.
+    std::vector<daemon_support::ListenAddress> listen;  ///< Empty: the port is only for drivers.
     Selector selector;
     std::chrono::milliseconds wait{30'000};
     /// Terminates the sessions on a replica a minute after its promotion.
@@ -84,7 +84,7 @@ struct RouterSettings {
     std::vector<ClusterSettings> clusters;
     Limits limits;
     TcpSettings tcp;
-    std::optional<serve::ListenAddress> status{{{"127.0.0.1", 8012}, ""}};
+    std::optional<daemon_support::ListenAddress> status{{{"127.0.0.1", 8012}, ""}};
     std::string control = default_control();
     std::vector<DriverSettings> drivers;
     std::vector<std::string> warnings;  ///< Unknown keys in DCS sections.

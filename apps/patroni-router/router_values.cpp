@@ -8,7 +8,7 @@ namespace patroni::route {
 namespace {
 
 using config::Section;
-using serve::ListenAddress;
+using daemon_support::ListenAddress;
 using Target = Selector::Target;
 
 void read_role(Section& section, Selector& selector) {
@@ -36,7 +36,7 @@ bool read_choice(Section& section, std::string_view key, std::string_view yes, s
 
 std::optional<ListenAddress> parse_address(Section& section, std::string_view key,
                                            const std::string& text) {
-    auto address = serve::parse_listen_address(text);
+    auto address = daemon_support::parse_listen_address(text);
     if (!address) {
         section.fail(key, address.error().message);
         return std::nullopt;

@@ -50,9 +50,10 @@ void read_count(config::Section& section, std::string_view key, Number& value) {
 
 bool read_choice(config::Section& section, std::string_view key, std::string_view yes,
                  std::string_view no, bool fallback);
-std::optional<serve::ListenAddress> parse_address(config::Section& section, std::string_view key,
-                                                  const std::string& text);
+std::optional<daemon_support::ListenAddress> parse_address(config::Section& section,
+                                                           std::string_view key,
+                                                           const std::string& text);
 void read_selector(config::Section& section, Selector& selector);
-std::vector<serve::ListenAddress> read_listen(config::Section& section);
+std::vector<daemon_support::ListenAddress> read_listen(config::Section& section);
 
 }  // namespace patroni::route

@@ -1,2 +1,3 @@
-// Compiles Asio's TLS streams (BOOST_ASIO_SEPARATE_COMPILATION) for apps/serve and the simulator.
+// Compiles Asio's TLS streams (BOOST_ASIO_SEPARATE_COMPILATION) for apps/daemon_support and the
+// simulator.
 #include <boost/asio/ssl/impl/src.hpp>

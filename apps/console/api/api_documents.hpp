@@ -2,7 +2,7 @@
 
 #include "console/fleet/fleet_view.hpp"
 #include "console/site/changes.hpp"
-#include "serve/metrics_page.hpp"
+#include "daemon_support/metrics_page.hpp"
 
 #include <patroni/value.hpp>
 
@@ -24,7 +24,7 @@ struct OwnCounts {
     std::map<std::pair<std::string, std::string>, std::uint64_t> changes;  ///< Command, outcome.
     std::size_t streams = 0;
 };
-patroni::serve::MetricsPage::Labels labels_of(const WatchedCluster& cluster);
+patroni::daemon_support::MetricsPage::Labels labels_of(const WatchedCluster& cluster);
 /// `GET /metrics`.
 std::string metrics(const FleetMonitor& fleet, const OwnCounts& own, const std::string& url);
 /// `GET /metrics/members`: Patroni's own metrics, of members that responded to the last poll.

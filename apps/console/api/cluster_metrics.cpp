@@ -4,7 +4,7 @@
 #include "console/api/api_documents.hpp"
 #include "console/pages/shapes.hpp"
 #include "console/watch/write_outage.hpp"
-#include "serve/metrics_page.hpp"
+#include "daemon_support/metrics_page.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -19,7 +19,7 @@ namespace {
 using patroni::ClusterStatus;
 using patroni::MemberHealth;
 using patroni::Verdict;
-using patroni::serve::MetricsPage;
+using patroni::daemon_support::MetricsPage;
 using Labels = MetricsPage::Labels;
 
 /// Users have these numbers in their dashboards. They differ from the exit codes.

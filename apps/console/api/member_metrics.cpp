@@ -1,6 +1,6 @@
 #include "base/wall_now.hpp"
 #include "console/api/api_documents.hpp"
-#include "serve/metrics_page.hpp"
+#include "daemon_support/metrics_page.hpp"
 #include "topology/lag.hpp"
 
 #include <patroni/metrics.hpp>
@@ -14,7 +14,7 @@ namespace {
 
 using patroni::MemberHealth;
 using patroni::Role;
-using patroni::serve::MetricsPage;
+using patroni::daemon_support::MetricsPage;
 using MemberNumber = std::optional<std::uint64_t>;
 
 struct PolledMember {

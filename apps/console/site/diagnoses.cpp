@@ -19,7 +19,7 @@ using patroni::Value;
 using patroni::codec::list_field;
 using patroni::codec::object_field;
 using patroni::codec::text_field;
-using patroni::serve::PatctlResult;
+using patroni::daemon_support::PatctlResult;
 
 /// Several users who look at the same cluster share a result.
 constexpr std::chrono::seconds k_shared{5};
@@ -107,7 +107,7 @@ void Diagnoses::start(const Row& row) {
         diagnosis.error = "Other clusters are being examined. Try again in a moment.";
         return drop_oldest();
     }
-    const auto run = patroni::serve::run_patctl(
+    const auto run = patroni::daemon_support::run_patctl(
         runtime_.impl().context, arguments_for(row),
         [this, alive = std::weak_ptr(alive_), path](const PatctlResult& ended) {
             if (!alive.expired()) {

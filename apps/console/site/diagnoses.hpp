@@ -2,7 +2,7 @@
 
 #include "console/site/changes.hpp"
 #include "console/watch/fleet_monitor.hpp"
-#include "serve/patctl_process.hpp"
+#include "daemon_support/patctl_process.hpp"
 
 #include <patroni/runtime.hpp>
 #include <patroni/timestamp.hpp>
@@ -42,7 +42,7 @@ public:
 
 private:
     std::vector<std::string> arguments_for(const Row& row) const;
-    void end(const std::string& path, const patroni::serve::PatctlResult& run);
+    void end(const std::string& path, const patroni::daemon_support::PatctlResult& run);
     void drop_oldest();
 
     patroni::Runtime& runtime_;

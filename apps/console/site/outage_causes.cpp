@@ -6,7 +6,7 @@
 #include "codec/fields.hpp"
 #include "console/api/api_documents.hpp"
 #include "console/site/hidden_paths.hpp"
-#include "serve/patctl_process.hpp"
+#include "daemon_support/patctl_process.hpp"
 #include "settings/setting_value.hpp"
 
 #include <utility>
@@ -83,7 +83,7 @@ void OutageCauses::start_next() {
         arguments.end(),
         {"--since=" + patroni::to_iso(outage->facts.outage->began - k_limit), "--timeout=30",
          "--format=json", "--", patroni::ClusterName::parse(outage->cluster).scope});
-    const auto run = patroni::serve::run_patctl(
+    const auto run = patroni::daemon_support::run_patctl(
         runtime_.impl().context, std::move(arguments),
         [this, alive = std::weak_ptr(alive_), outage = *std::move(outage)](const auto& ended) {
             if (alive.expired()) {

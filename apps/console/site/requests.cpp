@@ -35,7 +35,7 @@ std::optional<patroni::protocol::Response> number_refusal(const patroni::Query& 
     for (const std::string key : {path == "/" ? "from" : "limit", "offset"}) {
         const auto text = patroni::find_parameter(query, key);
         if (text && !patroni::parse_integer<std::size_t>(*text)) {
-            return patroni::serve::respond(
+            return patroni::daemon_support::respond(
                 400, key + ": expected a whole number; got " + patroni::in_quotes(*text) + "\n");
         }
     }

@@ -4,7 +4,7 @@
 #include "base/url_encoding.hpp"
 #include "console/fleet/search.hpp"
 #include "console/watch/fleet_monitor.hpp"
-#include "serve/embedded_http_server.hpp"
+#include "daemon_support/embedded_http_server.hpp"
 
 #include <optional>
 #include <string>
@@ -34,8 +34,9 @@ std::optional<patroni::protocol::Response> search_refusal(const AnySearch& searc
         return std::nullopt;
     }
     const std::string& word = search.unknown_words().front();
-    return patroni::serve::respond(400, "unknown filter " + patroni::in_quotes(word) + "; use " +
-                                            valid_words(word, AnySearch::k_syntax) + "\n");
+    return patroni::daemon_support::respond(400, "unknown filter " + patroni::in_quotes(word) +
+                                                     "; use " +
+                                                     valid_words(word, AnySearch::k_syntax) + "\n");
 }
 
 }  // namespace console

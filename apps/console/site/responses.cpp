@@ -1,14 +1,14 @@
 #include "console/site/responses.hpp"
 
 #include "codec/json.hpp"
-#include "serve/embedded_http_server.hpp"
+#include "daemon_support/embedded_http_server.hpp"
 
 #include <zlib.h>
 
 namespace console {
 
+using patroni::daemon_support::respond;
 using patroni::protocol::Response;
-using patroni::serve::respond;
 
 Response json(const patroni::Value& document, int status) {
     return respond(status, patroni::codec::to_json(document) + "\n", "application/json");

@@ -11,7 +11,7 @@
 #include "console/site/hidden_paths.hpp"
 #include "console/site/requests.hpp"
 #include "console/site/responses.hpp"
-#include "serve/process.hpp"
+#include "daemon_support/process.hpp"
 
 #include <algorithm>
 #include <array>
@@ -20,14 +20,14 @@ namespace console {
 namespace {
 
 using patroni::Value;
+using patroni::daemon_support::respond;
 using patroni::protocol::Request;
 using patroni::protocol::Response;
-using patroni::serve::respond;
 
 constexpr std::size_t k_max_connections = 4000;
 /// Stores, members and runs of patctl need file descriptors, too.
 std::size_t max_connections() {
-    return std::min(k_max_connections, patroni::serve::max_descriptors() / 2);
+    return std::min(k_max_connections, patroni::daemon_support::max_descriptors() / 2);
 }
 /// Open pages are updated once a second at most.
 constexpr std::chrono::milliseconds k_between_events{1000};
@@ -97,8 +97,9 @@ Site::Site(patroni::Runtime& runtime, FleetMonitor& fleet, Access access, Change
       changes_(runtime, fleet, std::move(changes),
                [this](const Change& change) { publish_change(change.path); }),
       peers_(runtime, std::move(peers)),
-      server_([this](const patroni::serve::HttpExchange& exchange) { on_request(exchange); },
-              max_connections()),
+      server_(
+          [this](const patroni::daemon_support::HttpExchange& exchange) { on_request(exchange); },
+          max_connections()),
       publish_timer_(runtime.impl().context),
       heartbeat_timer_(runtime.impl().context) {
     send_heartbeat();
@@ -110,7 +111,7 @@ void Site::set_url(std::string url) {
     url_ = std::move(url);
 }
 
-void Site::on_request(const patroni::serve::HttpExchange& exchange) {
+void Site::on_request(const patroni::daemon_support::HttpExchange& exchange) {
     Request request = exchange.request;
     if (!path_.empty() && request.target.starts_with(path_ + "/")) {
         request.target.erase(0, path_.size());
@@ -406,7 +407,7 @@ void Site::publish() {
 void Site::reload_tokens() {
     const auto is_new = access_.reload_tokens();
     if (!is_new) {
-        patroni::serve::log_line("patctl: " + to_line(is_new.error()));
+        patroni::daemon_support::log_line("patctl: " + to_line(is_new.error()));
     }
     if (!is_new || *is_new) {
         server_.disconnect_subscribers();

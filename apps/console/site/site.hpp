@@ -9,7 +9,7 @@
 #include "console/site/outage_causes.hpp"
 #include "console/site/response_cache.hpp"
 #include "console/watch/fleet_monitor.hpp"
-#include "serve/embedded_http_server.hpp"
+#include "daemon_support/embedded_http_server.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <patroni/runtime.hpp>
@@ -31,8 +31,8 @@ public:
     Site(patroni::Runtime& runtime, FleetMonitor& fleet, Access access,
          Changes::Settings changes = {}, Peers::Settings peers = {});
 
-    void serve(patroni::serve::Socket client) { server_.serve(std::move(client)); }
-    void use_tls(std::unique_ptr<patroni::serve::TlsIdentity> identity) {
+    void serve(patroni::daemon_support::Socket client) { server_.serve(std::move(client)); }
+    void use_tls(std::unique_ptr<patroni::daemon_support::TlsIdentity> identity) {
         fleet_.watch_certificate([&own = *identity] { return own.validity(); });
         server_.use_tls(std::move(identity));
     }
@@ -49,7 +49,7 @@ private:
     using Response = patroni::protocol::Response;
     using Reply = std::function<void(Response)>;
 
-    void on_request(const patroni::serve::HttpExchange& exchange);
+    void on_request(const patroni::daemon_support::HttpExchange& exchange);
     void on_post(const Request& request, const std::string& path, const Visitor& visitor,
                  const Reply& reply);
     void reply_from_cache(const Request& request, std::string_view path, const Visitor& visitor,
@@ -98,7 +98,7 @@ private:
     bool has_member_metrics_ = false;
     std::string url_;
     std::string path_;  ///< Of the URL: "/patroni"; can be empty.
-    patroni::serve::HttpServer server_;
+    patroni::daemon_support::HttpServer server_;
     patroni::transport::LoopTimer publish_timer_;
     patroni::transport::LoopTimer heartbeat_timer_;
     std::set<std::string> changed_;  ///< Paths since the last event of the stream.

@@ -17,8 +17,8 @@ namespace console {
 
 using patroni::Value;
 using patroni::codec::text_field;
+using patroni::daemon_support::respond;
 using patroni::protocol::Response;
-using patroni::serve::respond;
 
 namespace {
 

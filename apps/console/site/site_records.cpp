@@ -10,8 +10,8 @@
 namespace console {
 namespace {
 
+using patroni::daemon_support::respond;
 using patroni::protocol::Response;
-using patroni::serve::respond;
 
 constexpr std::size_t k_max_listed_events = 1000;  ///< Per response.
 constexpr std::size_t k_shown_events = 200;        ///< Per page.

@@ -6,8 +6,8 @@
 #include "console/watch/quorum_watch.hpp"
 #include "console/watch/sql_watch.hpp"
 #include "console/watch/watched_cluster.hpp"
+#include "daemon_support/metrics_page.hpp"
 #include "dcs/backend.hpp"
-#include "serve/metrics_page.hpp"
 #include "status/observe_member.hpp"
 #include "transport/loop_timer.hpp"
 
@@ -91,7 +91,7 @@ public:
         std::uint64_t gaps = 0;
         std::uint64_t revision = 0;
         std::map<std::string, std::uint64_t> responses;  ///< By "ok" or the kind of the error.
-        patroni::serve::Histogram response_times;
+        patroni::daemon_support::Histogram response_times;
     };
     const Counts& counts() const noexcept { return counts_; }
 

@@ -55,12 +55,12 @@ TEST(ResponseCache, DropsResponsesFromBeforeAChange) {
     const patroni::protocol::Request request{
         .method = "GET", .target = "/", .headers = {}, .body = {}};
     const std::string before = cache.key_of(request);
-    cache.store(before, patroni::serve::respond(200, "old"));
+    cache.store(before, patroni::daemon_support::respond(200, "old"));
     EXPECT_EQ(cache.find(cache.key_of(request)).value().body, "old");
     cache.clear();
-    cache.store(before, patroni::serve::respond(200, "late"));
+    cache.store(before, patroni::daemon_support::respond(200, "late"));
     EXPECT_FALSE(cache.find(cache.key_of(request)));
-    cache.store(cache.key_of(request), patroni::serve::respond(404, ""));
+    cache.store(cache.key_of(request), patroni::daemon_support::respond(404, ""));
     EXPECT_FALSE(cache.find(cache.key_of(request)));
 }
 

@@ -5,7 +5,7 @@
 #include "base/run_program.hpp"
 #include "base/text.hpp"
 #include "codec/fields.hpp"
-#include "serve/patctl_process.hpp"
+#include "daemon_support/patctl_process.hpp"
 #include "support/own_file.hpp"
 #include "unit/console/console_fleet.hpp"
 #include "unit/entries/situations.hpp"
@@ -147,7 +147,7 @@ protected:
         arguments.insert(arguments.end(), {"--dry-run", "--format=json", source(), "demo"});
         const Printed printed = patctl(arguments);
         Answer answer;
-        for (const Value& step : serve::PatctlResult{.output = printed.out}.documents()) {
+        for (const Value& step : daemon_support::PatctlResult{.output = printed.out}.documents()) {
             answer.add(step);
         }
         return answer;

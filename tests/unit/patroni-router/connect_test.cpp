@@ -1,7 +1,7 @@
 #include "patroni-router/connect.hpp"
 
 #include "base/stall_detector.hpp"
-#include "serve/listener.hpp"
+#include "daemon_support/listener.hpp"
 #include "support/event_loop.hpp"
 
 #include <boost/asio/post.hpp>
@@ -86,7 +86,7 @@ protected:
         return {address.address().to_string(), address.port()};
     }
     static std::uint16_t peer_of(const Descriptor& socket) {
-        return serve::peer_address(socket.number()).port;
+        return daemon_support::peer_address(socket.number()).port;
     }
 
     EventLoop loop_;

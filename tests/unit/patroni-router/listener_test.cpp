@@ -1,5 +1,5 @@
 // A server replaces a stale Unix socket of its own, but no other file.
-#include "serve/listener.hpp"
+#include "daemon_support/listener.hpp"
 
 #include "support/own_file.hpp"
 
@@ -14,7 +14,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 namespace {
 
 namespace fs = std::filesystem;
@@ -128,4 +128,4 @@ TEST_F(UnixListener, RemovesNoSuccessor) {
 }
 
 }  // namespace
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

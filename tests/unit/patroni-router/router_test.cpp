@@ -1,6 +1,6 @@
 // A router with a simulated cluster. PostgreSQL follows a script, and fails at each step of a
 // login.
-#include "serve/unix_request.hpp"
+#include "daemon_support/unix_request.hpp"
 #include "unit/patroni-router/router_with_postgres.hpp"
 #include "unit/patroni-router/scripted_postgres.hpp"
 
@@ -305,10 +305,10 @@ TEST_F(RouterOfAMovedLeader, LogsTheNewAddress) {
 
 TEST_F(RouterOfAMovedLeader, ShowsTheNewAddressInItsStatus) {
     for (int i = 0; i < 200 && log_count() == 1; ++i) {
-        EXPECT_TRUE(serve::send_unix_request(settings().control,
-                                             "GET /status HTTP/1.1\r\nHost: localhost\r\n"
-                                             "Connection: close\r\n\r\n",
-                                             std::chrono::seconds(5)));
+        EXPECT_TRUE(daemon_support::send_unix_request(settings().control,
+                                                      "GET /status HTTP/1.1\r\nHost: localhost\r\n"
+                                                      "Connection: close\r\n\r\n",
+                                                      std::chrono::seconds(5)));
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
     EXPECT_EQ(log_count(), 2);

@@ -1,4 +1,4 @@
-#include "serve/listener.hpp"
+#include "daemon_support/listener.hpp"
 
 #include "base/text.hpp"
 #include "transport/resolver.hpp"
@@ -19,7 +19,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 namespace {
 
 using boost::asio::local::stream_protocol;
@@ -263,4 +263,4 @@ HostPort peer_address(int descriptor) {
     return {tcp.address().to_string(), tcp.port()};
 }
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

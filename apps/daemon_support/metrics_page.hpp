@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 /// Durations, as a Prometheus histogram.
 class Histogram {
@@ -45,4 +45,4 @@ private:
     std::string text_;
 };
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

@@ -1,4 +1,4 @@
-#include "serve/embedded_http_server.hpp"
+#include "daemon_support/embedded_http_server.hpp"
 
 #include <boost/asio/ssl/stream.hpp>
 #include <boost/asio/write.hpp>
@@ -12,7 +12,7 @@
 #include <string>
 #include <utility>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 namespace {
 
 namespace http = boost::beast::http;
@@ -289,4 +289,4 @@ protocol::Response respond(int status, std::string body, std::string type) {
             .body = std::move(body)};
 }
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

@@ -1,4 +1,4 @@
-#include "serve/patctl_process.hpp"
+#include "daemon_support/patctl_process.hpp"
 
 #include "base/descriptor.hpp"
 #include "base/start_program.hpp"
@@ -18,7 +18,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 namespace {
 
 constexpr std::size_t k_max_text_bytes = 1024 * 1024;
@@ -140,4 +140,4 @@ Result<pid_t> run_patctl(boost::asio::io_context& context, std::vector<std::stri
     return process;
 }
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

@@ -18,7 +18,7 @@
 #include <sys/types.h>
 #include <utility>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 using Socket = boost::asio::generic::stream_protocol::socket;
 
@@ -90,4 +90,4 @@ private:
 /// The address of the client; without a host for a unix socket.
 HostPort peer_address(int descriptor);
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

@@ -12,7 +12,7 @@
 #include <sys/types.h>
 #include <vector>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 struct PatctlResult {
     std::optional<int> exit_code = {};  ///< nullopt: ended by a signal.
@@ -32,4 +32,4 @@ Result<pid_t> run_patctl(boost::asio::io_context& context, std::vector<std::stri
                          std::function<void(const PatctlResult&)> on_end,
                          std::chrono::seconds limit);
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

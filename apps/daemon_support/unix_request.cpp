@@ -1,4 +1,4 @@
-#include "serve/unix_request.hpp"
+#include "daemon_support/unix_request.hpp"
 
 #include <algorithm>
 #include <array>
@@ -8,7 +8,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 namespace {
 
 using std::chrono::steady_clock;
@@ -61,4 +61,4 @@ Result<std::string> send_unix_request(const std::string& path, std::string_view 
     return response;
 }
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

@@ -6,11 +6,11 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 /// Sends a text to a unix socket, and returns everything that the server sends until it closes the
 /// connection. Blocks for `limit` at most. Errors: unreachable timeout limit.
 Result<std::string> send_unix_request(const std::string& path, std::string_view text,
                                       std::chrono::seconds limit);
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

@@ -4,7 +4,7 @@
 
 #include <string>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 /// Raises the limit of file descriptors, ignores SIGPIPE, and resets SIGCHLD, so that the exit
 /// codes of child processes are known. Call it before anything is opened.
@@ -21,4 +21,4 @@ std::size_t max_descriptors();
 /// service must go on when its log is full.
 void log_line(const std::string& line);
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

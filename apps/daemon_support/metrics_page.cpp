@@ -1,4 +1,4 @@
-#include "serve/metrics_page.hpp"
+#include "daemon_support/metrics_page.hpp"
 
 #include "base/text.hpp"
 #include "base/utf8.hpp"
@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <charconv>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 namespace {
 
 std::string number(double value) {
@@ -69,4 +69,4 @@ void MetricsPage::add(const Labels& labels, const Histogram& histogram) {
     sample("_count", labels, std::to_string(count));
 }
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

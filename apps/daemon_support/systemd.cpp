@@ -1,4 +1,4 @@
-#include "serve/systemd.hpp"
+#include "daemon_support/systemd.hpp"
 
 #include "base/text.hpp"
 
@@ -9,7 +9,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 void notify_systemd(std::string_view state) {
     const char* given = std::getenv("NOTIFY_SOCKET");
@@ -53,4 +53,4 @@ std::vector<std::pair<std::string, int>> sockets_of_systemd() {
     return sockets;
 }
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "daemon_support/listener.hpp"
+#include "daemon_support/tls_identity.hpp"
 #include "protocol/http_message.hpp"
-#include "serve/listener.hpp"
-#include "serve/tls_identity.hpp"
 
 #include <cstddef>
 #include <functional>
@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 struct HttpExchange {
     protocol::Request request;
@@ -59,4 +59,4 @@ private:
 protocol::Response respond(int status, std::string body,
                            std::string type = "text/plain; charset=utf-8");
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

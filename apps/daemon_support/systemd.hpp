@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 /// Sends "READY=1", "RELOADING=1" or "STOPPING=1" to systemd, if the unit has Type=notify.
 void notify_systemd(std::string_view state);
@@ -14,4 +14,4 @@ void notify_systemd(std::string_view state);
 /// first call returns them.
 std::vector<std::pair<std::string, int>> sockets_of_systemd();
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

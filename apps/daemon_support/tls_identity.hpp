@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 /// The certificate and key of a server, from PEM files that are read again when they change.
 class TlsIdentity {
@@ -38,4 +38,4 @@ private:
     Context context_;
 };
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

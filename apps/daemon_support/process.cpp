@@ -1,4 +1,4 @@
-#include "serve/process.hpp"
+#include "daemon_support/process.hpp"
 
 #include <patroni/error.hpp>
 
@@ -9,7 +9,7 @@
 #include <system_error>
 #include <unistd.h>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 void prepare_process() {
     rlimit limit{};
@@ -47,4 +47,4 @@ void log_line(const std::string& line) {
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, whole.data(), whole.size());
 }
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support

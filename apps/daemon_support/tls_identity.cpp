@@ -1,4 +1,4 @@
-#include "serve/tls_identity.hpp"
+#include "daemon_support/tls_identity.hpp"
 
 #include "transport/certificate.hpp"
 
@@ -6,7 +6,7 @@
 #include <system_error>
 #include <utility>
 
-namespace patroni::serve {
+namespace patroni::daemon_support {
 
 namespace ssl = boost::asio::ssl;
 
@@ -57,4 +57,4 @@ std::optional<ValidityPeriod> TlsIdentity::validity() {
     return transport::validity_of(SSL_CTX_get0_certificate(context()->native_handle()));
 }
 
-}  // namespace patroni::serve
+}  // namespace patroni::daemon_support
