@@ -3,7 +3,7 @@
 // Repeats a short operation under callgrind. The difference between two runs excludes the program's
 // start. "exchange" is the HTTP exchange without I/O, and FILE its response.
 #include "codec/member_decoder.hpp"
-#include "protocol/http_exchange.hpp"
+#include "http_protocol/http_exchange.hpp"
 
 #include <boost/json.hpp>
 

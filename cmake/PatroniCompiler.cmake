@@ -41,7 +41,7 @@ if(PATRONI_SANITIZE)
     target_link_options(patroni_compiler INTERFACE -fsanitize=${PATRONI_SANITIZE})
     if(PATRONI_SANITIZE STREQUAL "address,undefined")
         # These three check every access, as the address sanitizer does, and slow down compilation a lot. The decoders keep them.
-        set(is_decoder "$<IN_LIST:$<TARGET_PROPERTY:NAME>,patroni_codec;patroni_protocol;patroni_dcs>")
+        set(is_decoder "$<IN_LIST:$<TARGET_PROPERTY:NAME>,patroni_codec;patroni_http_protocol;patroni_dcs>")
         target_compile_options(patroni_compiler INTERFACE "$<$<NOT:${is_decoder}>:-fno-sanitize=null,alignment,object-size>")
     endif()
 endif()

@@ -1,11 +1,11 @@
 #include "console/serve_command.hpp"
 
 #include "base/text.hpp"
-#include "client/runtime_impl.hpp"
 #include "console/site/site.hpp"
 #include "daemon_support/listener.hpp"
 #include "daemon_support/process.hpp"
 #include "daemon_support/systemd.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"

@@ -2,7 +2,7 @@
 
 #include "daemon_support/listener.hpp"
 #include "daemon_support/tls_identity.hpp"
-#include "protocol/http_message.hpp"
+#include "http_protocol/http_message.hpp"
 
 #include <cstddef>
 #include <functional>

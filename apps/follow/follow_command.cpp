@@ -2,11 +2,11 @@
 
 #include "base/named_file.hpp"
 #include "base/text.hpp"
-#include "client/runtime_impl.hpp"
-#include "config/known_members.hpp"
+#include "client_config/known_members.hpp"
 #include "daemon_support/listener.hpp"
 #include "daemon_support/process.hpp"
 #include "daemon_support/systemd.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "follow/client_request.hpp"
 #include "follow/follower.hpp"
 #include "follow/input_reader.hpp"

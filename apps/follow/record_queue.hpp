@@ -1,6 +1,6 @@
 #pragma once
 
-#include "client/record_reader.hpp"
+#include "entry_points/record_reader.hpp"
 #include "follow/client_request.hpp"
 
 #include <deque>

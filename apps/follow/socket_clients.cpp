@@ -1,8 +1,8 @@
 #include "follow/socket_clients.hpp"
 
 #include "base/text.hpp"
-#include "client/runtime_impl.hpp"
 #include "daemon_support/listener.hpp"
+#include "entry_points/runtime_impl.hpp"
 
 #include <boost/asio/write.hpp>
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "client_config/environment.hpp"
 #include "codec/documents.hpp"
-#include "config/environment.hpp"
 
 #include <patroni/result.hpp>
 

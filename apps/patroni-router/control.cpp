@@ -3,9 +3,9 @@
 #include "base/closest.hpp"
 #include "base/url_encoding.hpp"
 #include "daemon_support/unix_request.hpp"
+#include "http_protocol/request_text.hpp"
+#include "http_protocol/response_parser.hpp"
 #include "patroni-router/router_settings.hpp"
-#include "protocol/request_text.hpp"
-#include "protocol/response_parser.hpp"
 
 #include <algorithm>
 #include <array>

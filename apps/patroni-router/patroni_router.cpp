@@ -1,8 +1,8 @@
 // The program patroni-router; see docs/operations/router.md.
 #include "base/build_version.hpp"
 #include "base/text.hpp"
-#include "client/runtime_impl.hpp"
 #include "daemon_support/process.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "patroni-router/control.hpp"
 #include "patroni-router/router.hpp"
 

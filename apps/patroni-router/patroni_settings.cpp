@@ -1,8 +1,8 @@
 #include "patroni-router/patroni_settings.hpp"
 
 #include "base/text.hpp"
-#include "config/config_file.hpp"
-#include "config/environment.hpp"
+#include "client_config/config_file.hpp"
+#include "client_config/environment.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -2,7 +2,7 @@
 
 // Takes the source and the TLS settings of a cluster from Patroni's own file.
 
-#include "config/load.hpp"
+#include "client_config/load.hpp"
 #include "patroni-router/router_settings.hpp"
 
 #include <optional>

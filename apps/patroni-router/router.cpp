@@ -1,8 +1,8 @@
 #include "patroni-router/router.hpp"
 
-#include "client/runtime_impl.hpp"
 #include "daemon_support/listener.hpp"
 #include "daemon_support/systemd.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "patroni-router/control_server.hpp"
 #include "patroni-router/port.hpp"
 #include "patroni-router/watched_clusters.hpp"

@@ -2,16 +2,16 @@
 #include "base/closest.hpp"
 #include "base/named_file.hpp"
 #include "base/text.hpp"
+#include "client_config/config_file.hpp"
+#include "client_config/environment.hpp"
+#include "client_config/load.hpp"
+#include "client_config/section.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/yaml.hpp"
-#include "config/config_file.hpp"
-#include "config/environment.hpp"
-#include "config/load.hpp"
-#include "config/section.hpp"
 #include "patroni-router/patroni_settings.hpp"
 #include "patroni-router/pause_file.hpp"
 #include "patroni-router/router_settings.hpp"
 #include "patroni-router/router_values.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>

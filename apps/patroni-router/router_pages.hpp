@@ -1,7 +1,7 @@
 #pragma once
 
+#include "http_protocol/http_message.hpp"
 #include "patroni-router/port.hpp"
-#include "protocol/http_message.hpp"
 
 #include <patroni/result.hpp>
 

@@ -3,9 +3,9 @@
 // Reads single values of patroni-router.yml. The Section keeps the first error.
 
 #include "base/text.hpp"
-#include "config/section.hpp"
+#include "client_config/section.hpp"
+#include "cluster_settings/quantity.hpp"
 #include "patroni-router/router_settings.hpp"
-#include "settings/quantity.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,8 +1,8 @@
 #include "patroni-router/watched_clusters.hpp"
 
 #include "base/text.hpp"
-#include "client/runtime_impl.hpp"
-#include "config/known_members.hpp"
+#include "client_config/known_members.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "monitor/known_members_writer.hpp"
 
 #include <chrono>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "config/environment.hpp"
+#include "client_config/environment.hpp"
 #include "patroni-router/router_settings.hpp"
 #include "transport/loop_timer.hpp"
 

@@ -1,7 +1,7 @@
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/json.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
 #include "simulator/patroni/cluster_state.hpp"
 
 #include <array>

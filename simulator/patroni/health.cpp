@@ -1,8 +1,8 @@
 #include "simulator/patroni/health.hpp"
 
 #include "base/url_encoding.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/setting_value.hpp"
 
 #include <algorithm>
 

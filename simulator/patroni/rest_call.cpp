@@ -1,8 +1,8 @@
 #include "simulator/patroni/rest_call.hpp"
 
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
-#include "settings/setting_value.hpp"
 #include "simulator/patroni/schedule_time.hpp"
 
 #include <utility>

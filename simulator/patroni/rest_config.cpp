@@ -1,5 +1,5 @@
 // PATCH and PUT /config, and the requests between Patroni's members.
-#include "settings/setting_value.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "simulator/patroni/rest_call.hpp"
 #include "simulator/patroni/transitions.hpp"
 

@@ -1,6 +1,6 @@
 // POST and DELETE /restart, POST /reinitialize.
+#include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
-#include "settings/setting_value.hpp"
 #include "simulator/patroni/rest_call.hpp"
 #include "simulator/patroni/restart_filter.hpp"
 

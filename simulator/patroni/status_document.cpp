@@ -1,6 +1,6 @@
 #include "simulator/patroni/status_document.hpp"
 
-#include "settings/standby_names.hpp"
+#include "cluster_settings/standby_names.hpp"
 #include "simulator/time_text.hpp"
 
 namespace patroni::simulation {

@@ -5,8 +5,8 @@
 #include "base/own_name.hpp"
 #include "base/refused.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/pod_text.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <tuple>

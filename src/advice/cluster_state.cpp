@@ -1,7 +1,7 @@
 #include "advice/cluster_state.hpp"
 
 #include "base/text.hpp"
-#include "settings/member_tags.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "topology/analysis/severity.hpp"
 #include "topology/commit_path.hpp"
 #include "topology/problem_ages.hpp"

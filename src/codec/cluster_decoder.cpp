@@ -2,10 +2,10 @@
 
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,9 +1,9 @@
 #include "codec/dcs_values.hpp"
 
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <clocale>

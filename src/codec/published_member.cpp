@@ -1,8 +1,8 @@
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/fields.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <utility>

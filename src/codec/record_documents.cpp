@@ -1,9 +1,9 @@
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/document_values.hpp"
 #include "codec/documents.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
 
 namespace patroni::codec {
 

@@ -1,8 +1,8 @@
+#include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
 #include "codec/pasted_character.hpp"
 #include "codec/yaml.hpp"
 #include "codec/yaml_tree.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <iterator>

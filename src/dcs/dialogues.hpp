@@ -2,7 +2,7 @@
 
 #include "dcs/store_identity.hpp"
 #include "dcs/watch_event.hpp"
-#include "protocol/http_message.hpp"
+#include "http_protocol/http_message.hpp"
 
 #include <patroni/result.hpp>
 #include <patroni/secret.hpp>

@@ -2,8 +2,8 @@
 // effect.
 #include "base/host.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "doctor/findings.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <sstream>

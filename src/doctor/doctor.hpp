@@ -1,7 +1,7 @@
 #pragma once
 
-#include "config/environment.hpp"
-#include "config/settings.hpp"
+#include "client_config/environment.hpp"
+#include "client_config/settings.hpp"
 #include "doctor/sudo.hpp"
 
 #include <patroni/doctor.hpp>

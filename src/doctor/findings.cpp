@@ -4,13 +4,13 @@
 #include "advice/words.hpp"
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "doctor/doctor.hpp"
 #include "doctor/host_commands.hpp"
 #include "doctor/log_errors.hpp"
 #include "doctor/log_evidence.hpp"
 #include "doctor/log_records.hpp"
-#include "settings/member_tags.hpp"
-#include "settings/setting_value.hpp"
 #include "topology/commit_path.hpp"
 
 #include <algorithm>

@@ -2,9 +2,9 @@
 
 #include "base/host.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "doctor/server_reader.hpp"
 #include "postgres/server_settings.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,10 +1,10 @@
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "doctor/host_reader.hpp"
 #include "doctor/log_errors.hpp"
 #include "doctor/log_evidence.hpp"
 #include "doctor/log_records.hpp"
 #include "doctor/systemd_reader.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <utility>

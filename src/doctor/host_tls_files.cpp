@@ -1,5 +1,5 @@
 #include "base/text.hpp"
-#include "config/settings.hpp"
+#include "client_config/settings.hpp"
 #include "doctor/host_reader.hpp"
 #include "transport/certificate.hpp"
 

@@ -2,9 +2,9 @@
 
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
 #include "doctor/host_reader.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 // Logins that are refused again and again: those of applications, and those for failsafe_mode.
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,8 +1,8 @@
 #include "doctor/member_config.hpp"
 
 #include "base/text.hpp"
-#include "config/load.hpp"
-#include "settings/setting_value.hpp"
+#include "client_config/load.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "topology/member_identity.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "config/configuration.hpp"
+#include "client_config/configuration.hpp"
 #include "doctor/host_shell.hpp"
 
 #include <patroni/result.hpp>

@@ -1,11 +1,11 @@
 #include "doctor/member_reader.hpp"
 
+#include "cluster_settings/member_tags.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/host_logins.hpp"
 #include "doctor/host_reader.hpp"
 #include "doctor/leader_needs.hpp"
 #include "doctor/server_reader.hpp"
-#include "settings/member_tags.hpp"
 
 #include <algorithm>
 

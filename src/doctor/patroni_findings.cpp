@@ -1,9 +1,9 @@
 #include "advice/cluster_state.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/host_commands.hpp"
-#include "settings/member_tags.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #include "base/text.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "codec/dcs_values.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/log_errors.hpp"
-#include "settings/member_tags.hpp"
 #include "topology/member_identity.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // Differences between a running server and what Patroni restores at its next start.
 #include "base/postgres_version.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/slot_owner.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <iterator>

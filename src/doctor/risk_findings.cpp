@@ -1,8 +1,8 @@
 #include "base/text.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/host_commands.hpp"
-#include "settings/member_tags.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <set>

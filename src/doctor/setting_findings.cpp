@@ -1,9 +1,9 @@
 #include "base/text.hpp"
-#include "change/config_rules.hpp"
+#include "change_rules/config_rules.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "doctor/findings.hpp"
 #include "postgres/start_faults.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 #include "base/pem.hpp"
 #include "base/text.hpp"
+#include "client_config/section.hpp"
 #include "codec/json.hpp"
-#include "config/section.hpp"
 #include "doctor/doctor.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "doctor/slot_owner.hpp"
 
+#include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
-#include "settings/setting_value.hpp"
 #include "topology/member_identity.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
-#include "config/settings.hpp"
+#include "client_config/settings.hpp"
 #include "doctor/findings.hpp"
 #include "doctor/host_commands.hpp"
 #include "doctor/log_errors.hpp"

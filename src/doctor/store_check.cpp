@@ -6,7 +6,7 @@
 #include "base/pem.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "diagnosis/quorum_forecast.hpp"
+#include "dcs_checks/quorum_forecast.hpp"
 #include "doctor/connection_advice.hpp"
 #include "doctor/findings.hpp"
 #include "transport/certificate.hpp"

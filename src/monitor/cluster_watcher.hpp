@@ -1,8 +1,8 @@
 #pragma once
 
 #include "base/cluster_name.hpp"
-#include "client/store_watcher.hpp"
 #include "dcs/backend.hpp"
+#include "entry_points/store_watcher.hpp"
 #include "monitor/member_prober.hpp"
 #include "status/status_round.hpp"
 #include "topology/cluster_choice.hpp"

@@ -1,7 +1,7 @@
 #include "monitor/known_members_writer.hpp"
 
-#include "client/runtime_impl.hpp"
-#include "config/known_members.hpp"
+#include "client_config/known_members.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "base/logging.hpp"
 #include "base/start_thread.hpp"
 #include "base/text.hpp"
-#include "client/shared_store.hpp"
 #include "dcs/find_endpoints.hpp"
+#include "entry_points/shared_store.hpp"
 #include "monitor/blocked_selection.hpp"
 #include "monitor/monitor_impl.hpp"
 

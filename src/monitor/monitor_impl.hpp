@@ -1,6 +1,6 @@
 #pragma once
 
-#include "client/call_loop.hpp"
+#include "entry_points/call_loop.hpp"
 #include "monitor/cluster_watcher.hpp"
 #include "monitor/hang_watch.hpp"
 

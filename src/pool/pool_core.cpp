@@ -1,5 +1,5 @@
 #include "base/deadline_after.hpp"
-#include "client/inherited.hpp"
+#include "entry_points/inherited.hpp"
 #include "monitor/monitor_impl.hpp"
 #include "pool/pool_history.hpp"
 #include "pool/pool_reads.hpp"

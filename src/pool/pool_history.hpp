@@ -1,6 +1,6 @@
 #pragma once
 
-#include "client/record_reader.hpp"
+#include "entry_points/record_reader.hpp"
 #include "pool/pool_call.hpp"
 #include "pool/pool_queue.hpp"
 

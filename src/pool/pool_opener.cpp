@@ -2,7 +2,7 @@
 
 #include "base/deadline_after.hpp"
 #include "base/start_thread.hpp"
-#include "client/call_loop.hpp"
+#include "entry_points/call_loop.hpp"
 #include "pool/pool_sqlstate.hpp"
 #include "status/port_probe.hpp"
 

@@ -1,9 +1,9 @@
 #include "postgres/server_settings.hpp"
 
 #include "base/text.hpp"
+#include "cluster_settings/quantity.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "postgres/connection.hpp"
-#include "settings/quantity.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <chrono>

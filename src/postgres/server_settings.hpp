@@ -1,6 +1,6 @@
 #pragma once
 
-#include "config/environment.hpp"
+#include "client_config/environment.hpp"
 #include "postgres/connection.hpp"
 
 #include <patroni/result.hpp>

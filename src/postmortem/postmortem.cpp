@@ -2,12 +2,12 @@
 
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
-#include "client/record_reader.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
 #include "doctor/cluster_reader.hpp"
+#include "entry_points/record_reader.hpp"
 #include "postmortem/incidents.hpp"
 #include "postmortem/log_sources.hpp"
-#include "settings/setting_value.hpp"
 #include "topology/cluster_choice.hpp"
 
 #include <patroni/client.hpp>

@@ -1,8 +1,8 @@
 #include "rest/command_outcome.hpp"
 
+#include "cluster_settings/dynamic_config.hpp"
 #include "codec/json.hpp"
-#include "protocol/response_parser.hpp"
-#include "settings/dynamic_config.hpp"
+#include "http_protocol/response_parser.hpp"
 
 #include <utility>
 

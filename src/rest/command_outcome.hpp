@@ -1,6 +1,6 @@
 #pragma once
 
-#include "protocol/http_message.hpp"
+#include "http_protocol/http_message.hpp"
 
 #include <patroni/capability.hpp>
 #include <patroni/outcome.hpp>

@@ -2,9 +2,9 @@
 
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "base/url_encoding.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "rest/health_conditions.hpp"
 #include "rest/health_route.hpp"
-#include "settings/setting_value.hpp"
 
 #include <patroni/health_explanation.hpp>
 

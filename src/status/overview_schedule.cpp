@@ -2,7 +2,7 @@
 
 #include "base/random_engine.hpp"
 #include "base/text.hpp"
-#include "settings/dynamic_config.hpp"
+#include "cluster_settings/dynamic_config.hpp"
 #include "topology/dcs_contact.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "topology/cluster_facts.hpp"
 
 #include "base/own_name.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
-#include "settings/upstream.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/setting_value.hpp"
+#include "cluster_settings/upstream.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/selection.hpp"

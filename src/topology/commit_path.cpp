@@ -2,9 +2,9 @@
 
 #include "base/own_name.hpp"
 #include "base/text.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/member_tags.hpp"
-#include "settings/setting_value.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_identity.hpp"
 

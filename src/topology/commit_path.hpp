@@ -1,6 +1,6 @@
 #pragma once
 
-#include "settings/standby_names.hpp"
+#include "cluster_settings/standby_names.hpp"
 
 #include <patroni/cluster.hpp>
 #include <patroni/status.hpp>

@@ -1,6 +1,6 @@
 #include "topology/dcs_contact.hpp"
 
-#include "settings/dynamic_config.hpp"
+#include "cluster_settings/dynamic_config.hpp"
 
 #include <patroni/capability.hpp>
 #include <patroni/problem_kind.hpp>

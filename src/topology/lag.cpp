@@ -1,6 +1,6 @@
 #include "topology/lag.hpp"
 
-#include "settings/member_tags.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "topology/member_identity.hpp"
 #include "topology/selection.hpp"
 

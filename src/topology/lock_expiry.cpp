@@ -1,6 +1,6 @@
 #include "topology/lock_expiry.hpp"
 
-#include "settings/dynamic_config.hpp"
+#include "cluster_settings/dynamic_config.hpp"
 #include "topology/dcs_contact.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "topology/partners.hpp"
 
 #include "base/cluster_name.hpp"
+#include "cluster_settings/upstream.hpp"
 #include "codec/partnerships.hpp"
-#include "settings/upstream.hpp"
 #include "topology/member_identity.hpp"
 
 #include <algorithm>

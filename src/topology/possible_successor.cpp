@@ -1,7 +1,7 @@
 #include "topology/possible_successor.hpp"
 
-#include "settings/member_tags.hpp"
-#include "settings/setting_value.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "topology/member_health.hpp"
 
 #include <patroni/problem_kind.hpp>

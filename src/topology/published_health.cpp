@@ -2,10 +2,10 @@
 
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/pod_text.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/member_tags.hpp"
-#include "settings/setting_value.hpp"
 #include "topology/lag.hpp"
 
 #include <algorithm>

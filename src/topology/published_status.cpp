@@ -2,9 +2,9 @@
 
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "codec/pod_text.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/member_tags.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/analysis/severity.hpp"

@@ -2,7 +2,7 @@
 
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
-#include "settings/setting_value.hpp"
+#include "cluster_settings/setting_value.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "topology/standby_progress.hpp"
 
 #include "base/wal_page.hpp"
-#include "settings/member_tags.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "topology/analysis/severity.hpp"
 #include "topology/wal_position.hpp"
 

@@ -1,8 +1,8 @@
 #include "topology/status_report.hpp"
 
 #include "base/sort_by.hpp"
+#include "cluster_settings/dynamic_config.hpp"
 #include "codec/gone_members.hpp"
-#include "settings/dynamic_config.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/analysis/health_rules.hpp"

@@ -1,8 +1,8 @@
 #include "transport/client_core.hpp"
 
 #include "base/operation_of.hpp"
-#include "protocol/header_table.hpp"
-#include "protocol/request_text.hpp"
+#include "http_protocol/header_table.hpp"
+#include "http_protocol/request_text.hpp"
 #include "transport/no_fork.hpp"
 
 #include <boost/asio/post.hpp>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "protocol/tunnel.hpp"
+#include "http_protocol/tunnel.hpp"
 #include "transport/deadline.hpp"
 #include "transport/resolver.hpp"
 #include "transport/stream.hpp"

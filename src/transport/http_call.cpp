@@ -1,8 +1,8 @@
 #include "transport/http_call.hpp"
 
 #include "base/text.hpp"
-#include "protocol/gunzip.hpp"
-#include "protocol/request_text.hpp"
+#include "http_protocol/gunzip.hpp"
+#include "http_protocol/request_text.hpp"
 #include "transport/client_core.hpp"
 #include "transport/spent_connection.hpp"
 #include "transport/tls_error.hpp"

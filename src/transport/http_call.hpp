@@ -1,6 +1,6 @@
 #pragma once
 
-#include "protocol/http_exchange.hpp"
+#include "http_protocol/http_exchange.hpp"
 #include "transport/connector.hpp"
 #include "transport/deadline.hpp"
 #include "transport/exchange_runner.hpp"

@@ -1,7 +1,7 @@
 #include "transport/http_client.hpp"
 
 #include "base/proxy.hpp"
-#include "protocol/tunnel.hpp"
+#include "http_protocol/tunnel.hpp"
 #include "transport/client_core.hpp"
 #include "transport/resolver.hpp"
 

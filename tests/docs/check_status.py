@@ -6,7 +6,7 @@ import sys
 
 from documents import ROOT, Report, enumerators, read, rows, section
 
-SOURCES = ["src/topology/**/*.cpp", "src/discovery/*.cpp", "src/sql/evidence.cpp", "src/codec/cluster*.cpp", "src/client/partner_check.cpp"]
+SOURCES = ["src/topology/**/*.cpp", "src/discovery/*.cpp", "src/sql_check/evidence.cpp", "src/codec/cluster*.cpp", "src/entry_points/partner_check.cpp"]
 KIND = r'(?:"|problem_kind::)([a-z0-9_]+)"?\s*,'
 REASON = re.compile(r"\badd_reason\(\s*" + KIND)
 PROBLEM = re.compile(r"\b(?:(?:push_back|emplace_back|insert)\(\s*(?:[\w.>-]+begin\(\),\s*)?\{?|add_problem\(\s*cluster,|return (?:ClusterProblem)?\{\s*\{?)\s*" + KIND)

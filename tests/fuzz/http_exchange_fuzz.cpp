@@ -1,5 +1,5 @@
 #include "check.hpp"
-#include "protocol/http_exchange.hpp"
+#include "http_protocol/http_exchange.hpp"
 
 #include <algorithm>
 #include <optional>

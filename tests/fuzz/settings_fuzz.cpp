@@ -1,8 +1,8 @@
 #include "base/text.hpp"
 #include "check.hpp"
-#include "config/dcs_url.hpp"
-#include "config/load.hpp"
-#include "config/settings.hpp"
+#include "client_config/dcs_url.hpp"
+#include "client_config/load.hpp"
+#include "client_config/settings.hpp"
 #include "parts.hpp"
 
 #include <algorithm>

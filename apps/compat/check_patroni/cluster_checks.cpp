@@ -2,9 +2,9 @@
 #include "base/text.hpp"
 #include "check_patroni/check_failure.hpp"
 #include "check_patroni/checks.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
 #include "python/python_text.hpp"
-#include "settings/setting_value.hpp"
 #include "transport/digest.hpp"
 
 #include <algorithm>

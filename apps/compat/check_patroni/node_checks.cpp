@@ -1,8 +1,8 @@
 #include "base/url_encoding.hpp"
 #include "check_patroni/check_failure.hpp"
 #include "check_patroni/checks.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "python/python_text.hpp"
-#include "settings/setting_value.hpp"
 
 #include <array>
 

@@ -1,10 +1,10 @@
 #include "patronictl/cluster_role.hpp"
 
+#include "cluster_settings/setting_value.hpp"
 #include "patronictl/member_table.hpp"
 #include "patronictl/patronictl_api.hpp"
 #include "patronictl/prompts.hpp"
 #include "python/python_text.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 

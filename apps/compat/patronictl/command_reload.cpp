@@ -1,8 +1,8 @@
+#include "cluster_settings/setting_value.hpp"
 #include "patronictl/members.hpp"
 #include "patronictl/patronictl_api.hpp"
 #include "patronictl/patronictl_commands.hpp"
 #include "python/python_text.hpp"
-#include "settings/setting_value.hpp"
 
 #include <array>
 

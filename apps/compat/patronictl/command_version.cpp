@@ -1,9 +1,9 @@
 #include "base/postgres_version.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
 #include "patronictl/members.hpp"
 #include "patronictl/patronictl_commands.hpp"
 #include "python/python_text.hpp"
-#include "settings/setting_value.hpp"
 
 #include <patroni/member.hpp>
 

@@ -1,8 +1,8 @@
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "patronictl/dcs_view.hpp"
 #include "patronictl/patronictl_failure.hpp"
 #include "python/python_text.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 

@@ -2,12 +2,12 @@
 
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/json.hpp"
 #include "patronictl/patronictl_failure.hpp"
 #include "patronictl/schedule.hpp"
-#include "settings/member_tags.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,12 +1,12 @@
 // `switchover` and `failover`.
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "patronictl/member_table.hpp"
 #include "patronictl/patronictl_api.hpp"
 #include "patronictl/patronictl_commands.hpp"
 #include "patronictl/prompts.hpp"
 #include "patronictl/schedule.hpp"
 #include "python/python_text.hpp"
-#include "settings/setting_value.hpp"
 
 #include <patroni/leader_change.hpp>
 

@@ -1,8 +1,8 @@
 #include "patronictl/member_rows.hpp"
 
+#include "cluster_settings/setting_value.hpp"
 #include "patronictl/patronictl_failure.hpp"
 #include "python/python_text.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>

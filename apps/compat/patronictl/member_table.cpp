@@ -1,12 +1,12 @@
 #include "patronictl/member_table.hpp"
 
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "patronictl/member_rows.hpp"
 #include "patronictl/output.hpp"
 #include "patronictl/patronictl_failure.hpp"
 #include "python/difflib.hpp"
 #include "python/python_text.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>

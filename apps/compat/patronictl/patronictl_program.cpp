@@ -1,7 +1,7 @@
 #include "patronictl/patronictl_program.hpp"
 
 #include "base/text.hpp"
-#include "config/load.hpp"
+#include "client_config/load.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patronictl/click_help.hpp"
 #include "patronictl/patctl_source.hpp"

@@ -1,11 +1,11 @@
 // `pause` and `resume` set the maintenance mode, in which Patroni neither fails over nor starts
 // PostgreSQL.
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "patronictl/members.hpp"
 #include "patronictl/patronictl_api.hpp"
 #include "patronictl/patronictl_commands.hpp"
 #include "python/python_text.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <array>

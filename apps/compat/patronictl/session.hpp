@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/cluster_name.hpp"
-#include "config/settings.hpp"
+#include "client_config/settings.hpp"
 #include "patronictl/click.hpp"
 #include "patronictl/dcs_view.hpp"
 #include "patronictl/patronictl_failure.hpp"

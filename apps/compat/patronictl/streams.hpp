@@ -1,6 +1,6 @@
 #pragma once
 
-#include "config/environment.hpp"
+#include "client_config/environment.hpp"
 
 #include <chrono>
 #include <functional>

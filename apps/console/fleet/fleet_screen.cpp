@@ -2,8 +2,8 @@
 
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "client/runtime_impl.hpp"
 #include "console/fleet/fleet_view.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/render/words.hpp"

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "client/call_loop.hpp"
 #include "console/fleet/fleet_view.hpp"
 #include "console/history/event_search.hpp"
 #include "console/history/events.hpp"
+#include "entry_points/call_loop.hpp"
 
 #include <patroni/result.hpp>
 #include <patroni/secret.hpp>

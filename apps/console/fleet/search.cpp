@@ -2,8 +2,8 @@
 
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "patctl/source/console_client.hpp"
-#include "settings/setting_value.hpp"
 
 #include <patroni/version.hpp>
 

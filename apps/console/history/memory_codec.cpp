@@ -1,12 +1,12 @@
 #include "console/history/memory_codec.hpp"
 
+#include "cluster_settings/setting_value.hpp"
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "codec/known_document.hpp"
 #include "codec/partnerships.hpp"
 #include "console/api/api_documents.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -2,11 +2,11 @@
 #include "advice/words.hpp"
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
+#include "cluster_settings/member_tags.hpp"
 #include "codec/fields.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
-#include "settings/member_tags.hpp"
 
 #include <algorithm>
 

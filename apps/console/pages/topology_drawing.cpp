@@ -1,9 +1,9 @@
 #include "base/byte_size.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/words.hpp"
-#include "settings/member_tags.hpp"
-#include "settings/setting_value.hpp"
 #include "topology/member_health.hpp"
 
 #include <algorithm>

@@ -3,10 +3,10 @@
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
-#include "client/runtime_impl.hpp"
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
 #include "console/site/hidden_paths.hpp"
+#include "entry_points/runtime_impl.hpp"
 
 #include <algorithm>
 #include <string_view>

@@ -2,12 +2,12 @@
 
 #include "base/cluster_name.hpp"
 #include "base/wall_now.hpp"
-#include "client/runtime_impl.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
 #include "console/api/api_documents.hpp"
 #include "console/site/hidden_paths.hpp"
 #include "daemon_support/patctl_process.hpp"
-#include "settings/setting_value.hpp"
+#include "entry_points/runtime_impl.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "console/pages/html_pages.hpp"
-#include "protocol/http_message.hpp"
+#include "http_protocol/http_message.hpp"
 
 #include <patroni/value.hpp>
 

@@ -3,7 +3,6 @@
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"
-#include "client/runtime_impl.hpp"
 #include "codec/json.hpp"
 #include "console/assets.hpp"
 #include "console/fleet/search.hpp"
@@ -12,6 +11,7 @@
 #include "console/site/requests.hpp"
 #include "console/site/responses.hpp"
 #include "daemon_support/process.hpp"
+#include "entry_points/runtime_impl.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 #include "console/watch/alerts.hpp"
 
+#include "cluster_settings/member_tags.hpp"
 #include "console/history/events.hpp"
 #include "console/watch/write_outage.hpp"
-#include "settings/member_tags.hpp"
 #include "topology/analysis/partner_problems.hpp"
 #include "topology/member_health.hpp"
 

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "client/runtime_impl.hpp"
 #include "console/history/events.hpp"
 #include "console/history/memory.hpp"
 #include "console/watch/alerts.hpp"
 #include "console/watch/partner_watch.hpp"
 #include "console/watch/watched_store.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <functional>

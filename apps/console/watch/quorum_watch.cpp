@@ -3,7 +3,7 @@
 #include "base/start_task.hpp"
 #include "base/text.hpp"
 #include "console/history/events.hpp"
-#include "diagnosis/quorum_forecast.hpp"
+#include "dcs_checks/quorum_forecast.hpp"
 
 namespace console {
 namespace {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "console/watch/watched_cluster.hpp"
-#include "diagnosis/quorum_rules.hpp"
+#include "dcs_checks/quorum_rules.hpp"
 
 #include <patroni/seeds.hpp>
 #include <patroni/timestamp.hpp>

@@ -1,6 +1,6 @@
 #include "console/watch/sql_watch.hpp"
 
-#include "settings/setting_value.hpp"
+#include "cluster_settings/setting_value.hpp"
 
 namespace console {
 namespace {

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "client/sql_check.hpp"
 #include "console/watch/watched_cluster.hpp"
+#include "entry_points/sql_check.hpp"
 
 #include <chrono>
 #include <functional>

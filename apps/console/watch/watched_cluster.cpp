@@ -1,9 +1,9 @@
 #include "console/watch/watched_cluster.hpp"
 
 #include "advice/cluster_state.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/gone_members.hpp"
-#include "settings/setting_value.hpp"
 #include "topology/assign_responses.hpp"
 #include "topology/member_health.hpp"
 #include "topology/status_report.hpp"

@@ -5,7 +5,7 @@
 #include "console/watch/role_history.hpp"
 #include "console/watch/without_keys.hpp"
 #include "roster/roster.hpp"
-#include "sql/evidence.hpp"
+#include "sql_check/evidence.hpp"
 #include "topology/grouping.hpp"
 #include "topology/problem_ages.hpp"
 

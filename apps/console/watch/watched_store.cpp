@@ -3,9 +3,9 @@
 #include "base/certificate_expiry.hpp"
 #include "base/logging.hpp"
 #include "base/wall_now.hpp"
-#include "client/runtime_impl.hpp"
 #include "console/watch/poll_pace.hpp"
 #include "dcs/backend.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "status/stall_check.hpp"
 
 #include <algorithm>

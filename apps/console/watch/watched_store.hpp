@@ -1,13 +1,13 @@
 #pragma once
 
-#include "client/call_loop.hpp"
-#include "client/store_watcher.hpp"
 #include "console/watch/absence_detector.hpp"
 #include "console/watch/quorum_watch.hpp"
 #include "console/watch/sql_watch.hpp"
 #include "console/watch/watched_cluster.hpp"
 #include "daemon_support/metrics_page.hpp"
 #include "dcs/backend.hpp"
+#include "entry_points/call_loop.hpp"
+#include "entry_points/store_watcher.hpp"
 #include "status/observe_member.hpp"
 #include "transport/loop_timer.hpp"
 

@@ -1,9 +1,9 @@
 #include "console/watch/write_outage.hpp"
 
 #include "advice/cluster_state.hpp"
+#include "cluster_settings/dynamic_config.hpp"
 #include "console/pages/shapes.hpp"
 #include "patctl/render/next_steps.hpp"
-#include "settings/dynamic_config.hpp"
 
 #include <algorithm>
 

@@ -2,12 +2,12 @@
 
 #include "base/named_file.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/postgres_settings.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/yaml.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/reporter.hpp"
 #include "postgres/server_settings.hpp"
-#include "settings/postgres_settings.hpp"
-#include "settings/setting_value.hpp"
 
 #include <patroni/operations.hpp>
 

@@ -1,11 +1,11 @@
 #include "patctl/change/setting_sources.hpp"
 
 #include "base/text.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
 #include "patctl/change/config_edit.hpp"
 #include "patctl/render/words.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "config/known_partners.hpp"
+#include "client_config/known_partners.hpp"
 #include "doctor/doctor.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"

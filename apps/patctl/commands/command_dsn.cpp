@@ -2,7 +2,7 @@
 #include "base/host.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
-#include "config/known_members.hpp"
+#include "client_config/known_members.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"

@@ -1,4 +1,6 @@
 #include "base/text.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/postgres_settings.hpp"
 #include "patctl/change/change_dialog.hpp"
 #include "patctl/change/setting_sources.hpp"
 #include "patctl/commands/commands.hpp"
@@ -6,8 +8,6 @@
 #include "patctl/failure.hpp"
 #include "patctl/render/command_output.hpp"
 #include "patctl/render/words.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/postgres_settings.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,5 +1,5 @@
 #include "base/wall_now.hpp"
-#include "client/runtime_impl.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"

@@ -3,11 +3,11 @@
 #include "advice/state_text.hpp"
 #include "advice/words.hpp"
 #include "base/text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
 #include "patctl/render/status_output.hpp"
 #include "patctl/render/table.hpp"
 #include "patctl/render/words.hpp"
-#include "settings/setting_value.hpp"
 
 #include <algorithm>
 #include <cstdio>

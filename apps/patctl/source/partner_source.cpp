@@ -1,7 +1,7 @@
 #include "patctl/source/partner_source.hpp"
 
 #include "base/text.hpp"
-#include "config/kubernetes_login.hpp"
+#include "client_config/kubernetes_login.hpp"
 #include "patctl/reporter.hpp"
 
 #include <utility>

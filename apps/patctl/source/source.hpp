@@ -1,6 +1,6 @@
 #pragma once
 
-#include "config/settings.hpp"
+#include "client_config/settings.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/options/options.hpp"
 #include "patctl/terminal.hpp"

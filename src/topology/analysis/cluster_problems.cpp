@@ -4,8 +4,8 @@
 #include "base/certificate_expiry.hpp"
 #include "base/host.hpp"
 #include "base/text.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/setting_value.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "topology/lag.hpp"
 #include "topology/published_health.hpp"
 

@@ -1,10 +1,10 @@
 #include "topology/analysis/failover_candidates.hpp"
 
 #include "base/text.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/pod_text.hpp"
-#include "settings/dynamic_config.hpp"
-#include "settings/member_tags.hpp"
-#include "settings/setting_value.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/analysis/promotion_rules.hpp"
 #include "topology/member_health.hpp"

@@ -3,8 +3,8 @@
 #include "base/byte_size.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
-#include "settings/member_tags.hpp"
-#include "settings/setting_value.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "cluster_settings/setting_value.hpp"
 
 #include <algorithm>
 #include <functional>

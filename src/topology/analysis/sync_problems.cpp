@@ -1,6 +1,6 @@
 // Describes the CommitPath of a cluster as problems.
 #include "base/text.hpp"
-#include "settings/dynamic_config.hpp"
+#include "cluster_settings/dynamic_config.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/commit_path.hpp"
 

@@ -1,7 +1,7 @@
 #include "codec/dcs_values.hpp"
 
+#include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
-#include "settings/setting_value.hpp"
 #include "support/recordings.hpp"
 
 #include <gtest/gtest.h>

@@ -2,9 +2,9 @@
 // the oldest ones of `patctl serve --history` are in tests/data/history.
 #include "base/wall_now.hpp"
 #include "check_patroni/state_file.hpp"
+#include "client_config/known_members.hpp"
+#include "client_config/known_partners.hpp"
 #include "codec/source_name.hpp"
-#include "config/known_members.hpp"
-#include "config/known_partners.hpp"
 #include "console/history/event_history.hpp"
 #include "console/history/events.hpp"
 #include "console/history/memory_codec.hpp"

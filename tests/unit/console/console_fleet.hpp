@@ -1,9 +1,9 @@
 #pragma once
 
-#include "client/runtime_impl.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/site/site.hpp"
 #include "console/watch/fleet_monitor.hpp"
+#include "entry_points/runtime_impl.hpp"
 #include "support/event_loop.hpp"
 
 #include <patroni/simulator.hpp>

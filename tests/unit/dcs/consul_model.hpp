@@ -2,7 +2,7 @@
 
 #include "base/base64.hpp"
 #include "base/text.hpp"
-#include "protocol/http_message.hpp"
+#include "http_protocol/http_message.hpp"
 
 #include <algorithm>
 #include <cstdint>

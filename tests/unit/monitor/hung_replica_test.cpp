@@ -1,6 +1,6 @@
 // A PoolGuard for reads, while the server of its connection hangs, leaves or falls behind.
 #include "support/failure_of.hpp"
-#include "unit/client/listed.hpp"
+#include "unit/entry_points/listed.hpp"
 
 #include <patroni/monitor.hpp>
 #include <patroni/pool_guard.hpp>

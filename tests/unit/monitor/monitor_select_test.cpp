@@ -2,8 +2,8 @@
 #include "support/failure_of.hpp"
 #include "support/idle_clock.hpp"
 #include "support/version_name.hpp"
-#include "unit/client/fake_member.hpp"
-#include "unit/client/listed.hpp"
+#include "unit/entry_points/fake_member.hpp"
+#include "unit/entry_points/listed.hpp"
 
 #include <patroni/monitor.hpp>
 #include <patroni/simulator.hpp>

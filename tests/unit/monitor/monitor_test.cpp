@@ -3,7 +3,7 @@
 #include "support/failure_of.hpp"
 #include "support/idle_clock.hpp"
 #include "support/version_name.hpp"
-#include "unit/client/listed.hpp"
+#include "unit/entry_points/listed.hpp"
 
 #include <patroni/monitor.hpp>
 #include <patroni/operations.hpp>

@@ -1,11 +1,11 @@
 #include "unit/topology/conformance_player.hpp"
 
 #include "base/text.hpp"
+#include "cluster_settings/quantity.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/cluster_decoder.hpp"
 #include "codec/json.hpp"
 #include "codec/member_decoder.hpp"
-#include "settings/quantity.hpp"
-#include "settings/setting_value.hpp"
 #include "topology/selection.hpp"
 #include "topology/status_report.hpp"
 

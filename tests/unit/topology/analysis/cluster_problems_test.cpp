@@ -1,8 +1,8 @@
 #include "topology/analysis/cluster_problems.hpp"
 
 #include "advice/state_text.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
-#include "settings/setting_value.hpp"
 #include "unit/topology/analysis/two_members.hpp"
 
 #include <gmock/gmock.h>

@@ -1,6 +1,6 @@
 #include "advice/cluster_state.hpp"
+#include "cluster_settings/setting_value.hpp"
 #include "codec/json.hpp"
-#include "settings/setting_value.hpp"
 #include "unit/topology/analysis/two_members.hpp"
 
 #include <gmock/gmock.h>

@@ -1,0 +1,108 @@
+#include "change_rules/config_changes.hpp"
+
+#include "base/text.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/postgres_settings.hpp"
+#include "cluster_settings/quantity.hpp"
+#include "cluster_settings/setting_value.hpp"
+#include "codec/json.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <utility>
+
+namespace patroni::change {
+namespace {
+
+using settings::DynamicSetting;
+using settings::Reading;
+using settings::SettingType;
+
+/// Adds every setting below a map, with its full name. An empty map is a value, and so is a map
+/// where Patroni expects another type.
+void flatten(const Value& value, const std::string& name, std::vector<ConfigChange>& settings) {
+    const Value::Object* fields = value.if_object();
+    const DynamicSetting* known = settings::find_dynamic_setting(name);
+    if (fields == nullptr || (fields->empty() && !name.empty()) ||
+        (known != nullptr && known->reading != Reading::map)) {
+        settings.push_back({name, {}, value});
+        return;
+    }
+    for (const auto& [key, field] : *fields) {
+        flatten(field, name.empty() ? key : name + "." + key, settings);
+    }
+}
+
+}  // namespace
+
+std::string shown(const Value& value) {
+    const std::string* text = value.if_string();
+    return value.is_null() ? "(not set)"
+                           : escape_untrusted(text != nullptr ? *text : codec::to_json(value), 60);
+}
+
+std::vector<ConfigChange> flattened(const Value& config) {
+    std::vector<ConfigChange> settings;
+    flatten(config, "", settings);
+    std::ranges::sort(settings, {}, &ConfigChange::setting);
+    return settings;
+}
+
+bool is_same_value(const ConfigChange& change) {
+    const std::string old_text = settings::scalar_text(change.before);
+    const std::string new_text = settings::scalar_text(change.now);
+    const auto* known = settings::find_dynamic_setting(change.setting);
+    if (known != nullptr && known->reading != Reading::text) {
+        return known->reading == Reading::word  // All others are the same level.
+                   ? equals_ignoring_case(old_text, "logical") ==
+                         equals_ignoring_case(new_text, "logical")
+                   : settings::read_number(*known, change.before).value_or(known->default_value) ==
+                         settings::read_number(*known, change.now).value_or(known->default_value);
+    }
+    const auto name = std::string_view(change.setting).substr(k_parameters.size());
+    const auto rules = settings::postgres_setting_rules(name);
+    switch (rules.empty() ? SettingType::any : rules.back().type) {
+        case SettingType::boolean:
+        case SettingType::word_or_boolean:
+            if (const auto flag = settings::parse_bool(change.before)) {
+                return flag == settings::parse_bool(change.now);
+            }
+            break;
+        case SettingType::integer:
+        case SettingType::real: {
+            const auto unit = rules.back().unit;
+            const auto a = settings::number_in(old_text, unit);
+            const auto b = settings::number_in(new_text, unit);
+            return a && b && std::nearbyint(*a) == std::nearbyint(*b);
+        }
+        case SettingType::word:
+            break;
+        case SettingType::any:
+            return old_text == new_text;
+    }
+    return equals_ignoring_case(old_text, new_text);
+}
+
+std::string ConfigChange::text() const {
+    return escape_untrusted(setting, 128) + " " + shown(before) + " -> " + shown(now);
+}
+
+std::vector<ConfigChange> config_changes(const Value& before, const Value& now) {
+    std::map<std::string, ConfigChange> all;
+    for (ConfigChange& old : flattened(before)) {
+        all[old.setting].before = std::move(old.now);
+    }
+    for (ConfigChange& fresh : flattened(now)) {
+        all[fresh.setting].now = std::move(fresh.now);
+    }
+    std::vector<ConfigChange> changes;
+    for (auto& [setting, change] : all) {
+        if (change.before != change.now) {
+            changes.push_back({setting, std::move(change.before), std::move(change.now)});
+        }
+    }
+    return changes;
+}
+
+}  // namespace patroni::change

@@ -1,0 +1,342 @@
+#include "change_rules/config_rules.hpp"
+
+#include "base/closest.hpp"
+#include "base/postgres_version.hpp"
+#include "base/text.hpp"
+#include "change_rules/slot_rules.hpp"
+#include "change_rules/value_rules.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/parameter_conflicts.hpp"
+#include "cluster_settings/postgres_settings.hpp"
+#include "cluster_settings/setting_value.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string_view>
+
+namespace patroni::change {
+namespace {
+
+using settings::DynamicSetting;
+using settings::Reading;
+
+/// A Patroni after 4.1.5 has these sections also for one role, such as `parameters_replica`.
+constexpr std::array<std::string_view, 3> k_sections_with_roles{
+    "postgresql.parameters", "postgresql.pg_hba", "postgresql.pg_ident"};
+constexpr std::array<std::string_view, 3> k_role_suffixes{"_primary", "_replica",
+                                                          "_standby_leader"};
+
+/// Settings that Patroni ignores in the dynamic configuration, with the place that it uses instead.
+/// They are common in working configurations, so they are not refused.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 15> k_set_elsewhere = {
+    {{"postgresql.parameters.listen_addresses", "postgresql.listen of each member"},
+     {"postgresql.parameters.port", "postgresql.listen of each member"},
+     {"postgresql.parameters.cluster_name", "scope"},
+     {"postgresql.listen", "the file of each member"},
+     {"postgresql.connect_address", "the file of each member"},
+     {"postgresql.proxy_address", "the file of each member"},
+     {"postgresql.data_dir", "the file of each member"},
+     {"postgresql.config_dir", "the file of each member"},
+     {"postgresql.pgpass", "the file of each member"},
+     {"postgresql.authentication", "the file of each member"},
+     {"scope", "the file of each member"},
+     {"name", "the file of each member"},
+     {"restapi", "the file of each member"},
+     {"log", "the file of each member"},
+     {"tags", "the file of each member"}}};
+
+/// Settings that Patroni 1.6 does not have, with their earlier names.
+struct SettingOfVersion {
+    std::string_view name;
+    Version since;
+    std::string_view before = {};
+};
+constexpr std::array k_since = {
+    SettingOfVersion{"max_timelines_history", {1, 6, 5}},
+    SettingOfVersion{"synchronous_node_count", {2, 0, 0}},
+    SettingOfVersion{"postgresql.pre_promote", {2, 0, 0}},
+    SettingOfVersion{"maximum_lag_on_syncnode", {2, 0, 2}},
+    SettingOfVersion{"ignore_slots", {2, 0, 2}},
+    SettingOfVersion{"postgresql.use_unix_socket_repl", {2, 1, 0}},
+    SettingOfVersion{"failsafe_mode", {3, 0, 0}},
+    SettingOfVersion{"primary_start_timeout", {3, 0, 0}, "master_start_timeout"},
+    SettingOfVersion{"primary_stop_timeout", {3, 0, 0}, "master_stop_timeout"},
+    SettingOfVersion{"postgresql.before_stop", {3, 0, 3}},
+    SettingOfVersion{"member_slots_ttl", {4, 0, 0}},
+};
+
+/// Patroni checks only a lower limit of the parameters that it passes on the command line.
+std::string upper_limit_fault(const DynamicSetting& setting, const Value& value,
+                              const ServerVersions& versions) {
+    const auto number = settings::read_number(setting, value);
+    if (!setting.name.starts_with(k_parameters) || setting.reading != Reading::parse_int ||
+        !number) {
+        return {};
+    }
+    const ConfigFault fault =
+        parameter_fault(setting.name.substr(k_parameters.size()),
+                        Value(*settings::parse_int(value, setting.unit)), versions);
+    return fault.is_harmless ? std::string() : fault.problem;
+}
+
+/// Finds typing errors, and PostgreSQL parameters outside of their map.
+std::string name_fault(std::string_view name) {
+    // The first part that Patroni does not know may be the mistake.
+    std::size_t end = name.find('.');
+    while (end != std::string_view::npos && settings::find_dynamic_setting(name.substr(0, end))) {
+        end = name.find('.', end + 1);
+    }
+    const bool is_map = end != std::string_view::npos;
+    name = name.substr(0, end);
+    const std::string_view level = name.substr(0, name.rfind('.') + 1);
+    const std::string_view last = name.substr(level.size());
+    if (!is_map && (level.empty() || level == "postgresql.") &&
+        !settings::postgres_setting_rules(last).empty()) {
+        return "is a PostgreSQL parameter: use -p " + std::string(last) +
+               "=VALUE, or postgresql.parameters." + std::string(last);
+    }
+    std::vector<std::string_view> known;
+    for (const DynamicSetting& setting : settings::dynamic_settings()) {
+        if (setting.name.substr(0, setting.name.rfind('.') + 1) == level &&
+            (!is_map || setting.reading == Reading::map)) {
+            known.push_back(setting.name.substr(level.size()));
+        }
+    }
+    std::string similar = std::string(closest(last, known));
+    if (similar.empty() && level.empty() && !is_map) {
+        const auto parameter = settings::similar_postgres_setting(last);
+        similar = parameter.empty() ? "" : std::string(k_parameters) + std::string(parameter);
+    } else if (!similar.empty()) {
+        similar.insert(0, level);
+    }
+    return similar.empty() ? std::string()
+                           : "is not a Patroni setting; did you mean " + similar + "?";
+}
+
+/// Where Patroni reads this setting instead; empty: in the dynamic configuration.
+std::string_view other_place(std::string_view name) {
+    const auto* own = std::ranges::find_if(k_set_elsewhere, [&](const auto& row) {
+        return equals_ignoring_case(name.substr(0, row.first.size()), row.first) &&
+               (name.size() == row.first.size() || name[row.first.size()] == '.');
+    });
+    return own == k_set_elsewhere.end() ? "" : own->second;
+}
+
+/// Our tables cannot know what a newer PostgreSQL accepts, so its faults are only warnings.
+ConfigFault with_doubt_if_newer(ConfigFault fault, const ServerVersions& versions) {
+    if (!fault.problem.empty() && !fault.is_harmless && is_newer_than_tables(versions)) {
+        fault.problem += ". That is the rule of PostgreSQL " + postgres_version(k_newest_postgres) +
+                         ", so check it for your version";
+        fault.is_harmless = true;
+    }
+    return fault;
+}
+
+/// For "postgresql.parameters_replica.work_mem", returns "postgresql.parameters.work_mem". nullopt
+/// if the setting is not for one role.
+std::optional<std::string> name_for_all_roles(std::string_view name) {
+    for (const std::string_view section : k_sections_with_roles) {
+        for (const std::string_view role : k_role_suffixes) {
+            const std::string own = std::string(section) + std::string(role);
+            if (name == own || name.starts_with(own + ".")) {
+                return std::string(section) + std::string(name.substr(own.size()));
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions) {
+    if (auto general = name_for_all_roles(setting.setting)) {
+        if (general->starts_with(k_parameters) && settings::find_dynamic_setting(*general)) {
+            return {{}, "has no effect, because all roles must have the same value", true};
+        }
+        return fault_of({*std::move(general), setting.before, setting.now}, versions);
+    }
+    const std::string_view name = setting.setting;
+    if (const auto place = other_place(name); !place.empty()) {
+        return {{}, "has no effect here: it is set by " + std::string(place), true};
+    }
+    if (const auto* known = settings::find_dynamic_setting(name); known != nullptr) {
+        if (std::string fault = patroni_setting_fault(*known, setting.now); !fault.empty()) {
+            return {{}, std::move(fault)};
+        }
+        if (name == "postgresql.pg_hba") {
+            return with_doubt_if_newer({{}, hba_fault(setting.now, versions)}, versions);
+        }
+        return with_doubt_if_newer({{}, upper_limit_fault(*known, setting.now, versions)},
+                                   versions);
+    }
+    if (name.starts_with(k_parameters)) {
+        const std::string_view parameter = name.substr(k_parameters.size());
+        if (std::string fault = notation_fault(parameter, setting.now); !fault.empty()) {
+            return {{}, std::move(fault)};
+        }
+        return with_doubt_if_newer(parameter_fault(parameter, setting.now, versions), versions);
+    }
+    if (std::string problem = name_fault(name); !problem.empty()) {
+        return {{}, std::move(problem)};
+    }
+    const bool is_in_closed_map =
+        name.starts_with("standby_cluster.") || name.starts_with("postgresql.callbacks.");
+    return {{}, is_in_closed_map ? "has no effect, because Patroni has no such setting" : "", true};
+}
+
+/// What the parameters need from each other, and from the hosts. `section` begins their names.
+std::vector<ConfigFault> start_faults(const settings::Parameters& parameters,
+                                      const std::string& section, const ServerVersions& versions) {
+    std::vector<ConfigFault> faults;
+    for (const std::int64_t version :
+         versions.empty() ? ServerVersions{k_newest_postgres} : versions) {
+        for (auto& [name, problem] : settings::parameter_conflicts(parameters, version)) {
+            faults.push_back(with_doubt_if_newer({section + name, std::move(problem)}, versions));
+        }
+    }
+    for (auto& [name, problem] : settings::host_requirements(parameters)) {
+        faults.push_back({section + name, std::move(problem), true});
+    }
+    return faults;
+}
+
+/// The same for the general parameters, and for what those of each role add to them.
+std::vector<ConfigFault> start_faults(const Value& config, const ServerVersions& versions) {
+    const settings::Parameters general = settings::parameters_of(config);
+    auto faults = start_faults(general, std::string(k_parameters), versions);
+    for (const std::string_view role : k_role_suffixes) {
+        const std::string section = "parameters" + std::string(role);
+        settings::Parameters merged = settings::parameters_of(config, section);
+        if (merged.empty()) {
+            continue;
+        }
+        merged.insert(general.begin(), general.end());
+        for (ConfigFault& fault : start_faults(merged, "postgresql." + section + ".", versions)) {
+            if (std::ranges::count(faults, fault.problem, &ConfigFault::problem) == 0) {
+                faults.push_back(std::move(fault));
+            }
+        }
+    }
+    return faults;
+}
+
+std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& versions) {
+    std::vector<ConfigFault> faults;
+    for (const char* section : {"bootstrap", "dcs"}) {
+        if (config.find(section) != nullptr) {
+            return {
+                {section,
+                 "is not a setting. From a patroni.yml, use only the part below bootstrap.dcs"}};
+        }
+    }
+    for (const ConfigChange& setting : flattened(config)) {
+        if (setting.now.is_null()) {
+            continue;
+        }
+        if (ConfigFault fault = fault_of(setting, versions); !fault.problem.empty()) {
+            fault.setting = setting.setting;
+            faults.push_back(std::move(fault));
+        }
+    }
+    for (ConfigFault& fault : start_faults(config, versions)) {
+        if (std::ranges::count(faults, fault.setting, &ConfigFault::setting) == 0) {
+            faults.push_back(std::move(fault));
+        }
+    }
+    std::ranges::move(slot_faults(config, versions), std::back_inserter(faults));
+    const Value* standby = config.find("standby_cluster");
+    const auto* source = standby != nullptr ? standby->if_object() : nullptr;
+    if (source != nullptr && !settings::is_standby_cluster(config) &&
+        std::ranges::any_of(*source,
+                            [](const auto& field) { return settings::is_set(&field.second); })) {
+        faults.push_back(
+            {"standby_cluster", "has no effect without a host, a port or a restore_command"});
+    }
+    if (!settings::has_time_to_retry(config)) {
+        faults.push_back(
+            {"ttl",
+             "must be at least loop_wait + 2 * retry_timeout. Raise ttl, or lower these two"});
+    }
+    return faults;
+}
+
+}  // namespace
+
+std::vector<ConfigFault> config_faults(const Value& config, const Value& before,
+                                       const ServerVersions& versions) {
+    auto faults = all_faults(config, versions);
+    const auto old = all_faults(before, versions);
+    const std::set<ConfigFault> known(old.begin(), old.end());
+    const auto changes = config_changes(before, config);
+    // A changed setting without effect is reported again.
+    std::erase_if(faults, [&](const ConfigFault& fault) {
+        return known.contains(fault) &&
+               !(fault.is_harmless &&
+                 std::ranges::count(changes, fault.setting, &ConfigChange::setting) > 0);
+    });
+    return faults;
+}
+
+std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes,
+                                        const PatroniVersions& versions) {
+    constexpr Version k_quorum{4, 0, 0};
+    if (versions.empty()) {
+        return {};
+    }
+    std::vector<ConfigFault> faults;
+    for (const ConfigChange& change : changes) {
+        if (*versions.begin() < k_quorum && change.setting == "synchronous_mode" &&
+            settings::is_quorum_mode(Value::object({{change.setting, change.now}}))) {
+            faults.push_back(
+                {change.setting,
+                 "quorum needs Patroni 4.0 or later; earlier versions treat it as off"});
+        }
+        if (*versions.begin() < k_quorum &&
+            change.setting == "postgresql.parameters.wal_log_hints" &&
+            settings::parse_bool(change.now) == false) {
+            faults.push_back({change.setting, "Patroni before 4.0 always has it on"});
+        }
+        if (*versions.begin() <= settings::k_last_without_roles && !change.now.is_null() &&
+            name_for_all_roles(change.setting)) {
+            faults.push_back({change.setting,
+                              "has no effect on Patroni " + to_string(*versions.begin()) +
+                                  ", which has no settings for one role",
+                              true});
+        }
+        const auto* known = std::ranges::find(k_since, change.setting, &SettingOfVersion::name);
+        if (known != k_since.end() && !change.now.is_null() && *versions.begin() < known->since) {
+            faults.push_back(
+                {change.setting,
+                 "has no effect on Patroni " + to_string(*versions.begin()) +
+                     ", which does not have it" +
+                     (known->before.empty() ? ""
+                                            : "; its name there is " + std::string(known->before)),
+                 true});
+        }
+    }
+    return faults;
+}
+
+std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& changes,
+                                              const ServerVersions& versions) {
+    std::vector<std::string> names;
+    for (const ConfigChange& change : changes) {
+        if (!change.setting.starts_with(k_parameters) || !other_place(change.setting).empty()) {
+            continue;
+        }
+        const auto name = std::string_view(change.setting).substr(k_parameters.size());
+        const bool waits = versions.empty()
+                               ? settings::needs_restart(name, 0)
+                               : std::ranges::any_of(versions, [&](std::int64_t version) {
+                                     return settings::postgres_setting_rule(name, version) &&
+                                            settings::needs_restart(name, version);
+                                 });
+        if (waits && !is_same_value(change)) {
+            names.push_back(escape_untrusted(name));
+        }
+    }
+    return names;
+}
+
+}  // namespace patroni::change

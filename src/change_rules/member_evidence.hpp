@@ -1,0 +1,51 @@
+#pragma once
+
+#include "change_rules/member_statuses.hpp"
+
+#include <patroni/operation_plan.hpp>
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+namespace patroni::change {
+
+/// Collects what the members of a plan report about its effect on them. No I/O.
+class MemberEvidence {
+public:
+    using Names = std::set<std::string>;
+
+    /// `plan` must outlive this object.
+    MemberEvidence(const OperationPlan& plan, const OperationResult& result);
+
+    void on_statuses(const Statuses& statuses);
+    void on_cluster(const Cluster& now);
+
+    /// Their PostgreSQL has been down since the request.
+    const Names& interrupted() const { return interrupted_; }
+    /// They have not read the new configuration.
+    const Names& outdated() const { return outdated_; }
+    /// They have not responded to the last poll.
+    const Names& unresponsive() const { return unresponsive_; }
+
+private:
+    void record_start(const std::string& member, const MemberStatus& status);
+    void record_config_read(const std::string& member, const MemberStatus& status);
+
+    const OperationPlan& plan_;
+    /// The start of PostgreSQL in the first status; empty: it was not running.
+    std::map<std::string, std::string> started_;
+    std::map<std::string, std::optional<std::int64_t>> dcs_seen_;  ///< In the first status.
+    Names has_read_;
+    Names interrupted_;
+    Names outdated_;
+    Names unresponsive_;
+};
+
+/// The replicas that must stream again after the restarts of a plan. Otherwise a switchover that
+/// follows immediately would not find them.
+std::set<std::string> awaited_standbys(const OperationPlan& plan);
+
+}  // namespace patroni::change

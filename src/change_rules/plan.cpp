@@ -1,0 +1,152 @@
+#include "change_rules/plan.hpp"
+
+#include "base/cluster_name.hpp"
+#include "base/text.hpp"
+#include "change_rules/plan_parts.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "rest/command_outcome.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::change {
+
+std::vector<const PublishedMember*> candidates(const Cluster& seen) {
+    std::vector<const PublishedMember*> found;
+    for (const PublishedMember& member : seen.members) {
+        if (member.name != seen.leader && settings::allows_promotion(member.tags)) {
+            found.push_back(&member);
+        }
+    }
+    std::ranges::sort(found, {}, &PublishedMember::name);
+    return found;
+}
+
+const PublishedMember* find_leader(const Cluster& seen) {
+    return seen.leader ? seen.find(*seen.leader) : nullptr;
+}
+
+std::vector<const PublishedMember*> leader_first(const Cluster& seen) {
+    std::vector<const PublishedMember*> found;
+    for (const PublishedMember& member : seen.members) {
+        if (member.api) {
+            found.insert(member.name == seen.leader ? found.begin() : found.end(), &member);
+        }
+    }
+    return found;
+}
+
+Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
+                     std::optional<int> group) {
+    const auto found = std::ranges::find(clusters, group, &Cluster::group);
+    if (found != clusters.end()) {
+        return std::move(*found);
+    }
+    Cluster none;
+    none.scope = scope;
+    none.group = group;
+    return none;
+}
+
+const char* absence_reason(const OperationPlan& plan, const std::string& name) {
+    return std::ranges::count(plan.seen.gone, name, &GoneMember::name) > 0
+               ? " has no member key: its Patroni is stopped or hung"
+               : " is not a member";
+}
+
+std::string names_of(const std::vector<const PublishedMember*>& members) {
+    return joined(members, ", ", [](const auto* member) { return in_quotes(member->name); });
+}
+
+void refuse(OperationPlan& plan, Reason reason, std::string message) {
+    plan.requests.clear();
+    plan.refusal = rest::rejected_outcome(reason, std::move(message));
+}
+
+void warn(OperationPlan& plan, std::string text) {
+    plan.warnings.push_back(std::move(text));
+}
+
+void add_effect(OperationPlan& plan, std::string text) {
+    plan.findings.push_back({.severity = Finding::Severity::note, .message = text});
+    warn(plan, std::move(text));
+}
+
+void request_any_member(OperationPlan& plan, const char* call, std::string summary) {
+    plan.one_is_enough = true;
+    plan.summary = std::move(summary);
+    for (const PublishedMember* member : leader_first(plan.seen)) {
+        plan.requests.push_back({member->name, *member->api, call});
+    }
+}
+
+Value pending_on_leader(const OperationPlan& plan) {
+    const PublishedMember* leader = find_leader(plan.seen);
+    return leader != nullptr
+               ? settings::pending_changes(leader->pending_restart_reason, plan.seen.config)
+               : Value();
+}
+
+bool is_paused(const OperationPlan& plan) {
+    return plan.seen.paused.value_or(false);
+}
+
+bool has_request(const OperationPlan& plan, const std::string& member) {
+    return std::ranges::count(plan.requests, member, &PlannedRequest::member) > 0;
+}
+
+/// A member key expires one ttl after Patroni has stopped. In Kubernetes, a pod keeps its entry
+/// forever, so there only a leader proves that the cluster is running.
+void plan_action(OperationPlan& plan, const RemoveCluster& action) {
+    if (plan.seen.path.empty()) {
+        return refuse(plan, Reason::bad_request, "this needs the DCS, but the source is not a DCS");
+    }
+    if (plan.seen.objects && plan.seen.objects->empty()) {
+        return refuse(plan, Reason::no_cluster,
+                      "Patroni has no objects of " + in_quotes(plan.scope) +
+                          " there, only pods, which are kept");
+    }
+    plan.summary =
+        "delete " + (plan.seen.objects
+                         ? joined(*plan.seen.objects, ", ",
+                                  [](const auto& name) { return escape_untrusted(name, 512); })
+                         : std::to_string(plan.seen.keys.size()) + " keys below " +
+                               escape_untrusted(plan.seen.path, 256));
+    if (plan.seen.leader || (!plan.seen.objects && !plan.seen.members.empty())) {
+        const std::string runs =
+            "the cluster is running: " +
+            (plan.seen.leader
+                 ? "its leader is " + in_quotes(*plan.seen.leader)
+                 : "it has member keys, which expire one ttl after Patroni has stopped") +
+            ". Running members write their keys again";
+        if (!action.anyway) {
+            return refuse(plan, Reason::conditions_not_met, runs + ". Stop Patroni on them first");
+        }
+        warn(plan, runs);
+    }
+}
+
+/// The scope of a Citus group ends with its number, which is a separate field of the plan.
+OperationPlan make_plan(const Cluster& seen, Action action) {
+    OperationPlan plan;
+    plan.action = std::move(action);
+    plan.scope = seen.group ? ClusterName::parse(seen.scope).scope : seen.scope;
+    plan.group = seen.group;
+    plan.seen = seen;
+    resolve_aliases(plan);
+    if (seen.keys.empty() && seen.members.empty() && !seen.leader) {
+        refuse(plan, Reason::no_cluster,
+               "there is no cluster " + in_quotes(plan.scope) +
+                   (plan.group ? " with the group " + std::to_string(*plan.group) : std::string()));
+    } else {
+        std::visit([&plan](const auto& kind) { plan_action(plan, kind); }, plan.action);
+    }
+    if (plan.refusal) {
+        plan.warnings.clear();
+        plan.leader_request.reset();
+    }
+    return plan;
+}
+
+}  // namespace patroni::change

@@ -1,0 +1,317 @@
+#include "base/text.hpp"
+#include "change_rules/config_rules.hpp"
+#include "change_rules/plan_parts.hpp"
+#include "change_rules/slot_rules.hpp"
+#include "change_rules/standby_rules.hpp"
+#include "cluster_settings/dynamic_config.hpp"
+#include "cluster_settings/setting_value.hpp"
+#include "cluster_settings/upstream.hpp"
+#include "codec/dcs_values.hpp"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <utility>
+
+namespace patroni::change {
+namespace {
+
+/// Why the configuration in the DCS cannot be read; empty: it can, or there is none.
+std::string config_fault(const OperationPlan& plan) {
+    const auto fault =
+        std::ranges::find(plan.seen.problems, plan.seen.path + "config", &Problem::where);
+    return !plan.seen.config.is_null() || fault == plan.seen.problems.end()
+               ? std::string()
+               : "the configuration " +
+                     (plan.seen.path.empty()
+                          ? std::string()
+                          : "in " + escape_untrusted(plan.seen.path, 256) + "config ") +
+                     "cannot be read: " + fault->message;
+}
+
+/// Why the present configuration is unknown; empty: it is known.
+std::string missing_config_reason(const OperationPlan& plan) {
+    const auto unread = std::ranges::find(plan.seen.problems, "config_unread", &Problem::kind);
+    std::string fault = config_fault(plan);
+    return !plan.seen.config.is_null()          ? std::string()
+           : !fault.empty()                     ? fault
+           : unread != plan.seen.problems.end() ? unread->message
+           : plan.seen.path.empty()
+               ? "the members report no dynamic configuration: it does not exist or is unreadable"
+               : "the cluster has no dynamic configuration";
+}
+
+/// The leader follows a new configuration one HA loop later. So there is nothing to do only if both
+/// the configuration and the leader's role are as wanted.
+void change_role(OperationPlan& plan, Role wanted, bool is_configured, std::string summary) {
+    if (auto fault = config_fault(plan); !fault.empty()) {
+        return refuse(plan, Reason::no_config, std::move(fault));
+    }
+    if (!plan.seen.leader) {
+        return refuse(plan, Reason::no_leader, "the cluster has no leader");
+    }
+    const PublishedMember* leader = plan.seen.find(*plan.seen.leader);
+    if ((is_configured || plan.seen.config.is_null()) && leader != nullptr &&
+        parse_role(leader->role_reported) == wanted) {
+        return refuse(plan, Reason::nothing_to_do, "the cluster is already in the required state");
+    }
+    request_any_member(plan, "PATCH /config", std::move(summary));
+}
+
+ServerVersions versions_of(const Cluster& cluster) {
+    ServerVersions versions;
+    for (const PublishedMember& member : cluster.members) {
+        if (member.server_version) {
+            versions.insert(*member.server_version);
+        }
+    }
+    return versions;
+}
+
+PatroniVersions patroni_versions_of(const Cluster& cluster) {
+    PatroniVersions versions;
+    for (const PublishedMember& member : cluster.members) {
+        if (const auto version = Version::parse(member.patroni_version)) {
+            versions.insert(*version);
+        }
+    }
+    return versions;
+}
+
+void warn_of_new_role(OperationPlan& plan, const Value& now) {
+    const Value& before = plan.seen.config;
+    const auto names_other = [&](const char* field) {
+        const Value* old = before.find("standby_cluster")->find(field);
+        const Value* next = now.find("standby_cluster")->find(field);
+        return (old != nullptr ? *old : Value()) != (next != nullptr ? *next : Value());
+    };
+    if (settings::is_standby_cluster(now)) {
+        if (!settings::is_standby_cluster(before)) {
+            add_effect(plan,
+                       "the cluster becomes read-only, and its members become copies of the source "
+                       "server");
+        } else if (names_other("host") || names_other("port") || names_other("restore_command")) {
+            warn(
+                plan,
+                "the standby cluster will replicate from another source. That fails if it is not a "
+                "copy of the same data");
+        }
+    } else if (settings::is_standby_cluster(before)) {
+        add_effect(plan,
+                   "the cluster stops replicating and accepts writes, so its source must no longer "
+                   "be the primary for the same clients");
+    }
+}
+
+/// The resource of CrunchyData's operator, and of Percona's.
+constexpr std::string_view k_postgres_cluster = "PostgresCluster";
+
+/// Operators write parts of the configuration again from their own resource.
+void warn_of_operator(OperationPlan& plan, const std::vector<std::string>& settings) {
+    // Zalando's operator also restores other settings, but only if the manifest has them.
+    constexpr std::array<std::string_view, 3> k_always_restored = {
+        "synchronous_mode", "synchronous_mode_strict", "synchronous_node_count"};
+    const std::string& resource = plan.seen.managed_by;
+    if (resource == k_postgres_cluster) {
+        warn(plan,
+             "the operator undoes this change: it writes the whole configuration again from "
+             "spec.patroni.dynamicConfiguration of the PostgresCluster (with Percona, of the "
+             "PerconaPGCluster). Make the change there");
+    } else if (resource == "postgresql" &&
+               std::ranges::any_of(settings, [&](const std::string& setting) {
+                   return std::ranges::count(k_always_restored, setting) > 0;
+               })) {
+        warn(plan,
+             "the operator undoes this change: it restores synchronous_mode and its options from "
+             "spec.patroni of the postgresql resource. Make the change there");
+    } else if (resource == "SGCluster") {
+        warn(plan,
+             "the operator can undo this change: make it in the SGCluster or its "
+             "SGPostgresConfig");
+    }
+}
+
+struct ConfigReview {
+    std::vector<std::string> faults;
+    std::vector<std::string> remarks;  ///< No reason to refuse the change.
+};
+
+ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, const Value& before,
+                           const Value& config) {
+    auto found = config_faults(config, before, versions_of(seen));
+    std::ranges::copy(version_faults(config_changes(before, config), patroni_versions_of(seen)),
+                      std::back_inserter(found));
+    std::ranges::copy(slot_conflicts(config, before, seen), std::back_inserter(found));
+    if (auto fault = wal_level_fault(config, before, versions_of(seen))) {
+        found.push_back(*std::move(fault));
+    }
+    if (auto fault = standby_names_fault(config, before, seen)) {
+        found.push_back(*std::move(fault));
+    }
+    ConfigReview review;
+    for (const ConfigFault& fault : found) {
+        const auto place = action.places.find(fault.setting);
+        (fault.is_harmless ? review.remarks : review.faults)
+            .push_back((place != action.places.end() ? place->second + ": " : "") +
+                       escape_untrusted(fault.setting, 128) + ": " + fault.problem);
+    }
+    if (auto ignored = settings::ignored_reason(config);
+        !ignored.empty() && review.faults.empty()) {
+        review.faults.push_back(std::move(ignored));
+    }
+    return review;
+}
+
+void warn_of_restart(OperationPlan& plan, const Value& config,
+                     const std::vector<ConfigChange>& changes) {
+    const auto waiting = settings_for_restart(changes, versions_of(plan.seen));
+    if (waiting.empty()) {
+        return;
+    }
+    add_effect(plan, "takes effect after a restart of PostgreSQL: " + joined(waiting));
+    const Value* parameters = config.find("postgresql");
+    parameters = parameters != nullptr ? parameters->find("parameters") : nullptr;
+    const Value* libraries =
+        parameters != nullptr ? parameters->find("shared_preload_libraries") : nullptr;
+    if (std::ranges::count(waiting, "shared_preload_libraries") > 0 && libraries != nullptr &&
+        !libraries->is_null()) {
+        warn(plan,
+             "PostgreSQL does not start on a member where this library is missing. Check that it "
+             "is installed on all members");
+    }
+}
+
+}  // namespace
+
+void plan_action(OperationPlan& plan, const SetPause& action) {
+    if (auto fault = config_fault(plan); !fault.empty()) {
+        return refuse(plan, Reason::no_config, std::move(fault));
+    }
+    if (is_paused(plan) == action.on) {
+        return refuse(plan, Reason::nothing_to_do,
+                      action.on ? "the cluster is already paused" : "the cluster is not paused");
+    }
+    request_any_member(plan, "PATCH /config",
+                       action.on ? "pause automatic failover" : "resume automatic failover");
+    if (action.on) {
+        add_effect(plan, "there is no automatic failover while the cluster is paused");
+        if (plan.seen.waiting_switchover) {
+            warn(plan,
+                 "a leader change is pending in the DCS. Even during the pause it can promote a "
+                 "member, and then a second primary. Cancel it first with flush switchover");
+        }
+        if (plan.seen.managed_by == k_postgres_cluster) {
+            warn_of_operator(plan, {"pause"});
+        }
+    }
+    const bool is_restart_scheduled = std::ranges::any_of(
+        plan.seen.members,
+        [&](const PublishedMember& member) { return !member.scheduled_restart.is_null(); });
+    if (plan.seen.scheduled_switchover || is_restart_scheduled) {
+        warn(plan,
+             action.on
+                 ? "scheduled switchovers and restarts do not happen while the cluster is paused. "
+                   "Afterwards, overdue ones happen, or are dropped after one and a half HA loops"
+                 : "scheduled switchovers and restarts that are overdue happen now: cancel them "
+                   "with flush");
+    }
+}
+
+/// Patroni accepts any value, and reports a wrong one only in its log. So new faults are refused
+/// here, except with `anyway`. A value that makes the configuration unreadable is always refused:
+/// members would ignore most of the settings.
+void plan_action(OperationPlan& plan, const ChangeConfig& action) {
+    const std::string unknown = missing_config_reason(plan);
+    if (!unknown.empty() && !action.replaces) {
+        return refuse(plan, Reason::no_config, unknown);
+    }
+    if (action.replaces &&
+        (action.patch.if_object() == nullptr || action.patch.if_object()->empty())) {
+        return refuse(plan, Reason::bad_request, "the new configuration has no settings");
+    }
+    if (!action.patch.is_null() && action.patch.if_object() == nullptr) {
+        return refuse(plan, Reason::bad_request,
+                      "the patch is not an object. For JSON text, use Value::parse");
+    }
+    const Value before = unknown.empty() ? plan.seen.config : Value::object();
+    Value config = action.replaces ? Value::object() : before;
+    if (action.patch.if_object() == nullptr || !settings::patch_config(config, action.patch) ||
+        config == plan.seen.config) {
+        return refuse(plan, Reason::nothing_to_do, "the configuration already has these values");
+    }
+    if (auto problem = codec::unreadable_reason(config); !problem.empty()) {
+        return refuse(plan, Reason::bad_request, std::move(problem));
+    }
+    const auto changes = config_changes(before, config);
+    const ConfigReview review = review_config(plan.seen, action, before, config);
+    if (!review.faults.empty() && !action.anyway) {
+        return refuse(plan, Reason::bad_request, joined(review.faults, "; "));
+    }
+    if (!unknown.empty()) {
+        warn(plan, "it replaces the whole configuration: " + unknown);
+    }
+    request_any_member(plan, action.replaces ? "PUT /config" : "PATCH /config",
+                       "change " + joined(changes, ", ", &ConfigChange::text));
+    if (plan.requests.empty() && !plan.seen.path.empty()) {
+        warn(plan, "the DCS has no member, so the configuration is written there directly");
+    }
+    std::ranges::copy(review.faults, std::back_inserter(plan.warnings));
+    std::ranges::copy(review.remarks, std::back_inserter(plan.warnings));
+    warn_of_new_role(plan, config);
+    if (settings::is_truthy(config.find("synchronous_mode_strict")) &&
+        !settings::is_truthy(before.find("synchronous_mode_strict"))) {
+        warn(plan, "synchronous_mode_strict blocks commits while there is no synchronous standby");
+    }
+    warn_of_restart(plan, config, changes);
+    std::vector<std::string> settings;
+    std::ranges::transform(changes, std::back_inserter(settings), &ConfigChange::setting);
+    warn_of_operator(plan, settings);
+}
+
+Value standby_patch(const StandbySource& source, const Value& config) {
+    const Value* present = config.find("standby_cluster");
+    Value fields = Value::object();
+    const auto set = [&](const char* name, const auto& wanted) {
+        if (wanted) {
+            fields.set(name, *wanted);
+        } else if (present != nullptr && present->find(name) != nullptr) {
+            fields.set(name, nullptr);
+        }
+    };
+    set("host", source.host);
+    set("port", source.port);
+    set("primary_slot_name", source.primary_slot_name);
+    set("restore_command", source.restore_command);
+    return Value::object({{"standby_cluster", std::move(fields)}});
+}
+
+void plan_action(OperationPlan& plan, const DemoteCluster& action) {
+    const StandbySource& source = action.source;
+    if (!source.host && !source.port && !source.restore_command) {
+        return refuse(plan, Reason::bad_request,
+                      "a standby cluster needs a host, a port or a restore command");
+    }
+    Value config = plan.seen.config.is_null() ? Value::object() : plan.seen.config;
+    const bool is_standby = settings::is_standby_cluster(config);
+    const bool is_changed = settings::patch_config(config, standby_patch(source, config));
+    for (const PublishedMember& member : plan.seen.members) {
+        if (member.postgres &&
+            settings::is_upstream(settings::upstream_of(config), *member.postgres)) {
+            return refuse(plan, Reason::bad_request,
+                          member.postgres->text() + " is the member " + in_quotes(member.name) +
+                              " of this cluster. Name a server of the other site");
+        }
+    }
+    change_role(plan, Role::standby_leader, is_standby && !is_changed,
+                is_standby ? "let the standby cluster replicate from another source"
+                           : "make the cluster a standby cluster");
+    warn_of_new_role(plan, config);
+}
+
+void plan_action(OperationPlan& plan, const PromoteCluster&) {
+    change_role(plan, Role::primary, !settings::is_standby_cluster(plan.seen.config),
+                "turn the standby cluster into a regular cluster");
+    warn_of_new_role(plan, Value::object());
+}
+
+}  // namespace patroni::change

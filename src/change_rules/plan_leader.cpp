@@ -1,0 +1,204 @@
+#include "base/byte_size.hpp"
+#include "base/text.hpp"
+#include "change_rules/plan_parts.hpp"
+#include "cluster_settings/setting_value.hpp"
+#include "rest/encode.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::change {
+namespace {
+
+void check_candidate(OperationPlan& plan, const std::optional<std::string>& candidate) {
+    const auto possible = candidates(plan.seen);
+    if (possible.empty()) {
+        refuse(plan, Reason::no_candidate, "there is no failover candidate");
+    } else if (candidate && candidate == plan.seen.leader) {
+        refuse(plan, Reason::same_member, in_quotes(*candidate) + " is already the leader");
+    } else if (candidate && std::ranges::count(possible, *candidate, [](const auto* member) {
+                                return member->name;
+                            }) == 0) {
+        refuse(plan, Reason::candidate_unknown,
+               in_quotes(*candidate) +
+                   (plan.seen.find(*candidate) != nullptr ? " has the nofailover tag"
+                                                          : absence_reason(plan, *candidate)) +
+                   ". The candidates are: " + names_of(possible));
+    }
+}
+
+/// False only if the cluster is in synchronous mode and needs another candidate.
+bool is_synchronous(const OperationPlan& plan, std::string_view member) {
+    return !plan.seen.sync || plan.seen.sync->contains(member) || plan.seen.sync->leader == member;
+}
+
+/// Why the leader's Patroni refuses every named candidate; empty: it does not.
+std::string quorum_refusal(const OperationPlan& plan) {
+    const PublishedMember* leader = find_leader(plan.seen);
+    const bool is_quorum = plan.seen.quorum_mode && plan.seen.sync && leader != nullptr;
+    return is_quorum && settings::switchover_quorum(leader->patroni_version,
+                                                    plan.seen.sync->quorum.value_or(0), true) > 0
+               ? "Patroni " + escape_untrusted(leader->patroni_version, 32) + " on the leader " +
+                     in_quotes(leader->name) +
+                     " refuses a named candidate while commits need a quorum. "
+               : std::string();
+}
+
+/// Includes the present leader and the revision of the key `failover`. change_leader writes to the
+/// DCS only if both are still the same.
+LeaderRequest leader_request(const OperationPlan& plan, LeaderRequest::Kind kind,
+                             const std::optional<std::string>& candidate) {
+    LeaderRequest request;
+    request.kind = kind;
+    request.scope = plan.scope;
+    request.group = plan.group;
+    request.leader = plan.seen.leader;
+    request.candidate = candidate;
+    if (const auto key = plan.seen.keys.find("failover"); key != plan.seen.keys.end()) {
+        request.replaces = key->second.revision;
+    }
+    return request;
+}
+
+/// Any member accepts the request. A switchover goes to the leader, which must be running; a
+/// failover to the candidate, because the leader may be hung.
+void set_request(OperationPlan& plan, LeaderRequest request, std::string summary) {
+    const bool is_failover = request.kind == LeaderRequest::Kind::failover;
+    const PublishedMember* receiver =
+        plan.seen.find(is_failover ? *request.candidate : *plan.seen.leader);
+    request.api = receiver ? receiver->api : std::nullopt;
+    if (request.api) {
+        plan.requests.push_back(
+            {receiver->name, *request.api, "POST /" + std::string(to_string(request.kind))});
+    }
+    plan.leader_request = std::move(request);
+    plan.summary = std::move(summary);
+}
+
+/// Patroni checks a scheduled switchover only when it is due. So the leader and the candidate are
+/// always checked here.
+void check_switchover(OperationPlan& plan, const SwitchLeader& action) {
+    if (!plan.seen.leader) {
+        return refuse(plan, Reason::no_leader, "the cluster has no leader to switch from");
+    }
+    if (refuse_unknown_name(plan, plan.seen.leader) ||
+        refuse_unknown_name(plan, action.candidate)) {
+        return;
+    }
+    if (action.leader && action.leader != plan.seen.leader) {
+        return refuse(
+            plan, Reason::leader_mismatch,
+            "the leader is " + in_quotes(*plan.seen.leader) + ", not " + in_quotes(*action.leader));
+    }
+    if (action.at && is_paused(plan)) {
+        return refuse(plan, Reason::paused,
+                      "a switchover cannot be scheduled while the cluster is paused");
+    }
+    if (!action.candidate && is_paused(plan)) {
+        return refuse(plan, Reason::candidate_required,
+                      "a switchover needs a candidate while the cluster is paused");
+    }
+    check_candidate(plan, action.candidate);
+    if (plan.refusal || !action.candidate) {
+        return;
+    }
+    if (!is_synchronous(plan, *action.candidate)) {
+        return refuse(plan, Reason::candidate_not_sync,
+                      in_quotes(*action.candidate) + " is not a synchronous standby");
+    }
+    if (const auto reason = quorum_refusal(plan); !reason.empty()) {
+        refuse(plan, Reason::none, reason + "Let Patroni choose the candidate, or update Patroni");
+        plan.refusal->kind = OutcomeKind::unsupported;
+    }
+}
+
+/// Patroni restarts PostgreSQL on the old leader.
+void warn_of_leader_restart(OperationPlan& plan) {
+    add_effect(plan,
+               "all connections to the leader " + in_quotes(*plan.seen.leader) + " are closed");
+    const Value pending = pending_on_leader(plan);
+    if (pending.if_object() != nullptr && !pending.if_object()->empty()) {
+        add_effect(plan, in_quotes(*plan.seen.leader) + " restarts with its pending settings: " +
+                             joined(*pending.if_object(), ", ",
+                                    [](const auto& setting) {
+                                        return escape_untrusted(setting.first, 128);
+                                    }) +
+                             ". With a wrong value it does not start again");
+    }
+}
+
+}  // namespace
+
+void plan_action(OperationPlan& plan, const SwitchLeader& action) {
+    check_switchover(plan, action);
+    if (plan.refusal) {
+        return;
+    }
+    LeaderRequest request = leader_request(plan, LeaderRequest::Kind::switchover, action.candidate);
+    if (action.at) {
+        request.scheduled_at = rest::schedule_text(*action.at);
+    } else {
+        warn_of_leader_restart(plan);
+    }
+    if (plan.seen.scheduled_switchover) {
+        warn(plan, "it replaces the switchover that is scheduled at " +
+                       shown_word(plan.seen.scheduled_switchover->at));
+    }
+    const std::string when = action.at ? " at " + *request.scheduled_at : std::string();
+    set_request(plan, std::move(request),
+                "switch over from " + in_quotes(*plan.seen.leader) + " to " +
+                    (action.candidate ? in_quotes(*action.candidate)
+                                      : std::string("the healthiest candidate")) +
+                    when);
+}
+
+void plan_action(OperationPlan& plan, const FailOver& action) {
+    if (action.candidate.empty()) {
+        return refuse(plan, Reason::candidate_required, "a failover needs a candidate");
+    }
+    if (refuse_unknown_name(plan, action.candidate)) {
+        return;
+    }
+    check_candidate(plan, action.candidate);
+    if (plan.refusal) {
+        return;
+    }
+    if (!is_synchronous(plan, action.candidate)) {
+        if (!action.accept_asynchronous) {
+            return refuse(
+                plan, Reason::candidate_not_sync,
+                in_quotes(action.candidate) +
+                    " is not a synchronous standby: commits that it has not received would "
+                    "be lost");
+        }
+        warn(plan, in_quotes(action.candidate) + " is not a synchronous standby");
+    }
+    const PublishedMember* candidate = plan.seen.find(action.candidate);
+    warn(plan, "commits that " + in_quotes(action.candidate) + " has not received are lost" +
+                   (candidate && candidate->lag ? ". By its last published position, it is " +
+                                                      byte_size_text(*candidate->lag) + " behind"
+                                                : std::string()));
+    if (const auto reason = quorum_refusal(plan); !reason.empty()) {
+        warn(plan, reason + "It ignores the failover while it is running");
+    }
+    set_request(plan, leader_request(plan, LeaderRequest::Kind::failover, action.candidate),
+                "fail over to " + in_quotes(action.candidate));
+}
+
+/// Patroni can cancel only a scheduled request. Any other one is removed from the DCS.
+void plan_action(OperationPlan& plan, const CancelScheduledSwitchover&) {
+    if (const auto& waiting = plan.seen.waiting_switchover) {
+        plan.summary = "cancel the pending " +
+                       std::string(waiting->from ? "switchover" : "failover") +
+                       (waiting->to ? " to " + in_quotes(*waiting->to) : "");
+        return;
+    }
+    if (!plan.seen.scheduled_switchover) {
+        return refuse(plan, Reason::nothing_to_do, "no switchover is scheduled");
+    }
+    request_any_member(
+        plan, "DELETE /switchover",
+        "cancel the switchover scheduled at " + shown_word(plan.seen.scheduled_switchover->at));
+}
+
+}  // namespace patroni::change

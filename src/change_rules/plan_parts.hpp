@@ -1,0 +1,54 @@
+// Shared by the sources that plan one kind of action each.
+#pragma once
+
+#include "change_rules/plan.hpp"
+
+#include <patroni/operation_plan.hpp>
+
+#include <string>
+#include <vector>
+
+namespace patroni::change {
+
+/// Completes a plan that has `seen` and `action`; the second argument is that action. Refuses what
+/// Patroni would refuse, and what Patroni would accept although it cannot succeed.
+void plan_action(OperationPlan& plan, const SwitchLeader& action);
+void plan_action(OperationPlan& plan, const FailOver& action);
+void plan_action(OperationPlan& plan, const CancelScheduledSwitchover& action);
+void plan_action(OperationPlan& plan, const RestartMembers& action);
+void plan_action(OperationPlan& plan, const CancelRestarts& action);
+void plan_action(OperationPlan& plan, const ReinitializeMembers& action);
+void plan_action(OperationPlan& plan, const ReloadMembers& action);
+void plan_action(OperationPlan& plan, const SetPause& action);
+void plan_action(OperationPlan& plan, const ChangeConfig& action);
+void plan_action(OperationPlan& plan, const DemoteCluster& action);
+void plan_action(OperationPlan& plan, const PromoteCluster& action);
+void plan_action(OperationPlan& plan, const RemoveCluster& action);
+
+void refuse(OperationPlan& plan, Reason reason, std::string message);
+void warn(OperationPlan& plan, std::string text);
+/// For what the action always does. It is among the `warnings`, but its finding is only a note.
+void add_effect(OperationPlan& plan, std::string text);
+
+/// Plans a request that any member can carry out for the whole cluster.
+void request_any_member(OperationPlan& plan, const char* call, std::string summary);
+
+/// The patch that makes a cluster a standby cluster: `{"standby_cluster": {...}}`, with the fields
+/// in patronictl's order. Fields of the present source in `config` are removed.
+Value standby_patch(const StandbySource& source, const Value& config = {});
+
+/// The settings that a restart will change on the leader; null if no restart is pending there.
+Value pending_on_leader(const OperationPlan& plan);
+
+/// Replaces each `PublishedMember::alias` in the action by the member's name.
+void resolve_aliases(OperationPlan& plan);
+/// For a member that a request must name. Returns true if the plan is refused.
+bool refuse_unknown_name(OperationPlan& plan, const std::optional<std::string>& member);
+bool is_paused(const OperationPlan& plan);
+bool has_request(const OperationPlan& plan, const std::string& member);
+
+/// " is not a member", or why a former member cannot be used.
+const char* absence_reason(const OperationPlan& plan, const std::string& name);
+std::string names_of(const std::vector<const PublishedMember*>& members);
+
+}  // namespace patroni::change

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "change_rules/config_rules.hpp"
+
+#include <patroni/cluster.hpp>
+#include <patroni/value.hpp>
+
+#include <optional>
+#include <vector>
+
+namespace patroni::change {
+
+/// Faults in `slots` (and its older names) and `ignore_slots`. Patroni does not create a slot with
+/// a fault, and only logs an error.
+std::vector<ConfigFault> slot_faults(const Value& config, const ServerVersions& versions = {});
+
+/// New logical slots that have the name of a member's slot. Patroni does not create them.
+std::vector<ConfigFault> slot_conflicts(const Value& config, const Value& before,
+                                        const Cluster& seen);
+
+/// For a change that lowers `wal_level` from logical. It is harmless if the configuration has no
+/// logical slot, because only the servers know the others.
+std::optional<ConfigFault> wal_level_fault(const Value& config, const Value& before,
+                                           const ServerVersions& versions);
+
+}  // namespace patroni::change

@@ -1,0 +1,17 @@
+#pragma once
+
+#include "change_rules/config_rules.hpp"
+
+#include <patroni/cluster.hpp>
+#include <patroni/value.hpp>
+
+#include <optional>
+
+namespace patroni::change {
+
+/// For a change after which `synchronous_standby_names` blocks commits, or has no effect. It is no
+/// refusal, because a standby such as pg_receivewal needs no Patroni.
+std::optional<ConfigFault> standby_names_fault(const Value& config, const Value& before,
+                                               const Cluster& seen);
+
+}  // namespace patroni::change

@@ -1,0 +1,199 @@
+// The part of Changer that examines the cluster after a change.
+#include "advice/cluster_state.hpp"
+#include "advice/state_text.hpp"
+#include "base/text.hpp"
+#include "change_rules/fingerprint.hpp"
+#include "change_steps/changer.hpp"
+#include "change_steps/server_files.hpp"
+#include "topology/commit_path.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::maintenance {
+namespace {
+
+bool is_unfenced(const ClusterStatus& cluster, const std::string& member) {
+    return std::ranges::any_of(cluster.problems, [&](const ClusterProblem& problem) {
+        return problem.kind == problem_kind::unfenced_leader && problem.member == member;
+    });
+}
+
+}  // namespace
+
+/// A loss makes a switchover fail. The user of a failover has accepted it.
+void Changer::report_loss(ChangeReport& report, LossCheck& check) {
+    using change::DataLoss;
+    if (!report.outcome || !report.outcome->new_leader ||
+        report.outcome->kind != OutcomeKind::done) {
+        return;
+    }
+    Outcome& outcome = *report.outcome;
+    const DataLoss loss = check.finish(*outcome.new_leader, loop().time_left() / 2);
+    if (loss.kind != DataLoss::Kind::unknown) {
+        report.has_lost_data = loss.kind == DataLoss::Kind::lost;
+    }
+    if (loss.kind == DataLoss::Kind::none) {
+        return;
+    }
+    outcome.message += (outcome.message.empty() ? "" : "; ") + loss.message;
+    if (loss.kind != DataLoss::Kind::lost) {
+        return;
+    }
+    if (std::holds_alternative<FailOver>(report.plan.action)) {
+        report.warnings.push_back({.kind = Finding::Kind::candidate_behind,
+                                   .member = *outcome.new_leader,
+                                   .message = loss.message,
+                                   .loses_data = true});
+    } else if (outcome.reason == Reason::none) {
+        outcome.reason = Reason::data_lost;
+    }
+}
+
+void Changer::conclude(const std::string& cluster, ChangeReport& report) {
+    const OperationPlan& plan = report.plan;
+    if (plan.refusal) {
+        report.outcome = plan.refusal;
+        if (is_already_done(cluster, plan)) {
+            report.outcome->kind = OutcomeKind::done;
+            report.fingerprint = change::k_approves_nothing;
+        }
+        return;
+    }
+    if (!report.outcome ||
+        (!report.outcome->as_asked() && report.outcome->reason != Reason::data_lost)) {
+        return;
+    }
+    if (plan.leader_request && report.is_verified && report.outcome->kind == OutcomeKind::done) {
+        check_former_leader(cluster, report);
+    }
+    if (std::holds_alternative<PromoteCluster>(plan.action)) {
+        report.has_lost_data = loses_wal_;
+    }
+    if (std::holds_alternative<ChangeConfig>(plan.action) && report.is_verified) {
+        check_new_files(cluster, report);
+    }
+    const auto* restart = std::get_if<RestartMembers>(&plan.action);
+    if (restart != nullptr && restart->how.only_if_pending && !restart->how.schedule &&
+        run_options().waits) {
+        std::vector<std::string> restarted;
+        for (const auto& request : plan.requests) {
+            restarted.push_back(request.member);
+        }
+        report.problem = find_pending_restarts(cluster, restarted);
+    }
+}
+
+/// True if the refusal is a success for a script, because nothing is left to do.
+bool Changer::is_already_done(const std::string& cluster, const OperationPlan& plan) {
+    if (plan.refusal->reason != Reason::same_member) {
+        return plan.refusal->reason == Reason::nothing_to_do;
+    }
+    // A dead member can still hold the leader lock.
+    const auto now = session_.status(cluster, k_status_timeout, &plan.seen);
+    return now && advice::check_leader(*now);
+}
+
+/// The leader lock does not show whether the former leader still accepts writes.
+void Changer::check_former_leader(const std::string& cluster, ChangeReport& report) {
+    const auto& former = report.plan.seen.leader;
+    // A watch that has lost its connection still has the state before the change.
+    const bool is_current = last_seen_ && last_seen_->leader != former;
+    const auto now =
+        session_.status(cluster, k_status_timeout, is_current ? last_seen_.get() : nullptr);
+    if (!now) {
+        return;
+    }
+    if (now->verdict == Verdict::split) {
+        report.problem = {.kind = Finding::Kind::old_primary,
+                          .message = advice::check_leader(*now).error().message};
+        return;
+    }
+    const MemberHealth* member = former ? now->find(*former) : nullptr;
+    const bool is_switchover = std::holds_alternative<SwitchLeader>(report.plan.action);
+    // Only the shutdown of the former leader proves that nothing was lost.
+    const bool has_shut_down = report.has_lost_data == false;
+    if (former && is_switchover && is_unfenced(*now, *former)) {
+        report.problem = {.kind = Finding::Kind::old_primary,
+                          .member = *former,
+                          .message = "this was a failover, because the leader did not hand over. " +
+                                     advice::fencing_line(*former)};
+    } else if (former && !has_shut_down && (member == nullptr || !advice::is_responding(*member))) {
+        report.warnings.push_back({.kind = Finding::Kind::old_primary,
+                                   .member = *former,
+                                   .message = advice::fencing_line(*former)});
+    }
+    if (topology::commit_path(*now).is_blocked()) {
+        await_commits(cluster, report);
+    }
+}
+
+/// In strict mode, the new primary confirms no commit until a standby has connected.
+void Changer::await_commits(const std::string& cluster, ChangeReport& report) {
+    const auto blocked = [](const ClusterStatus& seen) -> std::optional<std::string> {
+        if (!topology::commit_path(seen).is_blocked()) {
+            return std::nullopt;
+        }
+        return "the new primary has no standby that confirms commits, so they are blocked";
+    };
+    const auto now = session_.settle(cluster, blocked);
+    if (!now) {
+        report.warnings.push_back(
+            {.kind = Finding::Kind::not_checked,
+             .message = "commits were blocked, and may still be: " + to_line(now.error())});
+    } else if (auto message = blocked(*now)) {
+        report.warnings.push_back(
+            {.kind = Finding::Kind::no_standby, .message = *std::move(message)});
+    }
+}
+
+void Changer::check_new_files(const std::string& cluster, ChangeReport& report) {
+    const auto now = session_.status(cluster);
+    const ServerLogin& login = session_.login();
+    if (now) {
+        report.status_after = *now;
+    }
+    if (!login.is_possible()) {
+        return;
+    }
+    if (now) {
+        check_files_after(*now, login, report);
+    } else {
+        report.warnings.push_back(
+            {.kind = Finding::Kind::not_checked,
+             .message = "the configuration files were not checked: " + to_line(now.error())});
+    }
+}
+
+std::optional<Finding> Changer::find_pending_restarts(const std::string& cluster,
+                                                      const std::vector<std::string>& restarted) {
+    const auto now = session_.status(cluster);
+    if (!now) {
+        return std::nullopt;
+    }
+    std::vector<std::string> pending;
+    for (const MemberHealth& member : now->members) {
+        if (member.pending_restart == true && std::ranges::count(restarted, member.name) > 0) {
+            pending.push_back(member.name);
+        }
+    }
+    if (pending.empty()) {
+        return std::nullopt;
+    }
+    Finding finding{.kind = Finding::Kind::pending_restart,
+                    .member = pending.front(),
+                    .message = "restarted, but " + escape_untrusted(joined(pending)) +
+                               (pending.size() == 1 ? " still needs" : " still need") +
+                               " a restart. "};
+    // Patroni before 3.3 does not report which settings are pending.
+    if (const auto* leader = now->leader(); leader != nullptr && leader->pending_restart == true) {
+        finding.message += "To lower limits such as max_connections, restart the leader first";
+        finding.command = "restart " + shell_word(leader->name);
+    } else {
+        finding.message += "Try again";
+        finding.command = "restart --pending";
+    }
+    return finding;
+}
+
+}  // namespace patroni::maintenance

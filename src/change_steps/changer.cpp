@@ -1,0 +1,435 @@
+#include "change_steps/changer.hpp"
+
+#include "advice/state_text.hpp"
+#include "base/cluster_name.hpp"
+#include "base/deadline_after.hpp"
+#include "base/text.hpp"
+#include "change_rules/checks.hpp"
+#include "change_rules/fingerprint.hpp"
+#include "change_rules/plan.hpp"
+#include "change_rules/plan_match.hpp"
+#include "change_steps/announced_change.hpp"
+#include "change_steps/catch_up_wait.hpp"
+#include "change_steps/citus_check.hpp"
+#include "change_steps/commit_check.hpp"
+#include "change_steps/findings.hpp"
+#include "change_steps/pod_change.hpp"
+#include "change_steps/read_plan.hpp"
+#include "change_steps/send_plan.hpp"
+#include "change_steps/server_files.hpp"
+#include "change_steps/site_check.hpp"
+#include "change_steps/verification.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <random>
+#include <utility>
+
+namespace patroni::maintenance {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+/// Most of a task's time is for the members that carry out the change.
+milliseconds status_timeout(const OperationPlan& plan, const RunOptions& options) {
+    const bool has_slow_requests =
+        plan.leader_request || (!plan.one_is_enough && !plan.requests.empty());
+    if (!options.timeout || !has_slow_requests) {
+        return k_status_timeout;
+    }
+    return std::clamp(*options.timeout / 4, milliseconds(1), k_status_timeout);
+}
+
+std::string cluster_of(const OperationPlan& plan) {
+    return ClusterName{plan.scope, plan.group}.text();
+}
+
+bool may_have_begun(const Outcome& outcome) {
+    return outcome.kind != OutcomeKind::rejected && outcome.kind != OutcomeKind::unsupported;
+}
+
+/// The source of a standby cluster keeps all commits.
+bool can_lose_commits_now(const OperationPlan& plan) {
+    return plan.leader_request && !plan.leader_request->scheduled_at && !plan.seen.standby_cluster;
+}
+
+void set_aliases(OperationResult& result, const Cluster& seen) {
+    change::set_new_leader_alias(result.outcome, seen);
+    for (OperationResult::Step& step : result.steps) {
+        if (step.outcome) {
+            change::set_new_leader_alias(*step.outcome, seen);
+        }
+    }
+}
+
+}  // namespace
+
+Result<OperationPlan> Changer::plan(const std::string& cluster, Action action) {
+    const ClusterName name = ClusterName::parse(cluster);
+    return plan(name.scope, name.group, std::move(action));
+}
+
+Result<OperationPlan> Changer::plan(const std::string& scope, std::optional<int> group,
+                                    Action action) {
+    if (loop().is_stopped()) {
+        return cancelled_early();
+    }
+    catch_up_.reset();
+    auto planned = read_plan(session_.requests(), scope.empty() ? session_.seeds().scope : scope,
+                             group, std::move(action));
+    if (!planned) {
+        planned.error().message += "; nothing was changed";
+        planned.error().delivery = Delivery::not_sent;
+        return planned;
+    }
+    if (planned->refusal && planned->refusal->reason == Reason::no_cluster && !group) {
+        planned->refusal->message += session_.missing_cluster_hint(planned->scope);
+    }
+    change::check_silent_namesake(*planned, run_options().anyway);
+    if (run_options().announce) {
+        plan_announcement(*planned, *run_options().announce);
+    }
+    if (auto trusted = session_.check_trust(*planned); !trusted) {
+        return std::move(trusted).error();
+    }
+    return planned;
+}
+
+Result<OperationPlan> Changer::plan_any_restart(const std::string& cluster, OperationPlan all) {
+    if (!std::holds_alternative<RestartMembers>(all.action) || all.requests.size() <= 1) {
+        return all;
+    }
+    std::ranges::shuffle(all.requests, std::random_device());
+    auto restart = std::get<RestartMembers>(all.action);
+    Result<OperationPlan> one;
+    for (const PlannedRequest& request : all.requests) {
+        restart.which.names = {request.member};
+        one = plan(cluster, restart);
+        if (!one || is_approved(*one, change::action_facts(*one))) {
+            break;
+        }
+    }
+    return one;
+}
+
+Result<void> Changer::check(ChangeReport& report, const std::optional<Seeds>& partner) {
+    OperationPlan& plan = report.plan;
+    check_approval(plan, change::action_facts(plan));
+    if (auto checked = check_members(plan); !checked) {
+        return checked;
+    }
+    if (plan.status && !plan.refusal) {
+        change::add_findings(
+            plan, check_files_before(plan, *plan.status, session_.login(), run_options().anyway));
+    }
+    if (plan.status && !plan.refusal) {
+        auto findings = check_commits(session_.requests(), plan, *plan.status);
+        if (!findings) {
+            return std::move(findings).error();
+        }
+        change::add_findings(plan, *std::move(findings));
+    }
+    change::add_findings(plan, check_coordinator(session_, plan));
+    if (auto checked = check_other_site(plan, partner); !checked) {
+        return checked;
+    }
+    auto checked = check_replication(plan);
+    report.fingerprint = fingerprint_for(plan);
+    return checked;
+}
+
+Result<void> Changer::check_members(OperationPlan& plan) {
+    if (!change::needs_checks(plan)) {
+        return {};
+    }
+    const std::string cluster = cluster_of(plan);
+    const milliseconds limit = status_timeout(plan, run_options());
+    const auto end = steady_clock::now() + std::min(k_reconnect_time, loop().time_left() - limit);
+    const Cluster* published = &plan.seen;
+    while (!loop().is_cancelled()) {
+        auto now = session_.status(cluster, limit, std::exchange(published, nullptr));
+        if (loop().is_cancelled()) {
+            break;
+        }
+        if (now) {
+            plan.status = *std::move(now);
+        } else if (!plan.status) {
+            plan.findings.push_back(
+                make_note(Finding::Kind::not_checked, "",
+                          "the members were not checked: " + to_line(now.error())));
+            return {};
+        }
+        auto findings =
+            change::check_change(plan, *plan.status, run_options().announce.has_value());
+        const milliseconds delay = session_.reader().delay(cluster);
+        if (!change::waits_for_stream(findings, *plan.status) ||
+            steady_clock::now() + delay >= end) {
+            change::add_findings(plan, std::move(findings));
+            return {};
+        }
+        loop().sleep(delay);
+    }
+    return loop().interruption();
+}
+
+Result<void> Changer::check_other_site(OperationPlan& plan, const std::optional<Seeds>& partner) {
+    loses_wal_.reset();
+    if (plan.refusal || !moves_writes(plan)) {
+        return {};
+    }
+    auto now = session_.status(cluster_of(plan), k_status_timeout, &plan.seen);
+    if (loop().is_cancelled()) {
+        return loop().interruption();
+    }
+    if (!now) {
+        change::add_findings(
+            plan, {make_warning(Finding::Kind::not_checked, "",
+                                "the other site was not checked, so commits can be lost: " +
+                                    to_line(now.error()))});
+        return {};
+    }
+    auto checked = check_sites(session_, plan, *now, partner);
+    if (!checked) {
+        return std::move(checked).error();
+    }
+    loses_wal_ = checked->loses_wal;
+    change::add_findings(plan, std::move(checked->findings));
+    return {};
+}
+
+Result<void> Changer::check_replication(OperationPlan& plan) {
+    if (plan.refusal || !plan.leader_request) {
+        return {};
+    }
+    // With a timeout, the change itself needs the other half.
+    const milliseconds available =
+        run_options().timeout ? loop().time_left() / 2 : k_longest_timeout;
+    auto result =
+        await_catch_up(session_.requests(), plan, change::catch_up_timeout(plan, available));
+    if (!result) {
+        return std::move(result).error();
+    }
+    change::apply_catch_up(*result, plan);
+    catch_up_ = *std::move(result);
+    return {};
+}
+
+std::string Changer::make_fingerprint(const OperationPlan& plan, const Value& task) {
+    const std::int64_t notice = run_options().announce.value_or(std::chrono::seconds(-1)).count();
+    return change::fingerprint(
+        Value::Array{change::cluster_facts(plan), task, notice, run_options().anyway});
+}
+
+bool Changer::is_approved(const OperationPlan& plan, const Value& task) {
+    return approved_.empty() || std::ranges::count(approved_, make_fingerprint(plan, task)) > 0;
+}
+
+void Changer::check_approval(OperationPlan& plan, const Value& task) {
+    if (plan.refusal) {
+        return;
+    }
+    if (is_approved(plan, task)) {
+        fingerprints_[plan.seen.scope] = make_fingerprint(plan, task);
+    } else {
+        plan.refusal = change::refuse_other_plan(plan);
+        plan.refusal->message.insert(0, "the task differs from the approved one, or ");
+    }
+}
+
+std::string Changer::fingerprint_for(const OperationPlan& plan) const {
+    const auto found = fingerprints_.find(plan.seen.scope);
+    return found == fingerprints_.end() || plan.refusal ? "" : found->second;
+}
+
+Result<std::vector<Finding>> Changer::preview_step(const std::string& cluster,
+                                                   const ClusterStatus& now, OperationPlan plan) {
+    change::add_findings(plan, check_coordinator(session_, plan));
+    if (auto checked = check_replication(plan); !checked) {
+        return std::move(checked).error();
+    }
+    if (plan.refusal) {
+        const Finding* found = find_refusal(plan.findings);
+        Finding refusal =
+            found != nullptr ? *found : Finding{.severity = Finding::Severity::refusal};
+        refusal.message = escape_untrusted(cluster) + ": " + plan.refusal->message;
+        return std::vector{std::move(refusal)};
+    }
+    const auto files = check_files_before(plan, now, session_.login(), run_options().anyway);
+    if (find_refusal(files) != nullptr) {
+        return files;
+    }
+    std::vector<Finding> findings = findings_of(plan);
+    const auto append = std::back_inserter(findings);
+    std::ranges::copy(change::timing_risks(plan, now, run_options().announce.has_value()), append);
+    std::ranges::copy(files, append);
+    return findings;
+}
+
+void Changer::on_confirmed() {
+    loop().restart_limit();
+    session_.reader().forget_overview();
+    approved_ = {change::k_approves_nothing};
+    for (auto& [cluster, fingerprint] : std::exchange(fingerprints_, {})) {
+        approved_.push_back(std::move(fingerprint));
+    }
+}
+
+Result<OperationResult> Changer::execute(ChangeReport& report) {
+    OperationPlan& plan = report.plan;
+    const RunOptions& options = run_options();
+    loop().begin_change();
+    if (auto checked = await_candidate(plan); !checked) {
+        return std::move(checked).error();
+    }
+    if (plan.refusal) {
+        report.outcome = plan.refusal;
+        return OperationResult{*plan.refusal, {}, {}};
+    }
+    if (loop().is_cancelled()) {
+        return loop().interruption();
+    }
+
+    Requests& requests = session_.requests();
+    std::optional<LossCheck> loss;
+    if (options.waits && can_lose_commits_now(plan)) {
+        loss.emplace(requests, plan, catch_up_->primary);
+    }
+    catch_up_.reset();
+    last_seen_ = nullptr;
+    std::optional<PlanWatch> watch;
+    if (options.waits && requests.has_dcs() && (plan.leader_request || options.on_progress)) {
+        watch.emplace(requests, plan, [&](const Cluster* before, const Cluster& now) {
+            on_cluster(before, now, loss);
+        });
+    }
+    if (options.announce) {
+        announce(plan, loop());
+    }
+
+    auto result = send(plan);
+    if (!result) {
+        return result;
+    }
+    set_aliases(*result, plan.seen);
+    report.steps = result->steps;
+    report.outcome = result->outcome;
+    session_.reader().forget_overview();
+    if (options.waits && !loop().is_cancelled() && may_have_begun(result->outcome)) {
+        verify(report, *result, watch ? &*watch : nullptr);
+    }
+    if (options.announce && loop().is_stopped()) {
+        withdraw_announced(report, session_);
+    }
+    change::set_new_leader_alias(*report.outcome, plan.seen);
+    report.elapsed = loop().change_duration();
+    if (loss) {
+        report_loss(report, *loss);
+    }
+    if (report.is_verified) {
+        check_worker_address(session_, report);
+    }
+    if (watch) {
+        last_seen_ = watch->now();
+    }
+    return result;
+}
+
+/// Repeats the check of the replication, unless it has just passed.
+Result<void> Changer::await_candidate(OperationPlan& plan) {
+    if (catch_up_ || plan.refusal) {
+        return {};
+    }
+    if (auto checked = check_replication(plan); !checked || !plan.refusal) {
+        return checked;
+    }
+    // A candidate cannot catch up if the leader has changed, which is then the better reason.
+    if (auto now = session_.requests().read(plan.scope, plan.group)) {
+        const Outcome behind = *std::exchange(plan.refusal, std::nullopt);
+        plan.refusal = change::find_mismatch(plan, *std::move(now)).value_or(behind);
+    }
+    return {};
+}
+
+Result<OperationResult> Changer::send(const OperationPlan& plan) {
+    const StepLoop::Waiting waiting(
+        loop(), plan.requests.size() == 1
+                    ? "the response of " + escape_untrusted(plan.requests.front().member)
+                    : "responses");
+    auto result = send_plan(session_.requests(), plan);
+    if (!needs_pod(plan, result, session_.seeds()) || loop().is_cancelled()) {
+        return result;
+    }
+    loop().report_state("running patronictl in a pod with kubectl exec");
+    auto changed = change_in_pod(plan, result ? *result : OperationResult(), session_.seeds(),
+                                 steady_clock::now() + loop().time_left(), run_options().stop);
+    if (changed) {
+        return changed;
+    }
+    std::string& message = result ? result->outcome.message : result.error().message;
+    message += ". " + changed.error().message;
+    return result;
+}
+
+void Changer::verify(ChangeReport& report, const OperationResult& result, const PlanWatch* watch) {
+    report.outcome =
+        verify_plan(session_.requests(), report.plan, result, loop().time_left(), watch);
+    // The cluster does not show a reload or a restart; its member reports it.
+    const Action& action = report.plan.action;
+    const bool is_visible = !std::holds_alternative<ReloadMembers>(action) &&
+                            !std::holds_alternative<RestartMembers>(action);
+    report.is_verified = is_visible && !report.is_unknown();
+    if (run_options().announce) {
+        await_announced(report, session_);
+    }
+}
+
+void Changer::on_cluster(const Cluster* before, const Cluster& now,
+                         std::optional<LossCheck>& loss) {
+    if (loss) {
+        loss->on_cluster(now);
+    }
+    if (before == nullptr) {
+        return;
+    }
+    if (std::string changes = advice::state_changes(*before, now); !changes.empty()) {
+        loop().report_state(std::move(changes));
+    }
+}
+
+ChangeReport Changer::run_step(const std::string& cluster, const std::string& member,
+                               Action action) {
+    ChangeReport report;
+    report.plan.action = action;
+    auto planned = plan(cluster, std::move(action));
+    if (!planned) {
+        report.error = std::move(planned).error();
+    } else {
+        report.plan = *std::move(planned);
+        report.outcome = report.plan.refusal;
+    }
+    if (!report.error && !report.outcome && !run_options().dry_run) {
+        if (auto done = execute(report); !done) {
+            report.error = std::move(done).error();
+        }
+    }
+    if (report.outcome && (report.outcome->reason == Reason::nothing_to_do ||
+                           report.outcome->reason == Reason::conditions_not_met)) {
+        report.outcome->kind = OutcomeKind::done;
+    }
+    report.fingerprint = fingerprint_for(report.plan);
+    loop().report(
+        {.kind = Progress::Kind::step, .cluster = cluster, .member = member, .step = report});
+    return report;
+}
+
+ChangeReport Changer::report_step(const std::string& cluster, const std::string& member,
+                                  ChangeReport step) {
+    loop().report({.kind = step.error ? Progress::Kind::refused : Progress::Kind::step,
+                   .cluster = cluster,
+                   .member = member,
+                   .step = step});
+    return step;
+}
+
+}  // namespace patroni::maintenance

@@ -1,0 +1,25 @@
+// Whether the primary still has the standbys that its commits need while members are stopped.
+#pragma once
+
+#include "change_steps/requests.hpp"
+#include "topology/commit_path.hpp"
+
+#include <patroni/finding.hpp>
+#include <patroni/operation_plan.hpp>
+#include <patroni/status.hpp>
+
+#include <string>
+#include <vector>
+
+namespace patroni::maintenance {
+
+/// The finding that a change blocks commits `during`: "while pg2 restarts".
+Finding blocked_commits(Finding::Severity severity, const std::string& during,
+                        const topology::CommitPath& commits);
+
+/// The findings for a restart, a reinit or a switchover, in the state `now`. The only Error is an
+/// interruption.
+Result<std::vector<Finding>> check_commits(Requests& requests, const OperationPlan& plan,
+                                           const ClusterStatus& now);
+
+}  // namespace patroni::maintenance

@@ -1,0 +1,263 @@
+#include "change_rules/fingerprint.hpp"
+#include "change_rules/plan.hpp"
+#include "change_steps/announced_change.hpp"
+#include "change_steps/drain.hpp"
+#include "change_steps/rolling_restart.hpp"
+#include "change_steps/task_threads.hpp"
+#include "change_steps/wait.hpp"
+#include "entry_points/inherited.hpp"
+#include "entry_points/runtime_impl.hpp"
+#include "entry_points/user_callback.hpp"
+
+#include <patroni/maintenance.hpp>
+
+#include <array>
+#include <optional>
+#include <set>
+#include <utility>
+
+namespace patroni {
+namespace maintenance {
+namespace {
+
+[[noreturn]] void refuse_task(std::string message) {
+    throw Failure(Error{.kind = ErrorKind::config, .message = std::move(message)});
+}
+
+/// Shows the plan. If it `has_work`, also asks for the confirmation, unless this is a dry run.
+/// Returns true if the user was asked: that can take hours, so the task must be planned again.
+/// Throws Failure (cancelled).
+template <class Report>
+bool ask_user(Changer& changer, const Dialog<Report>& dialog, const Report& report, bool has_work) {
+    if (dialog.on_plan) {
+        dialog.on_plan(report);
+    }
+    if (!dialog.confirm || !has_work || changer.session().loop().options().dry_run) {
+        return false;
+    }
+    if (!dialog.confirm(report)) {
+        throw Failure(Error{.kind = ErrorKind::cancelled, .message = "nothing was changed"});
+    }
+    changer.on_confirmed();
+    return true;
+}
+
+ChangeReport checked_plan(Changer& changer, const Change& task) {
+    ChangeReport report;
+    report.plan = changer.plan(task.cluster, task.action).value();
+    change::refuse_ambiguous_names(report.plan, task.action);
+    if (task.restarts_any) {
+        report.plan = changer.plan_any_restart(task.cluster, std::move(report.plan)).value();
+    }
+    changer.check(report, task.partner).value();
+    return report;
+}
+
+ChangeReport carry_out(Changer& changer, const Change& task, const Seeds& /*seeds*/) {
+    const RunOptions& options = changer.session().loop().options();
+    if (options.announce && !can_be_announced(task.action)) {
+        refuse_task("only a switchover or restart without a time of its own can be announced");
+    }
+    ChangeReport report = checked_plan(changer, task);
+    if (ask_user(changer, task.dialog, report, !report.plan.refusal)) {
+        report = checked_plan(changer, task);
+    }
+    if (!report.plan.refusal && !options.dry_run) {
+        changer.execute(report).value();
+    }
+    changer.conclude(task.cluster, report);
+    return report;
+}
+
+/// For a RollingRestarter or a Drainer.
+template <class Steps, class Task, class... More>
+typename Task::Report carry_out_steps(Changer& changer, const Task& task, const More&... more) {
+    std::optional<Steps> steps(std::in_place, changer, task, more...);
+    steps->plan().value();
+    if (ask_user(changer, task.dialog, steps->report(), steps->has_work())) {
+        steps.emplace(changer, task, more...);
+        steps->plan().value();
+    }
+    steps->execute();
+    return steps->report();
+}
+
+RollingRestartReport carry_out(Changer& changer, const RollingRestart& task,
+                               const Seeds& /*seeds*/) {
+    return carry_out_steps<RollingRestarter>(changer, task);
+}
+
+DrainReport carry_out(Changer& changer, const Drain& task, const Seeds& seeds) {
+    const std::string& named = task.cluster.empty() ? seeds.scope : task.cluster;
+    return carry_out_steps<Drainer>(changer, task, named);
+}
+
+ClusterStatus carry_out(Changer& changer, const WaitFor& task, const Seeds& /*seeds*/) {
+    return wait_for(changer, task).value();
+}
+
+MemberHealth carry_out(Changer& changer, const ChooseCandidate& task, const Seeds& /*seeds*/) {
+    changer.session().use_member_names();
+    return changer.session().await_candidate(task.cluster, task.filter).value();
+}
+
+/// Returns the seeds for a task, and completes its cluster.
+template <class Task>
+Seeds choose_scope(Seeds seeds, Task& task) {
+    if (task.cluster.empty()) {
+        task.cluster = seeds.scope;
+    }
+    return seeds;
+}
+
+/// A drain is about all clusters of a DCS.
+Seeds choose_scope(Seeds seeds, Drain& /*task*/) {
+    if (is_store(seeds.kind)) {
+        seeds.scope.clear();
+    }
+    return seeds;
+}
+
+/// A change needs the members' own reports.
+template <class Task>
+bool accepts_published(const Task& /*task*/) {
+    return false;
+}
+
+bool accepts_published(const WaitFor& task) {
+    return task.accepts_published;
+}
+
+/// Throws Failure.
+template <class Task>
+typename Task::Report run_task(const Seeds& seeds, const MaintenanceOptions& options, Task task,
+                               RunOptions run_options) {
+    if (run_options.announce && !run_options.waits) {
+        refuse_task("an announced change must be awaited: set RunOptions::waits");
+    }
+    if (run_options.stop.stop_requested()) {
+        throw Failure(cancelled_early());
+    }
+    const Seeds read_seeds = choose_scope(seeds, task);
+    Session session(read_seeds, {.maintenance = options,
+                                 .run = std::move(run_options),
+                                 .accepts_published = accepts_published(task)});
+    Changer changer(session);
+    return carry_out(changer, task, seeds);
+}
+
+}  // namespace
+
+}  // namespace maintenance
+
+std::string_view to_string(Progress::Kind kind) noexcept {
+    constexpr std::array<std::string_view, 4> k_names{"state", "skipped", "step", "refused"};
+    return k_names[static_cast<std::size_t>(kind)];
+}
+
+Action detail::default_action() {
+    return SwitchLeader{};
+}
+
+std::vector<std::string> StepsReport::fingerprints() const {
+    std::set<std::string> found;
+    for (const ChangeReport& step : steps) {
+        if (!step.fingerprint.empty()) {
+            found.insert(step.fingerprint);
+        }
+    }
+    if (found.empty()) {
+        return {change::k_approves_nothing};
+    }
+    return {found.begin(), found.end()};
+}
+
+class [[gnu::visibility("hidden")]] Maintenance::Impl {
+public:
+    Impl(Runtime* runtime, Seeds seeds, MaintenanceOptions options)
+        : runtime_(runtime), seeds_(std::move(seeds)), options_(std::move(options)) {
+        if (runtime_ != nullptr) {
+            refuse_if_inherited(runtime_->impl().owner());
+        }
+    }
+
+    const OwningProcess& owner() const noexcept { return owner_; }
+
+    template <class Task>
+    typename Task::Report run(Task task, RunOptions options) const {
+        refuse_if_inherited(owner_);
+        return maintenance::run_task(seeds_, options_, std::move(task), std::move(options));
+    }
+
+    template <class Task, class Report = typename Task::Report>
+    Operation start(Task task, RunOptions options, Callback<void(Result<Report>)> done) {
+        refuse_if_inherited(owner_);
+        refuse_if_empty(done);
+        if (runtime_ == nullptr) {
+            maintenance::refuse_task("start needs an object that was created on a Runtime");
+        }
+        const auto thread = std::make_shared<maintenance::TaskThread>(*runtime_, options.stop);
+        options.stop = thread->stop_token();
+        options.on_progress = thread->on_runtime<Progress>(std::move(options.on_progress));
+        MaintenanceOptions connection = options_;
+        connection.member = thread->on_runtime(options_.member);
+        return threads_.start<Report>(
+            thread,
+            [this, connection = std::move(connection), task = std::move(task),
+             options = std::move(options)] {
+                return maintenance::run_task(seeds_, connection, task, options);
+            },
+            user_callback(*runtime_, std::move(done)));
+    }
+
+private:
+    OwningProcess owner_;
+    Runtime* runtime_;
+    Seeds seeds_;
+    MaintenanceOptions options_;
+    /// The last member, so that the threads end before what they use.
+    maintenance::TaskThreads threads_;
+};
+
+Maintenance::Maintenance(Seeds seeds, MaintenanceOptions options)
+    : impl_(std::make_unique<Impl>(nullptr, std::move(seeds), std::move(options))) {}
+Maintenance::Maintenance(Runtime& runtime, Seeds seeds, MaintenanceOptions options)
+    : impl_(std::make_unique<Impl>(&runtime, std::move(seeds), std::move(options))) {}
+Maintenance::Maintenance(Maintenance&&) noexcept = default;
+
+Maintenance::~Maintenance() {
+    abandon_if_inherited(impl_);
+}
+
+Maintenance& Maintenance::operator=(Maintenance&& other) noexcept {
+    abandon_if_inherited(impl_);
+    impl_ = std::move(other.impl_);
+    return *this;
+}
+
+template <class Task>
+typename Task::Report Maintenance::run(Task task, RunOptions options) {
+    return impl_->run(std::move(task), std::move(options));
+}
+
+template <class Task>
+Operation Maintenance::start(Task task, RunOptions options,
+                             Callback<void(Result<typename Task::Report>)> done) {
+    return impl_->start(std::move(task), std::move(options), std::move(done));
+}
+
+template ChangeReport Maintenance::run(Change, RunOptions);
+template RollingRestartReport Maintenance::run(RollingRestart, RunOptions);
+template DrainReport Maintenance::run(Drain, RunOptions);
+template ClusterStatus Maintenance::run(WaitFor, RunOptions);
+template MemberHealth Maintenance::run(ChooseCandidate, RunOptions);
+
+template Operation Maintenance::start(Change, RunOptions, Callback<void(Result<ChangeReport>)>);
+template Operation Maintenance::start(RollingRestart, RunOptions,
+                                      Callback<void(Result<RollingRestartReport>)>);
+template Operation Maintenance::start(Drain, RunOptions, Callback<void(Result<DrainReport>)>);
+template Operation Maintenance::start(WaitFor, RunOptions, Callback<void(Result<ClusterStatus>)>);
+template Operation Maintenance::start(ChooseCandidate, RunOptions,
+                                      Callback<void(Result<MemberHealth>)>);
+
+}  // namespace patroni

@@ -1,0 +1,22 @@
+#pragma once
+
+#include "change_steps/session.hpp"
+#include "topology/partners.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::maintenance {
+
+struct PartnerRead {
+    std::vector<topology::Partner> partners;
+    std::optional<Error> error;  ///< Of a read, so partners can be missing.
+};
+
+/// Finds the partners of `own` among those of earlier runs, and in the source `named`, or else in
+/// that of the session. See `topology::find_partners`.
+PartnerRead read_partners(Session& session, const ClusterStatus& own, const std::string& upstream,
+                          const std::optional<Seeds>& named);
+
+}  // namespace patroni::maintenance

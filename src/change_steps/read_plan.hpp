@@ -1,0 +1,16 @@
+#pragma once
+
+#include "change_steps/requests.hpp"
+
+#include <patroni/operation_plan.hpp>
+
+#include <optional>
+#include <string>
+
+namespace patroni::maintenance {
+
+/// Reads a cluster, and returns the plan of the action without its checks.
+Result<OperationPlan> read_plan(Requests& requests, const std::string& scope,
+                                std::optional<int> group, Action action);
+
+}  // namespace patroni::maintenance

@@ -1,0 +1,213 @@
+#include "change_steps/requests.hpp"
+
+#include "base/deadline_after.hpp"
+#include "base/logging.hpp"
+#include "base/operation_of.hpp"
+#include "change_rules/plan.hpp"
+#include "codec/dcs_values.hpp"
+#include "codec/member_decoder.hpp"
+#include "entry_points/member_reader.hpp"
+#include "rest/member_api.hpp"
+#include "rest/send.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::maintenance {
+namespace {
+
+using std::chrono::milliseconds;
+
+Error without_store() {
+    return {.kind = ErrorKind::unsupported,
+            .message = "this change needs access to the DCS: use the DCS as the source"};
+}
+
+/// The requests of one poll.
+struct PollRound {
+    void cancel() { std::ranges::for_each(requests, &Operation::cancel); }
+
+    PolledMembers members;
+    Callback<void(Result<change::Statuses>)> done;
+    std::vector<Operation> requests = {};
+    std::size_t ended = 0;
+    change::Statuses statuses = {};
+
+    void on_response(const std::string& name, Result<MemberStatus> status) {
+        if (status &&
+            codec::identity_mismatch(*status, members.scope, name, members.system_identifier)
+                .empty()) {
+            statuses.emplace(name, *std::move(status));
+        }
+        if (++ended == members.apis.size()) {
+            done(std::move(statuses));
+        }
+    }
+};
+
+}  // namespace
+
+rest::MemberAccess member_access(const MemberOptions& options, const RequestLimits& limits) {
+    rest::MemberAccess access;
+    access.tls = std::make_shared<const TlsSettings>(options.tls);
+    access.deadlines.connect = std::min(limits.connect_timeout, k_longest_timeout);
+    access.credentials = {options.user, options.password, options.authenticate_reads};
+    access.retry = limits.retry;
+    return access;
+}
+
+Requests::Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, RequestLimits limits,
+                   Discovery known)
+    : loop_(loop),
+      calls_(&loop.runtime(), {.log = log_of(options)}),
+      seeds_(std::move(seeds)),
+      known_(std::move(known)),
+      limits_(std::move(limits)),
+      access_(member_access(options, limits_)) {
+    if (is_store(seeds_.kind)) {
+        store_.emplace(loop.runtime(), seeds_,
+                       StoreOptions{.writable = true, .log = log_of(options)});
+    }
+}
+
+Result<std::vector<Cluster>> Requests::read_groups(const std::string& scope) {
+    using Clusters = std::vector<Cluster>;
+    if (!store_) {
+        const auto deadline = deadline_after(std::min(k_members_timeout, limits_.store_timeout));
+        return loop_.run<Clusters>([&](auto done) {
+            return read_from_members(calls_.http(), seeds_, known_, access_.to({}, deadline), scope,
+                                     std::move(done));
+        });
+    }
+    try {
+        store_->path(scope, std::nullopt);
+    } catch (const Failure& failure) {  // The name is not valid.
+        return failure.error();
+    }
+    return loop_.run<Clusters>([&](auto done) {
+        return store_->start_clusters(scope, limits_.store_timeout, std::move(done));
+    });
+}
+
+Result<Cluster> Requests::read(const std::string& scope, std::optional<int> group) {
+    auto groups = read_groups(scope);
+    if (!groups) {
+        return std::move(groups).error();
+    }
+    return change::pick_cluster(*std::move(groups), scope, group);
+}
+
+Result<StoreOutcome> Requests::write(StoreWrite write) {
+    if (!store_) {
+        return without_store();
+    }
+    return loop_.run<StoreOutcome>([&](auto done) {
+        return store_->start_write(std::move(write), limits_.store_timeout, std::move(done));
+    });
+}
+
+Result<StoreOutcome> Requests::remove(const std::string& scope, std::optional<int> group) {
+    if (!store_) {
+        return without_store();
+    }
+    return loop_.run<StoreOutcome>([&](auto done) {
+        return store_->start_remove_cluster(scope, group, limits_.store_timeout, std::move(done));
+    });
+}
+
+Operation Requests::start_watch(const OperationPlan& plan,
+                                Callback<void(std::shared_ptr<const Cluster>)> on_change) {
+    return watch_cluster(*store_, plan, std::move(on_change));
+}
+
+Result<MemberStatus> Requests::get_status(const Origin& member) {
+    return loop_.run<MemberStatus>(
+        [&](auto done) { return start_get_status(member, k_probe_timeout, std::move(done)); });
+}
+
+Operation Requests::start_get_status(const Origin& member, milliseconds timeout,
+                                     Callback<void(Result<MemberStatus>)> done) {
+    rest::MemberAccess access = access_.to(member, deadline_after(timeout));
+    access.is_polling = true;
+    return rest::get_status(calls_.http(), access, std::move(done));
+}
+
+change::Statuses Requests::poll(const PolledMembers& members, milliseconds timeout) {
+    if (members.apis.empty()) {
+        return {};
+    }
+    auto statuses = loop_.run<change::Statuses>([&](auto done) {
+        const auto round = std::make_shared<PollRound>(PollRound{members, std::move(done)});
+        for (const auto& member : members.apis) {
+            round->requests.push_back(start_get_status(
+                member.second, timeout, [round, name = member.first](Result<MemberStatus> status) {
+                    round->on_response(name, std::move(status));
+                }));
+        }
+        return operation_of(round);
+    });
+    return statuses ? *std::move(statuses) : change::Statuses();
+}
+
+change::Statuses Requests::poll(const OperationPlan& plan,
+                                const std::vector<const PublishedMember*>& members,
+                                milliseconds timeout) {
+    PolledMembers polled{.scope = plan.scope,
+                         .system_identifier = plan.seen.initialize.value_or("")};
+    for (const PublishedMember* member : members) {
+        if (member->api) {
+            polled.apis.emplace(member->name, *member->api);
+        }
+    }
+    return poll(polled, timeout);
+}
+
+Result<History> Requests::get_history(const Origin& member) {
+    protocol::Request request;
+    request.method = "GET";
+    request.target = "/history";
+    const auto response = send(member, std::move(request), k_members_timeout);
+    if (!response) {
+        return response.error();
+    }
+    return codec::decode_history(response->body);
+}
+
+Result<Outcome> Requests::call(const Origin& member, const rest::AnyRequest& request) {
+    const auto deadline = deadline_after(member_timeout(request.default_timeout()));
+    auto reply = loop_.run<rest::AnyReply>([&](auto done) {
+        rest::MemberCaller caller(calls_.http(), access_.to(member, deadline));
+        return caller.start(request, deadline, access_.retry.more_attempts, std::move(done));
+    });
+    if (!reply) {
+        return std::move(reply).error();
+    }
+    return *std::move(reply->outcome);
+}
+
+Result<protocol::Response> Requests::send(const Origin& member, protocol::Request request,
+                                          milliseconds timeout) {
+    return loop_.run<protocol::Response>([&](auto done) {
+        return rest::send(calls_.http(), access_.to(member, deadline_after(timeout)),
+                          std::move(request), std::move(done));
+    });
+}
+
+milliseconds Requests::member_timeout(milliseconds usual) const {
+    return positive_or(limits_.member_timeout, usual);
+}
+
+Operation watch_cluster(Store& store, const OperationPlan& plan,
+                        Callback<void(std::shared_ptr<const Cluster>)> on_change) {
+    return store.start_watch(
+        plan.scope, {},
+        [group = plan.group, on_change = std::move(on_change)](const StoreEvent& event) mutable {
+            if (event.kind == StoreEvent::Kind::ended) {
+                on_change(nullptr);
+            } else if (event.cluster && event.group == group) {
+                on_change(event.cluster);
+            }
+        });
+}
+
+}  // namespace patroni::maintenance

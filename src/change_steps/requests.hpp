@@ -1,0 +1,102 @@
+#pragma once
+
+#include "change_rules/member_statuses.hpp"
+#include "change_steps/step_loop.hpp"
+#include "entry_points/call_loop.hpp"
+#include "rest/member_access.hpp"
+#include "rest/member_caller.hpp"
+
+#include <patroni/discovery.hpp>
+#include <patroni/history.hpp>
+#include <patroni/operation_plan.hpp>
+#include <patroni/store.hpp>
+
+#include <chrono>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::maintenance {
+
+/// The usual limit for `GET /patroni`.
+constexpr std::chrono::milliseconds k_probe_timeout{1000};
+/// A member in crash recovery needs up to 1.7 s.
+constexpr std::chrono::milliseconds k_member_poll_timeout{2000};
+
+/// The limits of single requests. Only Operations has options for them.
+struct RequestLimits {
+    std::chrono::milliseconds store_timeout{10'000};
+    std::chrono::milliseconds member_timeout{0};  ///< 0: the default of each request.
+    std::chrono::milliseconds connect_timeout{1000};
+    rest::RetryPolicy retry = {};
+};
+
+rest::MemberAccess member_access(const MemberOptions& options, const RequestLimits& limits);
+
+/// Some members of one cluster. A response of another member at the same address is ignored.
+struct PolledMembers {
+    std::string scope = {};
+    std::string system_identifier = {};       ///< Empty: any.
+    std::map<std::string, Origin> apis = {};  ///< By name.
+};
+
+/// The single requests of a change, without any decision. They block; see `StepLoop::run`.
+class Requests {
+public:
+    /// Throws Failure (config) if the DCS cannot be opened.
+    Requests(StepLoop& loop, Seeds seeds, const MemberOptions& options, RequestLimits limits,
+             Discovery known = {});
+
+    StepLoop& loop() { return loop_; }
+    bool has_dcs() const { return store_.has_value(); }
+
+    /// Reads a cluster with all its Citus groups, from the DCS or else from the members.
+    Result<std::vector<Cluster>> read_groups(const std::string& scope);
+    /// Reads a cluster, or one of its Citus groups. It is empty if it does not exist.
+    Result<Cluster> read(const std::string& scope, std::optional<int> group);
+    Result<StoreOutcome> write(StoreWrite write);
+    /// Deletes all keys of a cluster, or of one of its Citus groups.
+    Result<StoreOutcome> remove(const std::string& scope, std::optional<int> group);
+    /// Only with a DCS. See `watch_cluster`.
+    Operation start_watch(const OperationPlan& plan,
+                          Callback<void(std::shared_ptr<const Cluster>)> on_change);
+
+    /// `GET /patroni`.
+    Result<MemberStatus> get_status(const Origin& member);
+    Operation start_get_status(const Origin& member, std::chrono::milliseconds timeout,
+                               Callback<void(Result<MemberStatus>)> done);
+    /// Sends `GET /patroni` to all at the same time. Members without a response are left out.
+    change::Statuses poll(const PolledMembers& members, std::chrono::milliseconds timeout);
+    /// The same for members of a plan's cluster.
+    change::Statuses poll(const OperationPlan& plan,
+                          const std::vector<const PublishedMember*>& members,
+                          std::chrono::milliseconds timeout);
+    /// `GET /history`. It blocks a thread of a member that has lost its DCS.
+    Result<History> get_history(const Origin& member);
+
+    /// Sends a request in the format of the member's Patroni version. An Error means that it was
+    /// not sent.
+    Result<Outcome> call(const Origin& member, const rest::AnyRequest& request);
+    Result<protocol::Response> send(const Origin& member, protocol::Request request,
+                                    std::chrono::milliseconds timeout);
+    /// The limit of the options, or else `usual`.
+    std::chrono::milliseconds member_timeout(std::chrono::milliseconds usual) const;
+
+private:
+    StepLoop& loop_;
+    CallLoop calls_;
+    Seeds seeds_;
+    Discovery known_;
+    RequestLimits limits_;
+    rest::MemberAccess access_;
+    std::optional<Store> store_;  ///< nullopt if the seeds name members.
+};
+
+/// Calls `on_change` with the present state of a plan's cluster, and with each later one. nullptr
+/// means that the watch has failed for good.
+Operation watch_cluster(Store& store, const OperationPlan& plan,
+                        Callback<void(std::shared_ptr<const Cluster>)> on_change);
+
+}  // namespace patroni::maintenance

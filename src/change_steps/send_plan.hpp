@@ -1,0 +1,20 @@
+#pragma once
+
+#include "change_steps/requests.hpp"
+
+#include <patroni/operation_plan.hpp>
+
+namespace patroni::maintenance {
+
+/// Carries out a plan that has no refusal, unless the cluster no longer matches it.
+///
+/// Members get their requests one after the other, in the order of the plan. With `one_is_enough`,
+/// the next member gets the request only if it was not sent to the one before, or if the response
+/// was lost and the request may run twice.
+///
+/// If no member responds, a switchover or a failover goes through the DCS (`change_leader`), and a
+/// scheduled switchover is cancelled there. A ChangeConfig is written there without members. An
+/// Error means that nothing was sent.
+Result<OperationResult> send_plan(Requests& requests, const OperationPlan& plan);
+
+}  // namespace patroni::maintenance

@@ -1,0 +1,148 @@
+#include "change_steps/server_files.hpp"
+
+#include "base/text.hpp"
+#include "doctor/change_risks.hpp"
+#include "doctor/server_reader.hpp"
+#include "postgres/start_faults.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace patroni::maintenance {
+namespace {
+
+struct FileCheck {
+    std::string fault;  ///< Names the members that would not start, and why; empty: none.
+    std::vector<std::string> warnings;  ///< About members that could not be queried.
+};
+
+FileCheck read_files(const ClusterStatus& now, const std::vector<std::string>& names,
+                     const ServerLogin& login) {
+    FileCheck check;
+    std::map<std::string, std::vector<std::string>> members_by_faults;
+    std::vector<std::string> unchecked;
+    std::string error;
+    for (const MemberHealth& member : now.members) {
+        // pg_file_settings exists since 9.5.
+        if (std::ranges::count(names, member.name) == 0 || member.state != "running" ||
+            member.error || member.server_version.value_or(90500) < 90500) {
+            continue;
+        }
+        if (!member.postgres) {
+            unchecked.push_back(shown_word(member.name));
+            error = "the source has no address of PostgreSQL";
+            continue;
+        }
+        const auto files =
+            postgres::server_files(*member.postgres, login.parameters, login.environment);
+        if (!files) {
+            unchecked.push_back(shown_word(member.name));
+            error = postgres::without_password(files.error().message,
+                                               doctor::password_in(login.parameters));
+            continue;
+        }
+        // pg_hba_file_rules exists since 10.
+        if (!files->hba_error.empty() && postgres::running_version(*files) >= 100000) {
+            check.warnings.push_back("pg_hba.conf of " + shown_word(member.name) +
+                                     " was not checked: " + files->hba_error);
+        }
+        if (const auto faults = postgres::start_faults(*files); !faults.empty()) {
+            members_by_faults[joined(faults, "; ")].push_back(shown_word(member.name));
+        }
+    }
+    check.fault = joined(members_by_faults, ". ", [](const auto& entry) {
+        return "PostgreSQL on " + joined(entry.second) + " would not start again: " + entry.first;
+    });
+    if (!unchecked.empty()) {
+        check.warnings.push_back("the configuration files of " + joined(unchecked) +
+                                 " were not checked: " + error);
+    }
+    return check;
+}
+
+std::vector<std::string> restarted_members(const OperationPlan& plan, const ClusterStatus& now) {
+    std::vector<std::string> names;
+    if (plan.leader_request && now.leader() != nullptr) {
+        names.push_back(now.leader()->name);
+    }
+    if (std::holds_alternative<RestartMembers>(plan.action)) {
+        for (const auto& request : plan.requests) {
+            names.push_back(request.member);
+        }
+    }
+    return names;
+}
+
+Finding warning_of(const DoctorFinding& risk) {
+    return {.kind = Finding::Kind::risk,
+            .member = risk.member,
+            .message = shown_word(risk.member) + " " + risk.cause +
+                       (risk.evidence.empty() ? "" : ": " + risk.evidence) + ". " + risk.effect +
+                       ". " + risk.remedy};
+}
+
+std::vector<Finding> check_servers(const doctor::AffectedMembers& members, const ClusterStatus& now,
+                                   const Value& config, const ServerLogin& login, bool anyway) {
+    FileCheck check = login.is_possible() ? read_files(now, members.restarted, login) : FileCheck();
+    if (!check.fault.empty() && !anyway) {
+        return {{.kind = Finding::Kind::server_files,
+                 .severity = Finding::Severity::refusal,
+                 .message = check.fault + ". Correct the configuration first"}};
+    }
+    if (!check.fault.empty()) {
+        check.warnings.push_back(std::move(check.fault));
+    }
+    std::vector<Finding> findings;
+    for (std::string& warning : check.warnings) {
+        findings.push_back({.kind = Finding::Kind::server_files, .message = std::move(warning)});
+    }
+    for (const DoctorFinding& risk :
+         doctor::change_risks(now, members, config, login.parameters, login.environment)) {
+        findings.push_back(warning_of(risk));
+    }
+    return findings;
+}
+
+}  // namespace
+
+bool ServerLogin::is_possible() const {
+    return !parameters.empty() || doctor::has_libpq_user(environment);
+}
+
+std::vector<Finding> check_files_of(const std::vector<std::string>& members,
+                                    const ClusterStatus& now, const ServerLogin& login,
+                                    bool anyway) {
+    return check_servers({members}, now, Value(), login, anyway);
+}
+
+std::vector<Finding> check_files_before(const OperationPlan& plan, const ClusterStatus& now,
+                                        const ServerLogin& login, bool anyway) {
+    doctor::AffectedMembers members{restarted_members(plan, now)};
+    if (plan.leader_request) {
+        const auto& candidate = plan.leader_request->candidate;
+        members.promoted = candidate ? now.find(*candidate) : now.heir();
+    }
+    return check_servers(members, now, plan.seen.config, login,
+                         anyway || std::holds_alternative<FailOver>(plan.action));
+}
+
+void check_files_after(const ClusterStatus& now, const ServerLogin& login, ChangeReport& report) {
+    std::vector<std::string> names;
+    for (const MemberHealth& member : now.members) {
+        names.push_back(member.name);
+    }
+    FileCheck check = read_files(now, names, login);
+    for (std::string& warning : check.warnings) {
+        report.warnings.push_back(
+            {.kind = Finding::Kind::server_files, .message = std::move(warning)});
+    }
+    if (!check.fault.empty()) {
+        report.problem = {.kind = Finding::Kind::server_files,
+                          .message = check.fault +
+                                     ". The change was made. Correct the configuration before any "
+                                     "restart or switchover"};
+    }
+}
+
+}  // namespace patroni::maintenance

@@ -1,0 +1,271 @@
+#include "change_steps/session.hpp"
+
+#include "base/logging.hpp"
+#include "base/refused.hpp"
+#include "cluster_settings/member_tags.hpp"
+#include "discovery/missing_cluster.hpp"
+#include "rest/member_trust.hpp"
+#include "topology/commit_path.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni::maintenance {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+constexpr milliseconds k_max_status_timeout{20'000};
+/// With less time, slow members would seem to be down.
+constexpr milliseconds k_min_status_time{500};
+
+/// True if the error remains until an option, the configuration or a certificate is corrected.
+bool is_permanent(const Error& error) {
+    return error.kind == ErrorKind::config || error.kind == ErrorKind::tls ||
+           error.kind == ErrorKind::unauthorized || error.http_status == 401 ||
+           error.kind == ErrorKind::unsupported;
+}
+
+/// True if the source may only have needed more time.
+bool is_late(const Result<ClusterStatus>& status) {
+    return status ? status->has_problem(problem_kind::store_silent)
+                  : status.error().kind == ErrorKind::timeout;
+}
+
+/// `last` describes the last status; empty: none was read.
+Error interrupted(const std::string& last) {
+    return Error{.kind = ErrorKind::cancelled,
+                 .message = last.empty() ? "interrupted" : "interrupted; now: " + last};
+}
+
+ServerLogin login_of(const MaintenanceOptions& options) {
+    if (!options.checks_server_files) {
+        return {};
+    }
+    ServerLogin login{.environment = config::Environment::of_process()};
+    if (!options.postgres_user.empty()) {
+        login.parameters.emplace_back("user", options.postgres_user);
+        login.parameters.emplace_back("password", options.postgres_password.reveal());
+    }
+    return login;
+}
+
+ClusterReader::Options reading_of(const MaintenanceOptions& options, bool accepts_published) {
+    return {.client = {.member_tls = options.member.tls,
+                       .known = options.known,
+                       .log = log_of(options.member),
+                       .accepts_published = accepts_published},
+            .load_known = options.load_known,
+            .on_report = options.on_status,
+            .save_known = options.save_known};
+}
+
+bool has_eligible(const ClusterStatus& cluster, const advice::MemberFilter& filter) {
+    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        return member.can_take_over == true && (!filter || filter(member));
+    });
+}
+
+/// True if there is no candidate only because Patroni has not chosen its synchronous standby yet,
+/// as after the restart of that standby.
+bool awaits_synchronous(const ClusterStatus& cluster, const advice::MemberFilter& filter) {
+    const bool is_synchronous =
+        cluster.sync || topology::commit_path(cluster).is_synchronous_mode();
+    if (!is_synchronous || !cluster.primary || cluster.heir() != nullptr) {
+        return false;
+    }
+    return std::ranges::any_of(cluster.members, [&](const MemberHealth& member) {
+        return member.healthy && member.role == Role::replica &&
+               settings::allows_promotion(member.tags) &&
+               settings::allows_synchronous(member.tags) && (!filter || filter(member));
+    });
+}
+
+}  // namespace
+
+Session::Session(const Seeds& seeds, Options options)
+    : loop_(std::move(options.run), std::move(options.runtime)),
+      given_seeds_(seeds),
+      seeds_(seeds),
+      options_(std::move(options.maintenance)),
+      limits_(std::move(options.limits)),
+      reading_(reading_of(options_, options.accepts_published)),
+      login_(login_of(options_)) {
+    if (const auto timeout = loop_.options().timeout) {
+        limits_.store_timeout = std::min(*timeout, limits_.store_timeout);
+        limits_.member_timeout = *timeout;
+    }
+    reader_.emplace(loop_.runtime(), seeds_, reading_);
+}
+
+Requests& Session::requests() {
+    if (!requests_) {
+        use_member_names();
+        requests_.emplace(loop_, seeds_, options_.member, limits_, options_.known);
+    }
+    return *requests_;
+}
+
+milliseconds Session::request_timeout() const {
+    return loop_.options().timeout.value_or(k_status_timeout);
+}
+
+void Session::use_member_names() {
+    if (std::exchange(reading_.client.uses_member_names, true) || has_dcs()) {
+        return;
+    }
+    if (seeds_.kind == Seeds::Kind::api && !options_.known.members.empty()) {
+        replace_dead_seed();
+    }
+    reader_.emplace(loop_.runtime(), seeds_, reading_);
+}
+
+Result<void> Session::check_trust(const OperationPlan& plan) const {
+    for (const PlannedRequest& request : plan.requests) {
+        if (auto trusted = rest::check_trust(given_seeds_, options_.member.user, request.api);
+            !trusted) {
+            return trusted;
+        }
+    }
+    return {};
+}
+
+std::string Session::missing_cluster_hint(const std::string& scope) const {
+    if (!has_dcs() || scope.empty()) {
+        return {};
+    }
+    Seeds all = seeds_;
+    all.scope.clear();
+    try {
+        return discovery::missing_cluster_hint(
+            scope, Client(std::move(all), reading_.client).discover(k_status_timeout));
+    } catch (const Failure& failure) {
+        const bool is_empty = failure.error().kind == ErrorKind::not_found;
+        return is_empty ? discovery::missing_cluster_hint(scope, {}) : std::string();
+    }
+}
+
+void Session::replace_dead_seed() {
+    try {
+        const auto report = Client(seeds_, reading_.client).status(request_timeout());
+        Seeds members;
+        members.kind = Seeds::Kind::members;
+        for (const auto& cluster : report.clusters) {
+            for (const auto& member : cluster.members) {
+                if (member.discovered.api && !member.error && member.role != Role::gone) {
+                    members.endpoints.push_back(*member.discovered.api);
+                }
+            }
+        }
+        if (report.is_remembered && !members.endpoints.empty()) {
+            seeds_ = std::move(members);
+        }
+    } catch (const Failure&) {
+        return;  // The change itself reports the error.
+    }
+}
+
+milliseconds Session::status_limit(milliseconds limit) const {
+    if (loop_.is_cancelled()) {
+        return std::min(limit, k_min_status_time);
+    }
+    // The rest of the time is for an answer that says what was seen.
+    return loop_.options().timeout ? std::clamp(loop_.time_left() * 19 / 20, milliseconds(1), limit)
+                                   : limit;
+}
+
+Result<ClusterStatus> Session::status(const std::string& cluster, milliseconds limit,
+                                      const Cluster* published) {
+    if (loop_.has_timed_out()) {
+        return Error{.kind = ErrorKind::timeout,
+                     .message = "the time limit passed before the state of the cluster was known"};
+    }
+    const auto read = [&](auto done) {
+        return reader_->status(cluster, status_limit(limit), published, std::move(done));
+    };
+    if (loop_.is_stopped()) {
+        return loop_.run_despite_stop<ClusterStatus>(read);
+    }
+    auto now = loop_.run<ClusterStatus>(read);
+    if (loop_.is_stopped()) {
+        return interrupted("");  // Members that had no time to respond would seem to be down.
+    }
+    return now;
+}
+
+Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& missing) {
+    return await(cluster, missing, status(cluster));
+}
+
+/// `now` is the first status.
+Result<ClusterStatus> Session::await(const std::string& cluster, const Missing& missing,
+                                     Result<ClusterStatus> now) {
+    const auto begun = steady_clock::now();
+    auto next_progress = begun + StepLoop::k_progress_interval;
+    std::string last;  // The last status that was read.
+    std::optional<Error> read_error;
+    milliseconds limit = k_status_timeout;
+    while (true) {
+        const auto what = now ? missing(*now) : std::string();
+        if (!what || (!now && is_permanent(now.error()))) {
+            return now;
+        }
+        if (is_late(now)) {
+            limit = std::min(2 * limit, k_max_status_timeout);
+        }
+        const bool is_first_error = !now && !read_error;
+        if (now) {
+            last = to_line(*now) + (what->empty() ? "" : "; " + *what);
+        } else if (!read_error || now.error().kind != ErrorKind::cancelled) {
+            read_error = now.error();
+        }
+        const milliseconds left = loop_.time_left() - k_min_status_time;
+        if (loop_.is_stopped()) {
+            return interrupted(last);
+        }
+        if (loop_.is_cancelled() || left.count() <= 0) {
+            return last.empty() ? *std::move(read_error)
+                                : refused("the time limit has passed; now: " + last);
+        }
+        if (is_first_error || steady_clock::now() >= next_progress) {
+            next_progress = steady_clock::now() + StepLoop::k_progress_interval;
+            const std::string& state = what->empty() ? last : *what;
+            loop_.report_state("waiting: " + (now ? state : to_line(now.error())), begun);
+        }
+        loop_.sleep(std::min(left, reader_->delay(cluster)));
+        now = status(cluster, limit);
+    }
+}
+
+Result<ClusterStatus> Session::settle(const std::string& cluster, const Missing& missing,
+                                      milliseconds limit) {
+    const auto end = steady_clock::now() + limit;
+    // Unlike `await`, it does not wait for a cluster to appear: its name is probably wrong.
+    auto first = status(cluster);
+    if (!first && (first.error().kind == ErrorKind::not_found || loop_.is_stopped())) {
+        return first;
+    }
+    const auto missing_for_now = [&](const ClusterStatus& seen) {
+        return steady_clock::now() < end ? missing(seen) : std::nullopt;
+    };
+    return await(cluster, missing_for_now, std::move(first));
+}
+
+Result<MemberHealth> Session::await_candidate(const std::string& cluster,
+                                              const advice::MemberFilter& filter) {
+    const auto missing = [&](const ClusterStatus& seen) -> std::optional<std::string> {
+        const auto candidate = advice::choose_candidate(seen, filter);
+        if (candidate || !(has_eligible(seen, filter) || awaits_synchronous(seen, filter))) {
+            return std::nullopt;
+        }
+        return candidate.error().message;
+    };
+    auto now = settle(cluster, missing);
+    if (now && awaits_synchronous(*now, filter)) {
+        now = settle(cluster, missing, now->ttl);  // It takes up to two HA loops.
+    }
+    return now ? advice::choose_candidate(*now, filter) : Result<MemberHealth>(now.error());
+}
+
+}  // namespace patroni::maintenance

@@ -1,0 +1,59 @@
+#include "change_steps/stalled_replicas.hpp"
+
+#include "base/text.hpp"
+#include "change_steps/catch_up_wait.hpp"
+#include "status/request_budget.hpp"
+#include "topology/standby_progress.hpp"
+#include "topology/wal_position.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace patroni::maintenance {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+using topology::last_position;
+
+}  // namespace
+
+Result<StalledReplicas> find_stalled(Requests& requests, const ClusterStatus& now,
+                                     const advice::MemberFilter& filter) {
+    PolledMembers behind{.system_identifier = now.system_identifier.value_or("")};
+    for (const MemberHealth& member : now.members) {
+        if (topology::lacks_wal(member, now) && member.discovered.api && filter(member)) {
+            behind.apis.emplace(member.name, *member.discovered.api);
+        }
+    }
+    std::set<std::string> responsive;
+    StepLoop& loop = requests.loop();
+    // With a timeout, the changes need the other half.
+    const auto deadline = steady_clock::now() + std::min(k_catch_up_time, loop.time_left() / 2);
+    while (!behind.apis.empty() && !loop.is_cancelled()) {
+        for (const auto& [name, status] : requests.poll(behind, k_member_poll_timeout)) {
+            responsive.insert(name);
+            if (topology::has_advanced(last_position(*now.find(name)), status.standby_position())) {
+                behind.apis.erase(name);
+            }
+        }
+        const auto left = std::chrono::ceil<milliseconds>(deadline - steady_clock::now());
+        if (behind.apis.empty() || left.count() <= 0) {
+            break;
+        }
+        loop.sleep(std::min(left, poll_interval(behind.apis.size())));
+    }
+    if (loop.is_cancelled()) {
+        return loop.interruption();
+    }
+    StalledReplicas stalled;
+    for (const auto& [name, api] : behind.apis) {
+        const char* finding = responsive.contains(name)
+                                  ? " seems to be streaming, but receives no WAL"
+                                  : " lacks WAL, and no longer responds";
+        stalled[name] = escape_untrusted(name) + finding;
+    }
+    return stalled;
+}
+
+}  // namespace patroni::maintenance

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "change_steps/changer.hpp"
+
+#include <patroni/maintenance_tasks.hpp>
+
+namespace patroni::maintenance {
+
+Result<ClusterStatus> wait_for(Changer& changer, const WaitFor& task);
+
+}  // namespace patroni::maintenance

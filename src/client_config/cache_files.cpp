@@ -1,0 +1,52 @@
+#include "client_config/cache_files.hpp"
+
+#include "base/named_file.hpp"
+#include "codec/json.hpp"
+
+#include <atomic>
+#include <fstream>
+#include <string>
+#include <system_error>
+#include <unistd.h>
+#include <utility>
+
+namespace patroni::config {
+
+std::optional<std::filesystem::path> cache_directory(const Environment& environment) {
+    // The XDG specification says to ignore relative paths.
+    if (const auto cache = environment.set("XDG_CACHE_HOME"); cache && cache->starts_with('/')) {
+        return std::filesystem::path(*cache) / "patctl";
+    }
+    const auto home = environment.set("HOME");
+    return home ? std::optional(std::filesystem::path(*home) / ".cache" / "patctl") : std::nullopt;
+}
+
+Value read_cache_file(const std::filesystem::path& file) {
+    std::error_code ignored;
+    if (!std::filesystem::is_regular_file(file, ignored)) {
+        return {};
+    }
+    const auto text = read_named_file(file);
+    auto document = text ? codec::parse_json(*text) : Result<Value>(Value());
+    return document ? *std::move(document) : Value();
+}
+
+void write_cache_file(const std::filesystem::path& file, const Value& document) {
+    std::error_code failed;
+    if (std::filesystem::create_directories(file.parent_path(), failed)) {
+        std::filesystem::permissions(file.parent_path(), std::filesystem::perms::owner_all, failed);
+    }
+    static std::atomic<unsigned> writes = 0;
+    std::filesystem::path fresh = file;
+    fresh.replace_extension(std::to_string(getpid()) + "-" + std::to_string(++writes));
+    std::ofstream stream(fresh, std::ios::binary);
+    stream << codec::to_json(document);
+    stream.close();
+    if (stream) {
+        std::filesystem::rename(fresh, file, failed);
+    } else {
+        std::filesystem::remove(fresh, failed);
+    }
+}
+
+}  // namespace patroni::config

@@ -1,0 +1,23 @@
+// The files in $XDG_CACHE_HOME/patctl or ~/.cache/patctl. Errors of the file system are ignored.
+#pragma once
+
+#include "client_config/environment.hpp"
+
+#include <patroni/value.hpp>
+
+#include <filesystem>
+#include <optional>
+
+namespace patroni::config {
+
+/// nullopt without a cache directory.
+std::optional<std::filesystem::path> cache_directory(const Environment& environment);
+
+/// Returns null if the file is unusable.
+Value read_cache_file(const std::filesystem::path& file);
+
+/// Replaces the file atomically, because another process may be reading it, or another thread
+/// writing it. A new directory is private.
+void write_cache_file(const std::filesystem::path& file, const Value& document);
+
+}  // namespace patroni::config

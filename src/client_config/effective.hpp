@@ -1,0 +1,21 @@
+#pragma once
+
+#include "client_config/configuration.hpp"
+
+#include <patroni/result.hpp>
+
+namespace patroni::config {
+
+/// Derives the configuration in effect, as Patroni does:
+///
+/// - `ttl`, `loop_wait` and `retry_timeout` are 30, 10 and 10, because the real values are in the
+///   DCS.
+/// - An empty top-level value becomes `{}`.
+/// - `citus` needs an integer `group` and a string `database`. Patroni silently drops other
+///   sections; patctl returns an error.
+/// - `zookeeper.exhibitor` becomes `exhibitor`.
+/// - `authentication` in `ctl` and `restapi` becomes `auth`: "username:password". It is an error if
+///   one of them is missing.
+Result<Configuration> make_effective(Configuration local);
+
+}  // namespace patroni::config

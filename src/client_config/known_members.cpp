@@ -1,0 +1,151 @@
+#include "client_config/known_members.hpp"
+
+#include "base/cluster_name.hpp"
+#include "base/wall_now.hpp"
+#include "client_config/cache_files.hpp"
+#include "codec/fields.hpp"
+#include "codec/known_document.hpp"
+#include "codec/source_name.hpp"
+#include "roster/listing.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <system_error>
+#include <utility>
+
+namespace patroni::config {
+namespace {
+
+using codec::text_field;
+
+/// The file has the whole name, so a collision is detected.
+std::string file_name_of(std::string_view name) {
+    return codec::name_hash(name) + ".json";
+}
+
+/// False for a fixed list of members, for members that are only reachable through the source, and
+/// for a selection of its clusters.
+bool is_kept(const Seeds& source) {
+    return source.kind != Seeds::Kind::members && !source.kubernetes.through_api_server &&
+           source.kubernetes.selector.empty();
+}
+
+/// Returns nullopt if the file is unusable.
+std::optional<Value> read(const std::filesystem::path& file, const std::string& source) {
+    Value document = read_cache_file(file);
+    if (text_field(document, "source") != source) {
+        return std::nullopt;
+    }
+    return document;
+}
+
+/// Files of the first releases have no "clusters". They are read if their name can only mean this
+/// source.
+std::optional<Value> read_first_release(const std::filesystem::path& cache_directory,
+                                        const Seeds& source) {
+    const std::string name = codec::short_source_name(source);
+    auto document = source.kubernetes.path.empty()
+                        ? read(cache_directory / file_name_of(name), name)
+                        : std::nullopt;
+    return document && document->find("clusters") == nullptr ? std::move(document) : std::nullopt;
+}
+
+/// Registrator lists the same containers for every scope.
+Seeds source_of_file(Seeds source) {
+    if (source.kind == Seeds::Kind::registrator) {
+        source.scope.clear();
+    }
+    return source;
+}
+
+std::optional<Discovery> read_known(const std::filesystem::path& directory, const Seeds& source) {
+    const std::string name = codec::source_name(source);
+    auto document = read(directory / file_name_of(name), name);
+    if (!document) {
+        document = read_first_release(directory, source);
+    }
+    if (!document) {
+        return std::nullopt;
+    }
+    return roster::with_keys(codec::known_of(*document), source.kind);
+}
+
+bool has_forgotten(const Discovery& known, const DiscoveredMember& member) {
+    return std::ranges::any_of(known.members, [&](const DiscoveredMember& one) {
+        return one.is_forgotten && one.api && one.api == member.api && one.name == member.name &&
+               one.scope == member.scope && one.notes.forgotten_at >= member.notes.responded_at;
+    });
+}
+
+}  // namespace
+
+Discovery load_known_members(const Seeds& source, const Environment& environment) {
+    const auto where = cache_directory(environment);
+    if (!where || !is_kept(source)) {
+        return {};
+    }
+    if (auto known = read_known(*where, source_of_file(source))) {
+        return *std::move(known);
+    }
+    if (source.scope.empty()) {
+        return {};
+    }
+    if (source.kind == Seeds::Kind::registrator) {  // Earlier releases had a file for each scope.
+        return read_known(*where, source).value_or(Discovery());
+    }
+    // The members may be known from a run for all clusters of the source.
+    Seeds all = source;
+    all.scope.clear();
+    Discovery known = load_known_members(all, environment);
+    std::erase_if(known.members, [&](const DiscoveredMember& member) {
+        return member.scope && !selects_cluster(source.scope, *member.scope);
+    });
+    return known;
+}
+
+void save_known_members(const Seeds& source, Discovery known, const Environment& environment) {
+    const auto where = cache_directory(environment);
+    const bool was_listed = known.found_at != WallTime();
+    if (!where || !is_kept(source) || !was_listed) {
+        return;
+    }
+    Value document = codec::known_document(
+        roster::merge(std::move(known), load_known_members(source, environment)));
+    if (read_first_release(*where, source)) {
+        std::error_code failed;
+        std::filesystem::remove(*where / file_name_of(codec::short_source_name(source)), failed);
+    }
+    const std::string name = codec::source_name(source_of_file(source));
+    document.set("source", name);
+    write_cache_file(*where / file_name_of(name), document);
+}
+
+void save_forgotten_members(const Seeds& source, const Discovery& known,
+                            const Environment& environment) {
+    save_known_members(source, known, environment);
+    std::error_code failed;
+    const auto where = cache_directory(environment).value_or(std::filesystem::path());
+    for (const auto& file : std::filesystem::directory_iterator(where, failed)) {
+        Value document = read_cache_file(file.path());
+        Value* members = document.find("members");
+        if (members == nullptr || members->if_array() == nullptr) {
+            continue;
+        }
+        bool is_changed = false;
+        for (Value& row : *members->if_array()) {
+            DiscoveredMember member = codec::known_member(row);
+            if (!member.is_forgotten && has_forgotten(known, member)) {
+                roster::mark_forgotten(member, wall_now());
+                row = codec::known_row(member);
+                is_changed = true;
+            }
+        }
+        if (is_changed) {
+            write_cache_file(file.path(), document);
+        }
+    }
+}
+
+}  // namespace patroni::config

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "client_config/environment.hpp"
+
+#include <patroni/discovery.hpp>
+#include <patroni/seeds.hpp>
+
+namespace patroni::config {
+
+// A cache of the members of each source and the nodes of its DCS, for the time when the DCS does
+// not respond. It is in $XDG_CACHE_HOME/patctl or ~/.cache/patctl, one file per source, with names,
+// addresses and synchronous_mode, without secrets. The files can be removed at any time.
+
+/// Returns no members if there is no file.
+Discovery load_known_members(const Seeds& source, const Environment& environment);
+
+/// Merges the result of `Client::known` or `Monitor::known` with what other processes have saved.
+/// Ignores errors of the file system.
+void save_known_members(const Seeds& source, Discovery known, const Environment& environment);
+
+/// The same after `Client::forget`. It also changes the files of other sources of the same cluster.
+void save_forgotten_members(const Seeds& source, const Discovery& known,
+                            const Environment& environment);
+
+}  // namespace patroni::config

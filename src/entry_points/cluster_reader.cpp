@@ -1,0 +1,63 @@
+#include "entry_points/cluster_reader.hpp"
+
+#include "base/cluster_name.hpp"
+#include "topology/cluster_choice.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace patroni {
+
+Operation ClusterReader::status(const std::string& cluster, std::chrono::milliseconds limit,
+                                const Cluster* published,
+                                Callback<void(Result<ClusterStatus>)> done) {
+    auto on_report = [this, cluster, done = std::move(done)](Result<StatusReport> report) mutable {
+        if (!report) {
+            return done(std::move(report).error());
+        }
+        if (options_.on_report) {
+            options_.on_report(seeds_of(cluster), *report);
+        }
+        if (options_.save_known) {
+            options_.save_known(seeds_of(cluster), client_of(cluster).known());
+        }
+        done(topology::select_cluster(report->clusters, cluster));
+    };
+    // The other groups of a Citus cluster would seem to have vanished.
+    if (published != nullptr && is_store(seeds_.kind) && !published->group) {
+        return client_of(cluster).start_status(*published, limit, std::move(on_report));
+    }
+    return client_of(cluster).start_status(limit, std::move(on_report));
+}
+
+std::chrono::milliseconds ClusterReader::delay(const std::string& cluster) {
+    return std::max(std::chrono::milliseconds(1000), client_of(cluster).status_delay());
+}
+
+void ClusterReader::forget_overview() {
+    if (!is_store(seeds_.kind)) {
+        clients_.clear();
+    }
+}
+
+Seeds ClusterReader::seeds_of(const std::string& cluster) const {
+    Seeds seeds = seeds_;
+    seeds.scope = ClusterName::parse(cluster).scope;
+    return seeds;
+}
+
+Client& ClusterReader::client_of(const std::string& cluster) {
+    const Seeds seeds = seeds_of(cluster);
+    if (const auto found = clients_.find(seeds.scope); found != clients_.end()) {
+        return found->second;
+    }
+    ClientOptions options = options_.client;
+    if (options_.load_known) {
+        if (Discovery known = options_.load_known(seeds); !known.members.empty()) {
+            options.known = std::move(known);
+        }
+    }
+    return clients_.try_emplace(seeds.scope, runtime_, seeds, std::move(options)).first->second;
+}
+
+}  // namespace patroni

@@ -1,0 +1,176 @@
+#include "entry_points/member_reader.hpp"
+
+#include "base/deadline_after.hpp"
+#include "base/logging.hpp"
+#include "base/operation_of.hpp"
+#include "change_rules/member_view.hpp"
+#include "change_rules/plan.hpp"
+#include "codec/json.hpp"
+#include "entry_points/call_loop.hpp"
+#include "entry_points/make_member_access.hpp"
+#include "rest/member_api.hpp"
+#include "rest/send.hpp"
+#include "roster/listing.hpp"
+#include "status/status_round.hpp"
+#include "topology/dcs_contact.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+#include <utility>
+
+namespace patroni {
+namespace {
+
+constexpr std::chrono::milliseconds k_config_timeout{1000};
+
+class MemberReader : public std::enable_shared_from_this<MemberReader> {
+public:
+    MemberReader(transport::HttpClient& http, rest::MemberAccess access, std::string scope,
+                 Callback<void(Result<std::vector<Cluster>>)> done)
+        : http_(http),
+          access_(std::move(access)),
+          scope_(std::move(scope)),
+          done_(std::move(done)) {}
+
+    void start(const Seeds& seeds, const Discovery& known) {
+        discovery::Request request{seeds, access_.tls, access_.deadlines.total};
+        request.uses_member_names = true;
+        if (seeds.kind == Seeds::Kind::registrator) {
+            request.roster->remember(roster::with_keys(known, seeds.kind));
+        }
+        const auto round =
+            std::make_shared<StatusRound>(http_, std::move(request), memory_,
+                                          [self = shared_from_this()](Result<StatusReport> report) {
+                                              self->on_report(std::move(report));
+                                          });
+        step_ = operation_of(round);
+        round->start();
+    }
+
+    void cancel() { step_.cancel(); }
+
+private:
+    void on_report(Result<StatusReport> report) {
+        if (!report) {
+            return done_(std::move(report).error());
+        }
+        if (report->is_remembered) {  // The list may be incomplete.
+            return done_(Error{
+                .kind = ErrorKind::timeout,
+                .message = "the list of members could not be read" +
+                           (report->problems.empty() ? std::string()
+                                                     : ": " + report->problems.front().message)});
+        }
+        auto clusters = change::clusters_of_members(*report, scope_);
+        if (!clusters || clusters->empty()) {
+            return done_(std::move(clusters));
+        }
+        clusters_ = *std::move(clusters);
+        if (const Value* config = config_of_round()) {
+            change::add_config(clusters_.front(), codec::to_json(*config));
+            return done_(std::move(clusters_));
+        }
+        const bool is_dcs_lost = std::ranges::any_of(report->clusters, [&](const auto& status) {
+            return status.scope == clusters_.front().scope && topology::may_lack_dcs(status);
+        });
+        if (is_dcs_lost) {  // `GET /config` would block a thread.
+            return end_without_config();
+        }
+        for (const PublishedMember* member : change::leader_first(clusters_.front())) {
+            if (!member->state_reported.empty()) {
+                responsive_.push_back(*member->api);
+            }
+        }
+        read_config();
+    }
+
+    /// nullptr if the round has not read it, for example from Patroni before 1.6.1.
+    const Value* config_of_round() const {
+        const auto& members = clusters_.front().members;
+        for (const auto& [key, schedule] : memory_->schedules) {
+            const auto& read = schedule.last();
+            if (read && !read->config_error &&
+                std::ranges::count(members, read->member, &PublishedMember::api) > 0) {
+                return &read->overview.config;
+            }
+        }
+        return nullptr;
+    }
+
+    void end_without_config() {
+        clusters_.front().problems.push_back(
+            {"config_unread", "",
+             "no member returned the dynamic configuration. Their DCS may be down"});
+        done_(std::move(clusters_));
+    }
+
+    /// Every member has the dynamic configuration.
+    void read_config() {
+        if (next_ == responsive_.size()) {
+            return next_ > 0 ? end_without_config() : done_(std::move(clusters_));
+        }
+        protocol::Request request;
+        request.method = "GET";
+        request.target = "/config";
+        step_ = rest::send(
+            http_,
+            access_.to(responsive_[next_++], std::chrono::steady_clock::now() + k_config_timeout),
+            std::move(request), [self = shared_from_this()](Result<protocol::Response> response) {
+                self->on_config(std::move(response));
+            });
+    }
+
+    void on_config(Result<protocol::Response> response) {
+        constexpr int k_no_config = 502;  // Patroni's status if there is no configuration.
+        if (!response && response.error().kind == ErrorKind::cancelled) {
+            return done_(std::move(response).error());
+        }
+        if (!response && rest::is_unanswered(response.error())) {
+            return end_without_config();  // The next member would block too.
+        }
+        if (!response || (response->status != 200 && response->status != k_no_config)) {
+            return read_config();
+        }
+        if (response->status == 200) {
+            change::add_config(clusters_.front(), response->body);
+        }
+        done_(std::move(clusters_));
+    }
+
+    transport::HttpClient& http_;
+    rest::MemberAccess access_;
+    std::string scope_;
+    Callback<void(Result<std::vector<Cluster>>)> done_;
+    std::shared_ptr<RoundMemory> memory_ = std::make_shared<RoundMemory>();
+    Operation step_;
+    std::vector<Cluster> clusters_;
+    std::vector<Origin> responsive_;
+    std::size_t next_ = 0;
+};
+
+}  // namespace
+
+Operation read_from_members(transport::HttpClient& http, const Seeds& seeds, const Discovery& known,
+                            rest::MemberAccess access, std::string scope,
+                            Callback<void(Result<std::vector<Cluster>>)> done) {
+    const auto reader =
+        std::make_shared<MemberReader>(http, std::move(access), std::move(scope), std::move(done));
+    reader->start(seeds, known);
+    return operation_of(reader);
+}
+
+Cluster read_from_members(const Seeds& seeds, const Discovery& known, const MemberOptions& options,
+                          const std::string& scope, std::chrono::milliseconds timeout) {
+    using Clusters = std::vector<Cluster>;
+    const auto access = make_member_access({}, options).to({}, deadline_after(timeout));
+    CallLoop loop(nullptr, {.log = log_of(options)});
+    auto clusters = loop.block<Clusters>([&](Callback<void(Result<Clusters>)> done) {
+        loop.begin<Clusters>(std::move(done), [&](Callback<void(Result<Clusters>)> next) {
+            return read_from_members(loop.http(), seeds, known, access, scope, std::move(next));
+        });
+    });
+    return change::pick_cluster(std::move(clusters), scope, std::nullopt);
+}
+
+}  // namespace patroni

@@ -1,0 +1,33 @@
+#include "client_config/load.hpp"
+
+#include <patroni/patroni_file.hpp>
+
+namespace patroni {
+
+Result<PatroniFile> PatroniFile::read(std::string_view file) {
+    config::LoadOptions choices;
+    if (!file.empty()) {
+        choices.path = std::string(file);
+    }
+    auto settings =
+        config::load(choices, config::Environment::of_process(), config::Dialect::patctl);
+    if (!settings) {
+        return std::move(settings).error();
+    }
+    if (!settings->store) {
+        return std::move(settings->store).error();
+    }
+    if (!settings->members) {
+        return std::move(settings->members).error();
+    }
+    PatroniFile read{.seeds = std::move(settings->store->seeds), .members = {}};
+    read.members.tls = std::move(settings->members->tls);
+    read.sql = std::move(settings->members->sql);
+    if (auto& auth = settings->members->auth) {
+        read.members.user = std::move(auth->user);
+        read.members.password = std::move(auth->password);
+    }
+    return read;
+}
+
+}  // namespace patroni

@@ -1,0 +1,11 @@
+#include "http_protocol/header_table.hpp"
+
+#include <boost/beast/http/field.hpp>
+
+namespace patroni::protocol {
+
+void prepare_header_table() {
+    static_cast<void>(boost::beast::http::string_to_field("Host"));
+}
+
+}  // namespace patroni::protocol

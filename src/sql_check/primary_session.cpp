@@ -1,0 +1,278 @@
+#include "sql_check/primary_session.hpp"
+
+#include "base/text.hpp"
+#include "base/wall_now.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <functional>
+
+namespace patroni::sql {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+/// An object of a user must not replace a function of the server. Only a warning shows that the
+/// wait of a commit was cancelled.
+constexpr const char* k_login_options =
+    "-c search_path=pg_catalog -c client_min_messages=warning -c statement_timeout=3000 -c "
+    "lock_timeout=0";
+
+/// The session of a killed client keeps waiting for its standby, and keeps the lock. Later tests
+/// wait for that lock instead, which statement_timeout ends. So tests cannot use up the
+/// connections. The number is "patctl" in ASCII.
+constexpr const char* k_test_write =
+    "SELECT pg_logical_emit_message(true, 'patctl', '') FROM "
+    "pg_advisory_xact_lock(123563866813548)";
+
+milliseconds time_until(PrimarySession::Time deadline) {
+    return std::chrono::floor<milliseconds>(deadline - steady_clock::now());
+}
+
+std::string first_line(std::string_view text) {
+    constexpr std::size_t k_max_length = 400;
+    return std::string(text.substr(0, std::min(text.find('\n'), k_max_length)));
+}
+
+/// libpq gets the addresses, because its own name lookup has no time limit.
+postgres::Parameters login_to(const Target& target, const SqlOptions& options) {
+    const bool has_database = !options.database.empty() || std::getenv("PGDATABASE") != nullptr ||
+                              std::getenv("PGSERVICE") != nullptr;
+    // libpq ignores empty values.
+    return {{"host", joined(std::vector(target.ips.size(), target.address->host), ",")},
+            {"hostaddr", joined(target.ips, ",")},
+            {"port", std::to_string(target.address->port)},
+            {"user", options.user},
+            {"password", options.password.reveal()},
+            {"dbname", has_database ? options.database : "postgres"},
+            {"target_session_attrs", "any"},
+            {"application_name", "patctl status"},
+            {"options", k_login_options}};
+}
+
+/// Too few resources, a limit such as wraparound, or an I/O error.
+bool fails_every_write(std::string_view sqlstate) {
+    return sqlstate.starts_with("53") || sqlstate.starts_with("54") || sqlstate.starts_with("58");
+}
+
+}  // namespace
+
+struct PrimarySession::Identity {
+    std::string system_identifier;
+    bool is_standby = false;
+    bool can_monitor = false;
+    std::optional<bool> is_read_only = {};
+    bool skips_standbys = false;  ///< Unlike those of other roles, its commits do not wait.
+    std::string login_settings =
+        {};  ///< A hash of all that ALTER DATABASE and ALTER ROLE have set.
+    bool is_new_login = false;
+};
+
+Evidence PrimarySession::examine(const Target& target, Time deadline) {
+    Evidence evidence{.member = target.member, .began = wall_now()};
+    const auto identity = log_in(target, deadline, evidence);
+    // The test would succeed on a read-only primary.
+    if (identity && options_.tests_writes && identity->is_read_only != true && !*is_stopped_) {
+        test_write(*identity, deadline, evidence);
+    }
+    evidence.ended = wall_now();
+    if (!identity || !connection_->is_open() || *is_stopped_) {
+        connection_.reset();
+        return evidence;
+    }
+    // The end of blocked commits must be seen immediately.
+    if (identity->is_new_login || steady_clock::now() >= statistics_due_ ||
+        statistics_.commit_wait.is_blocked()) {
+        statistics_due_ = steady_clock::now() + statistics_interval_;
+        statistics_ = read_statistics(*identity, target, deadline);
+    }
+    evidence.statistics = statistics_;
+    return evidence;
+}
+
+std::optional<PrimarySession::Identity> PrimarySession::log_in(const Target& target, Time deadline,
+                                                               Evidence& evidence) {
+    Result<Identity> identity = Error{};
+    if (connection_ && address_ == target.address) {
+        // A firewall may have dropped the idle connection. A new one gets the rest of the time.
+        connection_->set_limit(time_until(deadline) / 3);
+        identity = read_identity();
+    }
+    // Those settings apply only to a new session.
+    const bool is_new_login = !identity || identity->login_settings != login_settings_;
+    if (is_new_login) {
+        if (!connect(target, deadline, evidence)) {
+            return std::nullopt;
+        }
+        identity = read_identity();
+    }
+    if (!identity) {
+        evidence.error = identity.error().message;
+        return std::nullopt;
+    }
+    if (!target.system_identifier.empty() &&
+        identity->system_identifier != target.system_identifier) {
+        evidence.error = "the server at " + target.address->text() +
+                         " belongs to another cluster. Correct postgresql.connect_address";
+        return std::nullopt;
+    }
+    if (identity->is_standby) {
+        evidence.login =
+            address_ == target.address ? LoginResult::server_down : LoginResult::unknown;
+        evidence.error =
+            "the server at " + target.address->text() + " is a standby. Repeat the command";
+        return std::nullopt;
+    }
+    address_ = target.address;
+    login_settings_ = identity->login_settings;
+    connection_->set_limit(time_until(deadline));
+    evidence.login = LoginResult::accepted;
+    evidence.is_read_only = identity->is_read_only;
+    identity->is_new_login = is_new_login;
+    return *std::move(identity);
+}
+
+bool PrimarySession::connect(const Target& target, Time deadline, Evidence& evidence) {
+    constexpr std::chrono::seconds k_password_pause{60};  // Many failures can lock an account.
+    connection_.reset();
+    stalls_ = {};
+    if (steady_clock::now() < next_login_at_) {
+        evidence.error = password_error_;
+        return false;
+    }
+    auto opened =
+        postgres::Connection::open_warily(login_to(target, options_), time_until(deadline));
+    if (!opened) {
+        evidence.error = opened.error().message;
+        return false;
+    }
+    if (opened->is_open()) {
+        connection_ = *std::move(opened);
+        return true;
+    }
+    // libpq has no SQLSTATE for a failed login.
+    const std::string& text = opened->failure().text;
+    const bool is_down =
+        contains(text, "Connection refused") || contains(text, "the database system is");
+    if (postgres::lacks_free_connection(text)) {
+        evidence.login = LoginResult::no_free_connection;
+    } else if (is_down && address_ == target.address) {
+        evidence.login = LoginResult::server_down;
+    }
+    evidence.error = first_line(text) + ". Check that psql can log in to " +
+                     target.address->text() + " from this host, with PGUSER and ~/.pgpass";
+    if (contains(text, "authentication failed")) {
+        next_login_at_ = steady_clock::now() + k_password_pause;
+        password_error_ = evidence.error;
+    }
+    return false;
+}
+
+/// A setting of this role hides the one that applications get.
+Result<PrimarySession::Identity> PrimarySession::read_identity() {
+    const postgres::QueryAnswer answer = connection_->query(
+        "WITH own AS (SELECT split_part(unnest(setconfig), '=', 1) AS name FROM pg_db_role_setting "
+        "WHERE pg_get_userbyid(setrole) = session_user) "
+        "SELECT system_identifier, pg_is_in_recovery(), pg_has_role('pg_read_all_stats', 'USAGE'), "
+        "CASE WHEN 'default_transaction_read_only' NOT IN (TABLE own) THEN "
+        "current_setting('transaction_read_only')::bool END, "
+        "'synchronous_commit' IN (TABLE own) AND "
+        "current_setting('synchronous_commit') IN ('off', 'local'), "
+        "(SELECT sum(hashtext(s::text)) FROM pg_db_role_setting s) FROM pg_control_system()");
+    if (answer.failure && answer.failure->sqlstate == "42704") {  // The role does not exist.
+        return Error{.kind = ErrorKind::unsupported,
+                     .message = "that needs PostgreSQL 10 or later"};
+    }
+    if (answer.failure) {
+        return Error{.kind = ErrorKind::reset, .message = first_line(answer.failure->text)};
+    }
+    if (answer.result.rows.size() != 1 || answer.result.columns.size() != 6) {
+        return Error{.kind = ErrorKind::protocol, .message = "a query has returned other columns"};
+    }
+    const auto& row = answer.result.rows.front();
+    Identity identity{.system_identifier =
+                          std::to_string(static_cast<std::uint64_t>(postgres::integer_of(row[0]))),
+                      .is_standby = postgres::is_true(row[1]),
+                      .can_monitor = postgres::is_true(row[2]),
+                      .skips_standbys = postgres::is_true(row[4]),
+                      .login_settings = postgres::text_of(row[5])};
+    if (row[3]) {
+        identity.is_read_only = postgres::is_true(row[3]);
+    }
+    return identity;
+}
+
+void PrimarySession::test_write(const Identity& identity, Time deadline, Evidence& evidence) {
+    constexpr milliseconds k_cancel_time{500};
+    if (identity.skips_standbys) {
+        evidence.error =
+            "this role turns synchronous_commit off, so it would prove nothing. Use another role";
+        return;
+    }
+    const Time began = steady_clock::now();
+    const Time cancel_at = std::min<Time>(began + k_max_commit_time, deadline - k_cancel_time);
+    if (cancel_at <= began) {
+        evidence.error = "no time was left. Allow at least 8 s";
+        return;
+    }
+    const postgres::QueryAnswer answer =
+        connection_->query_or_cancel(k_test_write, [cancel_at, is_stopped = is_stopped_] {
+            return *is_stopped || steady_clock::now() >= cancel_at;
+        });
+    const bool is_cancelled =
+        answer.failure ? answer.failure->sqlstate == "57014" : answer.has_notice;
+    if (is_cancelled && steady_clock::now() - began >= k_max_commit_time) {
+        evidence.test = TestResult::waited;
+    } else if (is_cancelled && steady_clock::now() >= cancel_at) {
+        evidence.error = "it was not confirmed in the time that was left. Allow at least 8 s";
+    } else if (is_cancelled) {
+        evidence.error =
+            "it was cancelled, or has ended with a warning. Read the log of PostgreSQL";
+    } else if (answer.failure) {
+        evidence.error = first_line(answer.failure->text);
+        evidence.test =
+            fails_every_write(answer.failure->sqlstate) ? TestResult::failed : TestResult::unknown;
+    } else {
+        evidence.test = TestResult::committed;
+    }
+}
+
+Statistics PrimarySession::read_statistics(const Identity& identity, const Target& target,
+                                           Time deadline) {
+    Statistics found;
+    postgres::RowReader reader(std::bind_front(&postgres::Connection::query, &*connection_),
+                               found.gaps);
+    found.archiver = postgres::read_archiver(reader);
+    if (const auto slots = postgres::read_slots(reader); slots.seen() != nullptr) {
+        found.slots = *slots.seen();
+    }
+    if (identity.can_monitor) {
+        found.commit_wait = postgres::read_commit_wait(reader);
+        found.connections = postgres::read_connections(reader);
+        if (!identity.is_new_login) {
+            ++found.connections.used;  // No other client can get this one.
+        }
+        if (auto stalls = stalls_.check(reader, target.standbys, deadline)) {
+            found.stalls = *std::move(stalls);
+        } else {
+            found.gaps.push_back({"no time was left to watch the standbys. Allow at least 8 s"});
+        }
+    } else {
+        found.unchecked = {problem_kind::writes_wait, problem_kind::not_streaming,
+                           problem_kind::replay_lag};
+        if (!identity.is_new_login) {
+            found.unchecked.emplace_back(problem_kind::connections_used_up);
+        }
+        if (found.archiver && !found.archiver->is_failing) {
+            found.unchecked.emplace_back(problem_kind::archiving_fails);  // It may be hung.
+        }
+    }
+    if (reader.refusals() > 0) {
+        found.gaps.push_back(
+            {"this role may not read a system view. The log of PostgreSQL names it"});
+    }
+    return found;
+}
+
+}  // namespace patroni::sql

@@ -1,0 +1,55 @@
+#pragma once
+
+#include "postgres/connection.hpp"
+#include "sql_check/evidence.hpp"
+#include "sql_check/stall_watch.hpp"
+
+#include <patroni/sql_options.hpp>
+
+#include <atomic>
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace patroni::sql {
+
+/// The one connection to the primary of a cluster. Its calls block, and need one thread at a time.
+class PrimarySession {
+public:
+    using Time = std::chrono::steady_clock::time_point;
+
+    /// The statistics of the server are read again only after `statistics_interval`.
+    PrimarySession(SqlOptions options, std::chrono::seconds statistics_interval)
+        : options_(std::move(options)), statistics_interval_(statistics_interval) {}
+
+    /// `target` has an address and its `ips`. A test write has ended or is cancelled on return.
+    Evidence examine(const Target& target, Time deadline);
+    /// Cancels a waiting test write immediately. Thread-safe.
+    void stop() noexcept { *is_stopped_ = true; }
+
+private:
+    struct Identity;
+
+    std::optional<Identity> log_in(const Target& target, Time deadline, Evidence& evidence);
+    bool connect(const Target& target, Time deadline, Evidence& evidence);
+    Result<Identity> read_identity();
+    void test_write(const Identity& identity, Time deadline, Evidence& evidence);
+    Statistics read_statistics(const Identity& identity, const Target& target, Time deadline);
+
+    SqlOptions options_;
+    std::chrono::seconds statistics_interval_;
+    std::shared_ptr<std::atomic<bool>> is_stopped_ = std::make_shared<std::atomic<bool>>();
+
+    std::optional<postgres::Connection> connection_;
+    std::optional<HostPort> address_;  ///< Of the last accepted login.
+    std::string login_settings_;       ///< At that login.
+    Time next_login_at_{};
+    std::string password_error_;  ///< Why there is no login until then.
+    StallWatch stalls_;
+    Statistics statistics_;
+    Time statistics_due_{};
+};
+
+}  // namespace patroni::sql
