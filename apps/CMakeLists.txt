@@ -3,7 +3,7 @@ add_compile_options(${patroni_fuzzed_flags})
 # What patroni-router, `patctl serve` and `patctl follow` have in common: listeners, pages over HTTP, runs of patctl, systemd.
 file(GLOB daemon_sources CONFIGURE_DEPENDS "daemon_support/*.cpp")
 add_library(patroni_daemon_support STATIC ${daemon_sources})
-target_include_directories(patroni_daemon_support PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/src")
+target_include_directories(patroni_daemon_support PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}" ${patroni_private_headers})
 target_link_libraries(patroni_daemon_support PUBLIC patroni_whole PRIVATE patroni_compiler patroni_boost)
 
 add_subdirectory(patctl)

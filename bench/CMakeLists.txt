@@ -6,7 +6,7 @@ find_package(simdjson REQUIRED)
 function(patroni_bench name)
     add_executable(bench_${name} ${name}.cpp)
     target_link_libraries(bench_${name} PRIVATE patroni_compiler ${ARGN})
-    target_include_directories(bench_${name} PRIVATE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/src")
+    target_include_directories(bench_${name} PRIVATE "${PROJECT_SOURCE_DIR}" ${patroni_private_headers})
     set_target_properties(bench_${name} PROPERTIES
         RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
     add_dependencies(bench bench_${name})

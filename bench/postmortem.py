@@ -12,7 +12,7 @@ import subprocess
 import sys
 import tempfile
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1] / "src/postmortem/messages.cpp"
+SOURCE = pathlib.Path(__file__).resolve().parents[1] / "src/diagnostics/postmortem/messages.cpp"
 TIME = "2030-01-31 03:12:09"
 STATEMENT = "duration: 12.345 ms  statement: SELECT o.id, o.total FROM orders o JOIN customers c ON c.id = o.customer WHERE c.id = "
 LINES = {

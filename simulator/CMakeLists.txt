@@ -5,7 +5,7 @@ add_library(patroni::simulator ALIAS patroni_simulator)
 set_target_properties(patroni_simulator PROPERTIES EXPORT_NAME simulator DEFINE_SYMBOL "" ${patroni_library_version})
 target_compile_features(patroni_simulator PUBLIC cxx_std_20)
 target_include_directories(patroni_simulator PRIVATE
-    "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/src")
+    "${PROJECT_SOURCE_DIR}" ${patroni_private_headers})
 # Base, codec and Asio's compiled part come from the library.
 target_link_libraries(patroni_simulator
     PUBLIC patroni

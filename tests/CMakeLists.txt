@@ -12,7 +12,7 @@ endif()
 file(GLOB support_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/support/*.cpp")
 add_library(patroni_test_support STATIC ${support_sources})
 target_include_directories(patroni_test_support PRIVATE
-    "${PROJECT_SOURCE_DIR}/src" "${CMAKE_CURRENT_SOURCE_DIR}")
+    ${patroni_private_headers} "${CMAKE_CURRENT_SOURCE_DIR}")
 target_compile_definitions(patroni_test_support PRIVATE
     PATRONI_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data")
 target_compile_options(patroni_test_support PRIVATE -O0)
@@ -32,7 +32,7 @@ function(patroni_tests program label processes)
         # To optimise tests costs more time than they run.
         target_compile_options(tests_${folder} PRIVATE -O0)
         target_include_directories(tests_${folder} PRIVATE
-            "${PROJECT_SOURCE_DIR}/src" "${PROJECT_SOURCE_DIR}" "${CMAKE_CURRENT_SOURCE_DIR}")
+            ${patroni_private_headers} "${PROJECT_SOURCE_DIR}" "${CMAKE_CURRENT_SOURCE_DIR}")
         target_compile_definitions(tests_${folder} PRIVATE
             PATRONI_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data"
             PATRONI_CONFORMANCE_FILES="${PROJECT_SOURCE_DIR}/conformance")
@@ -68,7 +68,7 @@ endif()
 
 # `scripts/test day`, and no test for ctest: it takes minutes, and the whole machine.
 add_executable(console_day console_day.cpp)
-target_include_directories(console_day PRIVATE "${PROJECT_SOURCE_DIR}/src")
+target_include_directories(console_day PRIVATE ${patroni_private_headers})
 target_link_libraries(console_day PRIVATE patctl_console patroni::simulator patroni_compiler patroni_boost GTest::gmock
     GTest::gtest_main)
 set_target_properties(console_day PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
@@ -146,7 +146,7 @@ set_target_properties(simulated-etcd PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJ
 
 # The table of calls, from which scripts/generate/rest_api makes documents.
 add_executable(capability_table "${PROJECT_SOURCE_DIR}/scripts/generate/capability_table.cpp")
-target_include_directories(capability_table PRIVATE "${PROJECT_SOURCE_DIR}/src")
+target_include_directories(capability_table PRIVATE ${patroni_private_headers})
 target_link_libraries(capability_table PRIVATE patroni_whole patroni_compiler)
 set_target_properties(capability_table PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 
@@ -154,7 +154,7 @@ set_target_properties(capability_table PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PR
 foreach(tour IN ITEMS member_tour monitor_tour registrator_tour store_tour)
     file(GLOB tour_sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/integration/${tour}/*.cpp")
     add_executable(${tour} ${tour_sources})
-    target_include_directories(${tour} PRIVATE "${PROJECT_SOURCE_DIR}/src")
+    target_include_directories(${tour} PRIVATE ${patroni_private_headers})
     target_link_libraries(${tour} PRIVATE patroni_whole patroni_compiler)
     set_target_properties(${tour} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 endforeach()

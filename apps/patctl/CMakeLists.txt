@@ -2,6 +2,6 @@
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp")
 add_library(patctl_commands STATIC ${sources})
 target_include_directories(patctl_commands PUBLIC
-    "${PROJECT_SOURCE_DIR}/apps" "${PROJECT_SOURCE_DIR}/src")
+    "${PROJECT_SOURCE_DIR}/apps" ${patroni_private_headers})
 target_link_libraries(patctl_commands
     PUBLIC patroni_whole PRIVATE patroni_compiler)

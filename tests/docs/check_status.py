@@ -6,11 +6,11 @@ import sys
 
 from documents import ROOT, Report, enumerators, read, rows, section
 
-SOURCES = ["src/topology/**/*.cpp", "src/discovery/*.cpp", "src/sql_check/evidence.cpp", "src/codec/cluster*.cpp", "src/entry_points/partner_check.cpp"]
+SOURCES = ["src/client/topology/**/*.cpp", "src/client/discovery/*.cpp", "src/client/sql_check/evidence.cpp", "src/client/codec/cluster*.cpp", "src/client/entry_points/partner_check.cpp"]
 KIND = r'(?:"|problem_kind::)([a-z0-9_]+)"?\s*,'
 REASON = re.compile(r"\badd_reason\(\s*" + KIND)
 PROBLEM = re.compile(r"\b(?:(?:push_back|emplace_back|insert)\(\s*(?:[\w.>-]+begin\(\),\s*)?\{?|add_problem\(\s*cluster,|return (?:ClusterProblem)?\{\s*\{?)\s*" + KIND)
-TABLE = read("src/topology/problem_kinds.cpp")
+TABLE = read("src/client/topology/problem_kinds.cpp")
 # A Problem that the patterns above do not find: it is a variable, or its kind is not a literal.
 HIDDEN = re.compile(r"\b(?:Cluster)?Problem\b\s*\w*\s*\{\s*[\"{]|\.kind = \"")
 

@@ -10,7 +10,7 @@ namespace patroni::fuzz {
 /// characters, escape sequences, line separators and bidirectional controls. `line_ends` allows
 /// line ends.
 ///
-/// Independent of src/base/text.cpp, which it checks.
+/// Independent of src/client/base/text.cpp, which it checks.
 inline bool is_printable(std::string_view text, bool line_ends = false) {
     const auto byte = [&](std::size_t i) -> std::uint32_t {
         return i < text.size() ? static_cast<unsigned char>(text[i]) : 0;

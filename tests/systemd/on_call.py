@@ -9,7 +9,7 @@ from . import recording
 from .cluster import SCOPE
 from .machines import DATABASES
 
-# Each kind of command that the advice can print for a host: src/doctor/host_commands.hpp
+# Each kind of command that the advice can print for a host: src/diagnostics/doctor/host_commands.hpp
 HOST_COMMANDS = (r"systemctl start patroni@", r"systemctl reload patroni@", r"systemctl disable ", r"journalctl ", r"/pg_ctl stop ", r"/pg_ctl reload ",
                  r"chmod ", r"/psql ")
 

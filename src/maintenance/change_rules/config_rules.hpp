@@ -30,7 +30,7 @@ struct ConfigFault {
 /// correct if any version accepts it.
 using ServerVersions = std::set<std::int64_t>;
 
-/// The last version in the tables of src/cluster_settings.
+/// The last version in the tables of src/client/cluster_settings.
 constexpr std::int64_t k_newest_postgres = 180000;
 
 /// True if all members have a later major version.

@@ -55,8 +55,8 @@ bool works_without_dcs(const StatusReport& report, const ClusterStatus& cluster)
 /// 1. A MemberPoll discovers and queries all members.
 /// 2. Without a DCS, one member of each cluster gets `GET /cluster` if its OverviewSchedule says
 /// so.
-/// 3. src/roster places the members in their clusters, and remembers them.
-/// 4. src/topology makes the report.
+/// 3. src/client/roster places the members in their clusters, and remembers them.
+/// 4. src/client/topology makes the report.
 ///
 /// The object keeps itself alive until `done` was called.
 class StatusRound : public std::enable_shared_from_this<StatusRound> {
