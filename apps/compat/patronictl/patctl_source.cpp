@@ -1,7 +1,7 @@
 #include "patronictl/patctl_source.hpp"
 
+#include "change_steps/member_reader.hpp"
 #include "codec/json.hpp"
-#include "entry_points/member_reader.hpp"
 #include "patctl/options/options.hpp"
 #include "patctl/source/member_choice.hpp"
 #include "patctl/source/source.hpp"

@@ -10,7 +10,7 @@
 #include "patctl/render/change.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/source/partner_source.hpp"
-#include "postgres/server_settings.hpp"
+#include "server_files/server_settings.hpp"
 
 #include <algorithm>
 #include <utility>

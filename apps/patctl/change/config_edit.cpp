@@ -7,7 +7,7 @@
 #include "codec/yaml.hpp"
 #include "patctl/failure.hpp"
 #include "patctl/reporter.hpp"
-#include "postgres/server_settings.hpp"
+#include "server_files/server_settings.hpp"
 
 #include <patroni/operations.hpp>
 

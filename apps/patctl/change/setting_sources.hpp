@@ -1,7 +1,7 @@
 #pragma once
 
 #include "codec/documents.hpp"
-#include "postgres/server_settings.hpp"
+#include "server_files/server_settings.hpp"
 
 #include <patroni/status.hpp>
 #include <patroni/value.hpp>

@@ -2,8 +2,8 @@
 
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
-#include "change_rules/plan.hpp"
 #include "codec/dcs_values.hpp"
+#include "topology/cluster_choice.hpp"
 #include "topology/dcs_contact.hpp"
 
 #include <patroni/member_queries.hpp>
@@ -110,9 +110,9 @@ void RecordReader::read_store(const Name& name, Callback<void(Result<Cluster>)> 
                 return done(std::move(groups).error());
             }
             const bool is_citus = !groups->empty() && groups->back().group;
-            Cluster cluster =
-                change::pick_cluster(*std::move(groups), name.scope,
-                                     is_citus ? std::optional(name.group.value_or(0)) : name.group);
+            Cluster cluster = topology::pick_cluster(
+                *std::move(groups), name.scope,
+                is_citus ? std::optional(name.group.value_or(0)) : name.group);
             if (cluster.keys.empty()) {
                 return done(Error{.kind = ErrorKind::not_found,
                                   .message = "the DCS has no cluster " + in_quotes(name.scope) +

@@ -125,6 +125,18 @@ Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
     return *selected.front();
 }
 
+Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
+                     std::optional<int> group) {
+    const auto found = std::ranges::find(clusters, group, &Cluster::group);
+    if (found != clusters.end()) {
+        return std::move(*found);
+    }
+    Cluster none;
+    none.scope = scope;
+    none.group = group;
+    return none;
+}
+
 std::string namesake_warning(const ClusterStatus& chosen, const ClusterStatus& other) {
     if (other.scope != chosen.scope || other.system_identifier == chosen.system_identifier ||
         !has_no_response(other) || is_stray(other)) {

@@ -21,6 +21,10 @@ bool has_no_response(const ClusterStatus& cluster);
 Result<ClusterStatus> select_cluster(const std::vector<ClusterStatus>& clusters,
                                      const std::string& name);
 
+/// Returns the cluster itself, or one of its Citus groups. Without keys in the DCS, it is empty.
+Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
+                     std::optional<int> group);
+
 /// Returns a text if `other` has the same name, and was passed over because it does not respond.
 std::string namesake_warning(const ClusterStatus& chosen, const ClusterStatus& other);
 

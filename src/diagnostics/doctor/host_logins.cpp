@@ -4,7 +4,7 @@
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "doctor/server_reader.hpp"
-#include "postgres/server_settings.hpp"
+#include "server_files/server_settings.hpp"
 
 #include <algorithm>
 #include <array>

@@ -4,7 +4,7 @@
 #include "doctor/log_summary.hpp"
 #include "postgres/connection.hpp"
 #include "postgres/primary_facts.hpp"
-#include "postgres/server_settings.hpp"
+#include "server_files/server_settings.hpp"
 
 #include <chrono>
 #include <cstdint>

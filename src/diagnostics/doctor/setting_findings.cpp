@@ -1,9 +1,9 @@
 #include "base/text.hpp"
-#include "change_rules/config_rules.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "doctor/findings.hpp"
-#include "postgres/start_faults.hpp"
+#include "server_files/start_faults.hpp"
+#include "setting_checks/config_rules.hpp"
 
 #include <algorithm>
 #include <map>
@@ -93,19 +93,19 @@ void add_dynamic_faults(const ClusterFacts& cluster, std::vector<Finding>& findi
     if (cluster.dynamic.if_object() == nullptr) {
         return;
     }
-    change::ServerVersions versions;
+    settings::ServerVersions versions;
     for (const MemberHealth& member : cluster.status.members) {
         if (member.server_version) {
             versions.insert(*member.server_version);
         }
     }
-    auto faults = change::config_faults(cluster.dynamic, Value::object(), versions);
+    auto faults = settings::config_faults(cluster.dynamic, Value::object(), versions);
     // The other harmless ones are requirements that the running servers already meet.
-    std::erase_if(faults, [](const change::ConfigFault& fault) {
+    std::erase_if(faults, [](const settings::ConfigFault& fault) {
         return fault.is_harmless && !fault.problem.starts_with("has no effect");
     });
     faults.resize(std::min(faults.size(), k_max_faults));
-    for (const change::ConfigFault& fault : faults) {
+    for (const settings::ConfigFault& fault : faults) {
         findings.push_back({.kind = "ignored_setting",
                             .cause = "In the dynamic configuration, " + shown_word(fault.setting) +
                                      " is not used as written",

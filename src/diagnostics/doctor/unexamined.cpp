@@ -1,6 +1,6 @@
 #include "base/text.hpp"
 #include "doctor/findings.hpp"
-#include "postgres/server_settings.hpp"
+#include "server_files/server_settings.hpp"
 
 #include <algorithm>
 #include <optional>

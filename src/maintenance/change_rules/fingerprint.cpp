@@ -1,9 +1,9 @@
 #include "change_rules/fingerprint.hpp"
 
-#include "change_rules/config_changes.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/document_values.hpp"
 #include "codec/json.hpp"
+#include "setting_checks/config_changes.hpp"
 #include "transport/digest.hpp"
 
 #include <cstdint>
@@ -97,9 +97,10 @@ private:
         if (action.patch.if_object() != nullptr) {
             settings::patch_config(after, action.patch);
         }
-        return array_of(config_changes(before, after), [](const ConfigChange& change) {
-            return Value(Value::Array{change.setting, change.before, change.now});
-        });
+        return array_of(settings::config_changes(before, after),
+                        [](const settings::ConfigChange& change) {
+                            return Value(Value::Array{change.setting, change.before, change.now});
+                        });
     }
 
     const OperationPlan& plan_;

@@ -37,18 +37,6 @@ std::vector<const PublishedMember*> leader_first(const Cluster& seen) {
     return found;
 }
 
-Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
-                     std::optional<int> group) {
-    const auto found = std::ranges::find(clusters, group, &Cluster::group);
-    if (found != clusters.end()) {
-        return std::move(*found);
-    }
-    Cluster none;
-    none.scope = scope;
-    none.group = group;
-    return none;
-}
-
 const char* absence_reason(const OperationPlan& plan, const std::string& name) {
     return std::ranges::count(plan.seen.gone, name, &GoneMember::name) > 0
                ? " has no member key: its Patroni is stopped or hung"

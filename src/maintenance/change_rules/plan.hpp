@@ -21,10 +21,6 @@ const PublishedMember* find_leader(const Cluster& seen);
 /// Members with a REST API address, the leader first.
 std::vector<const PublishedMember*> leader_first(const Cluster& seen);
 
-/// Returns the cluster itself, or one of its Citus groups. Without keys in the DCS, it is empty.
-Cluster pick_cluster(std::vector<Cluster> clusters, const std::string& scope,
-                     std::optional<int> group);
-
 /// For an action as the user has `requested` it. The library's own actions have Patroni's names.
 void refuse_ambiguous_names(OperationPlan& plan, Action requested);
 

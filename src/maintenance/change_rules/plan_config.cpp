@@ -1,12 +1,12 @@
 #include "base/text.hpp"
-#include "change_rules/config_rules.hpp"
 #include "change_rules/plan_parts.hpp"
-#include "change_rules/slot_rules.hpp"
 #include "change_rules/standby_rules.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/upstream.hpp"
 #include "codec/dcs_values.hpp"
+#include "setting_checks/config_rules.hpp"
+#include "setting_checks/slot_rules.hpp"
 
 #include <algorithm>
 #include <array>
@@ -58,8 +58,8 @@ void change_role(OperationPlan& plan, Role wanted, bool is_configured, std::stri
     request_any_member(plan, "PATCH /config", std::move(summary));
 }
 
-ServerVersions versions_of(const Cluster& cluster) {
-    ServerVersions versions;
+settings::ServerVersions versions_of(const Cluster& cluster) {
+    settings::ServerVersions versions;
     for (const PublishedMember& member : cluster.members) {
         if (member.server_version) {
             versions.insert(*member.server_version);
@@ -68,8 +68,8 @@ ServerVersions versions_of(const Cluster& cluster) {
     return versions;
 }
 
-PatroniVersions patroni_versions_of(const Cluster& cluster) {
-    PatroniVersions versions;
+settings::PatroniVersions patroni_versions_of(const Cluster& cluster) {
+    settings::PatroniVersions versions;
     for (const PublishedMember& member : cluster.members) {
         if (const auto version = Version::parse(member.patroni_version)) {
             versions.insert(*version);
@@ -138,18 +138,19 @@ struct ConfigReview {
 
 ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, const Value& before,
                            const Value& config) {
-    auto found = config_faults(config, before, versions_of(seen));
-    std::ranges::copy(version_faults(config_changes(before, config), patroni_versions_of(seen)),
+    auto found = settings::config_faults(config, before, versions_of(seen));
+    std::ranges::copy(settings::version_faults(settings::config_changes(before, config),
+                                               patroni_versions_of(seen)),
                       std::back_inserter(found));
-    std::ranges::copy(slot_conflicts(config, before, seen), std::back_inserter(found));
-    if (auto fault = wal_level_fault(config, before, versions_of(seen))) {
+    std::ranges::copy(settings::slot_conflicts(config, before, seen), std::back_inserter(found));
+    if (auto fault = settings::wal_level_fault(config, before, versions_of(seen))) {
         found.push_back(*std::move(fault));
     }
     if (auto fault = standby_names_fault(config, before, seen)) {
         found.push_back(*std::move(fault));
     }
     ConfigReview review;
-    for (const ConfigFault& fault : found) {
+    for (const settings::ConfigFault& fault : found) {
         const auto place = action.places.find(fault.setting);
         (fault.is_harmless ? review.remarks : review.faults)
             .push_back((place != action.places.end() ? place->second + ": " : "") +
@@ -163,8 +164,8 @@ ConfigReview review_config(const Cluster& seen, const ChangeConfig& action, cons
 }
 
 void warn_of_restart(OperationPlan& plan, const Value& config,
-                     const std::vector<ConfigChange>& changes) {
-    const auto waiting = settings_for_restart(changes, versions_of(plan.seen));
+                     const std::vector<settings::ConfigChange>& changes) {
+    const auto waiting = settings::settings_for_restart(changes, versions_of(plan.seen));
     if (waiting.empty()) {
         return;
     }
@@ -242,7 +243,7 @@ void plan_action(OperationPlan& plan, const ChangeConfig& action) {
     if (auto problem = codec::unreadable_reason(config); !problem.empty()) {
         return refuse(plan, Reason::bad_request, std::move(problem));
     }
-    const auto changes = config_changes(before, config);
+    const auto changes = settings::config_changes(before, config);
     const ConfigReview review = review_config(plan.seen, action, before, config);
     if (!review.faults.empty() && !action.anyway) {
         return refuse(plan, Reason::bad_request, joined(review.faults, "; "));
@@ -251,7 +252,7 @@ void plan_action(OperationPlan& plan, const ChangeConfig& action) {
         warn(plan, "it replaces the whole configuration: " + unknown);
     }
     request_any_member(plan, action.replaces ? "PUT /config" : "PATCH /config",
-                       "change " + joined(changes, ", ", &ConfigChange::text));
+                       "change " + joined(changes, ", ", &settings::ConfigChange::text));
     if (plan.requests.empty() && !plan.seen.path.empty()) {
         warn(plan, "the DCS has no member, so the configuration is written there directly");
     }
@@ -264,7 +265,7 @@ void plan_action(OperationPlan& plan, const ChangeConfig& action) {
     }
     warn_of_restart(plan, config, changes);
     std::vector<std::string> settings;
-    std::ranges::transform(changes, std::back_inserter(settings), &ConfigChange::setting);
+    std::ranges::transform(changes, std::back_inserter(settings), &settings::ConfigChange::setting);
     warn_of_operator(plan, settings);
 }
 

@@ -31,7 +31,7 @@ std::string blocked_commits_text(const topology::CommitPath& commits, const Clus
     return {};
 }
 
-ConfigFault standby_warning(std::string problem) {
+settings::ConfigFault standby_warning(std::string problem) {
     return {.setting = "postgresql.parameters.synchronous_standby_names",
             .problem = std::move(problem),
             .is_harmless = true};
@@ -39,8 +39,8 @@ ConfigFault standby_warning(std::string problem) {
 
 }  // namespace
 
-std::optional<ConfigFault> standby_names_fault(const Value& config, const Value& before,
-                                               const Cluster& seen) {
+std::optional<settings::ConfigFault> standby_names_fault(const Value& config, const Value& before,
+                                                         const Cluster& seen) {
     const std::string configured = configured_standbys(config);
     if (settings::is_synchronous(config) && !configured.empty() &&
         configured != configured_standbys(before)) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "change_rules/config_rules.hpp"
+#include "setting_checks/config_rules.hpp"
 
 #include <patroni/cluster.hpp>
 #include <patroni/value.hpp>
@@ -11,7 +11,7 @@ namespace patroni::change {
 
 /// For a change after which `synchronous_standby_names` blocks commits, or has no effect. It is no
 /// refusal, because a standby such as pg_receivewal needs no Patroni.
-std::optional<ConfigFault> standby_names_fault(const Value& config, const Value& before,
-                                               const Cluster& seen);
+std::optional<settings::ConfigFault> standby_names_fault(const Value& config, const Value& before,
+                                                         const Cluster& seen);
 
 }  // namespace patroni::change

@@ -3,6 +3,7 @@
 #include "base/text.hpp"
 #include "change_rules/plan.hpp"
 #include "rest/command_outcome.hpp"
+#include "topology/cluster_choice.hpp"
 
 #include <utility>
 #include <vector>
@@ -56,7 +57,7 @@ Result<OperationPlan> read_plan(Requests& requests, const std::string& scope,
         return std::move(clusters).error();
     }
     const std::string groups = groups_of(*clusters);
-    Cluster seen = change::pick_cluster(*std::move(clusters), scope, group);
+    Cluster seen = topology::pick_cluster(*std::move(clusters), scope, group);
     if (requests.has_dcs() && needs_versions(action)) {
         add_server_versions(requests, seen);
     }

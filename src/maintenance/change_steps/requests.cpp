@@ -4,11 +4,12 @@
 #include "base/logging.hpp"
 #include "base/operation_of.hpp"
 #include "change_rules/plan.hpp"
+#include "change_steps/member_reader.hpp"
 #include "codec/dcs_values.hpp"
 #include "codec/member_decoder.hpp"
-#include "entry_points/member_reader.hpp"
 #include "rest/member_api.hpp"
 #include "rest/send.hpp"
+#include "topology/cluster_choice.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -94,7 +95,7 @@ Result<Cluster> Requests::read(const std::string& scope, std::optional<int> grou
     if (!groups) {
         return std::move(groups).error();
     }
-    return change::pick_cluster(*std::move(groups), scope, group);
+    return topology::pick_cluster(*std::move(groups), scope, group);
 }
 
 Result<StoreOutcome> Requests::write(StoreWrite write) {

@@ -3,7 +3,7 @@
 #include "base/text.hpp"
 #include "doctor/change_risks.hpp"
 #include "doctor/server_reader.hpp"
-#include "postgres/start_faults.hpp"
+#include "server_files/start_faults.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 #include "change_steps/server_files.hpp"
 
-#include "postgres/start_faults.hpp"
+#include "server_files/start_faults.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // The options after the authentication method in a line of pg_hba.conf.
 #pragma once
 
-#include "cluster_settings/hba_fields.hpp"
+#include "setting_checks/hba_fields.hpp"
 
 #include <cstdint>
 #include <string>

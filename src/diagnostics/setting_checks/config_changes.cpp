@@ -1,4 +1,4 @@
-#include "change_rules/config_changes.hpp"
+#include "setting_checks/config_changes.hpp"
 
 #include "base/text.hpp"
 #include "cluster_settings/dynamic_config.hpp"
@@ -12,18 +12,14 @@
 #include <map>
 #include <utility>
 
-namespace patroni::change {
+namespace patroni::settings {
 namespace {
-
-using settings::DynamicSetting;
-using settings::Reading;
-using settings::SettingType;
 
 /// Adds every setting below a map, with its full name. An empty map is a value, and so is a map
 /// where Patroni expects another type.
 void flatten(const Value& value, const std::string& name, std::vector<ConfigChange>& settings) {
     const Value::Object* fields = value.if_object();
-    const DynamicSetting* known = settings::find_dynamic_setting(name);
+    const DynamicSetting* known = find_dynamic_setting(name);
     if (fields == nullptr || (fields->empty() && !name.empty()) ||
         (known != nullptr && known->reading != Reading::map)) {
         settings.push_back({name, {}, value});
@@ -50,30 +46,30 @@ std::vector<ConfigChange> flattened(const Value& config) {
 }
 
 bool is_same_value(const ConfigChange& change) {
-    const std::string old_text = settings::scalar_text(change.before);
-    const std::string new_text = settings::scalar_text(change.now);
-    const auto* known = settings::find_dynamic_setting(change.setting);
+    const std::string old_text = scalar_text(change.before);
+    const std::string new_text = scalar_text(change.now);
+    const auto* known = find_dynamic_setting(change.setting);
     if (known != nullptr && known->reading != Reading::text) {
         return known->reading == Reading::word  // All others are the same level.
                    ? equals_ignoring_case(old_text, "logical") ==
                          equals_ignoring_case(new_text, "logical")
-                   : settings::read_number(*known, change.before).value_or(known->default_value) ==
-                         settings::read_number(*known, change.now).value_or(known->default_value);
+                   : read_number(*known, change.before).value_or(known->default_value) ==
+                         read_number(*known, change.now).value_or(known->default_value);
     }
     const auto name = std::string_view(change.setting).substr(k_parameters.size());
-    const auto rules = settings::postgres_setting_rules(name);
+    const auto rules = postgres_setting_rules(name);
     switch (rules.empty() ? SettingType::any : rules.back().type) {
         case SettingType::boolean:
         case SettingType::word_or_boolean:
-            if (const auto flag = settings::parse_bool(change.before)) {
-                return flag == settings::parse_bool(change.now);
+            if (const auto flag = parse_bool(change.before)) {
+                return flag == parse_bool(change.now);
             }
             break;
         case SettingType::integer:
         case SettingType::real: {
             const auto unit = rules.back().unit;
-            const auto a = settings::number_in(old_text, unit);
-            const auto b = settings::number_in(new_text, unit);
+            const auto a = number_in(old_text, unit);
+            const auto b = number_in(new_text, unit);
             return a && b && std::nearbyint(*a) == std::nearbyint(*b);
         }
         case SettingType::word:
@@ -105,4 +101,4 @@ std::vector<ConfigChange> config_changes(const Value& before, const Value& now) 
     return changes;
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::settings

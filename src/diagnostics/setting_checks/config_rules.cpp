@@ -1,14 +1,14 @@
-#include "change_rules/config_rules.hpp"
+#include "setting_checks/config_rules.hpp"
 
 #include "base/closest.hpp"
 #include "base/postgres_version.hpp"
 #include "base/text.hpp"
-#include "change_rules/slot_rules.hpp"
-#include "change_rules/value_rules.hpp"
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/parameter_conflicts.hpp"
 #include "cluster_settings/postgres_settings.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "setting_checks/slot_rules.hpp"
+#include "setting_checks/value_rules.hpp"
 
 #include <algorithm>
 #include <array>
@@ -17,11 +17,8 @@
 #include <set>
 #include <string_view>
 
-namespace patroni::change {
+namespace patroni::settings {
 namespace {
-
-using settings::DynamicSetting;
-using settings::Reading;
 
 /// A Patroni after 4.1.5 has these sections also for one role, such as `parameters_replica`.
 constexpr std::array<std::string_view, 3> k_sections_with_roles{
@@ -71,14 +68,13 @@ constexpr std::array k_since = {
 /// Patroni checks only a lower limit of the parameters that it passes on the command line.
 std::string upper_limit_fault(const DynamicSetting& setting, const Value& value,
                               const ServerVersions& versions) {
-    const auto number = settings::read_number(setting, value);
+    const auto number = read_number(setting, value);
     if (!setting.name.starts_with(k_parameters) || setting.reading != Reading::parse_int ||
         !number) {
         return {};
     }
-    const ConfigFault fault =
-        parameter_fault(setting.name.substr(k_parameters.size()),
-                        Value(*settings::parse_int(value, setting.unit)), versions);
+    const ConfigFault fault = parameter_fault(setting.name.substr(k_parameters.size()),
+                                              Value(*parse_int(value, setting.unit)), versions);
     return fault.is_harmless ? std::string() : fault.problem;
 }
 
@@ -86,7 +82,7 @@ std::string upper_limit_fault(const DynamicSetting& setting, const Value& value,
 std::string name_fault(std::string_view name) {
     // The first part that Patroni does not know may be the mistake.
     std::size_t end = name.find('.');
-    while (end != std::string_view::npos && settings::find_dynamic_setting(name.substr(0, end))) {
+    while (end != std::string_view::npos && find_dynamic_setting(name.substr(0, end))) {
         end = name.find('.', end + 1);
     }
     const bool is_map = end != std::string_view::npos;
@@ -94,12 +90,12 @@ std::string name_fault(std::string_view name) {
     const std::string_view level = name.substr(0, name.rfind('.') + 1);
     const std::string_view last = name.substr(level.size());
     if (!is_map && (level.empty() || level == "postgresql.") &&
-        !settings::postgres_setting_rules(last).empty()) {
+        !postgres_setting_rules(last).empty()) {
         return "is a PostgreSQL parameter: use -p " + std::string(last) +
                "=VALUE, or postgresql.parameters." + std::string(last);
     }
     std::vector<std::string_view> known;
-    for (const DynamicSetting& setting : settings::dynamic_settings()) {
+    for (const DynamicSetting& setting : dynamic_settings()) {
         if (setting.name.substr(0, setting.name.rfind('.') + 1) == level &&
             (!is_map || setting.reading == Reading::map)) {
             known.push_back(setting.name.substr(level.size()));
@@ -107,7 +103,7 @@ std::string name_fault(std::string_view name) {
     }
     std::string similar = std::string(closest(last, known));
     if (similar.empty() && level.empty() && !is_map) {
-        const auto parameter = settings::similar_postgres_setting(last);
+        const auto parameter = similar_postgres_setting(last);
         similar = parameter.empty() ? "" : std::string(k_parameters) + std::string(parameter);
     } else if (!similar.empty()) {
         similar.insert(0, level);
@@ -151,7 +147,7 @@ std::optional<std::string> name_for_all_roles(std::string_view name) {
 
 ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions) {
     if (auto general = name_for_all_roles(setting.setting)) {
-        if (general->starts_with(k_parameters) && settings::find_dynamic_setting(*general)) {
+        if (general->starts_with(k_parameters) && find_dynamic_setting(*general)) {
             return {{}, "has no effect, because all roles must have the same value", true};
         }
         return fault_of({*std::move(general), setting.before, setting.now}, versions);
@@ -160,7 +156,7 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
     if (const auto place = other_place(name); !place.empty()) {
         return {{}, "has no effect here: it is set by " + std::string(place), true};
     }
-    if (const auto* known = settings::find_dynamic_setting(name); known != nullptr) {
+    if (const auto* known = find_dynamic_setting(name); known != nullptr) {
         if (std::string fault = patroni_setting_fault(*known, setting.now); !fault.empty()) {
             return {{}, std::move(fault)};
         }
@@ -186,16 +182,16 @@ ConfigFault fault_of(const ConfigChange& setting, const ServerVersions& versions
 }
 
 /// What the parameters need from each other, and from the hosts. `section` begins their names.
-std::vector<ConfigFault> start_faults(const settings::Parameters& parameters,
-                                      const std::string& section, const ServerVersions& versions) {
+std::vector<ConfigFault> start_faults(const Parameters& parameters, const std::string& section,
+                                      const ServerVersions& versions) {
     std::vector<ConfigFault> faults;
     for (const std::int64_t version :
          versions.empty() ? ServerVersions{k_newest_postgres} : versions) {
-        for (auto& [name, problem] : settings::parameter_conflicts(parameters, version)) {
+        for (auto& [name, problem] : parameter_conflicts(parameters, version)) {
             faults.push_back(with_doubt_if_newer({section + name, std::move(problem)}, versions));
         }
     }
-    for (auto& [name, problem] : settings::host_requirements(parameters)) {
+    for (auto& [name, problem] : host_requirements(parameters)) {
         faults.push_back({section + name, std::move(problem), true});
     }
     return faults;
@@ -203,11 +199,11 @@ std::vector<ConfigFault> start_faults(const settings::Parameters& parameters,
 
 /// The same for the general parameters, and for what those of each role add to them.
 std::vector<ConfigFault> start_faults(const Value& config, const ServerVersions& versions) {
-    const settings::Parameters general = settings::parameters_of(config);
+    const Parameters general = parameters_of(config);
     auto faults = start_faults(general, std::string(k_parameters), versions);
     for (const std::string_view role : k_role_suffixes) {
         const std::string section = "parameters" + std::string(role);
-        settings::Parameters merged = settings::parameters_of(config, section);
+        Parameters merged = parameters_of(config, section);
         if (merged.empty()) {
             continue;
         }
@@ -247,13 +243,12 @@ std::vector<ConfigFault> all_faults(const Value& config, const ServerVersions& v
     std::ranges::move(slot_faults(config, versions), std::back_inserter(faults));
     const Value* standby = config.find("standby_cluster");
     const auto* source = standby != nullptr ? standby->if_object() : nullptr;
-    if (source != nullptr && !settings::is_standby_cluster(config) &&
-        std::ranges::any_of(*source,
-                            [](const auto& field) { return settings::is_set(&field.second); })) {
+    if (source != nullptr && !is_standby_cluster(config) &&
+        std::ranges::any_of(*source, [](const auto& field) { return is_set(&field.second); })) {
         faults.push_back(
             {"standby_cluster", "has no effect without a host, a port or a restore_command"});
     }
-    if (!settings::has_time_to_retry(config)) {
+    if (!has_time_to_retry(config)) {
         faults.push_back(
             {"ttl",
              "must be at least loop_wait + 2 * retry_timeout. Raise ttl, or lower these two"});
@@ -287,17 +282,17 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
     std::vector<ConfigFault> faults;
     for (const ConfigChange& change : changes) {
         if (*versions.begin() < k_quorum && change.setting == "synchronous_mode" &&
-            settings::is_quorum_mode(Value::object({{change.setting, change.now}}))) {
+            is_quorum_mode(Value::object({{change.setting, change.now}}))) {
             faults.push_back(
                 {change.setting,
                  "quorum needs Patroni 4.0 or later; earlier versions treat it as off"});
         }
         if (*versions.begin() < k_quorum &&
             change.setting == "postgresql.parameters.wal_log_hints" &&
-            settings::parse_bool(change.now) == false) {
+            parse_bool(change.now) == false) {
             faults.push_back({change.setting, "Patroni before 4.0 always has it on"});
         }
-        if (*versions.begin() <= settings::k_last_without_roles && !change.now.is_null() &&
+        if (*versions.begin() <= k_last_without_roles && !change.now.is_null() &&
             name_for_all_roles(change.setting)) {
             faults.push_back({change.setting,
                               "has no effect on Patroni " + to_string(*versions.begin()) +
@@ -326,12 +321,12 @@ std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& c
             continue;
         }
         const auto name = std::string_view(change.setting).substr(k_parameters.size());
-        const bool waits = versions.empty()
-                               ? settings::needs_restart(name, 0)
-                               : std::ranges::any_of(versions, [&](std::int64_t version) {
-                                     return settings::postgres_setting_rule(name, version) &&
-                                            settings::needs_restart(name, version);
-                                 });
+        const bool waits =
+            versions.empty()
+                ? needs_restart(name, 0)
+                : std::ranges::any_of(versions, [&](std::int64_t version) {
+                      return postgres_setting_rule(name, version) && needs_restart(name, version);
+                  });
         if (waits && !is_same_value(change)) {
             names.push_back(escape_untrusted(name));
         }
@@ -339,4 +334,4 @@ std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& c
     return names;
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::settings

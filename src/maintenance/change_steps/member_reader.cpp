@@ -1,4 +1,4 @@
-#include "entry_points/member_reader.hpp"
+#include "change_steps/member_reader.hpp"
 
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
@@ -12,6 +12,7 @@
 #include "rest/send.hpp"
 #include "roster/listing.hpp"
 #include "status/status_round.hpp"
+#include "topology/cluster_choice.hpp"
 #include "topology/dcs_contact.hpp"
 
 #include <algorithm>
@@ -170,7 +171,7 @@ Cluster read_from_members(const Seeds& seeds, const Discovery& known, const Memb
             return read_from_members(loop.http(), seeds, known, access, scope, std::move(next));
         });
     });
-    return change::pick_cluster(std::move(clusters), scope, std::nullopt);
+    return topology::pick_cluster(std::move(clusters), scope, std::nullopt);
 }
 
 }  // namespace patroni

@@ -1,4 +1,4 @@
-#include "change_rules/slot_rules.hpp"
+#include "setting_checks/slot_rules.hpp"
 
 #include "base/closest.hpp"
 #include "base/text.hpp"
@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace patroni::change {
+namespace patroni::settings {
 namespace {
 
 constexpr std::array<std::string_view, 3> k_sections = {"permanent_replication_slots",
@@ -46,7 +46,7 @@ std::string spelling_fault(const Value& fields, std::span<const std::string_view
 /// Patroni reads only the first section that is set; empty: there is none.
 std::string_view section_in_effect(const Value& config) {
     const auto* found = std::ranges::find_if(
-        k_sections, [&](std::string_view name) { return settings::is_set(config.find(name)); });
+        k_sections, [&](std::string_view name) { return is_set(config.find(name)); });
     return found == k_sections.end() ? "" : *found;
 }
 
@@ -54,13 +54,12 @@ std::string_view section_in_effect(const Value& config) {
 bool is_logical(const Value& slot) {
     const Value* type = slot.find("type");
     const std::string* word = type != nullptr ? type->if_string() : nullptr;
-    return type != nullptr
-               ? word != nullptr && *word == "logical"
-               : settings::is_set(slot.find("database")) || settings::is_set(slot.find("plugin"));
+    return type != nullptr ? word != nullptr && *word == "logical"
+                           : is_set(slot.find("database")) || is_set(slot.find("plugin"));
 }
 
 std::string slot_fault(std::string_view name, const Value& slot) {
-    if (settings::is_set(&slot) && slot.if_object() == nullptr) {
+    if (is_set(&slot) && slot.if_object() == nullptr) {
         return std::ranges::count(k_slot_fields, name) > 0
                    ? "is not a slot. Indent it below the name of its slot"
                    : "expected a map with the type of the slot, such as {type: physical}";
@@ -69,7 +68,7 @@ std::string slot_fault(std::string_view name, const Value& slot) {
         return "is not a valid slot name: use at most 63 lower-case letters, digits and "
                "underscores";
     }
-    if (!settings::is_set(&slot)) {
+    if (!is_set(&slot)) {
         return {};
     }
     if (auto mistake = spelling_fault(slot, k_slot_fields); !mistake.empty()) {
@@ -79,14 +78,14 @@ std::string slot_fault(std::string_view name, const Value& slot) {
     if (type != nullptr && !is_one_of(*type, "physical", "logical")) {
         return "expected the type physical or logical";
     }
-    const bool has_database = settings::is_set(slot.find("database"));
-    const bool has_plugin = settings::is_set(slot.find("plugin"));
+    const bool has_database = is_set(slot.find("database"));
+    const bool has_plugin = is_set(slot.find("plugin"));
     if (is_logical(slot) && !(has_database && has_plugin)) {
         return std::string("a logical slot needs a ") + (has_database ? "plugin" : "database") +
                (has_database || has_plugin ? "" : " and a plugin");
     }
     const Value* cluster = slot.find("cluster_type");
-    return settings::is_set(cluster) && !is_one_of(*cluster, "primary", "standby")
+    return is_set(cluster) && !is_one_of(*cluster, "primary", "standby")
                ? "expected the cluster_type primary or standby"
                : std::string();
 }
@@ -102,14 +101,14 @@ std::string matcher_fault(const Value& matcher) {
     bool has_any = false;
     for (const std::string_view name : k_matcher_fields) {
         const Value* field = matcher.find(name);
-        if (settings::is_set(field) && field->if_string() == nullptr) {
+        if (is_set(field) && field->if_string() == nullptr) {
             return std::string(name) + " is not a string";
         }
-        has_any = has_any || settings::is_set(field);
+        has_any = has_any || is_set(field);
     }
     const Value* type = matcher.find("type");
     return !has_any ? "matches every slot. Name the slot"
-           : settings::is_set(type) && !is_one_of(*type, "physical", "logical")
+           : is_set(type) && !is_one_of(*type, "physical", "logical")
                ? "has a type other than physical and logical"
                : std::string();
 }
@@ -117,7 +116,7 @@ std::string matcher_fault(const Value& matcher) {
 void add_logical_slot_faults(const std::string& setting, const Value& config,
                              const ServerVersions& versions, std::vector<ConfigFault>& faults) {
     constexpr std::int64_t k_first_with_logical = 110000;
-    if (settings::is_standby_cluster(config)) {
+    if (is_standby_cluster(config)) {
         faults.push_back(
             {setting, "has no effect in a standby cluster, because it is logical", true});
     }
@@ -128,7 +127,7 @@ void add_logical_slot_faults(const std::string& setting, const Value& config,
 }
 
 bool has_logical_wal(const Value& config) {
-    return equals_ignoring_case(settings::parameters_of(config)["wal_level"], "logical");
+    return equals_ignoring_case(parameters_of(config)["wal_level"], "logical");
 }
 
 /// The first one; empty: there is none.
@@ -227,4 +226,4 @@ std::optional<ConfigFault> wal_level_fault(const Value& config, const Value& bef
                        is_newer_than_tables(versions)};
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::settings

@@ -1,4 +1,4 @@
-#include "cluster_settings/time_zone.hpp"
+#include "setting_checks/time_zone.hpp"
 
 #include "base/closest.hpp"
 #include "base/text.hpp"

@@ -1,8 +1,8 @@
-#include "postgres/start_faults.hpp"
+#include "server_files/start_faults.hpp"
 
 #include "base/text.hpp"
 #include "cluster_settings/parameter_conflicts.hpp"
-#include "cluster_settings/parameter_values.hpp"
+#include "setting_checks/parameter_values.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,18 +1,18 @@
 // Checks of one value in a dynamic configuration. An empty text means that it has no fault.
 #pragma once
 
-#include "change_rules/config_rules.hpp"
 #include "cluster_settings/dynamic_config.hpp"
+#include "setting_checks/config_rules.hpp"
 
 #include <patroni/value.hpp>
 
 #include <string>
 #include <string_view>
 
-namespace patroni::change {
+namespace patroni::settings {
 
 /// The problem of a setting that Patroni itself uses.
-std::string patroni_setting_fault(const settings::DynamicSetting& setting, const Value& value);
+std::string patroni_setting_fault(const DynamicSetting& setting, const Value& value);
 
 /// Why the parameter would be no valid line of postgresql.conf, in any version.
 std::string notation_fault(std::string_view name, const Value& value);
@@ -25,4 +25,4 @@ ConfigFault parameter_fault(std::string_view name, const Value& value,
 /// Without known versions, lines are correct if any version accepts them.
 std::string hba_fault(const Value& value, const ServerVersions& versions);
 
-}  // namespace patroni::change
+}  // namespace patroni::settings

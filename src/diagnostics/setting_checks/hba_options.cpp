@@ -1,4 +1,4 @@
-#include "cluster_settings/hba_options.hpp"
+#include "setting_checks/hba_options.hpp"
 
 #include "base/text.hpp"
 

@@ -1,7 +1,7 @@
 #include "base/float_text.hpp"
 #include "base/text.hpp"
-#include "cluster_settings/parameter_values.hpp"
 #include "cluster_settings/quantity.hpp"
+#include "setting_checks/parameter_values.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "postgres/server_settings.hpp"
+#include "server_files/server_settings.hpp"
 
 #include "base/text.hpp"
 #include "cluster_settings/quantity.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "change_rules/config_rules.hpp"
+#include "setting_checks/config_rules.hpp"
 
 #include <patroni/cluster.hpp>
 #include <patroni/value.hpp>
@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::settings {
 
 /// Faults in `slots` (and its older names) and `ignore_slots`. Patroni does not create a slot with
 /// a fault, and only logs an error.
@@ -23,4 +23,4 @@ std::vector<ConfigFault> slot_conflicts(const Value& config, const Value& before
 std::optional<ConfigFault> wal_level_fault(const Value& config, const Value& before,
                                            const ServerVersions& versions);
 
-}  // namespace patroni::change
+}  // namespace patroni::settings

@@ -1,8 +1,8 @@
 #include "base/text.hpp"
-#include "cluster_settings/parameter_values.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/standby_names.hpp"
-#include "cluster_settings/time_zone.hpp"
+#include "setting_checks/parameter_values.hpp"
+#include "setting_checks/time_zone.hpp"
 
 #include <algorithm>
 #include <array>

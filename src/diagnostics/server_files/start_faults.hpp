@@ -1,6 +1,6 @@
 #pragma once
 
-#include "postgres/server_settings.hpp"
+#include "server_files/server_settings.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,12 +1,12 @@
-#include "change_rules/value_rules.hpp"
+#include "setting_checks/value_rules.hpp"
 
 #include "base/postgres_version.hpp"
 #include "base/text.hpp"
-#include "cluster_settings/hba_lines.hpp"
-#include "cluster_settings/parameter_values.hpp"
 #include "cluster_settings/postgres_settings.hpp"
 #include "cluster_settings/quantity.hpp"
 #include "cluster_settings/setting_value.hpp"
+#include "setting_checks/hba_lines.hpp"
+#include "setting_checks/parameter_values.hpp"
 
 #include <algorithm>
 #include <array>
@@ -14,13 +14,8 @@
 #include <cstdint>
 #include <optional>
 
-namespace patroni::change {
+namespace patroni::settings {
 namespace {
-
-using settings::DynamicSetting;
-using settings::Reading;
-using settings::SettingRule;
-using settings::SettingType;
 
 std::string expected(const std::string& what, const Value& value) {
     return "expected " + what + ", not " + in_quotes(shown(value));
@@ -33,9 +28,9 @@ bool is_switch(const DynamicSetting& setting) {
 
 /// The intended value, even if Patroni cannot read it: 16777216 for "16MB" in bytes, 1 for "y".
 std::optional<double> intended_number(const DynamicSetting& setting, const Value& value) {
-    std::string text = settings::scalar_text(value);
+    std::string text = scalar_text(value);
     if (is_switch(setting)) {
-        const auto flag = settings::postgres_boolean(text);
+        const auto flag = postgres_boolean(text);
         return flag ? std::optional(*flag ? 1.0 : 0.0) : std::nullopt;
     }
     if (setting.reading == Reading::python_int) {
@@ -45,7 +40,7 @@ std::optional<double> intended_number(const DynamicSetting& setting, const Value
     while (digits.size() > 1 && digits[0] == '0' && is_digit(digits[1])) {
         digits.remove_prefix(1);  // Otherwise it would be octal.
     }
-    return value.if_bool() != nullptr ? std::nullopt : settings::number_in(digits, setting.unit);
+    return value.if_bool() != nullptr ? std::nullopt : number_in(digits, setting.unit);
 }
 
 /// An unambiguous form of a number or switch.
@@ -57,14 +52,14 @@ std::string plain(const DynamicSetting& setting, double number) {
 
 std::string number_fault(const DynamicSetting& setting, const Value& value) {
     if (setting.name == "synchronous_mode" &&
-        settings::is_quorum_mode(Value::object({{"synchronous_mode", value}}))) {
+        is_quorum_mode(Value::object({{"synchronous_mode", value}}))) {
         return {};
     }
     const auto wanted = intended_number(setting, value);
     if (!wanted) {
         return expected(is_switch(setting) ? "true or false" : "a number", value);
     }
-    const auto read = settings::read_number(setting, value);
+    const auto read = read_number(setting, value);
     if (read != wanted) {
         return (read ? "Patroni reads " + in_quotes(shown(value)) + " as " + plain(setting, *read)
                      : "Patroni cannot read " + in_quotes(shown(value))) +
@@ -86,7 +81,7 @@ std::string number_fault(const DynamicSetting& setting, const Value& value) {
 /// One port, or a list for several hosts: "5432,5433".
 bool is_port(const Value& value) {
     constexpr int k_max = 65535;
-    return std::ranges::all_of(split(settings::scalar_text(value), ','), [](std::string_view port) {
+    return std::ranges::all_of(split(scalar_text(value), ','), [](std::string_view port) {
         const auto number = parse_integer<int>(port);
         return number && *number > 0 && *number <= k_max;
     });
@@ -102,23 +97,22 @@ bool is_list_of_texts(const Value& value) {
 /// Empty: no problem that can be found without the server.
 std::string value_fault(std::string_view name, const SettingRule& rule, const Value& value,
                         std::int64_t version) {
-    const bool is_switch = settings::parse_bool(value).has_value();
+    const bool is_switch = parse_bool(value).has_value();
     switch (rule.type) {
         case SettingType::any:
-            return settings::parameter_text_fault(name, settings::scalar_text(value), version);
+            return parameter_text_fault(name, scalar_text(value), version);
         case SettingType::boolean:
             return is_switch ? std::string() : expected("on or off", value);
         case SettingType::integer:
         case SettingType::real:
-            return settings::parameter_number_fault(name, rule, settings::scalar_text(value),
-                                                    version);
+            return parameter_number_fault(name, rule, scalar_text(value), version);
         case SettingType::word:
         case SettingType::word_or_boolean:
             break;
     }
     const bool takes_switch = rule.type == SettingType::word_or_boolean;
     return (is_switch && takes_switch) ||
-                   std::ranges::count(rule.words, to_lower(settings::scalar_text(value))) > 0
+                   std::ranges::count(rule.words, to_lower(scalar_text(value))) > 0
                ? std::string()
                : expected(
                      "one of " + (takes_switch ? "on, off, " : std::string()) + joined(rule.words),
@@ -143,27 +137,25 @@ std::string fault_in_all_versions(std::string_view name, const std::vector<Setti
 std::string patroni_setting_fault(const DynamicSetting& setting, const Value& value) {
     switch (setting.reading) {
         case Reading::list:
-            return value.if_array() != nullptr || !settings::is_set(&value)
-                       ? std::string()
-                       : expected("a list", value);
+            return value.if_array() != nullptr || !is_set(&value) ? std::string()
+                                                                  : expected("a list", value);
         case Reading::texts:
-            return !settings::is_set(&value) || is_list_of_texts(value)
+            return !is_set(&value) || is_list_of_texts(value)
                        ? std::string()
                        : expected("a list of strings", value);
         case Reading::map:
-            return value.if_object() != nullptr || !settings::is_set(&value)
+            return value.if_object() != nullptr || !is_set(&value)
                        ? std::string()
                        : expected("a map of settings", value);
         case Reading::text:
             return value.if_string() != nullptr ? std::string() : expected("a string", value);
         case Reading::port:
-            return is_port(value) || !settings::is_set(&value) ? std::string()
-                                                               : expected("a port", value);
+            return is_port(value) || !is_set(&value) ? std::string() : expected("a port", value);
         case Reading::word: {
             // Patroni translates the first, an old name, for the version of the server.
             constexpr std::array<std::string_view, 3> k_levels = {"hot_standby", "replica",
                                                                   "logical"};
-            return std::ranges::count(k_levels, to_lower(settings::scalar_text(value))) > 0
+            return std::ranges::count(k_levels, to_lower(scalar_text(value))) > 0
                        ? std::string()
                        : expected("replica or logical", value);
         }
@@ -176,15 +168,15 @@ std::string notation_fault(std::string_view name, const Value& value) {
     if (value.is_container()) {
         return expected("one value", value);
     }
-    return settings::parameter_line_fault(name, settings::scalar_text(value));
+    return parameter_line_fault(name, scalar_text(value));
 }
 
 ConfigFault parameter_fault(std::string_view name, const Value& value,
                             const ServerVersions& versions) {
-    if (const auto similar = settings::similar_postgres_setting(name); !similar.empty()) {
+    if (const auto similar = similar_postgres_setting(name); !similar.empty()) {
         return {{}, "is not a PostgreSQL parameter; did you mean " + std::string(similar) + "?"};
     }
-    const auto rules = settings::postgres_setting_rules(name);
+    const auto rules = postgres_setting_rules(name);
     if (rules.empty()) {
         return {};
     }
@@ -197,7 +189,7 @@ ConfigFault parameter_fault(std::string_view name, const Value& value,
     bool stops_server = false;  // Patroni passes texts on without a check.
     for (const std::int64_t version : versions) {
         const std::string server = "PostgreSQL " + postgres_version(version);
-        const auto rule = settings::postgres_setting_rule(name, version);
+        const auto rule = postgres_setting_rule(name, version);
         if (!rule) {
             problems.push_back("has no effect on " + server + ", which does not have it");
         } else if (auto problem = value_fault(name, *rule, value, version); !problem.empty()) {
@@ -217,19 +209,17 @@ std::string hba_fault(const Value& value, const ServerVersions& versions) {
     }
     const Value::Array& lines = *value.if_array();
     for (const std::int64_t version : versions) {
-        if (auto fault = settings::hba_fault(lines, version); !fault.empty()) {
+        if (auto fault = hba_fault(lines, version); !fault.empty()) {
             return fault;
         }
     }
     // These versions have removed something.
     constexpr std::array<std::int64_t, 2> k_older{90600, 130000};
-    const auto accepts = [&](std::int64_t version) {
-        return settings::hba_fault(lines, version).empty();
-    };
+    const auto accepts = [&](std::int64_t version) { return hba_fault(lines, version).empty(); };
     if (!versions.empty() || std::ranges::any_of(k_older, accepts)) {
         return {};
     }
-    return settings::hba_fault(lines, k_newest_postgres);
+    return hba_fault(lines, k_newest_postgres);
 }
 
-}  // namespace patroni::change
+}  // namespace patroni::settings

@@ -1,8 +1,8 @@
-#include "cluster_settings/hba_lines.hpp"
+#include "setting_checks/hba_lines.hpp"
 
 #include "base/text.hpp"
-#include "cluster_settings/hba_fields.hpp"
-#include "cluster_settings/hba_options.hpp"
+#include "setting_checks/hba_fields.hpp"
+#include "setting_checks/hba_options.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>

@@ -1,4 +1,4 @@
-#include "cluster_settings/hba_fields.hpp"
+#include "setting_checks/hba_fields.hpp"
 
 #include <algorithm>
 #include <utility>

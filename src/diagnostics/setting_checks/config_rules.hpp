@@ -1,6 +1,6 @@
 #pragma once
 
-#include "change_rules/config_changes.hpp"
+#include "setting_checks/config_changes.hpp"
 
 #include <patroni/value.hpp>
 #include <patroni/version.hpp>
@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace patroni::change {
+namespace patroni::settings {
 
 // Checks of a new dynamic configuration. Patroni accepts any configuration: with a `ttl` of "abc"
 // it ignores all of it, and it replaces a wrong parameter by its default. Only its log says so.
@@ -52,4 +52,4 @@ std::vector<ConfigFault> version_faults(const std::vector<ConfigChange>& changes
 std::vector<std::string> settings_for_restart(const std::vector<ConfigChange>& changes,
                                               const ServerVersions& versions = {});
 
-}  // namespace patroni::change
+}  // namespace patroni::settings
