@@ -1,7 +1,7 @@
 // Sixty simulated clusters in real time with eighty failures and changes, and which of them cause
 // an alert. `scripts/test day` runs it.
 #include "base/wall_now.hpp"
-#include "console/watch/fleet_monitor.hpp"
+#include "console/fleet/fleet_monitor.hpp"
 
 #include <patroni/runtime.hpp>
 #include <patroni/simulator.hpp>

@@ -5,8 +5,8 @@
 #include "codec/document_values.hpp"
 #include "codec/documents.hpp"
 #include "codec/fields.hpp"
+#include "console/actions/hidden_paths.hpp"
 #include "console/fleet/advice.hpp"
-#include "console/site/hidden_paths.hpp"
 
 #include <algorithm>
 

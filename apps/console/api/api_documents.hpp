@@ -1,7 +1,7 @@
 #pragma once
 
+#include "console/actions/changes.hpp"
 #include "console/fleet/fleet_view.hpp"
-#include "console/site/changes.hpp"
 #include "daemon_support/metrics_page.hpp"
 
 #include <patroni/value.hpp>

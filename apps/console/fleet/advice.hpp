@@ -1,6 +1,6 @@
 #pragma once
 
-#include "console/watch/fleet_monitor.hpp"
+#include "console/fleet/fleet_monitor.hpp"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "console/fleet/search_term.hpp"
-#include "console/watch/fleet_monitor.hpp"
+#include "console/fleet/fleet_monitor.hpp"
+#include "console/history/search_term.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "console/fleet/search_term.hpp"
 #include "console/history/events.hpp"
+#include "console/history/search_term.hpp"
 
 #include <optional>
 #include <string>

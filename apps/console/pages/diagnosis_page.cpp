@@ -2,9 +2,9 @@
 #include "base/cluster_name.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
+#include "console/actions/hidden_paths.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/pages/shapes.hpp"
-#include "console/site/hidden_paths.hpp"
 #include "patctl/render/words.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "console/actions/changes.hpp"
 #include "console/fleet/fleet_view.hpp"
 #include "console/history/event_search.hpp"
 #include "console/pages/html.hpp"
-#include "console/site/changes.hpp"
 
 #include <cstddef>
 #include <optional>

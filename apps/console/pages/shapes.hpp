@@ -1,8 +1,8 @@
 #pragma once
 
-#include "console/fleet/sign.hpp"
+#include "console/fleet/fleet_monitor.hpp"
 #include "console/pages/html.hpp"
-#include "console/watch/fleet_monitor.hpp"
+#include "console/watch/sign.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "console/fleet/fleet_monitor.hpp"
 #include "console/history/events.hpp"
 #include "console/site/access.hpp"
-#include "console/watch/fleet_monitor.hpp"
 
 #include <functional>
 #include <set>

@@ -2,8 +2,8 @@
 
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
+#include "console/fleet/fleet_monitor.hpp"
 #include "console/fleet/search.hpp"
-#include "console/watch/fleet_monitor.hpp"
 #include "daemon_support/embedded_http_server.hpp"
 
 #include <optional>

@@ -1,14 +1,14 @@
 #pragma once
 
+#include "console/actions/changes.hpp"
+#include "console/actions/diagnoses.hpp"
+#include "console/actions/outage_causes.hpp"
 #include "console/api/api_documents.hpp"
-#include "console/fleet/peers.hpp"
+#include "console/api/peers.hpp"
+#include "console/fleet/fleet_monitor.hpp"
 #include "console/site/access.hpp"
 #include "console/site/audit.hpp"
-#include "console/site/changes.hpp"
-#include "console/site/diagnoses.hpp"
-#include "console/site/outage_causes.hpp"
 #include "console/site/response_cache.hpp"
-#include "console/watch/fleet_monitor.hpp"
 #include "daemon_support/embedded_http_server.hpp"
 #include "transport/loop_timer.hpp"
 

@@ -5,8 +5,8 @@
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "console/actions/hidden_paths.hpp"
 #include "console/pages/html_pages.hpp"
-#include "console/site/hidden_paths.hpp"
 #include "console/site/responses.hpp"
 #include "console/site/site.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "console/fleet/sign.hpp"
+#include "console/watch/sign.hpp"
 
 #include <patroni/status.hpp>
 #include <patroni/timestamp.hpp>

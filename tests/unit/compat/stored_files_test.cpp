@@ -5,9 +5,9 @@
 #include "client_config/known_members.hpp"
 #include "client_config/known_partners.hpp"
 #include "codec/source_name.hpp"
+#include "console/fleet/memory_codec.hpp"
 #include "console/history/event_history.hpp"
 #include "console/history/events.hpp"
-#include "console/history/memory_codec.hpp"
 #include "console/site/access.hpp"
 #include "support/own_file.hpp"
 

@@ -1,4 +1,4 @@
-#include "console/watch/alerts.hpp"
+#include "console/fleet/alerts.hpp"
 
 #include "cluster_script.hpp"
 

@@ -1,4 +1,4 @@
-#include "console/site/changes.hpp"
+#include "console/actions/changes.hpp"
 
 #include "support/event_loop.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "console/fleet/fleet_monitor.hpp"
 #include "console/pages/html_pages.hpp"
 #include "console/site/site.hpp"
-#include "console/watch/fleet_monitor.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "support/event_loop.hpp"
 

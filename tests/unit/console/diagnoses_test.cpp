@@ -1,4 +1,4 @@
-#include "console/site/diagnoses.hpp"
+#include "console/actions/diagnoses.hpp"
 
 #include "codec/fields.hpp"
 #include "codec/json.hpp"

@@ -1,4 +1,4 @@
-#include "console/site/hidden_paths.hpp"
+#include "console/actions/hidden_paths.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "console/history/memory.hpp"
+#include "console/fleet/memory.hpp"
 
 #include "support/own_file.hpp"
 #include "unit/console/console_fleet.hpp"

@@ -1,7 +1,7 @@
 #include "console/history/outage_log.hpp"
 
+#include "console/actions/outage_causes.hpp"
 #include "console/history/outage_text.hpp"
-#include "console/site/outage_causes.hpp"
 
 #include <gmock/gmock.h>
 

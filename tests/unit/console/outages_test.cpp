@@ -1,5 +1,5 @@
 #include "cluster_script.hpp"
-#include "console/history/memory_codec.hpp"
+#include "console/fleet/memory_codec.hpp"
 
 #include <gmock/gmock.h>
 

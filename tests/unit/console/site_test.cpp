@@ -3,9 +3,9 @@
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
+#include "console/fleet/fleet_monitor.hpp"
 #include "console/fleet/search.hpp"
 #include "console/pages/html_pages.hpp"
-#include "console/watch/fleet_monitor.hpp"
 #include "support/own_file.hpp"
 #include "unit/console/console_fleet.hpp"
 

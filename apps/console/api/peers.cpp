@@ -1,4 +1,4 @@
-#include "console/fleet/peers.hpp"
+#include "console/api/peers.hpp"
 
 #include "base/url_encoding.hpp"
 #include "base/wall_now.hpp"

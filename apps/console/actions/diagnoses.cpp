@@ -1,11 +1,11 @@
-#include "console/site/diagnoses.hpp"
+#include "console/actions/diagnoses.hpp"
 
 #include "base/cluster_name.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 #include "codec/document_values.hpp"
 #include "codec/fields.hpp"
-#include "console/site/hidden_paths.hpp"
+#include "console/actions/hidden_paths.hpp"
 #include "entry_points/runtime_impl.hpp"
 
 #include <algorithm>

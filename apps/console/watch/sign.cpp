@@ -1,4 +1,4 @@
-#include "console/fleet/sign.hpp"
+#include "console/watch/sign.hpp"
 
 #include <algorithm>
 #include <array>

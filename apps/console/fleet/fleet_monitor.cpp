@@ -1,4 +1,4 @@
-#include "console/watch/fleet_monitor.hpp"
+#include "console/fleet/fleet_monitor.hpp"
 
 #include "base/certificate_expiry.hpp"
 #include "base/url_encoding.hpp"

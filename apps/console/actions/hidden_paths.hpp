@@ -1,6 +1,6 @@
 #pragma once
 
-#include "console/site/changes.hpp"
+#include "console/actions/changes.hpp"
 
 #include <optional>
 #include <string>

@@ -1,4 +1,4 @@
-#include "console/watch/alerts.hpp"
+#include "console/fleet/alerts.hpp"
 
 #include "cluster_settings/member_tags.hpp"
 #include "console/history/events.hpp"

@@ -1,4 +1,4 @@
-#include "console/history/memory_codec.hpp"
+#include "console/fleet/memory_codec.hpp"
 
 #include "cluster_settings/setting_value.hpp"
 #include "codec/document_values.hpp"

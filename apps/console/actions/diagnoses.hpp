@@ -1,7 +1,7 @@
 #pragma once
 
-#include "console/site/changes.hpp"
-#include "console/watch/fleet_monitor.hpp"
+#include "console/actions/changes.hpp"
+#include "console/fleet/fleet_monitor.hpp"
 #include "daemon_support/patctl_process.hpp"
 
 #include <patroni/runtime.hpp>

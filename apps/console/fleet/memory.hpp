@@ -1,7 +1,7 @@
 #pragma once
 
+#include "console/fleet/memory_codec.hpp"
 #include "console/history/event_history.hpp"
-#include "console/history/memory_codec.hpp"
 
 #include <map>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "console/history/memory.hpp"
+#include "console/fleet/memory.hpp"
 
 #include <algorithm>
 #include <utility>

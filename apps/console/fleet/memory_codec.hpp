@@ -1,7 +1,7 @@
 // What the console stores for its next run, as JSON. Unknown and missing fields are ignored.
 #pragma once
 
-#include "console/watch/alerts.hpp"
+#include "console/fleet/alerts.hpp"
 #include "console/watch/watched_cluster.hpp"
 
 #include <patroni/timestamp.hpp>

@@ -1,4 +1,4 @@
-#include "console/fleet/search_term.hpp"
+#include "console/history/search_term.hpp"
 
 #include "base/text.hpp"
 #include "console/history/events.hpp"

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "console/fleet/alerts.hpp"
+#include "console/fleet/memory.hpp"
 #include "console/history/events.hpp"
-#include "console/history/memory.hpp"
-#include "console/watch/alerts.hpp"
 #include "console/watch/partner_watch.hpp"
 #include "console/watch/watched_store.hpp"
 #include "entry_points/runtime_impl.hpp"

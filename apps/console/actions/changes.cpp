@@ -1,4 +1,4 @@
-#include "console/site/changes.hpp"
+#include "console/actions/changes.hpp"
 
 #include "advice/words.hpp"
 #include "base/cluster_name.hpp"
@@ -6,7 +6,7 @@
 #include "base/wall_now.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
-#include "console/site/hidden_paths.hpp"
+#include "console/actions/hidden_paths.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/render/words.hpp"
 #include "patctl/stop_signals.hpp"

@@ -1,11 +1,11 @@
-#include "console/site/outage_causes.hpp"
+#include "console/actions/outage_causes.hpp"
 
 #include "base/cluster_name.hpp"
 #include "base/wall_now.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
+#include "console/actions/hidden_paths.hpp"
 #include "console/api/api_documents.hpp"
-#include "console/site/hidden_paths.hpp"
 #include "daemon_support/patctl_process.hpp"
 #include "entry_points/runtime_impl.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "console/actions/changes.hpp"
 #include "console/history/events.hpp"
-#include "console/site/changes.hpp"
 #include "transport/loop_timer.hpp"
 
 #include <patroni/runtime.hpp>
