@@ -5,7 +5,6 @@
 #include "cluster_settings/setting_value.hpp"
 #include "codec/fields.hpp"
 #include "console/actions/hidden_paths.hpp"
-#include "console/api/api_documents.hpp"
 #include "daemon_support/patctl_process.hpp"
 #include "entry_points/runtime_impl.hpp"
 
@@ -50,7 +49,7 @@ const Value* find_incident(const Value& postmortem, const Event& outage) {
         return nullptr;  // Each incident has a stop or another leader.
     }
     for (const Value& incident : patroni::codec::list_field(postmortem, "incidents")) {
-        const auto began = read_time(incident, "began");
+        const auto began = patroni::codec::time_field(incident, "began");
         const auto old_leader = patroni::codec::string_field(incident, "old_leader");
         if (began >= measured.began - k_margin && began <= outage.at + k_margin &&
             old_leader.value_or(measured.old_leader) == measured.old_leader &&

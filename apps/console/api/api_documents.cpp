@@ -106,8 +106,8 @@ std::vector<Event> read_events_document(const Value& document) {
     std::vector<Event> events;
     for (const Value& one : patroni::codec::list_field(document, "events")) {
         Event event{.id = patroni::codec::natural_field(one, "id").value_or(0),
-                    .at = read_time(one, "at").value_or(patroni::WallTime()),
-                    .ended = read_time(one, "ended"),
+                    .at = patroni::codec::time_field(one, "at").value_or(patroni::WallTime()),
+                    .ended = patroni::codec::time_field(one, "ended"),
                     .store = text_field(one, "store"),
                     .cluster = text_field(one, "scope"),
                     .kind = text_field(one, "kind"),

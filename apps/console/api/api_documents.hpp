@@ -45,7 +45,6 @@ patroni::Value silences_document(const FleetMonitor& fleet);
 /// `GET /api/v1/events`. `next`: the value of `before` for the next page; empty: there is none.
 patroni::Value events_document(const std::vector<Event>& events, const std::string& next = {});
 std::vector<Event> read_events_document(const patroni::Value& document);
-std::optional<patroni::WallTime> read_time(const patroni::Value& document, std::string_view field);
 /// `POST /api/v1/plans`, `GET /api/v1/operations/ID`.
 patroni::Value change_document(const Change& change);
 /// `GET /api/v1/targets`: Prometheus' HTTP service discovery, for Patroni's own metrics.

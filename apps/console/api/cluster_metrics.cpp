@@ -2,7 +2,7 @@
 #include "base/postgres_version.hpp"
 #include "base/wall_now.hpp"
 #include "console/api/api_documents.hpp"
-#include "console/pages/shapes.hpp"
+#include "console/text/words.hpp"
 #include "console/watch/write_outage.hpp"
 #include "daemon_support/metrics_page.hpp"
 

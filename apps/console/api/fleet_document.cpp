@@ -64,12 +64,13 @@ FleetView::Counts read_counts(const Value& document, std::string_view field) {
 }
 
 StoreLine read_store(const Value& document) {
-    StoreLine store{.name = text_field(document, "name"),
-                    .source = text_field(document, "source"),
-                    .revision = natural_field(document, "revision").value_or(0),
-                    .is_current = flag_field(document, "current"),
-                    .outage = text_field(document, "silence"),
-                    .outage_since = read_time(document, "silent_since").value_or(WallTime())};
+    StoreLine store{
+        .name = text_field(document, "name"),
+        .source = text_field(document, "source"),
+        .revision = natural_field(document, "revision").value_or(0),
+        .is_current = flag_field(document, "current"),
+        .outage = text_field(document, "silence"),
+        .outage_since = patroni::codec::time_field(document, "silent_since").value_or(WallTime())};
     store.without_writes = natural_field(document, "without_writes").value_or(0);
     for (const Value& host : list_field(document, "lost_hosts")) {
         store.lost_hosts.push_back(text_of(host));
@@ -120,21 +121,17 @@ ClusterLine read_line(const Value& document) {
             {text_field(problem, "kind"), text_field(problem, "member"),
              text_field(problem, "text"),
              text_field(problem, "severity") == "critical" ? Severity::critical : Severity::warning,
-             flag_field(problem, "open"), read_time(problem, "since").value_or(WallTime()),
+             flag_field(problem, "open"),
+             patroni::codec::time_field(problem, "since").value_or(WallTime()),
              text_field(problem, "summary")});
     }
     line.advice = text_field(document, "advice");
-    line.writes_down_since = read_time(document, "writes_down_since");
-    line.as_of = read_time(document, "as_of");
+    line.writes_down_since = patroni::codec::time_field(document, "writes_down_since");
+    line.as_of = patroni::codec::time_field(document, "as_of");
     return line;
 }
 
 }  // namespace
-
-std::optional<WallTime> read_time(const Value& document, std::string_view field) {
-    const auto read = patroni::codec::timestamp_field(document, field);
-    return read ? read->time : std::nullopt;
-}
 
 Value line_document(const ClusterLine& line) {
     return Value::object(

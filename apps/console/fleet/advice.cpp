@@ -4,7 +4,7 @@
 #include "advice/state_text.hpp"
 #include "advice/words.hpp"
 #include "base/text.hpp"
-#include "console/pages/shapes.hpp"
+#include "console/text/words.hpp"
 #include "console/watch/write_outage.hpp"
 #include "patctl/render/change.hpp"
 #include "patctl/render/next_steps.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "console/fleet/fleet_monitor.hpp"
-#include "console/pages/shapes.hpp"
+#include "console/text/words.hpp"
 
 #include <patroni/status.hpp>
 #include <patroni/timestamp.hpp>

@@ -6,7 +6,6 @@
 #include "codec/json.hpp"
 #include "codec/known_document.hpp"
 #include "codec/partnerships.hpp"
-#include "console/api/api_documents.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -27,7 +26,7 @@ using patroni::codec::string_field;
 using patroni::codec::text_field;
 
 WallTime time_in(const Value& object, std::string_view field) {
-    return read_time(object, field).value_or(WallTime());
+    return patroni::codec::time_field(object, field).value_or(WallTime());
 }
 
 std::optional<int> group_in(const Value& object) {
@@ -104,20 +103,21 @@ Leadership::Memory leadership_of(const Value& row) {
         standbys.push_back(patroni::settings::scalar_text(name));
     }
     // 44b8e4a5 stored it if `last_write_at` was only an estimate.
-    const auto confirmed = read_time(row, "confirmed_write_at");
+    const auto confirmed = patroni::codec::time_field(row, "confirmed_write_at");
     return {
         .leader = string_field(row, "leader"),
-        .leaderless_since = read_time(row, "leaderless_since"),
+        .leaderless_since = patroni::codec::time_field(row, "leaderless_since"),
         .is_switchover = patroni::codec::flag_field(row, "switchover"),
         .writes = {.primary = text_field(row, "primary"),
-                   .primary_started_at = read_time(row, "primary_started_at"),
+                   .primary_started_at = patroni::codec::time_field(row, "primary_started_at"),
                    .standbys = std::move(standbys),
-                   .last_write_at = confirmed ? confirmed : read_time(row, "last_write_at"),
+                   .last_write_at =
+                       confirmed ? confirmed : patroni::codec::time_field(row, "last_write_at"),
                    .is_writing = patroni::codec::flag_field(row, "writing"),
-                   .down_since = read_time(row, "down_since"),
+                   .down_since = patroni::codec::time_field(row, "down_since"),
                    .longest_refusal = {time_in(row, "proven_from"), time_in(row, "proven_until")},
                    .is_planned = patroni::codec::bool_field(row, "planned"),
-                   .unseen_since = read_time(row, "unseen_since"),
+                   .unseen_since = patroni::codec::time_field(row, "unseen_since"),
                    .unseen = std::chrono::milliseconds(std::max<std::int64_t>(
                        patroni::codec::int_field(row, "unseen_ms").value_or(0), 0))}};
 }

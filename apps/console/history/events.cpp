@@ -5,7 +5,7 @@
 #include "codec/json.hpp"
 #include "codec/known_document.hpp"
 #include "console/history/cause_words.hpp"
-#include "console/pages/shapes.hpp"
+#include "console/text/words.hpp"
 #include "topology/member_health.hpp"
 #include "topology/problem_kinds.hpp"
 

@@ -3,6 +3,7 @@
 #include "console/history/event_history.hpp"
 #include "console/history/outage_log.hpp"
 #include "console/history/outage_text.hpp"
+#include "console/text/kinds.hpp"
 #include "console/watch/lost_hosts.hpp"
 #include "console/watch/watched_cluster.hpp"
 
@@ -18,15 +19,6 @@
 #include <vector>
 
 namespace console {
-
-// Kinds of events, besides "leader" and the kinds of problems.
-inline constexpr std::string_view k_change = "change";
-inline constexpr std::string_view k_work = "work";
-inline constexpr std::string_view k_login_failed = "login_failed";
-inline constexpr std::string_view k_store_lost = "store_lost";
-inline constexpr std::string_view k_store_fragile = "store_fragile";
-inline constexpr std::string_view k_host_lost = "host_lost";  ///< `member` is the host.
-inline constexpr std::string_view k_console_unseen = "console_unseen";
 
 std::vector<std::string_view> problem_kinds();
 std::vector<std::string_view> event_kinds();

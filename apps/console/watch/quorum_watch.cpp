@@ -2,7 +2,7 @@
 
 #include "base/start_task.hpp"
 #include "base/text.hpp"
-#include "console/history/events.hpp"
+#include "console/text/kinds.hpp"
 #include "dcs_checks/quorum_forecast.hpp"
 
 namespace console {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "console/text/kinds.hpp"
 #include "console/watch/lag_history.hpp"
 #include "console/watch/leadership.hpp"
 #include "console/watch/role_history.hpp"
@@ -197,9 +198,6 @@ private:
     std::optional<patroni::WallTime> paused_since_;
 };
 
-// Kinds of problems that only the console reports, because they need time.
-inline constexpr std::string_view k_restless = "restless";
-inline constexpr std::string_view k_paused_long = "paused_long";
 inline constexpr std::array k_lasting_problems{k_restless, k_paused_long, k_keys_lost};
 
 /// True if another server than the leader may accept writes.

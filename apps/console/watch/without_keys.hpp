@@ -1,14 +1,14 @@
 // Corrects the status of a cluster whose keys cannot be read, or are lost.
 #pragma once
 
+#include "console/text/kinds.hpp"
+
 #include <patroni/cluster.hpp>
 #include <patroni/status.hpp>
 
 #include <string_view>
 
 namespace console {
-
-inline constexpr std::string_view k_keys_lost = "keys_lost";
 
 /// They are reported once per store. Without keys the limits of `lagging` are unknown.
 void remove_store_problems(patroni::ClusterStatus& status, bool has_keys);

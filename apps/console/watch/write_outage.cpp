@@ -2,7 +2,7 @@
 
 #include "advice/cluster_state.hpp"
 #include "cluster_settings/dynamic_config.hpp"
-#include "console/pages/shapes.hpp"
+#include "console/text/words.hpp"
 #include "patctl/render/next_steps.hpp"
 
 #include <algorithm>

@@ -64,6 +64,11 @@ std::optional<Timestamp> timestamp_field(const Value& object, std::string_view k
     return text ? Timestamp::parse(*text) : std::nullopt;
 }
 
+std::optional<WallTime> time_field(const Value& object, std::string_view key) {
+    const auto read = timestamp_field(object, key);
+    return read ? read->time : std::nullopt;
+}
+
 const Value::Array& list_field(const Value& object, std::string_view key) {
     static const Value::Array k_none;
     const Value* field = object.find(key);

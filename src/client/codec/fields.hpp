@@ -27,6 +27,7 @@ bool flag_field(const Value& object, std::string_view key);
 /// A position in bytes.
 std::optional<Lsn> lsn_field(const Value& object, std::string_view key);
 std::optional<Timestamp> timestamp_field(const Value& object, std::string_view key);
+std::optional<WallTime> time_field(const Value& object, std::string_view key);
 /// A reference into `object`, or to an empty list.
 const Value::Array& list_field(const Value& object, std::string_view key);
 Value object_field(const Value& object, std::string_view key);

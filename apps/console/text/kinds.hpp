@@ -1,0 +1,21 @@
+#pragma once
+
+#include <string_view>
+
+namespace console {
+
+// Kinds of events, besides "leader" and the kinds of problems.
+inline constexpr std::string_view k_change = "change";
+inline constexpr std::string_view k_work = "work";
+inline constexpr std::string_view k_login_failed = "login_failed";
+inline constexpr std::string_view k_store_lost = "store_lost";
+inline constexpr std::string_view k_store_fragile = "store_fragile";
+inline constexpr std::string_view k_host_lost = "host_lost";  ///< `member` is the host.
+inline constexpr std::string_view k_console_unseen = "console_unseen";
+
+// Kinds of problems that only the console reports, because they need time.
+inline constexpr std::string_view k_restless = "restless";
+inline constexpr std::string_view k_paused_long = "paused_long";
+inline constexpr std::string_view k_keys_lost = "keys_lost";
+
+}  // namespace console
