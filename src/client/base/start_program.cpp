@@ -30,7 +30,7 @@ Error cannot_run(const std::string& program, int error) {
 
 std::vector<std::string> own_environment() {
     std::vector<std::string> variables;
-    for (char** one = environ; *one != nullptr; ++one) {
+    for (char** one = environment_of_process(); *one != nullptr; ++one) {
         variables.emplace_back(*one);
     }
     return variables;
@@ -79,10 +79,10 @@ Result<pid_t> start_program(std::vector<std::string> words, std::vector<std::str
 Error replace_program(std::vector<std::string> words, std::vector<std::string> environment) {
     static_cast<void>(std::signal(SIGPIPE, SIG_DFL));
     auto variables = pointers_to(environment);
-    char** const own = std::exchange(environ, variables.data());
+    char** const own = std::exchange(environment_of_process(), variables.data());
     ::execvp(words.front().c_str(), pointers_to(words).data());
     const int error = errno;
-    environ = own;
+    environment_of_process() = own;
     return cannot_run(words.front(), error);
 }
 

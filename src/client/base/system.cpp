@@ -1,10 +1,42 @@
 #include "base/system.hpp"
 
+#include <algorithm>
 #include <array>
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
+
+#ifdef __APPLE__
+#include <crt_externs.h>
+#endif
+
+namespace patroni {
+
+char**& environment_of_process() noexcept {
+#ifdef __APPLE__
+    return *_NSGetEnviron();
+#else
+    return environ;
+#endif
+}
+
+void close_other_descriptors(posix_spawn_file_actions_t& actions) {
+#if defined(__GLIBC__) && __GLIBC_MINOR__ >= 34 && !defined(PATRONI_POSIX_ONLY)
+    posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
+#else
+    constexpr long k_max_checked = 65536;  // The limit can be a billion, or unknown.
+    const long limit = ::sysconf(_SC_OPEN_MAX);
+    const long end = limit < 0 ? k_max_checked : std::min(limit, k_max_checked);
+    for (int number = STDERR_FILENO + 1; number < end; ++number) {
+        if (::fcntl(number, F_GETFD) == 0) {
+            posix_spawn_file_actions_addclose(&actions, number);
+        }
+    }
+#endif
+}
+
+}  // namespace patroni
 
 #if defined(__linux__) && !defined(PATRONI_POSIX_ONLY)
 
@@ -81,10 +113,6 @@ std::string path_of(const Descriptor& file) {
     return "/proc/self/fd/" + std::to_string(file.number());
 }
 
-void close_other_descriptors(posix_spawn_file_actions_t& actions) {
-    posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
-}
-
 void enable_keepalive(int socket, const Keepalive& times) {
     const auto set = [socket](int level, int option, auto number) {
         const int value = static_cast<int>(number);
@@ -100,6 +128,11 @@ void enable_keepalive(int socket, const Keepalive& times) {
 void hold_until_shutdown(int socket) {
     constexpr int k_on = 1;
     static_cast<void>(::setsockopt(socket, IPPROTO_TCP, TCP_CORK, &k_on, sizeof k_on));
+}
+
+void acknowledge_at_once(int socket) {
+    constexpr int k_on = 1;
+    static_cast<void>(::setsockopt(socket, IPPROTO_TCP, TCP_QUICKACK, &k_on, sizeof k_on));
 }
 
 std::optional<std::uint64_t> received_bytes(int socket) {
@@ -123,7 +156,6 @@ bool is_static_program() {
 
 #else
 
-#include <algorithm>
 #include <cstdio>
 
 namespace patroni {
@@ -172,23 +204,14 @@ std::string path_of(const Descriptor& file) {
     return "/dev/fd/" + std::to_string(file.number());
 }
 
-void close_other_descriptors(posix_spawn_file_actions_t& actions) {
-    constexpr long k_max_checked = 65536;  // The limit can be a billion, or unknown.
-    const long limit = ::sysconf(_SC_OPEN_MAX);
-    const long end = limit < 0 ? k_max_checked : std::min(limit, k_max_checked);
-    for (int number = STDERR_FILENO + 1; number < end; ++number) {
-        if (::fcntl(number, F_GETFD) == 0) {
-            posix_spawn_file_actions_addclose(&actions, number);
-        }
-    }
-}
-
 void enable_keepalive(int socket, const Keepalive& /*times*/) {
     constexpr int k_on = 1;
     static_cast<void>(::setsockopt(socket, SOL_SOCKET, SO_KEEPALIVE, &k_on, sizeof k_on));
 }
 
 void hold_until_shutdown(int /*socket*/) {}
+
+void acknowledge_at_once(int /*socket*/) {}
 
 std::optional<std::uint64_t> received_bytes(int /*socket*/) {
     return std::nullopt;

@@ -49,11 +49,17 @@ void enable_keepalive(int socket, const Keepalive& times);
 /// stream. No effect without Linux.
 void hold_until_shutdown(int socket);
 
+/// Acknowledges the next received data without a delay. No effect without Linux.
+void acknowledge_at_once(int socket);
+
 /// Returns how much a TCP connection has received, or nullopt if that is unknown.
 std::optional<std::uint64_t> received_bytes(int socket);
 
 /// Sets memory to zero, even if it is never read again.
 void wipe_memory(void* memory, std::size_t size) noexcept;
+
+/// The variable `environ`, which a library for macOS cannot name.
+char**& environment_of_process() noexcept;
 
 /// Like `getpid`, but on Linux without a system call.
 pid_t process_id() noexcept;

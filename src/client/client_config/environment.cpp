@@ -1,5 +1,7 @@
 #include "client_config/environment.hpp"
 
+#include "base/system.hpp"
+
 #include <cstdlib>
 #include <pwd.h>
 #include <unistd.h>
@@ -26,7 +28,7 @@ Environment Environment::of_process() {
     };
     environment.names = [] {
         std::vector<std::string> names;
-        for (char** variable = environ; *variable != nullptr; ++variable) {
+        for (char** variable = environment_of_process(); *variable != nullptr; ++variable) {
             const std::string_view text = *variable;
             names.emplace_back(text.substr(0, text.find('=')));
         }

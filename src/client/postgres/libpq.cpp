@@ -8,6 +8,17 @@
 namespace patroni::postgres {
 namespace {
 
+// The ABI version is 5 since PostgreSQL 8.2.
+#ifdef __APPLE__
+constexpr const char* k_libpq_file = "libpq.5.dylib";
+constexpr const char* k_libpq_installation =
+    "brew install libpq, and add its directory lib to DYLD_LIBRARY_PATH";
+#else
+constexpr const char* k_libpq_file = "libpq.so.5";
+constexpr const char* k_libpq_installation =
+    "apt-get install libpq5 (Debian, Ubuntu) or dnf install libpq (Fedora, RHEL)";
+#endif
+
 /// Finds functions by name, and remembers the first missing one.
 class Lookup {
 public:
@@ -62,8 +73,7 @@ std::string find_all(void* library, Libpq& libpq) {
 
 Result<const Libpq*> load() {
     static Libpq libpq{};
-    // The ABI version is 5 since PostgreSQL 8.2.
-    void* library = dlopen("libpq.so.5", RTLD_NOW | RTLD_LOCAL);
+    void* library = dlopen(k_libpq_file, RTLD_NOW | RTLD_LOCAL);
     if (library == nullptr && is_static_program()) {
         return Error{.kind = ErrorKind::unsupported,
                      .message =
@@ -71,16 +81,14 @@ Result<const Libpq*> load() {
                          "Use the Debian package, or the archive without \"static\""};
     }
     if (library == nullptr) {
-        return Error{
-            .kind = ErrorKind::unsupported,
-            .message =
-                "PostgreSQL's client library libpq.so.5 is not installed. Run "
-                "apt-get install libpq5 (Debian, Ubuntu) or dnf install libpq (Fedora, RHEL)"};
+        return Error{.kind = ErrorKind::unsupported,
+                     .message = std::string("PostgreSQL's client library ") + k_libpq_file +
+                                " is not installed. Run " + k_libpq_installation};
     }
     if (const std::string missing = find_all(library, libpq); !missing.empty()) {
-        return Error{
-            .kind = ErrorKind::unsupported,
-            .message = "libpq.so.5 on this system is incomplete: it has no function " + missing};
+        return Error{.kind = ErrorKind::unsupported,
+                     .message = std::string(k_libpq_file) +
+                                " on this system is incomplete: it has no function " + missing};
     }
     return &libpq;
 }

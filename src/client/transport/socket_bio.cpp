@@ -1,8 +1,8 @@
 #include "transport/socket_bio.hpp"
 
+#include "base/system.hpp"
+
 #include <cerrno>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <sys/socket.h>
 
 namespace patroni::transport {
@@ -45,9 +45,7 @@ int read_socket(BIO* bio, char* data, int size) {
     if (state.below != nullptr) {
         return bio_result(state.below->read_some(data, static_cast<std::size_t>(size)), bio);
     }
-    // The kernel resets this option on its own.
-    const int on = 1;
-    ::setsockopt(state.fd, IPPROTO_TCP, TCP_QUICKACK, &on, sizeof on);
+    acknowledge_at_once(state.fd);  // The kernel resets this option on its own.
     const ssize_t count = ::recv(state.fd, data, static_cast<std::size_t>(size), MSG_DONTWAIT);
     if (count > 0) {
         return static_cast<int>(count);
