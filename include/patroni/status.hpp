@@ -123,6 +123,8 @@ struct MemberHealth {
     /// Its name in Patroni, which differs from `name` with registrator. Empty if it is unknown.
     std::string patroni_name = {};
     NamedIn named_in = NamedIn::other_key;  ///< For a missing member: what `named_by` describes.
+    struct Notes;
+    std::shared_ptr<const Notes> notes = {};  ///< Internal: only the library itself uses this.
 
     /// True if `reasons` has this constant of `problem_kind`.
     bool has_reason(std::string_view reason) const noexcept;

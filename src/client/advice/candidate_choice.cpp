@@ -7,6 +7,7 @@
 #include "base/text.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "codec/pod_text.hpp"
+#include "topology/member_notes.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -75,7 +76,7 @@ std::string standby_with_lower_limits(const ClusterStatus& cluster, const Member
 }
 
 Result<void> check_end_of_failsafe(const ClusterStatus& cluster, const MemberHealth& candidate) {
-    if (cluster.leader() == nullptr || !candidate.reports_failsafe) {
+    if (cluster.leader() == nullptr || !topology::notes_of(candidate).reports_failsafe) {
         return {};
     }
     return refused(escape_untrusted(candidate.name) +

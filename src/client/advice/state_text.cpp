@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/byte_size.hpp"
 #include "base/text.hpp"
+#include "topology/member_notes.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -26,7 +27,8 @@ std::string receive_lag_text(const MemberHealth& member) {
 std::string fencing_line_of(const ClusterStatus& cluster, const ClusterProblem& problem) {
     const MemberHealth* member = cluster.find(problem.member);
     const bool still_listens = problem.kind == problem_kind::former_leader_unseen &&
-                               member != nullptr && member->postgres_refuses_logins;
+                               member != nullptr &&
+                               topology::notes_of(*member).postgres_refuses_logins;
     if (problem.kind == problem_kind::unfenced_leader || still_listens) {
         return escape_untrusted(problem.member) + " " + escape_untrusted(problem.message);
     }

@@ -4,6 +4,7 @@
 #include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "base/start_thread.hpp"
+#include "topology/member_notes.hpp"
 
 #include <exception>
 #include <optional>
@@ -144,7 +145,7 @@ Operation SqlCheck::start(StatusReport report, Callback<void(Result<StatusReport
     logins->done = std::move(done);
     for (ClusterStatus& cluster : logins->report.clusters) {
         if (!selects_cluster(scope_, cluster.scope) || !cluster.primary ||
-            cluster.leader()->is_postgres_hung) {
+            topology::notes_of(*cluster.leader()).is_postgres_hung) {
             continue;
         }
         auto& worker = workers_[cluster.scope + "/" + cluster.system_identifier.value_or("")];

@@ -175,7 +175,7 @@ void MemberProber::probe(const TopologyMember& member, ProbeReason reason) {
         if (probed_member_ == member.name) {
             probed_member_.clear();
         }
-        if (seen.answer || seen.is_postgres_hung) {
+        if (seen.answer || seen.notes.is_postgres_hung) {
             return;
         }
         // Without the leader lock, an open port does not prove that the member is writable.
@@ -224,7 +224,7 @@ void MemberProber::measure(const TopologyMember& member) {
     last->second = now;
     budget_.spend(1, now);
     get_status(member, k_response_timeout, [this, member](const topology::Observation& seen) {
-        if (!seen.answer && !seen.is_postgres_hung) {
+        if (!seen.answer && !seen.notes.is_postgres_hung) {
             connect(member);
         }
     });
@@ -248,7 +248,7 @@ void MemberProber::get_status(const TopologyMember& member, milliseconds connect
                        cluster_.reject_other_member(name, seen.answer);
                        const auto now = steady_clock::now();
                        cluster_.on_probe(name, seen.answer, now - seen.round_trip, now);
-                       if (seen.is_postgres_hung) {
+                       if (seen.notes.is_postgres_hung) {
                            cluster_.on_patroni_hung(name, now);
                        }
                        done(seen);

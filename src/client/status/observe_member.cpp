@@ -54,8 +54,8 @@ void query(transport::HttpClient& http, const std::optional<Origin>& api,
             http, *port, depth, timeout,
             [seen = std::move(seen), done = std::move(done)](PostgresPort found) mutable {
                 seen.postgres_listens = found.listens;
-                seen.postgres_refuses_logins = found.refuses_logins;
-                seen.postgres_addresses = std::move(found.addresses);
+                seen.notes.postgres_refuses_logins = found.refuses_logins;
+                seen.notes.postgres_addresses = std::move(found.addresses);
                 done(std::move(seen));
             });
     };
@@ -90,7 +90,7 @@ void probe_primary(transport::HttpClient& http, const HostPort& port, topology::
     step = check_for_hang(
         http, port, connect_time, deadline,
         [seen = std::move(seen), done = std::move(done)](const Result<void>& checked) mutable {
-            seen.is_postgres_hung = !checked && checked.error().kind == ErrorKind::timeout;
+            seen.notes.is_postgres_hung = !checked && checked.error().kind == ErrorKind::timeout;
             done(std::move(seen));
         });
 }
@@ -141,7 +141,7 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
                                const bool is_hung = checked.error().kind == ErrorKind::timeout;
                                done({.answer = std::move(checked).error(),
                                      .at = wall_now(),
-                                     .is_postgres_hung = is_hung});
+                                     .notes = {.is_postgres_hung = is_hung}});
                            });
     return Operation([step] { step->cancel(); });
 }

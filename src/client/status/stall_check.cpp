@@ -96,10 +96,10 @@ public:
     void start(const std::vector<StandbyBehind>& standbys) {
         for (const StandbyBehind& standby : standbys) {
             if (standby.lacks_wal) {
-                observations_[standby.index].is_stalled.reset();
+                observations_[standby.index].notes.is_stalled.reset();
             }
             if (standby.lacks_replay) {
-                observations_[standby.index].is_replay_stalled.reset();
+                observations_[standby.index].notes.is_replay_stalled.reset();
             }
             undecided_.push_back(standby.index);
         }
@@ -136,10 +136,11 @@ private:
     void on_response(std::size_t index, const Result<MemberStatus>& response) {
         if (response && response->received_location) {
             Observation& first = observations_[index];
-            decide(first.is_stalled, first.answer->received_location, response->received_location);
-            decide(first.is_replay_stalled, first.answer->replayed_location,
+            decide(first.notes.is_stalled, first.answer->received_location,
+                   response->received_location);
+            decide(first.notes.is_replay_stalled, first.answer->replayed_location,
                    response->replayed_location);
-            if (!first.is_stalled.has_value() || !first.is_replay_stalled.has_value()) {
+            if (!first.notes.is_stalled.has_value() || !first.notes.is_replay_stalled.has_value()) {
                 undecided_.push_back(index);
             }
         }

@@ -33,7 +33,7 @@ std::vector<GoneMember*> awaited_gone_members(
 /// and commits wait for them. Also finds those whose replay has stopped.
 ///
 /// Queries each of `behind`, which is not empty, again, and once more a second later if it has
-/// made no progress. Then sets `Observation::is_stalled` and `is_replay_stalled`, and calls `done`.
+/// made no progress. Then sets `MemberNotes::is_stalled` and `is_replay_stalled`, and calls `done`.
 /// The deadline of `access` can leave the result unknown. `members` and `observations` must live
 /// until then.
 Operation check_for_stalls(transport::HttpClient& http, rest::MemberAccess access,

@@ -309,8 +309,9 @@ void StatusRound::remember_list() {
     auto responses = responses_of(all_members());
     std::erase_if(responses, [](const auto& one) { return one.status == nullptr; });
     const auto& read = schedule("").last();
-    const bool has_hung_member =
-        std::ranges::any_of(members_.observations(), &topology::Observation::is_postgres_hung);
+    const bool has_hung_member = std::ranges::any_of(
+        members_.observations(),
+        [](const topology::Observation& seen) { return seen.notes.is_postgres_hung; });
     const bool has_seed_responded = std::ranges::any_of(responses, [&](const auto& one) {
         return std::ranges::count(seeds_.endpoints, one.api) > 0;
     });

@@ -13,7 +13,7 @@ void UnlistedSeeds::note(const std::vector<Origin>& seeds,
     std::set<std::optional<Origin>> failed;  // The seed may be the only way to such a member.
     for (std::size_t index = 0; index < members.size(); ++index) {
         const topology::Observation& seen = observations[index];
-        if (!seen.answer && !seen.is_postgres_hung) {
+        if (!seen.answer && !seen.notes.is_postgres_hung) {
             failed.insert(members[index].api);
         }
         if (const auto server = topology::server_of(seen); server && members[index].name) {

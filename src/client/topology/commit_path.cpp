@@ -7,6 +7,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_notes.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -48,7 +49,7 @@ bool is_listed(const MemberHealth& primary, const std::string& application_name)
 /// True if its PostgreSQL is hung, or if neither the DCS nor its port shows a sign of life.
 bool seems_down(const MemberHealth& standby, const ClusterStatus& cluster) {
     if (standby.role != Role::gone) {
-        return standby.is_postgres_hung;
+        return notes_of(standby).is_postgres_hung;
     }
     // During a pause, Patroni is often stopped on purpose, and a firewall can hide the port.
     const bool is_silent = standby.postgres && !standby.postgres_listens && cluster.paused != true;
@@ -66,9 +67,9 @@ CommitPath::Standby listed_standby(const ClusterStatus& cluster, const std::stri
         const MemberHealth* silent = cluster.find(name);
         return {.name = name, .seems_down = silent != nullptr && seems_down(*silent, cluster)};
     }
-    std::optional<bool> has_stalled = member->is_stalled;
+    std::optional<bool> has_stalled = notes_of(*member).is_stalled;
     if (has_stalled == false && settings::commits_wait_for_replay(config)) {
-        has_stalled = member->is_replay_stalled;
+        has_stalled = notes_of(*member).is_replay_stalled;
     }
     if (has_stalled == true) {
         return {member->name, Condition::stalled};
@@ -144,7 +145,7 @@ CommitPath::CommitPath(const ClusterStatus& cluster, const Value& config)
         if (replica.condition == Condition::working) {
             replica.condition = condition_as_follower(member);
         }
-        replica.is_connected = streams_to(*leader, member) && member.is_stalled != true;
+        replica.is_connected = streams_to(*leader, member) && notes_of(member).is_stalled != true;
         const auto* upstream = replica.upstream.empty() ? nullptr : cluster.find(replica.upstream);
         replica.upstream =
             upstream != nullptr && upstream->role != Role::gone ? upstream->name : "";

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "topology/member_notes.hpp"
+
 #include <patroni/discovery.hpp>
 #include <patroni/member_status.hpp>
 #include <patroni/result.hpp>
@@ -20,13 +22,9 @@ struct Observation {
     std::chrono::microseconds round_trip{};
     /// Whether its PostgreSQL accepts connections; nullopt: not checked, or no response.
     std::optional<bool> postgres_listens = {};
-    std::vector<std::string> postgres_addresses = {};
     /// Set by `assign_responses` if another member responded at its address.
     std::optional<Error> mismatch = {};
-    bool is_postgres_hung = false;           ///< See `MemberHealth::is_postgres_hung`.
-    std::optional<bool> is_stalled = false;  ///< See `MemberHealth::is_stalled`.
-    std::optional<bool> is_replay_stalled = false;
-    bool postgres_refuses_logins = false;  ///< See `MemberHealth::postgres_refuses_logins`.
+    MemberNotes notes = {};
 };
 
 /// The members of one cluster. Two clusters can have the same scope by mistake; their system

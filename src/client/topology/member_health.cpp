@@ -3,6 +3,7 @@
 #include "base/host.hpp"
 #include "codec/gone_members.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_notes.hpp"
 
 #include <set>
 #include <string>
@@ -47,8 +48,6 @@ void set_live_values(MemberHealth& row, const MemberStatus& status, const Observ
                      const PublishedMember* published) {
     row.observed_at = observation.at;
     row.round_trip = observation.round_trip;
-    row.is_stalled = observation.is_stalled;
-    row.is_replay_stalled = observation.is_replay_stalled;
     row.role = live_role(status, published);
     row.role_reported = status.role_reported;
     row.role_source = FactSource::live;
@@ -65,7 +64,6 @@ void set_live_values(MemberHealth& row, const MemberStatus& status, const Observ
     row.pending_restart_reason = status.pending_restart_reason;
     row.scheduled_restart = status.scheduled_restart;
     row.watchdog_failed = status.watchdog_failed;
-    row.reports_failsafe = status.failsafe_mode_is_active;
     row.tags = status.tags;
     row.postmaster_start_time = status.postmaster_start_time;
     if (status.dcs_last_seen.value_or(0) > 0) {
@@ -115,18 +113,17 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
     } else {
         row.patroni_name = patroni_name(member).value_or("");
     }
-    row.is_postgres_hung = observation.is_postgres_hung;
     row.postgres_listens = observation.postgres_listens;
-    row.postgres_refuses_logins = observation.postgres_refuses_logins;
-    row.postgres_addresses = observation.postgres_addresses;
+    MemberNotes notes = observation.notes;
     if (observation.answer) {
+        notes.reports_failsafe = observation.answer->failsafe_mode_is_active;
         set_live_values(row, *observation.answer, observation, record);
         row.error = observation.mismatch;
     } else {
         row.error = observation.answer.error();
         if (member.silent_since) {
-            row.silent_for = std::chrono::duration_cast<std::chrono::seconds>(observation.at -
-                                                                              *member.silent_since);
+            notes.silent_for = std::chrono::duration_cast<std::chrono::seconds>(
+                observation.at - *member.silent_since);
         }
         if (record != nullptr) {
             set_published_values(row, *record, published.source());
@@ -136,6 +133,7 @@ MemberHealth describe_member(const DiscoveredMember& member, const Observation& 
             row.named_in = NamedIn::memory;
         }
     }
+    set_notes(row, std::move(notes));
     return row;
 }
 
@@ -155,9 +153,9 @@ MemberHealth describe_gone(const GoneMember& gone, const std::string& scope,
     row.named_by = gone.named_by;
     row.named_in = gone.named_in;
     row.postgres_listens = gone.postgres_listens;
-    row.postgres_refuses_logins = gone.postgres_refuses_logins;
-    row.postgres_addresses = gone.postgres_addresses;
     row.may_have_led = gone.may_have_led;
+    set_notes(row, {.postgres_addresses = gone.postgres_addresses,
+                    .postgres_refuses_logins = gone.postgres_refuses_logins});
     return row;
 }
 
@@ -186,7 +184,7 @@ std::optional<bool> has_address_of(const MemberHealth& member, const Replication
                    : std::nullopt;
     }
     std::set<std::string> own;
-    for (const std::string& address : member.postgres_addresses) {
+    for (const std::string& address : notes_of(member).postgres_addresses) {
         own.insert(address_bytes(address));
     }
     if (member.postgres) {

@@ -3,6 +3,7 @@
 #include "base/wal_page.hpp"
 #include "cluster_settings/member_tags.hpp"
 #include "topology/analysis/severity.hpp"
+#include "topology/member_notes.hpp"
 #include "topology/wal_position.hpp"
 
 #include <cstdint>
@@ -34,7 +35,9 @@ bool may_lack_end_of_record(Lsn received, Lsn replayed) {
 }
 
 void mark_stalled(MemberHealth& member, ClusterStatus& cluster) {
-    member.is_stalled = true;
+    MemberNotes notes = notes_of(member);
+    notes.is_stalled = true;
+    set_notes(member, std::move(notes));
     member.takes_over_without_loss = false;
     add_late_reason(member, cluster, problem_kind::not_streaming,
                     "seems to be streaming, but receives no WAL although the leader has more");

@@ -232,8 +232,8 @@ private:
                                      .named_in = NamedIn::memory});
         }
         gone->postgres_listens = observation.postgres_listens;
-        gone->postgres_refuses_logins = observation.postgres_refuses_logins;
-        gone->postgres_addresses = observation.postgres_addresses;
+        gone->postgres_refuses_logins = observation.notes.postgres_refuses_logins;
+        gone->postgres_addresses = observation.notes.postgres_addresses;
     }
 
     void add_gone_members(const std::vector<GoneMember>& all) {

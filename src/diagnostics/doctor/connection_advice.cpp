@@ -3,6 +3,7 @@
 #include "advice/cluster_state.hpp"
 #include "base/proxy.hpp"
 #include "base/text.hpp"
+#include "topology/member_notes.hpp"
 #include "topology/problem_kinds.hpp"
 
 namespace patroni::doctor {
@@ -230,7 +231,7 @@ std::string member_tls_advice(const Error& error) {
 
 /// For a member that does not respond in time.
 std::string silence_advice(const MemberHealth& member) {
-    if (member.is_postgres_hung) {
+    if (topology::notes_of(member).is_postgres_hung) {
         return "Check the disk of that host, and whether the processes of PostgreSQL are stopped.";
     }
     if (member.error->delivery != Delivery::not_sent) {
@@ -376,7 +377,7 @@ std::string stopped_advice(const ClusterStatus& cluster, const MemberHealth& mem
 }
 
 std::string replication_advice(const MemberHealth& member) {
-    if (member.is_stalled == true) {
+    if (topology::notes_of(member).is_stalled == true) {
         return "Check the network between it and its upstream, its disk, and whether its WAL "
                "receiver is stopped. After wal_receiver_timeout it connects again.";
     }

@@ -6,6 +6,7 @@
 #include "doctor/host_reader.hpp"
 #include "doctor/leader_needs.hpp"
 #include "doctor/server_reader.hpp"
+#include "topology/member_notes.hpp"
 
 #include <algorithm>
 
@@ -51,7 +52,7 @@ void examine_host(HostShell& shell, const ClusterStatus& status, const MemberHea
     if (!can_log_in(host)) {
         return;
     }
-    if (member.observed_at && !member.is_postgres_hung) {
+    if (member.observed_at && !topology::notes_of(member).is_postgres_hung) {
         host.own_refusal = test_own_login(shell, host);
     }
     if (host.refuses_patroni()) {

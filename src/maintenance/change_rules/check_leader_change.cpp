@@ -7,6 +7,7 @@
 #include "change_rules/catch_up.hpp"
 #include "change_rules/check_parts.hpp"
 #include "codec/pod_text.hpp"
+#include "topology/member_notes.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -219,7 +220,10 @@ void check_old_primaries(CheckedChange& change) {
     // The sessions of a server can outlast the beginning of its shutdown.
     const bool accepts_connections =
         now.has_problem(problem_kind::unfenced_leader) ||
-        std::ranges::any_of(now.members, &MemberHealth::postgres_refuses_logins) ||
+        std::ranges::any_of(now.members,
+                            [](const MemberHealth& member) {
+                                return topology::notes_of(member).postgres_refuses_logins;
+                            }) ||
         (holder != nullptr && holder->postgres_listens == true);
     for (std::string& line : advice::fencing_lines(now)) {
         change.doubt(Finding::Kind::old_primary, "", std::move(line)).loses_data =

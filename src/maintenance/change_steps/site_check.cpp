@@ -12,6 +12,7 @@
 #include "cluster_settings/setting_value.hpp"
 #include "cluster_settings/upstream.hpp"
 #include "status/request_budget.hpp"
+#include "topology/member_notes.hpp"
 #include "topology/wal_position.hpp"
 
 #include <algorithm>
@@ -317,7 +318,7 @@ private:
 
     /// Empty if it was not read.
     std::vector<HistoryEntry> history_of(const MemberHealth& primary) {
-        if (!primary.discovered.api || primary.reports_failsafe) {
+        if (!primary.discovered.api || topology::notes_of(primary).reports_failsafe) {
             return {};
         }
         auto history = requests_.get_history(*primary.discovered.api);

@@ -72,7 +72,7 @@ public:
         std::vector<patroni::topology::Observation> responses;
         for (const auto& one : polled.members) {
             responses.push_back({answer(*one.name), now_ + delays_[*one.name], {}});
-            responses.back().is_postgres_hung = roles_[*one.name] == "hung";
+            responses.back().notes.is_postgres_hung = roles_[*one.name] == "hung";
             if (roles_[*one.name] == "stopped") {
                 responses.back().postgres_listens = false;
             }

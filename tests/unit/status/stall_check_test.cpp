@@ -94,7 +94,7 @@ TEST(StallCheck, LeavesTheHandshakeOfAStandbyAllOfItsTime) {
     context.run();
 
     EXPECT_GE(std::chrono::steady_clock::now(), deadline - 10ms);
-    EXPECT_EQ(observations[0].is_stalled, std::nullopt);
+    EXPECT_EQ(observations[0].notes.is_stalled, std::nullopt);
 }
 
 /// The synchronous standby has received all WAL, which ends with a full page.

@@ -7,6 +7,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "cluster_settings/setting_value.hpp"
 #include "topology/lag.hpp"
+#include "topology/member_notes.hpp"
 #include "topology/published_health.hpp"
 
 #include <algorithm>
@@ -64,7 +65,7 @@ Problems find_write_problems(const ClusterStatus& cluster, const PublishedView& 
     // If the hang was seen before the request, Patroni was not asked for the role.
     const MemberHealth* primary =
         cluster.find(cluster.primary.value_or(cluster.lock_holder.value_or("")));
-    if (primary != nullptr && primary->is_postgres_hung &&
+    if (primary != nullptr && notes_of(*primary).is_postgres_hung &&
         !settings::is_standby_cluster(published.config())) {
         problems.push_back({problem_kind::connections_hang, primary->name,
                             "accepts connections on its PostgreSQL port, but does not respond to "

@@ -1,6 +1,7 @@
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_notes.hpp"
 
 #include <algorithm>
 
@@ -59,7 +60,7 @@ std::string postgres_state(const MemberHealth& member) {
     const std::string where = member.postgres         ? " at " + member.postgres->text()
                               : member.discovered.api ? " on " + member.discovered.api->address.host
                                                       : std::string();
-    if (member.postgres_refuses_logins) {
+    if (notes_of(member).postgres_refuses_logins) {
         return "its PostgreSQL" + where + " is shutting down or starting, and refuses logins";
     }
     if (member.postgres_listens == true) {
@@ -76,7 +77,7 @@ ClusterProblem make_problem(const MemberHealth& member, const ClusterStatus& clu
         postgres_state(member) +
         (other_server.empty() ? ". " : "; " + other_server + ", but may be another server. ");
     // Sessions outlast a smart shutdown, and a server that starts can become a second primary.
-    if (member.postgres_listens != true || member.postgres_refuses_logins) {
+    if (member.postgres_listens != true || notes_of(member).postgres_refuses_logins) {
         return {problem_kind::former_leader_unseen, member.name,
                 message + "Make sure that it is stopped"};
     }

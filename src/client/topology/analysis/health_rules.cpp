@@ -9,6 +9,7 @@
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
 #include "topology/member_identity.hpp"
+#include "topology/member_notes.hpp"
 #include "topology/selection.hpp"
 
 #include <string>
@@ -230,7 +231,7 @@ private:
             add_reason(problem_kind::not_streaming, member_.replication_state
                                                         ? "is in archive recovery, not streaming"
                                                         : "is not streaming");
-        } else if (member_.is_stalled == true) {
+        } else if (notes_of(member_).is_stalled == true) {
             add_reason(problem_kind::not_streaming,
                        "reports streaming, but receives no WAL. Check its connection to the "
                        "primary, and its disk");

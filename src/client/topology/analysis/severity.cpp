@@ -1,5 +1,6 @@
 #include "topology/analysis/severity.hpp"
 
+#include "topology/member_notes.hpp"
 #include "topology/problem_kinds.hpp"
 
 #include <algorithm>
@@ -25,7 +26,7 @@ bool has_sign_of_life(const ClusterStatus& cluster) {
             member.holds_lock != true) {
             return false;
         }
-        if (member.postgres_refuses_logins) {
+        if (notes_of(member).postgres_refuses_logins) {
             return false;
         }
         const bool has_refused = member.error && member.error->kind == ErrorKind::connect_refused;

@@ -3,6 +3,7 @@
 #include "cluster_settings/dynamic_config.hpp"
 #include "topology/analysis/cluster_problems.hpp"
 #include "topology/commit_path.hpp"
+#include "topology/member_notes.hpp"
 
 #include <algorithm>
 #include <map>
@@ -15,7 +16,7 @@ namespace {
 using Condition = CommitPath::Condition;
 
 std::string stall_text(const MemberHealth& standby) {
-    if (standby.is_stalled == true) {
+    if (notes_of(standby).is_stalled == true) {
         return "is a synchronous standby and receives no WAL, so commits are blocked. Unless its "
                "connection recovers, PostgreSQL closes it after wal_sender_timeout";
     }

@@ -6,6 +6,7 @@
 #include "topology/analysis/failover_candidates.hpp"
 #include "topology/lag.hpp"
 #include "topology/member_health.hpp"
+#include "topology/member_notes.hpp"
 
 #include <algorithm>
 
@@ -30,7 +31,7 @@ bool has_no_patroni(const MemberHealth& member) {
 }
 
 bool runs_without_patroni(const MemberHealth& member) {
-    return member.postgres_listens == true && !member.postgres_refuses_logins &&
+    return member.postgres_listens == true && !notes_of(member).postgres_refuses_logins &&
            !has_responded(member);
 }
 
@@ -167,7 +168,8 @@ Verdict with_unresponsive_holder(ClusterStatus& cluster, const MemberHealth* hol
     constexpr std::chrono::seconds k_max_expiry_delay{1};  // Of a lock in the DCS.
     const bool streams = has_streaming_replica(cluster);
     const bool listens = holder != nullptr && holder->postgres_listens == true;
-    if (has_key && (listens || streams) && holder->silent_for >= cluster.ttl + k_max_expiry_delay) {
+    if (has_key && (listens || streams) &&
+        notes_of(*holder).silent_for >= cluster.ttl + k_max_expiry_delay) {
         return add(
             "and has renewed it within the last " + std::to_string(cluster.ttl.count()) +
             " s, so its Patroni was running then; its REST API cannot be reached from this host");

@@ -95,7 +95,7 @@ TEST(FencingProblems, FormerLeaderMayAcceptWrites) {
                 ElementsAre("gone copy", "gone old", "unfenced_leader old"));
     EXPECT_EQ(picture.only().problems.back().severity, Severity::critical);
 
-    picture.observations.back().postgres_refuses_logins = true;
+    picture.observations.back().notes.postgres_refuses_logins = true;
     EXPECT_THAT(problem_kinds(picture.only()),
                 ElementsAre("gone copy", "gone old", "former_leader_unseen old"));
     EXPECT_THAT(message_of(picture.only(), "former_leader_unseen"), HasSubstr("shutting down"));

@@ -104,11 +104,11 @@ TEST(SyncProblems, AListedStandbyWithoutASignOfLifeIsCritical) {
     standby.answer = Error{.kind = ErrorKind::timeout, .message = "no response"};
     EXPECT_FALSE(picture.only().has_problem("standby_unseen")) << "only this host may be cut off";
     EXPECT_TRUE(advice::has_writable_primary(picture.only()));
-    standby.is_postgres_hung = true;
+    standby.notes.is_postgres_hung = true;
     EXPECT_TRUE(picture.only().has_problem("standby_unseen"));
     EXPECT_FALSE(advice::has_writable_primary(picture.only()));
 
-    standby.is_postgres_hung = false;
+    standby.notes.is_postgres_hung = false;
     picture.discovery.members.back().seen_at = WallTime();
     cluster_in(picture).members.pop_back();
     picture.discovery.members.back().postgres.reset();
@@ -140,7 +140,7 @@ TEST(SyncProblems, CommitsWaitForAStalledStandbyThatTheDcsDoesNotNameYet) {
     auto picture =
         two_members(R"({"synchronous_mode": true})", primary_with_standby("streaming", "sync"));
     EXPECT_THAT(problem_kinds(picture.only()), Not(Contains("writes_wait r")));
-    picture.observations.back().is_stalled = true;
+    picture.observations.back().notes.is_stalled = true;
     EXPECT_THAT(problem_kinds(picture.only()), Contains("writes_wait r"));
     cluster_in(picture).sync = SyncState{"p", {}, {}};
     EXPECT_THAT(problem_kinds(picture.only()), Contains("writes_wait r"));

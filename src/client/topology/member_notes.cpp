@@ -1,0 +1,38 @@
+#include "topology/member_notes.hpp"
+
+#include <memory>
+#include <utility>
+
+namespace patroni {
+
+struct [[gnu::visibility("hidden")]] MemberHealth::Notes : topology::MemberNotes {};
+
+namespace topology {
+
+MemberNotes notes_of(const MemberHealth& member) {
+    if (member.notes) {
+        return *member.notes;
+    }
+    // A program has filled the public fields itself.
+    return {.postgres_addresses = member.postgres_addresses,
+            .postgres_refuses_logins = member.postgres_refuses_logins,
+            .is_postgres_hung = member.is_postgres_hung,
+            .is_stalled = member.is_stalled,
+            .is_replay_stalled = member.is_replay_stalled,
+            .reports_failsafe = member.reports_failsafe,
+            .silent_for = member.silent_for};
+}
+
+void set_notes(MemberHealth& member, MemberNotes notes) {
+    member.postgres_addresses = notes.postgres_addresses;
+    member.postgres_refuses_logins = notes.postgres_refuses_logins;
+    member.is_postgres_hung = notes.is_postgres_hung;
+    member.is_stalled = notes.is_stalled;
+    member.is_replay_stalled = notes.is_replay_stalled;
+    member.reports_failsafe = notes.reports_failsafe;
+    member.silent_for = notes.silent_for;
+    member.notes = std::make_shared<MemberHealth::Notes>(MemberHealth::Notes{std::move(notes)});
+}
+
+}  // namespace topology
+}  // namespace patroni

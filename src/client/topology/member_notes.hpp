@@ -1,0 +1,29 @@
+#pragma once
+
+#include <patroni/status.hpp>
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::topology {
+
+/// What the library has learned about a member for its own rules. A new fact belongs here, because
+/// a field of MemberHealth changes the binary interface, and can never be removed.
+struct MemberNotes {
+    // Earlier releases have made these public. MemberHealth describes them.
+    std::vector<std::string> postgres_addresses = {};
+    bool postgres_refuses_logins = false;
+    bool is_postgres_hung = false;
+    std::optional<bool> is_stalled = false;
+    std::optional<bool> is_replay_stalled = false;
+    bool reports_failsafe = false;
+    std::chrono::seconds silent_for{0};
+};
+
+MemberNotes notes_of(const MemberHealth& member);
+/// Also fills the public fields.
+void set_notes(MemberHealth& member, MemberNotes notes);
+
+}  // namespace patroni::topology
