@@ -231,8 +231,8 @@ public:
         return hosted_.shared().monitor.topology(scope, group);
     }
 
-    /// Creates a thread-safe guard for a pool. This monitor must outlive it. The function passed to
-    /// `on_clear` is called on the loop's thread.
+    /// Creates a thread-safe guard for a pool. This monitor or its AsioLoop must outlive it. The
+    /// function passed to `on_clear` is called on the loop's thread.
     std::unique_ptr<PoolGuard> guard(Selector selector = {}) {
         return std::make_unique<PoolGuard>(hosted_.shared().monitor, std::move(selector));
     }

@@ -76,11 +76,11 @@ public:
     explicit Monitor(std::string_view source, MonitorOptions options = {});
     /// Runs on its own thread, with any source. Throws like the first constructor.
     explicit Monitor(Seeds seeds, MonitorOptions options = {});
-    /// Uses the caller's event loop, which must outlive the monitor. Destroy the monitor on the
-    /// loop's thread, or while the loop is not running.
+    /// Uses the caller's event loop, which must outlive the monitor, its pools and its guards.
+    /// Destroy the monitor on the loop's thread, or while the loop is not running.
     Monitor(Runtime& runtime, Seeds seeds, MonitorOptions options = {});
     /// No callback is called after this. A monitor with its own thread must not be destroyed from
-    /// one of its callbacks.
+    /// one of its callbacks. If a Pool or PoolGuard still uses it, it keeps watching for them.
     ~Monitor();
     Monitor(const Monitor&) = delete;
     Monitor& operator=(const Monitor&) = delete;
@@ -127,12 +127,12 @@ public:
     /// PoolGuard still protects the connections that are in use. No effect in a child process.
     void close();
 
-private:
-    friend class PoolCore;
-    friend class PoolGuard;
-
     class Impl;
-    std::unique_ptr<Impl> impl_;
+    /// Internal: only the library itself uses this.
+    const std::shared_ptr<Impl>& impl() noexcept { return impl_; }
+
+private:
+    std::shared_ptr<Impl> impl_;
 };
 
 }  // namespace patroni

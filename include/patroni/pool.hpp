@@ -29,9 +29,10 @@ namespace [[gnu::visibility("default")]] patroni {
 /// thread of the Monitor can run their destructors. If the server has lost the leader lock, it also
 /// shuts down the sockets that are in use, because their writes could be lost.
 ///
-/// All functions are thread-safe. Do not call them from a callback of the Monitor. The Monitor must
-/// outlive the pool, and the pool must outlive its leases and calls. The destructor waits for
-/// running calls of the driver's `connect`.
+/// All functions are thread-safe. Do not call them from a callback of the Monitor. The Monitor, the
+/// pool and its leases can be destroyed in any order, but not during a call of their own functions.
+/// The destructor of the pool, or of its last lease, waits for running calls of the driver's
+/// `connect`.
 ///
 /// After `fork`, the pool belongs to the parent. In the child, `transaction` and `acquire` throw
 /// Failure (config), and destructors leave the connections of the parent open.
@@ -48,7 +49,7 @@ public:
     class Lease {
     public:
         Lease(Lease&& other) noexcept
-            : core_(other.core_), slot_(std::exchange(other.slot_, nullptr)) {}
+            : core_(std::move(other.core_)), slot_(std::exchange(other.slot_, nullptr)) {}
         Lease& operator=(Lease&&) = delete;
         ~Lease() {
             if (slot_ != nullptr) {
@@ -66,10 +67,10 @@ public:
 
     private:
         friend Pool;
-        Lease(PoolCore& core, const PoolCallOptions& options)
-            : core_(&core), slot_(&core.acquire(options)) {}
+        Lease(std::shared_ptr<PoolCore> core, const PoolCallOptions& options)
+            : core_(std::move(core)), slot_(&core_->acquire(options)) {}
 
-        PoolCore* core_;
+        std::shared_ptr<PoolCore> core_;
         const PoolCore::Slot* slot_;
         int exceptions_ = std::uncaught_exceptions();
     };
@@ -77,12 +78,18 @@ public:
     /// Throws Failure (config) if `max_connections` or `max_attempts` is less than 1, or if
     /// `max_age` or `max_idle_time` is negative.
     Pool(Monitor& monitor, Driver driver, PoolOptions options = {})
-        : driver_(std::move(driver)),
-          core_(
+        : driver_(std::make_shared<const Driver>(std::move(driver))),
+          core_(std::make_shared<PoolCore>(
               monitor, std::move(options),
-              [this](const HostPort& endpoint) { return connect(endpoint); },
-              [this](const std::exception& exception) { return driver_.sqlstate(exception); },
-              session_functions()) {}
+              [shared = driver_](const HostPort& endpoint) { return connect(*shared, endpoint); },
+              [shared = driver_](const std::exception& exception) {
+                  return shared->sqlstate(exception);
+              },
+              session_functions(driver_))) {}
+    /// Like `close`. Leases stay valid.
+    ~Pool() { close(); }
+    Pool(const Pool&) = delete;
+    Pool& operator=(const Pool&) = delete;
 
     /// Calls `work(transaction)`, commits, and returns the result of `work`. If the connection or
     /// the primary is lost before the commit, it repeats all of it on another connection. So `work`
@@ -126,40 +133,44 @@ public:
     Lease acquire(const PoolCallOptions& options) { return Lease(core_, options); }
 
     /// The current numbers. All are 0 in a child process.
-    PoolStatistics statistics() const { return core_.statistics(); }
+    PoolStatistics statistics() const { return core_->statistics(); }
 
     /// Ends all waiting and future calls with Failure (cancelled), and closes the idle connections.
     /// Running transactions continue. Their connections are closed afterwards.
-    void close() { core_.close(); }
+    void close() { core_->close(); }
 
 private:
     static Connection& connection_of(const PoolCore::Slot& slot) noexcept {
         return *static_cast<Connection*>(slot.connection.get());
     }
 
-    PoolCore::Slot connect(const HostPort& endpoint) const {
+    static PoolCore::Slot connect(const Driver& driver, const HostPort& endpoint) {
         // Not make_shared, because a connection need not be movable.
-        const std::shared_ptr<Connection> connection(new Connection(driver_.connect(endpoint)));
-        return {connection, driver_.socket(*connection), endpoint};
+        const std::shared_ptr<Connection> connection(new Connection(driver.connect(endpoint)));
+        return {connection, driver.socket(*connection), endpoint};
     }
 
-    PoolCore::SessionFunctions session_functions() const {
+    /// They share the driver, because a lease can keep the core alive.
+    static PoolCore::SessionFunctions session_functions(
+        const std::shared_ptr<const Driver>& driver) {
         using Slot = PoolCore::Slot;
         PoolCore::SessionFunctions functions;
-        functions.socket = [this](const Slot& slot) { return driver_.socket(connection_of(slot)); };
-        functions.begin_and_roll_back = [this](const Slot& slot) {
-            [[maybe_unused]] const Transaction started = driver_.begin(connection_of(slot));
+        functions.socket = [driver](const Slot& slot) {
+            return driver->socket(connection_of(slot));
+        };
+        functions.begin_and_roll_back = [driver](const Slot& slot) {
+            [[maybe_unused]] const Transaction started = driver->begin(connection_of(slot));
         };
         if constexpr (PoolDriverWithState<Driver>) {
-            functions.state = [this](const Slot& slot) {
-                return driver_.state(connection_of(slot));
+            functions.state = [driver](const Slot& slot) {
+                return driver->state(connection_of(slot));
             };
         } else if constexpr (requires(Connection& it) { PQtransactionStatus(it.get()); }) {
             functions.state = [](const Slot& slot) { return libpq_state(connection_of(slot)); };
         }
         if constexpr (PoolDriverWithQuery<Driver>) {
-            functions.query_value = [this](const Slot& slot, const char* statement) {
-                return driver_.query_value(connection_of(slot), statement);
+            functions.query_value = [driver](const Slot& slot, const char* statement) {
+                return driver->query_value(connection_of(slot), statement);
             };
         }
         return functions;
@@ -180,13 +191,13 @@ private:
         using Data = std::remove_cvref_t<std::invoke_result_t<Work&, Transaction&>>;
         if constexpr (std::is_void_v<Data>) {
             const auto attempt = [&](const PoolCore::Slot& slot, bool& is_committing) {
-                Transaction started = driver_.begin(connection_of(slot));
+                Transaction started = driver_->begin(connection_of(slot));
                 work(started);
-                core_.prepare_commit(slot, position);
+                core_->prepare_commit(slot, position);
                 is_committing = true;
                 started.commit();
             };
-            core_.run_transaction(std::cref(attempt), options, position);
+            core_->run_transaction(std::cref(attempt), options, position);
         } else {
             std::optional<Data> data;
             auto store = [&](Transaction& started) { data.emplace(work(started)); };
@@ -195,8 +206,8 @@ private:
         }
     }
 
-    const Driver driver_;
-    PoolCore core_;
+    std::shared_ptr<const Driver> driver_;
+    std::shared_ptr<PoolCore> core_;
 };
 
 }  // namespace patroni

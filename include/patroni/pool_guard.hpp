@@ -40,7 +40,7 @@ struct PoolGuardOptions {
 ///     guard.report_error(endpoint, generation, sqlstate);   // after a lost connection
 ///
 /// Endpoints are those of `Selection::postgres`. All functions are thread-safe and fast. The
-/// Monitor must outlive the guard.
+/// guard keeps working after the Monitor was destroyed.
 ///
 /// After `fork`, the guard belongs to the parent. In the child, no connection is current,
 /// `generation` returns 0, and the other functions have no effect. A guard for an inherited Monitor
@@ -103,6 +103,7 @@ private:
     friend struct PoolGuardAccess;
 
     class State;
+    std::shared_ptr<Monitor::Impl> monitor_;
     std::shared_ptr<State> state_;
 };
 

@@ -64,10 +64,25 @@ void Runtime::Impl::rethrow_exception() {
     std::rethrow_exception(oldest);
 }
 
+void Runtime::Impl::destroy_later(std::shared_ptr<void> object) {
+    const std::lock_guard lock(remaining_mutex_);
+    remaining_.push_back(std::move(object));
+    asio::post(context, [this] { destroy_remaining(); });
+}
+
+void Runtime::Impl::destroy_remaining() {
+    std::vector<std::shared_ptr<void>> objects;  // They end after the lock.
+    const std::lock_guard lock(remaining_mutex_);
+    objects.swap(remaining_);
+}
+
 Runtime::Runtime() : impl_(std::make_unique<Impl>()) {}
 
 Runtime::~Runtime() {
     abandon_if_inherited(impl_);
+    if (impl_) {
+        impl_->destroy_remaining();
+    }
 }
 
 void Runtime::run() {

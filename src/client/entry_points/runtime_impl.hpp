@@ -33,6 +33,10 @@ public:
     void rethrow_exception();
     void forget_exceptions() noexcept { exceptions_.clear(); }
 
+    /// Destroys an object of this loop on its thread, or else with the loop. Thread-safe.
+    void destroy_later(std::shared_ptr<void> object);
+    void destroy_remaining();
+
     boost::asio::io_context context{1};
     /// See `open_store`.
     std::vector<std::weak_ptr<SharedStore>> stores;
@@ -47,6 +51,8 @@ private:
     std::list<std::exception_ptr> exceptions_;
     std::mutex stop_mutex_;
     bool is_stopped_ = false;
+    std::mutex remaining_mutex_;
+    std::vector<std::shared_ptr<void>> remaining_;
 };
 
 }  // namespace patroni

@@ -5,6 +5,9 @@
 #include "entry_points/shared_store.hpp"
 #include "monitor/blocked_selection.hpp"
 #include "monitor/monitor_impl.hpp"
+#include "monitor/until_stopped.hpp"
+
+#include <future>
 
 namespace patroni {
 namespace {
@@ -33,13 +36,26 @@ void log_event(const Log& log, const TopologyEvent& event) {
     write_log(log, is_warning ? LogLevel::warning : LogLevel::info, std::move(message));
 }
 
+Log log_until(const std::stop_token& stop, const Log& log) {
+    return {log.level, until_stopped(stop, log.write)};
+}
+
+/// After the Monitor, another thread can destroy its loop at any time.
+Operation cancellable_until(std::stop_token stop, Operation operation) {
+    return Operation([stop = std::move(stop), operation = std::move(operation)]() mutable {
+        if (!stop.stop_requested()) {
+            operation.cancel();
+        }
+    });
+}
+
 }  // namespace
 
 Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     : source_{seeds, options.member_tls},
       own_(runtime == nullptr ? std::make_unique<Runtime>() : nullptr),
       runtime_(runtime == nullptr ? *own_ : *runtime),
-      loop_(&runtime_, {.log = log_of(options)}) {
+      loop_(&runtime_, {.log = log_until(user_detached(), log_of(options))}) {
     if (own_) {
         own_->impl().awaits_logins = true;
     }
@@ -52,10 +68,9 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
                                        {options.planned_hold, options.hold_limit}});
     hang_watch_ = std::make_shared<HangWatch>(loop_.http(), watcher_, store_ != nullptr);
     if (options.log.is_enabled(LogLevel::warning)) {  // A trace is only about requests.
-        watcher_->add(user_callback(
-            runtime_, ClusterWatcher::Listener([log = options.log](const TopologyEvent& event) {
-                log_event(log, event);
-            })));
+        const Log log = log_until(user_detached(), options.log);
+        watcher_->add(
+            user_callback(runtime_, ClusterWatcher::Listener(std::bind_front(log_event, log))));
     }
     post([](ClusterWatcher& watcher) { watcher.start(); });
     if (own_) {
@@ -71,22 +86,41 @@ Monitor::Impl::Impl(Runtime* runtime, Seeds seeds, MonitorOptions options)
     }
 }
 
-void Monitor::Impl::stop_thread() {
+Monitor::Impl::~Impl() {
     closed_.request_stop();
     if (thread_.joinable()) {
         // Posted, so that the selections that were started before are ended too.
         runtime_.post([this] { runtime_.stop(); });
         thread_.join();
     }
-}
-
-Monitor::Impl::~Impl() {
-    stop_thread();
     if (own_) {
         own_->impl().on_discarded_exception = nullptr;  // It uses `loop_`, which ends first.
     }
     hang_watch_->stop();
     watcher_->stop();
+}
+
+void Monitor::Impl::destroy(Impl* impl) {
+    std::unique_ptr<Impl> owned(impl);
+    abandon_if_inherited(owned);
+    // Unlike a Monitor, a pool may be destroyed while another thread runs the user's loop.
+    if (owned && !impl->own_ && impl->user_detached_.stop_requested()) {
+        impl->runtime_.impl().destroy_later(std::move(owned));
+    }
+}
+
+void Monitor::Impl::detach_user() {
+    if (!own_) {
+        user_detached_.request_stop();
+        return;
+    }
+    std::promise<void> done;
+    const std::future<void> is_done = done.get_future();
+    runtime_.post([this, done = std::move(done)]() mutable {
+        user_detached_.request_stop();
+        done.set_value();
+    });
+    is_done.wait();
 }
 
 void Monitor::Impl::close() {
@@ -130,27 +164,59 @@ Operation Monitor::Impl::add(Arguments... arguments) const {
     return only_for(owner(), Operation(cancel));
 }
 
+std::shared_ptr<const Topology> Monitor::Impl::topology(std::string_view scope,
+                                                        std::optional<int> group) const {
+    if (owner().is_inherited()) {
+        return nullptr;
+    }
+    return watcher_->topology(std::string(scope), group);
+}
+
+Selection Monitor::Impl::select_until(std::stop_token stop, Selector selector,
+                                      std::chrono::milliseconds wait,
+                                      std::stop_token caller_gone) const {
+    if (runtime_.running_in_this_thread()) {
+        throw Failure(Error{.kind = ErrorKind::config,
+                            .message = "Monitor::select cannot wait in a callback: use "
+                                       "start_select"});
+    }
+    const auto blocked = std::make_shared<BlockedSelection>();
+    const auto end = [&] { blocked->end(monitor_closed()); };
+    const std::stop_callback on_close(closed_.get_token(), end);
+    const std::stop_callback on_gone(std::move(caller_gone), end);
+    Callback<void(Result<Selection>)> done = [blocked](Result<Selection> result) {
+        blocked->end(std::move(result));
+    };
+    Operation selection = add(std::move(selector), wait, user_callback(runtime_, std::move(done)));
+    const std::stop_callback on_stop(std::move(stop), [&] {
+        blocked->end(selection_cancelled());
+        selection.cancel();
+    });
+    return blocked->wait().value();
+}
+
+Operation Monitor::Impl::start_events(ClusterWatcher::Listener listener) const {
+    return add(user_callback(runtime_, std::move(listener)));
+}
+
 Monitor::Monitor(std::string_view source, MonitorOptions options)
     : Monitor(Seeds::from_url(source).value(), std::move(options)) {}
 Monitor::Monitor(Seeds seeds, MonitorOptions options)
-    : impl_(std::make_unique<Impl>(nullptr, std::move(seeds), std::move(options))) {}
+    : impl_(new Impl(nullptr, std::move(seeds), std::move(options)), &Impl::destroy) {}
 Monitor::Monitor(Runtime& runtime, Seeds seeds, MonitorOptions options)
-    : impl_(std::make_unique<Impl>(&runtime, std::move(seeds), std::move(options))) {}
+    : impl_(new Impl(&runtime, std::move(seeds), std::move(options)), &Impl::destroy) {}
 
 Monitor::~Monitor() {
-    abandon_if_inherited(impl_);
-    if (impl_) {
-        // A running callback can use `impl_`, which libc++ resets before it destroys the object.
-        impl_->stop_thread();
+    // Otherwise it ends right here, on the thread of its callbacks.
+    const bool may_still_call = impl_->has_own_thread() || impl_.use_count() > 1;
+    if (may_still_call && !impl_->owner().is_inherited()) {
+        impl_->detach_user();
     }
 }
 
 std::shared_ptr<const Topology> Monitor::topology(std::string_view scope,
                                                   std::optional<int> group) const {
-    if (impl_->owner().is_inherited()) {
-        return nullptr;
-    }
-    return impl_->watcher().topology(std::string(scope), group);
+    return impl_->topology(scope, group);
 }
 
 Discovery Monitor::known() const {
@@ -165,34 +231,25 @@ Selection Monitor::select(Selector selector, std::chrono::milliseconds wait) {
 Selection Monitor::select_until(std::stop_token stop, Selector selector,
                                 std::chrono::milliseconds wait) {
     refuse_if_inherited(impl_->owner());
-    if (impl_->running_in_this_thread()) {
-        throw Failure(Error{.kind = ErrorKind::config,
-                            .message = "Monitor::select cannot wait in a callback: use "
-                                       "start_select"});
-    }
-    const auto blocked = std::make_shared<BlockedSelection>();
-    const std::stop_callback on_close(impl_->closed(), [&] { blocked->end(monitor_closed()); });
-    Operation selection =
-        start_select(std::move(selector), wait,
-                     [blocked](Result<Selection> result) { blocked->end(std::move(result)); });
-    const std::stop_callback on_stop(std::move(stop), [&] {
-        blocked->end(selection_cancelled());
-        selection.cancel();
-    });
-    return blocked->wait().value();
+    return impl_->select_until(std::move(stop), std::move(selector), wait, impl_->user_detached());
 }
 
 Operation Monitor::start_select(Selector selector, std::chrono::milliseconds wait,
                                 Callback<void(Result<Selection>)> done) {
     refuse_if_inherited(impl_->owner());
     refuse_if_empty(done);
-    return impl_->add(std::move(selector), wait, user_callback(impl_->runtime(), std::move(done)));
+    done = until_stopped(impl_->user_detached(), std::move(done));
+    Operation operation =
+        impl_->add(std::move(selector), wait, user_callback(impl_->runtime(), std::move(done)));
+    return cancellable_until(impl_->user_detached(), std::move(operation));
 }
 
 Operation Monitor::start_events(Callback<void(const TopologyEvent&)> listener) {
     refuse_if_inherited(impl_->owner());
     refuse_if_empty(listener);
-    return impl_->add(user_callback(impl_->runtime(), std::move(listener)));
+    Operation operation =
+        impl_->start_events(until_stopped(impl_->user_detached(), std::move(listener)));
+    return cancellable_until(impl_->user_detached(), std::move(operation));
 }
 
 void Monitor::close() {

@@ -14,16 +14,18 @@
 namespace patroni {
 
 /// A ClusterWatcher with its event loop, and a thread for the loop if the user has no Runtime.
-/// PoolGuard and PoolCore also use this class.
+/// The Monitor shares it with each PoolGuard, so they can be destroyed in any order.
 class [[gnu::visibility("hidden")]] Monitor::Impl {
 public:
     Impl(Runtime* runtime, Seeds seeds, MonitorOptions options);
     ~Impl();
+    /// The deleter for the last owner, which can be on any thread.
+    static void destroy(Impl* impl);
 
     Runtime& runtime() const noexcept { return runtime_; }
     const OwningProcess& owner() const noexcept { return loop_.owner(); }
+    bool has_own_thread() const noexcept { return own_ != nullptr; }
     ClusterWatcher& watcher() const noexcept { return *watcher_; }
-    bool running_in_this_thread() const noexcept { return runtime_.running_in_this_thread(); }
 
     /// For reads of the cluster that the watcher does not make.
     struct Source {
@@ -32,12 +34,18 @@ public:
     };
     const Source& source() const noexcept { return source_; }
 
-    /// Ends blocked selections, and waits for the thread if there is one.
-    void stop_thread();
     /// Thread-safe.
     void close();
-    /// Ends blocked selections without the loop, which may not be running.
-    std::stop_token closed() const noexcept { return closed_.get_token(); }
+    /// Drops the callbacks and selections of the Monitor's user, and keeps watching.
+    void detach_user();
+    std::stop_token user_detached() const noexcept { return user_detached_.get_token(); }
+
+    // As in Monitor.
+    std::shared_ptr<const Topology> topology(std::string_view scope,
+                                             std::optional<int> group) const;
+    Selection select_until(std::stop_token stop, Selector selector, std::chrono::milliseconds wait,
+                           std::stop_token caller_gone = {}) const;
+    Operation start_events(ClusterWatcher::Listener listener) const;
 
     /// Calls `function(watcher)` on the loop, unless the monitor ends before. Thread-safe.
     template <class Function>
@@ -58,13 +66,14 @@ public:
 
 private:
     const Source source_;
+    std::stop_source user_detached_;
     std::unique_ptr<Runtime> own_;
     Runtime& runtime_;
     CallLoop loop_;
     std::unique_ptr<dcs::Backend> store_;  ///< nullptr if the seeds name members.
     std::shared_ptr<ClusterWatcher> watcher_;
     std::shared_ptr<HangWatch> hang_watch_;
-    std::stop_source closed_;
+    std::stop_source closed_;  ///< Ends blocked selections, even if the loop is not running.
     std::thread thread_;
 };
 

@@ -2,6 +2,7 @@
 
 #include "base/deadline_after.hpp"
 #include "base/earlier.hpp"
+#include "monitor/monitor_impl.hpp"
 #include "topology/selection.hpp"
 
 #include <algorithm>
@@ -52,7 +53,7 @@ Selector primary_of_cluster(const Selector& selector) {
     return {.scope = selector.scope, .group = selector.group};
 }
 
-PoolConnections::PoolConnections(Monitor& monitor, const PoolOptions& options,
+PoolConnections::PoolConnections(Monitor::Impl& monitor, const PoolOptions& options,
                                  const PoolGuard& guard, bool trusts_recent_checks)
     : monitor_(monitor),
       options_(options),

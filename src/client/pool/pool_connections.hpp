@@ -22,7 +22,7 @@ public:
 
     /// The references must outlive this object. `trusts_recent_checks`: the driver reports each
     /// connection that has failed in use, so the socket need not be checked before every use.
-    PoolConnections(Monitor& monitor, const PoolOptions& options, const PoolGuard& guard,
+    PoolConnections(Monitor::Impl& monitor, const PoolOptions& options, const PoolGuard& guard,
                     bool trusts_recent_checks);
 
     /// Returns an idle connection to a member that matches `wanted`, or nullptr.
@@ -55,7 +55,7 @@ private:
     void discard(Entries& from, Entries::iterator entry, PoolCloseReason reason, Entries& closing);
     std::optional<Time> on_timer();
 
-    Monitor& monitor_;
+    Monitor::Impl& monitor_;
     const PoolOptions& options_;
     const PoolGuard& guard_;
     const bool trusts_recent_checks_;

@@ -47,8 +47,8 @@ public:
          SessionFunctions session)
         : options_(checked_pool_options(std::move(options))),
           supply_(monitor, options_, std::move(connect), std::move(sqlstate), std::move(session)),
-          history_(monitor.impl_->source().seeds, monitor.impl_->source().member_tls),
-          reads_(monitor, options_.selector, supply_, history_) {}
+          history_(monitor.impl()->source().seeds, monitor.impl()->source().member_tls),
+          reads_(*monitor.impl(), options_.selector, supply_, history_) {}
 
     const OwningProcess& owner() const noexcept { return owner_; }
     PoolSupply& supply() noexcept { return supply_; }

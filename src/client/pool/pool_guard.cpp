@@ -59,7 +59,7 @@ constexpr std::size_t k_max_ended = 1000;
 /// current. Without `generation_per_connection`, that is always one generation.
 class PoolGuard::State final : public ReadPool, public std::enable_shared_from_this<State> {
 public:
-    State(Monitor& monitor, Selector selector, PoolGuardOptions options)
+    State(Monitor::Impl& monitor, Selector selector, PoolGuardOptions options)
         : monitor_(monitor), selector_(std::move(selector)), options_(options) {}
 
     std::uint64_t generation(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes) {
@@ -203,7 +203,6 @@ public:
 
     bool is_for_writes() const { return selector_.target == Selector::Target::primary; }
     const OwningProcess& owner() const noexcept { return owner_; }
-    Monitor& monitor() noexcept { return monitor_; }
     const Selector& selector() const noexcept override { return selector_; }
 
     Operation events;
@@ -239,7 +238,7 @@ private:
 
     void add_read_connection(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes) {
         if (reads_.on_opened(endpoint, max_lag_bytes, steady_clock::now())) {
-            monitor_.impl_->watch_for_hangs(weak_from_this());
+            monitor_.watch_for_hangs(weak_from_this());
         }
     }
 
@@ -299,7 +298,7 @@ private:
     }
 
     OwningProcess owner_;
-    Monitor& monitor_;
+    Monitor::Impl& monitor_;  ///< No owner, because the state can end on the monitor's thread.
     const Selector selector_;
     const PoolGuardOptions options_;
     std::mutex mutex_;
@@ -313,9 +312,11 @@ PoolGuard::PoolGuard(Monitor& monitor, Selector selector)
     : PoolGuard(monitor, std::move(selector), PoolGuardOptions()) {}
 
 PoolGuard::PoolGuard(Monitor& monitor, Selector selector, PoolGuardOptions options)
-    : state_(std::make_shared<State>(monitor, std::move(selector), options)) {
+    : monitor_(monitor.impl()),
+      state_(std::make_shared<State>(*monitor_, std::move(selector), options)) {
+    refuse_if_inherited(monitor_->owner());
     state_->events =
-        monitor.start_events([weak = std::weak_ptr(state_)](const TopologyEvent& event) {
+        monitor_->start_events([weak = std::weak_ptr(state_)](const TopologyEvent& event) {
             if (const auto state = weak.lock()) {
                 state->on_event(event);
             }
@@ -348,7 +349,7 @@ bool PoolGuard::is_current(const HostPort& endpoint, std::uint64_t generation) c
 
 void PoolGuard::on_clear(Callback<void(const PoolClear&)> clear) {
     if (!state_->owner().is_inherited()) {
-        state_->set_clear(user_callback(state_->monitor().impl_->runtime(), std::move(clear)));
+        state_->set_clear(user_callback(monitor_->runtime(), std::move(clear)));
     }
 }
 
@@ -361,10 +362,9 @@ void PoolGuard::report_error(const HostPort& endpoint, std::uint64_t generation,
     if (meaning != Meaning::session_ended) {
         state_->on_failure(endpoint);
     }
-    auto& monitor = *state_->monitor().impl_;
     if (meaning == Meaning::cannot_connect) {
         const auto kind = sqlstate == "08001" ? ErrorKind::timeout : ErrorKind::connect_refused;
-        return monitor.post([pool = state_->selector(), endpoint, kind](ClusterWatcher& watcher) {
+        return monitor_->post([pool = state_->selector(), endpoint, kind](ClusterWatcher& watcher) {
             watcher.report_refused(pool, endpoint, kind);
         });
     }
@@ -372,8 +372,8 @@ void PoolGuard::report_error(const HostPort& endpoint, std::uint64_t generation,
     if (meaning == Meaning::session_ended && !cleared) {
         return;
     }
-    monitor.post([weak = std::weak_ptr(state_), pool = state_->selector(), endpoint, cleared,
-                  sqlstate = std::string(sqlstate)](ClusterWatcher& watcher) {
+    monitor_->post([weak = std::weak_ptr(state_), pool = state_->selector(), endpoint, cleared,
+                    sqlstate = std::string(sqlstate)](ClusterWatcher& watcher) {
         if (const auto state = weak.lock(); state && cleared) {
             state->notify({endpoint, *cleared, false,
                            sqlstate.empty() ? "a connection failed" : "SQLSTATE " + sqlstate});

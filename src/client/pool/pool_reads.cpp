@@ -1,6 +1,7 @@
 #include "pool/pool_reads.hpp"
 
 #include "codec/member_names.hpp"
+#include "monitor/monitor_impl.hpp"
 #include "pool/pool_position.hpp"
 #include "pool/pool_use.hpp"
 #include "topology/selection.hpp"
@@ -22,7 +23,7 @@ std::string write_text(const CommitPosition& position) {
 
 }  // namespace
 
-PoolReads::PoolReads(Monitor& monitor, const Selector& selector, PoolSupply& supply,
+PoolReads::PoolReads(Monitor::Impl& monitor, const Selector& selector, PoolSupply& supply,
                      PoolHistory& history)
     : monitor_(monitor),
       selector_(selector),

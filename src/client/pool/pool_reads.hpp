@@ -25,7 +25,8 @@ namespace patroni {
 class PoolReads {
 public:
     /// The arguments must outlive this object.
-    PoolReads(Monitor& monitor, const Selector& selector, PoolSupply& supply, PoolHistory& history);
+    PoolReads(Monitor::Impl& monitor, const Selector& selector, PoolSupply& supply,
+              PoolHistory& history);
 
     /// Like `PoolSupply::find`. Also throws DiscardedWrite, and Failure (conflict or config).
     /// It gives up `turn` while it waits for the cluster, so that other reads can use the replicas.
@@ -57,7 +58,7 @@ private:
     bool may_read_from(const Primary& primary) const;
     std::optional<std::string> query(PoolCall& call, PoolEntry& entry, const char* statement);
 
-    Monitor& monitor_;
+    Monitor::Impl& monitor_;
     const Selector& selector_;
     PoolSupply& supply_;
     PoolHistory& history_;

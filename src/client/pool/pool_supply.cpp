@@ -1,5 +1,7 @@
 #include "pool/pool_supply.hpp"
 
+#include "monitor/monitor_impl.hpp"
+
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -24,13 +26,13 @@ private:
 
 PoolSupply::PoolSupply(Monitor& monitor, const PoolOptions& options, PoolCore::Connect connect,
                        PoolCore::ReadSqlstate sqlstate, PoolCore::SessionFunctions functions)
-    : monitor_(monitor),
+    : monitor_(*monitor.impl()),
       options_(options),
       guard_(monitor, options.selector, {.generation_per_connection = true}),
       queue_(options.max_connections),
       sessions_(std::move(sqlstate), std::move(functions), guard_,
                 options.selector.target == Selector::Target::primary),
-      connections_(monitor, options, guard_, sessions_.knows_state()),
+      connections_(monitor_, options, guard_, sessions_.knows_state()),
       opener_(std::move(connect), sessions_, connections_, guard_) {
     guard_.on_clear([this](const PoolClear& clear) {
         connections_.on_clear(clear);

@@ -52,7 +52,7 @@ private:
     Result<HostPort> select(PoolCall& call, const Selector& selector,
                             std::chrono::milliseconds wait);
 
-    Monitor& monitor_;
+    Monitor::Impl& monitor_;  ///< `guard_` keeps it alive.
     const PoolOptions& options_;
     std::atomic<std::size_t> waiting_ = 0;  ///< Calls that have their turn.
     std::atomic<std::chrono::nanoseconds::rep> nanoseconds_waited_ = 0;
