@@ -6,7 +6,10 @@
 #include "setting_checks/config_changes.hpp"
 #include "transport/digest.hpp"
 
+#include <boost/pfr/core.hpp>
+
 #include <cstdint>
+#include <type_traits>
 #include <variant>
 
 namespace patroni::change {
@@ -15,70 +18,95 @@ namespace {
 using codec::array_of;
 using codec::or_null;
 
-Value facts_of(const std::optional<ScheduledSwitchover>& switchover) {
+template <class T>
+Value facts_of(const std::optional<T>& value);
+
+Value facts_of(WallTime time) {
+    return to_iso(time);
+}
+
+Value facts_of(std::chrono::seconds time) {
+    return std::int64_t{time.count()};
+}
+
+/// The members of the plan count, however they were selected.
+Value facts_of(const WhichMembers& /*which*/) {
+    return {};
+}
+
+/// Where a setting was written matters only for messages.
+Value facts_of(const decltype(ChangeConfig::places)& /*places*/) {
+    return {};
+}
+
+/// Takes every field of a struct, so that no new option can be forgotten.
+template <class T>
+Value facts_of(const T& value) {
+    if constexpr (std::is_enum_v<T>) {
+        return to_string(value);
+    } else if constexpr (std::is_aggregate_v<T>) {
+        Value fields = Value::array();
+        boost::pfr::for_each_field(value,
+                                   [&](const auto& field) { fields.push_back(facts_of(field)); });
+        return fields;
+    } else {
+        return value;
+    }
+}
+
+template <class T>
+Value facts_of(const std::optional<T>& value) {
+    return value ? facts_of(*value) : Value();
+}
+
+Value schedule_facts(const std::optional<ScheduledSwitchover>& switchover) {
     if (!switchover) {
         return {};
     }
     return Value::Array{switchover->at, or_null(switchover->from), or_null(switchover->to)};
 }
 
-Value facts_of(const Restart& restart) {
-    const Value role = restart.role ? Value(to_string(*restart.role)) : Value();
-    const Value timeout = restart.timeout ? Value(std::int64_t{restart.timeout->count()}) : Value();
-    return Value::Array{or_null(restart.schedule), role, or_null(restart.postgres_version),
-                        restart.only_if_pending, timeout};
-}
-
-/// Visits an Action. A new kind of action does not compile without its facts.
+/// Visits an Action, and adds what it affects. A new kind of action does not compile without that.
 class ActionFacts {
 public:
     explicit ActionFacts(const OperationPlan& plan) : plan_(plan) {}
 
-    /// The expected leader is only a condition. The real one is a fact of the cluster.
-    Value::Array operator()(const SwitchLeader& action) const {
-        return {"switchover", or_null(action.candidate), or_null(action.at),
-                action.accept_data_loss};
+    Value::Array operator()(SwitchLeader action) const {
+        action.leader.reset();  // It is only a condition. The real leader is a fact of the cluster.
+        return {"switchover", facts_of(action)};
     }
-    Value::Array operator()(const FailOver& action) const {
-        return {"failover", action.candidate, action.accept_asynchronous, action.accept_data_loss,
-                action.requires_catch_up};
+    Value::Array operator()(ChangeConfig action) const {
+        action.patch = changed_settings(action);
+        return {"configure", facts_of(action)};
     }
-    Value::Array operator()(const CancelScheduledSwitchover& /*action*/) const {
-        return {"cancel switchover", facts_of(plan_.seen.waiting_switchover)};
+    Value::Array operator()(const FailOver& action) const { return {"failover", facts_of(action)}; }
+    Value::Array operator()(const CancelScheduledSwitchover& action) const {
+        return {"cancel switchover", facts_of(action),
+                schedule_facts(plan_.seen.waiting_switchover)};
     }
     Value::Array operator()(const RestartMembers& action) const {
-        return {"restart", members(), facts_of(action.how)};
+        return {"restart", facts_of(action), members()};
     }
-    Value::Array operator()(const CancelRestarts& /*action*/) const {
-        return {"cancel restarts", members()};
+    Value::Array operator()(const CancelRestarts& action) const {
+        return {"cancel restarts", facts_of(action), members()};
     }
     Value::Array operator()(const ReinitializeMembers& action) const {
-        return {"reinitialize", members(), action.how.force, action.how.from_leader,
-                action.accept_data_loss};
+        return {"reinitialize", facts_of(action), members()};
     }
-    Value::Array operator()(const ReloadMembers& /*action*/) const { return {"reload", members()}; }
-    Value::Array operator()(const SetPause& action) const {
-        return {"pause", action.on, action.accept_data_loss};
+    Value::Array operator()(const ReloadMembers& action) const {
+        return {"reload", facts_of(action), members()};
     }
-    Value::Array operator()(const ChangeConfig& action) const {
-        return {"configure", changed_settings(action), action.replaces, action.anyway};
-    }
+    Value::Array operator()(const SetPause& action) const { return {"pause", facts_of(action)}; }
     Value::Array operator()(const DemoteCluster& action) const {
-        const StandbySource& source = action.source;
-        return {"demote",
-                present_source(),
-                or_null(source.host),
-                or_null(source.port),
-                or_null(source.restore_command),
-                or_null(source.primary_slot_name)};
+        return {"demote", facts_of(action), present_source()};
     }
-    Value::Array operator()(const PromoteCluster& /*action*/) const {
-        return {"promote", present_source()};
+    Value::Array operator()(const PromoteCluster& action) const {
+        return {"promote", facts_of(action), present_source()};
     }
     Value::Array operator()(const RemoveCluster& action) const {
         const Value keys = array_of(plan_.seen.keys, [](const auto& key) { return key.first; });
         const Value objects = array_of(plan_.seen.objects.value_or(std::vector<std::string>()));
-        return {"remove", keys, objects, action.anyway};
+        return {"remove", facts_of(action), keys, objects};
     }
 
 private:
@@ -116,7 +144,7 @@ Value cluster_facts(const OperationPlan& plan) {
                         or_null(seen.leader),
                         seen.paused.value_or(false),
                         seen.standby_cluster,
-                        facts_of(seen.scheduled_switchover)};
+                        schedule_facts(seen.scheduled_switchover)};
 }
 
 Value action_facts(const OperationPlan& plan) {
