@@ -18,33 +18,28 @@ bool accepts_data_loss(const Options& options) {
 }  // namespace
 
 int run_switchover(const Options& options, Terminal& terminal) {
-    if (options.announced && options.scheduled) {
+    if (options.announced && options.switchover.at) {
         return report_failure(misuse("use either --scheduled or --announce"), terminal);
     }
-    return run_change("switchover",
-                      patroni::SwitchLeader{.leader = options.leader,
-                                            .candidate = options.candidate,
-                                            .at = options.scheduled,
-                                            .accept_data_loss = options.anyway},
-                      options, terminal);
+    patroni::SwitchLeader action = options.switchover;
+    action.accept_data_loss = options.anyway;
+    return run_change("switchover", action, options, terminal);
 }
 
 int run_failover(const Options& options, Terminal& terminal) {
-    return run_change("failover",
-                      patroni::FailOver{.candidate = options.candidate.value_or(""),
-                                        .accept_asynchronous = true,
-                                        .accept_data_loss = true,
-                                        .requires_catch_up = !options.anyway},
-                      options, terminal);
+    patroni::FailOver action = options.failover;
+    action.accept_asynchronous = true;
+    action.accept_data_loss = true;
+    action.requires_catch_up = !options.anyway;
+    return run_change("failover", action, options, terminal);
 }
 
 int run_reinit(const Options& options, Terminal& terminal) {
-    return run_change("reinit",
-                      patroni::ReinitializeMembers{
-                          .which = selected_members(options),
-                          .how = {.force = options.anyway, .from_leader = options.from_leader},
-                          .accept_data_loss = accepts_data_loss(options)},
-                      options, terminal);
+    patroni::ReinitializeMembers action{.which = selected_members(options),
+                                        .how = options.reinit,
+                                        .accept_data_loss = accepts_data_loss(options)};
+    action.how.force = options.anyway;
+    return run_change("reinit", action, options, terminal);
 }
 
 int run_reload(const Options& options, Terminal& terminal) {

@@ -15,21 +15,13 @@ namespace {
 using patroni::RollingRestartReport;
 using patroni::shell_word;
 
-patroni::RestartMembers restart_action(const Options& options) {
-    return {.which = selected_members(options),
-            .how = {.schedule = options.scheduled,
-                    .postgres_version = options.postgres_version,
-                    .only_if_pending = options.pending,
-                    .timeout = options.restart_timeout}};
-}
-
 class RollingCommand {
 public:
     RollingCommand(const Options& options, Terminal& terminal)
         : options_(options), terminal_(terminal), dialog_(options, terminal) {}
 
     int run() {
-        if (options_.scheduled) {
+        if (options_.restart.schedule) {
             return fail(
                 misuse("--scheduled cannot be used with --rolling, which starts immediately"));
         }
@@ -37,13 +29,12 @@ public:
         if (!cluster) {
             return fail(cluster.error());
         }
-        const auto action = restart_action(options_);
         const auto confirm = [this](const RollingRestartReport& planned) {
             return dialog_.confirm(planned.cluster, false);
         };
         const patroni::RollingRestart task{
-            .which = action.which,
-            .how = action.how,
+            .which = selected_members(options_),
+            .how = options_.restart,
             .skips_recent = options_.resume,
             .cluster = *cluster,
             .dialog = {std::bind_front(&RollingCommand::print_plan, this), confirm}};
@@ -120,12 +111,13 @@ private:
 
     std::string remaining_command(const RollingRestartReport& report) const {
         std::string command = access_.command_line("restart", report.cluster) + " --rolling" +
-                              dialog_.announce_option() + (options_.pending ? " --pending" : "");
-        if (options_.postgres_version) {
-            command += " --pg-version " + shell_word(*options_.postgres_version);
+                              dialog_.announce_option() +
+                              (options_.restart.only_if_pending ? " --pending" : "");
+        if (options_.restart.postgres_version) {
+            command += " --pg-version " + shell_word(*options_.restart.postgres_version);
         }
-        if (options_.restart_timeout) {
-            command += " --restart-timeout " + std::to_string(options_.restart_timeout->count());
+        if (options_.restart.timeout) {
+            command += " --restart-timeout " + std::to_string(options_.restart.timeout->count());
         }
         for (const std::string& name : report.remaining) {
             command += " --member " + shell_word(name);
@@ -149,7 +141,7 @@ int run_restart(const Options& options, Terminal& terminal) {
     if (options.resume && !options.rolling) {
         return report_failure(misuse("--resume needs --rolling"), terminal);
     }
-    if (options.announced && options.scheduled) {
+    if (options.announced && options.restart.schedule) {
         return report_failure(misuse("use either --scheduled or --announce"), terminal);
     }
     if (options.announced && options.rolling && options.no_wait) {
@@ -162,7 +154,9 @@ int run_restart(const Options& options, Terminal& terminal) {
         if (options.rolling) {
             return RollingCommand(options, terminal).run();
         }
-        return run_change("restart", restart_action(options), options, terminal);
+        return run_change("restart",
+                          patroni::RestartMembers{selected_members(options), options.restart},
+                          options, terminal);
     } catch (const patroni::Failure& failure) {
         return report_failure(failure.error(), terminal);
     }

@@ -35,7 +35,10 @@ constexpr std::string_view k_login =
     "demote-cluster,promote-cluster";
 constexpr std::string_view k_changes = k_login.substr(10);
 
+using patroni::Reinitialize;
+using patroni::Restart;
 using patroni::StandbySource;
+using patroni::SwitchLeader;
 using Values = std::vector<std::string>;
 
 // The last value overrides earlier ones.
@@ -79,9 +82,17 @@ template <auto Field>
 void put(const Values& values, Options& options) {
     read(values, options.*Field);
 }
-template <auto Field>
-void put_source(const Values& values, Options& options) {
-    read(values, options.standby_source.*Field);
+template <auto Part, auto Field>
+void put(const Values& values, Options& options) {
+    read(values, options.*Part.*Field);
+}
+void put_candidate(const Values& values, Options& options) {
+    read(values, options.switchover.candidate);
+    read(values, options.failover.candidate);
+}
+void put_schedule(const Values& values, Options& options) {
+    read(values, options.switchover.at);
+    read(values, options.restart.schedule);
 }
 template <auto Field>
 void put_parts(const Values& lists, Options& options) {
@@ -263,27 +274,27 @@ constexpr std::array k_rows = {
          "promote-cluster"}},
     Row{&put<&Options::group>,
         {"group", "--group", k_group, "group of a Citus cluster", "", "", k_change, k_changes}},
-    Row{&put<&Options::leader>,
+    Row{&put<&Options::switchover, &SwitchLeader::leader>,
         {"leader", "--leader,--primary", k_text,
          "expected current leader; do nothing if it is another one", "", "NAME", k_change,
          "switchover"}},
-    Row{&put<&Options::candidate>,
+    Row{&put_candidate,
         {"candidate", "--candidate", k_text, "member to promote", "", "NAME", k_change,
          "switchover,failover"}},
-    Row{&put<&Options::scheduled>,
+    Row{&put_schedule,
         {"scheduled", "--scheduled", k_time, "when: 2030-01-31T03:00+01:00 (default: now)", "", "",
          k_change, "switchover,restart"}},
     Row{&put<&Options::announced>,
         {"announce", "--announce", k_seconds,
          "announce it this long before, so routers hold clients (3)", "", "", k_change,
          "switchover,drain,restart", "3"}},
-    Row{&put<&Options::pending>,
+    Row{&put<&Options::restart, &Restart::only_if_pending>,
         {"pending", "--pending", k_switch, "only members with a pending restart", "", "", k_change,
          "restart"}},
-    Row{&put<&Options::postgres_version>,
+    Row{&put<&Options::restart, &Restart::postgres_version>,
         {"pg-version", "--pg-version", k_text, "only members with an older PostgreSQL", "",
          "VERSION", k_change, "restart"}},
-    Row{&put<&Options::restart_timeout>,
+    Row{&put<&Options::restart, &Restart::timeout>,
         {"restart-timeout", "--restart-timeout", k_seconds, "how long PostgreSQL may take to start",
          "", "", k_change, "restart"}},
     Row{&put<&Options::any>,
@@ -297,17 +308,17 @@ constexpr std::array k_rows = {
         {"resume", "--resume", k_switch,
          "with --rolling: skip members restarted within the last hour", "", "", k_change,
          "restart"}},
-    Row{&put<&Options::from_leader>,
+    Row{&put<&Options::reinit, &Reinitialize::from_leader>,
         {"from-leader", "--from-leader", k_switch, "copy from the leader (Patroni >= 4.1)", "", "",
          k_change, "reinit"}},
-    Row{&put_source<&StandbySource::host>,
+    Row{&put<&Options::standby_source, &StandbySource::host>,
         {"host", "--host", k_text, "server to replicate from", "", "", k_change, "demote-cluster"}},
-    Row{&put_source<&StandbySource::port>,
+    Row{&put<&Options::standby_source, &StandbySource::port>,
         {"port", "--port", k_port, "its port", "", "", k_change, "demote-cluster"}},
-    Row{&put_source<&StandbySource::restore_command>,
+    Row{&put<&Options::standby_source, &StandbySource::restore_command>,
         {"restore-command", "--restore-command", k_text, "command that fetches WAL from an archive",
          "", "COMMAND", k_change, "demote-cluster"}},
-    Row{&put_source<&StandbySource::primary_slot_name>,
+    Row{&put<&Options::standby_source, &StandbySource::primary_slot_name>,
         {"primary-slot-name", "--primary-slot-name", k_text, "replication slot on that server", "",
          "NAME", k_change, "demote-cluster"}},
     Row{&put<&Options::partner>,

@@ -98,18 +98,17 @@ struct QueryOptions {
 };
 
 struct ChangeOptions {
-    std::optional<std::string> leader;
-    std::optional<std::string> candidate;
+    // The rows of the options write into the library's own types, so a new option needs no field.
+    patroni::SwitchLeader switchover;
+    patroni::FailOver failover;
+    patroni::Restart restart;
+    patroni::Reinitialize reinit;
+    patroni::StandbySource standby_source;
+
     std::optional<std::chrono::seconds> announced;  ///< Time between announcement and change.
-    std::optional<patroni::WallTime> scheduled;
-    std::optional<std::string> postgres_version;
-    std::optional<std::chrono::seconds> restart_timeout;
-    bool pending = false;
-    bool from_leader = false;
     bool any = false;
     bool rolling = false;
     bool resume = false;
-    patroni::StandbySource standby_source;
     std::optional<std::string> partner;  ///< A source URL, or a scope in the same source.
     std::vector<std::string> settings;   ///< KEY=VALUE of the dynamic configuration.
     std::optional<std::string> apply_file;

@@ -166,7 +166,7 @@ TEST(Options, AUrlIsTheSourceInAnyPosition) {
 TEST(Options, ATimeWithoutAZoneIsLocal) {
     const auto scheduled = [](const std::string& text) {
         const auto options = parse_options("switchover", Words{"--scheduled", text});
-        return options ? options->scheduled : std::nullopt;
+        return options ? options->switchover.at : std::nullopt;
     };
     const auto expected = Timestamp::parse("2030-01-31T02:00:00Z")->time;
     EXPECT_EQ(scheduled("2030-01-31T03:00+01:00"), expected);
