@@ -62,7 +62,7 @@ std::string api_login_options(const Options& options) {
 struct NamedSource {
     std::string name;
     patctl::ResolvedSource source;
-    std::vector<std::string> arguments;
+    Options options;
 };
 
 Result<NamedSource> parse_store(const std::string& text, const Options& options,
@@ -77,9 +77,7 @@ Result<NamedSource> parse_store(const std::string& text, const Options& options,
     if (!source) {
         return source.error();
     }
-    NamedSource named{text.substr(0, equals), *std::move(source), one.source_words};
-    named.arguments.push_back(*one.url);
-    return named;
+    return NamedSource{text.substr(0, equals), *std::move(source), std::move(one)};
 }
 
 /// The stores of `--store`, and the source of the other options. Without both, the source is found
@@ -109,10 +107,7 @@ Result<std::vector<NamedSource>> named_sources(const Options& options, Terminal&
             return patctl::misuse("--store: the source without a name is called " + name +
                                   "; choose another name");
         }
-        sources.push_back({name, *std::move(source), options.source_words});
-        if (options.url) {
-            sources.back().arguments.push_back(*options.url);
-        }
+        sources.push_back({name, *std::move(source), options});
     }
     return sources;
 }
@@ -182,7 +177,7 @@ Result<Changes::Settings> change_settings(const Options& options,
             "--api-password-file");
     }
     for (const NamedSource& one : sources) {
-        settings.sources[one.name] = one.arguments;
+        settings.sources[one.name] = one.options;
     }
     settings.audit = &write_log;
     return settings;
@@ -291,7 +286,7 @@ void serve(const Options& options, Terminal& terminal) {
             log(*store.outage());
         }
     });
-    for (auto& [name, source, arguments] : sources) {
+    for (auto& [name, source, own_options] : sources) {
         source.client.sql = patctl::sql_options(options, source);
         fleet.add(name, std::move(source.seeds), std::move(source.client), source.described,
                   api_login_options(options));

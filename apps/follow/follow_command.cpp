@@ -72,13 +72,8 @@ patroni::Result<void> check_options(const Options& options) {
 /// stops its changes and withdraws their announcements.
 bool serve_standard_input(Followed& followed, const patroni::Descriptor& input,
                           const Options& options, Terminal& terminal) {
-    followed.change_context = {.environment = terminal.environment,
-                               .credentials = options.credentials,
-                               .is_for_program = true};
-    followed.change_arguments = options.source_words;
-    if (options.url) {
-        followed.change_arguments->push_back(*options.url);
-    }
+    followed.change_options = options;
+    followed.change_environment = terminal.environment;
     const auto stop = [&] { followed.runtime.stop(); };
     std::signal(SIGPIPE, SIG_IGN);
     bool can_write = true;

@@ -200,7 +200,7 @@ void Follower::handle(const Value& id, const Known&) {
 }
 
 void Follower::handle(const Value& id, const Forget& forget) {
-    if (!followed_.change_arguments) {
+    if (!followed_.change_options) {
         return answer(
             id, patroni::Error{
                     .kind = patroni::ErrorKind::unsupported,
@@ -242,7 +242,7 @@ void Follower::handle(const Value& id, Record record) {
 
 void Follower::handle(const Value& id, const Change& change) {
     const std::string& command = change.command.front();
-    if (!followed_.change_arguments) {
+    if (!followed_.change_options) {
         return answer(id, patroni::Error{.kind = patroni::ErrorKind::unsupported,
                                          .message = "changes are not supported on a shared socket. "
                                                     "Use the DCS as the source, or run patctl"});
@@ -250,6 +250,10 @@ void Follower::handle(const Value& id, const Change& change) {
     if (!patctl::is_change(command)) {
         return answer(id, patctl::misuse(patroni::in_quotes(command) +
                                          " is not a command that changes a cluster"));
+    }
+    auto task = task_for(change);
+    if (!task) {
+        return answer(id, change_answer(patctl::result_of(task.error()), !change.execute));
     }
     if (changes_.size() >= k_max_changes) {
         return answer(id, patroni::Error{.kind = patroni::ErrorKind::limit,
@@ -262,7 +266,7 @@ void Follower::handle(const Value& id, const Change& change) {
         answer(id, change_answer(result, is_plan));
     };
     try {
-        running->thread.emplace(followed_.runtime, arguments_for(change), followed_.change_context,
+        running->thread.emplace(followed_.runtime, *std::move(task), followed_.change_environment,
                                 patctl::BackgroundChange::Callbacks{nullptr, on_end});
     } catch (const patroni::Failure& failure) {
         changes_.erase(running);
@@ -278,30 +282,32 @@ Follower::Name Follower::name_of(const std::string& scope, std::optional<int> gr
     return {scope.empty() ? cluster->scope : scope, group ? group : cluster->group};
 }
 
-std::vector<std::string> Follower::arguments_for(const Change& change) const {
+Result<patctl::ChangeTask> Follower::task_for(const Change& change) const {
     const std::string& command = change.command.front();
     // A host must be drained in every cluster and every group of Citus, unless one is named.
     const auto [scope, group] =
         command == "drain"
             ? Name(change.scope.empty() ? followed_.seeds.scope : change.scope, change.group)
             : name_of(change.scope, change.group);
-    std::vector<std::string> arguments{command};
-    arguments.insert(arguments.end(), followed_.change_arguments->begin(),
-                     followed_.change_arguments->end());
-    // Before the client's options, whose last one could take it as its value.
-    arguments.emplace_back(change.execute ? "--yes" : "--dry-run");
-    if (group) {
-        arguments.push_back("--group=" + std::to_string(*group));
+    patctl::ChangeTask task(command, *followed_.change_options);
+    if (!scope.empty()) {
+        task.options.scope = scope;
     }
-    const bool is_scope_last = command == "drain";  // Its HOST comes first.
-    if (!is_scope_last && !scope.empty()) {
-        arguments.push_back(scope);
+    task.options.group = group;
+    task.options.yes = change.execute;
+    task.options.dry_run = !change.execute;
+    task.options.is_for_program = true;
+
+    auto options =
+        patctl::parse_options(command, std::span(change.command).subspan(1), task.options);
+    if (!options) {
+        return patctl::misuse(command + ": " + options.error().message);
     }
-    arguments.insert(arguments.end(), change.command.begin() + 1, change.command.end());
-    if (is_scope_last && !scope.empty()) {
-        arguments.push_back(scope);
+    if (options->help) {
+        return patctl::misuse("--help changes nothing: run patctl " + command + " -h");
     }
-    return arguments;
+    task.options = *std::move(options);
+    return task;
 }
 
 patroni::PoolGuard& Follower::pool_guard(const patroni::Topology& cluster,

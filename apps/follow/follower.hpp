@@ -41,9 +41,9 @@ struct Followed {
     patroni::Monitor monitor;
     patroni::Client client;
     RecordQueue records;
-    /// The options of patctl for the same source; nullopt: changes are refused.
-    std::optional<std::vector<std::string>> change_arguments;
-    patctl::BackgroundChange::Context change_context;
+    /// Has the source and the credentials for changes; nullopt: changes are refused.
+    std::optional<patctl::Options> change_options;
+    patroni::config::Environment change_environment;
 };
 
 /// Prints the events for one client and answers its requests, on the thread of the runtime.
@@ -86,7 +86,7 @@ private:
     bool begin_query(const patroni::Value& id);
     /// Adds what a request has left out, if only one cluster matches.
     Name name_of(const std::string& scope, std::optional<int> group) const;
-    std::vector<std::string> arguments_for(const Change& change) const;
+    patroni::Result<patctl::ChangeTask> task_for(const Change& change) const;
     /// Requests with and without a scope share the guard of a cluster.
     patroni::PoolGuard& pool_guard(const patroni::Topology& cluster,
                                    patroni::Selector::Target target);

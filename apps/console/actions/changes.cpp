@@ -43,7 +43,7 @@ constexpr std::size_t k_max_changes = 1000;
 constexpr int k_max_plans_per_user = 4;
 constexpr std::size_t k_max_planning_users = 10;
 /// Unresponsive members delay a plan, and so does a candidate that must catch up.
-constexpr const char* k_plan_timeout = "--timeout=40";
+constexpr std::chrono::seconds k_plan_timeout{40};
 constexpr std::size_t k_max_messages_bytes = std::size_t{1024} * 1024;
 
 /// Empty for a step of a dry run that is possible.
@@ -195,57 +195,64 @@ std::vector<std::string> Changes::Settings::command(std::string_view name,
                                                     const std::string& store) const {
     std::vector<std::string> words{program, std::string(name)};
     if (const auto source = sources.find(store); source != sources.end()) {
-        words.insert(words.end(), source->second.begin(), source->second.end());
+        const patctl::Options& options = source->second;
+        words.insert(words.end(), options.source_words.begin(), options.source_words.end());
+        if (options.url) {
+            words.push_back(*options.url);
+        }
     }
     // Only changes have a login for the REST API, and no visitor can start ssh.
-    const bool is_change = find_change_kind(name) != nullptr;
     std::erase_if(words, [&](const std::string& word) {
-        return (!is_change && word.starts_with("--api-")) ||
-               (name != "postmortem" && word == "--ssh");
+        return word.starts_with("--api-") || (name != "postmortem" && word == "--ssh");
     });
     return words;
 }
 
-/// With --leader and --if-plan, patctl refuses a change if the cluster no longer matches its plan.
-std::vector<std::string> Changes::arguments_for(const Change& change,
-                                                const std::vector<std::string>& mode) const {
-    std::vector<std::string> arguments = settings_.command(change.kind->command, change.store);
-    arguments.erase(arguments.begin());  // The program.
+/// Returns a dry run until the change has begun.
+patctl::ChangeTask Changes::task_for(const Change& change) const {
+    const auto source = settings_.sources.find(change.store);
+    patctl::ChangeTask task(change.kind->command,
+                            source != settings_.sources.end() ? source->second : patctl::Options());
+    patctl::Options& options = task.options;
     const auto cluster = patroni::ClusterName::parse(change.cluster);
-    if (cluster.group) {
-        arguments.push_back("--group=" + std::to_string(*cluster.group));
-    }
-    const bool has_candidate = change.kind->target == Target::candidate;
-    if (change.kind->command == "switchover" && change.leader) {
-        arguments.push_back("--leader=" + *change.leader);
-    }
-    if (has_candidate && !change.member.empty()) {
-        arguments.push_back("--candidate=" + change.member);
-    }
-    if (change.kind->target == Target::any_member && change.member.empty()) {
-        arguments.emplace_back("--rolling");
-    }
-    if (!has_candidate && !change.member.empty()) {
-        arguments.push_back("--member=" + change.member);
+    options.scope = cluster.scope;
+    options.group = cluster.group;
+    options.switchover.leader = change.leader;
+    if (change.member.empty()) {
+        options.rolling = change.kind->target == Target::any_member;
+    } else if (change.kind->target == Target::candidate) {
+        options.switchover.candidate = change.member;
+        options.failover.candidate = change.member;
+    } else {
+        options.members_named = {change.member};
     }
     if (change.is_announced) {
-        arguments.emplace_back("--announce");
+        options.announced = patctl::usual_notice();
     }
+    if (!change.began) {
+        options.dry_run = true;
+        options.timeout = k_plan_timeout;
+        options.has_timeout = true;
+        return task;
+    }
+
+    options.yes = true;
+    options.verbosity = 1;
     for (const Value& step : change.plan) {
-        if (const std::string fingerprint = text_field(step, "fingerprint"); !fingerprint.empty()) {
-            arguments.push_back("--if-plan=" + fingerprint);
+        if (std::string fingerprint = text_field(step, "fingerprint"); !fingerprint.empty()) {
+            options.approved_plans.push_back(std::move(fingerprint));
         }
     }
-    arguments.insert(arguments.end(), mode.begin(), mode.end());
-    arguments.insert(arguments.end(), {"--", cluster.scope});
-    return arguments;
+    return task;
 }
 
 std::string Changes::plan_refusal(const Row& row, const Change& change,
                                   const std::string& user) const {
-    // Only names from the DCS may become arguments of a command.
     if (!change.member.empty() && row.cluster->published().find(change.member) == nullptr) {
         return "there is no member " + patroni::in_quotes(change.member);
+    }
+    if (!change.member.empty() && change.kind->target == Target::cluster) {
+        return std::string(change.kind->command) + " is for the whole cluster: omit the member";
     }
     std::set<std::string> users{user};
     for (const OpenPlan& plan : open_plans_) {
@@ -275,8 +282,7 @@ void Changes::plan(const Row& row, const ChangeKind& kind, std::string member, b
         on_planned(change);
     };
     try {
-        open->thread.emplace(runtime_, arguments_for(*change, {"--dry-run", k_plan_timeout}),
-                             patctl::BackgroundChange::Context{settings_.environment},
+        open->thread.emplace(runtime_, task_for(*change), settings_.environment,
                              patctl::BackgroundChange::Callbacks{nullptr, on_end});
     } catch (const patroni::Failure& failure) {
         open_plans_.erase(open);
@@ -380,8 +386,7 @@ void Changes::run(const std::shared_ptr<Change>& change) {
                        .message = "nothing was changed: it was stopped before its begin"});
     }
     try {
-        run.thread.emplace(runtime_, arguments_for(*change, {"--yes", "-v"}),
-                           patctl::BackgroundChange::Context{settings_.environment},
+        run.thread.emplace(runtime_, task_for(*change), settings_.environment,
                            patctl::BackgroundChange::Callbacks{on_text, on_end});
     } catch (const patroni::Failure& failure) {
         return on_end({.exit_code = patctl::exit_failed, .message = failure.error().message});

@@ -71,14 +71,14 @@ struct Change {
 class Changes {
 public:
     struct Settings {
-        std::string program = "/proc/self/exe";  ///< For doctor and postmortem.
-        std::map<std::string, std::vector<std::string>> sources = {};
+        std::string program = "/proc/self/exe";               ///< For doctor and postmortem.
+        std::map<std::string, patctl::Options> sources = {};  ///< By the name of the DCS.
         std::set<std::string, std::less<>> allowed = {};
         /// Gets a line of JSON at the begin and the end of a change.
         std::function<void(const std::string&)> audit = {};
         patroni::config::Environment environment = {};
 
-        /// The program, the command, and the options that select a DCS.
+        /// For doctor and postmortem: the program, the command, and the options that select a DCS.
         std::vector<std::string> command(std::string_view name, const std::string& store) const;
     };
     using OnPlanned = std::function<void(std::shared_ptr<const Change>)>;
@@ -123,8 +123,7 @@ private:
     };
 
     std::string plan_refusal(const Row& row, const Change& change, const std::string& user) const;
-    std::vector<std::string> arguments_for(const Change& change,
-                                           const std::vector<std::string>& mode) const;
+    patctl::ChangeTask task_for(const Change& change) const;
     std::string execution_refusal(const Change& change) const;
     void store(const std::shared_ptr<Change>& change);
     bool is_outdated(const Change& change) const;

@@ -4,7 +4,6 @@
 #include "base/text.hpp"
 #include "patctl/commands/commands.hpp"
 #include "patctl/failure.hpp"
-#include "patctl/options/options.hpp"
 #include "patctl/terminal.hpp"
 
 #include <algorithm>
@@ -15,37 +14,19 @@
 namespace patctl {
 namespace {
 
-int parse_and_run(const std::vector<std::string>& arguments,
-                  const BackgroundChange::Context& context, Terminal& terminal) {
-    const std::string& command = arguments.front();
-    auto options = parse_options(command, {arguments.begin() + 1, arguments.end()});
-    if (!options) {
-        return report_failure(misuse(command + ": " + options.error().message), terminal);
-    }
-    if (options->help) {
-        return report_failure(misuse("--help changes nothing: run patctl " + command + " -h"),
-                              terminal);
-    }
-    options->format = Format::json;  // Then warnings and refusals are part of the reports.
-    options->credentials = context.credentials;
-    options->is_for_program = context.is_for_program;
-    const auto rows = command_rows();
-    return std::ranges::find(rows, command, &CommandRow::name)->run(*options, terminal);
-}
-
-CommandResult run_without_user(const std::vector<std::string>& arguments,
-                               const BackgroundChange::Context& context,
+CommandResult run_without_user(const std::function<int(Terminal&)>& run,
+                               const patroni::config::Environment& environment,
                                const std::stop_token& stop,
                                std::function<void(std::string_view)> on_text) {
     const Terminal unguarded{.out = [](std::string_view) {},
                              .err = std::move(on_text),
                              .ask_secret = [](std::string_view) { return std::nullopt; },
                              .stop = stop,
-                             .environment = context.environment};
+                             .environment = environment};
     Terminal terminal = unguarded.guarded();
     CommandResult result;
     try {
-        result.exit_code = parse_and_run(arguments, context, terminal);
+        result.exit_code = run(terminal);
     } catch (const patroni::Failure& failure) {
         result.exit_code = report_failure(failure.error(), terminal);
     } catch (const std::exception& failure) {
@@ -61,6 +42,12 @@ CommandResult run_without_user(const std::vector<std::string>& arguments,
     return result;
 }
 
+int run_task(ChangeTask task, Terminal& terminal) {
+    task.options.format = Format::json;  // Then warnings and refusals are part of the reports.
+    const auto rows = command_rows();
+    return std::ranges::find(rows, task.command, &CommandRow::name)->run(task.options, terminal);
+}
+
 }  // namespace
 
 bool is_change(std::string_view command) {
@@ -70,8 +57,25 @@ bool is_change(std::string_view command) {
            has_option(command, *dry_run);
 }
 
-BackgroundChange::BackgroundChange(patroni::Runtime& runtime, std::vector<std::string> arguments,
-                                   Context context, Callbacks callbacks)
+ChangeTask::ChangeTask(std::string_view command_name, const Options& program)
+    : command(command_name) {
+    static_cast<SourceOptions&>(options) = program;
+    static_cast<ConnectionOptions&>(options) = program;
+    options.scope.reset();
+    options.timeout = ConnectionOptions().timeout;
+    options.has_timeout = false;
+    options.ssh = false;
+    set_kubernetes_options(command, options);
+}
+
+CommandResult result_of(const patroni::Error& error) {
+    const auto report = [&](Terminal& terminal) { return report_failure(error, terminal); };
+    return run_without_user(report, patroni::config::Environment::of_process(), {},
+                            [](std::string_view) {});
+}
+
+BackgroundChange::BackgroundChange(patroni::Runtime& runtime, ChangeTask task,
+                                   patroni::config::Environment environment, Callbacks callbacks)
     : callbacks_(std::make_shared<Callbacks>(std::move(callbacks))) {
     const std::weak_ptr<Callbacks> weak = callbacks_;
     const auto post_text = [&runtime, weak](std::string_view text) {
@@ -81,14 +85,15 @@ BackgroundChange::BackgroundChange(patroni::Runtime& runtime, std::vector<std::s
             }
         });
     };
-    thread_ = patroni::start_thread([&runtime, weak, post_text, arguments = std::move(arguments),
-                                     context = std::move(context), stop = stop_.get_token()] {
-        runtime.post([weak, result = run_without_user(arguments, context, stop, post_text)] {
-            if (const auto user = weak.lock()) {
-                user->on_end(result);
-            }
+    thread_ = patroni::start_thread(
+        [&runtime, weak, post_text, run = std::bind_front(run_task, std::move(task)),
+         environment = std::move(environment), stop = stop_.get_token()] {
+            runtime.post([weak, result = run_without_user(run, environment, stop, post_text)] {
+                if (const auto user = weak.lock()) {
+                    user->on_end(result);
+                }
+            });
         });
-    });
 }
 
 BackgroundChange::~BackgroundChange() {

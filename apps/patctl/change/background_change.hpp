@@ -3,7 +3,7 @@
 #include "client_config/environment.hpp"
 #include "codec/documents.hpp"
 #include "patctl/exit_code.hpp"
-#include "patctl/options/credentials.hpp"
+#include "patctl/options/options.hpp"
 
 #include <patroni/runtime.hpp>
 
@@ -33,7 +33,20 @@ struct CommandResult {
 /// True for "switchover" and the other commands that have --dry-run.
 bool is_change(std::string_view command);
 
-/// Runs such a command on a thread, for `follow` and the console. It cannot ask the user.
+/// A change that `follow` or the console asks for.
+struct ChangeTask {
+    /// Takes only the source and the connection from the options of the running program.
+    /// `is_change` must be true for the command.
+    ChangeTask(std::string_view command_name, const Options& program);
+
+    std::string command;
+    Options options;
+};
+
+/// The result of a task that could not begin.
+CommandResult result_of(const patroni::Error& error);
+
+/// Runs a task on a thread, for `follow` and the console. It cannot ask the user.
 class BackgroundChange {
 public:
     /// They are called on the thread of the runtime, and dropped if this object is destroyed first.
@@ -44,16 +57,9 @@ public:
         std::function<void(const CommandResult&)> on_end;
     };
 
-    /// What the command gets from the process that runs it.
-    struct Context {
-        patroni::config::Environment environment;
-        Credentials credentials = {};
-        bool is_for_program = false;  ///< No person sees the warnings before the change.
-    };
-
-    /// `arguments` begin with a command for which `is_change` is true. Throws Failure (limit).
-    BackgroundChange(patroni::Runtime& runtime, std::vector<std::string> arguments, Context context,
-                     Callbacks callbacks);
+    /// Throws Failure (limit).
+    BackgroundChange(patroni::Runtime& runtime, ChangeTask task,
+                     patroni::config::Environment environment, Callbacks callbacks);
     /// Stops the change, and waits for its end.
     ~BackgroundChange();
     BackgroundChange(const BackgroundChange&) = delete;

@@ -232,6 +232,11 @@ private:
 }  // namespace
 
 int run_drain(const Options& options, Terminal& terminal) {
+    if (options.selector) {
+        return report_failure(
+            misuse("drain has no option --selector: it would leave other leaders on the host"),
+            terminal);
+    }
     if (options.announced && options.no_wait) {
         return report_failure(
             misuse("--no-wait cannot be used with --announce: the host has the leader until "

@@ -475,8 +475,7 @@ std::span<const OptionSpec> option_rows() {
     return k_options;
 }
 
-Options options_of(const Parsed& parsed) {
-    Options options;
+Options options_of(const Parsed& parsed, Options options) {
     for (const auto& [key, put] : k_arguments) {
         if (parsed.flag(key)) {
             put(parsed.texts(key), options);
@@ -496,6 +495,11 @@ Options options_of(const Parsed& parsed) {
         }
     }
     return options;
+}
+
+std::chrono::seconds usual_notice() {
+    return std::chrono::seconds(
+        *patroni::parse_integer<int>(find_option(k_options, "--announce")->usual));
 }
 
 bool has_option(std::string_view command, const OptionSpec& option) {

@@ -142,7 +142,10 @@ Error too_many(std::string_view command, const std::string& argument, const Pars
 
 /// An argument with "://" is the SOURCE wherever it is.
 Result<void> assign_arguments(std::string_view command, Parsed& parsed) {
-    const auto keys = argument_keys(command);
+    auto keys = argument_keys(command);
+    if (parsed.flag("scope")) {
+        std::erase(keys, "scope");
+    }
     std::size_t next = 0;
     const std::vector<std::string> arguments = parsed.texts("place");
     for (const std::string& argument : arguments) {
@@ -153,8 +156,8 @@ Result<void> assign_arguments(std::string_view command, Parsed& parsed) {
         if (command == "edit-config" && setting_problem(argument).empty() &&
             argument.find('=') < url) {
             parsed.add("set", argument);
-        } else if (url != std::string::npos ||
-                   (next == 0 && !parsed.flag("url") && is_address(argument))) {
+        } else if (url != std::string::npos || (next == 0 && !parsed.flag("url") &&
+                                                !parsed.flag("scope") && is_address(argument))) {
             if (parsed.flag("url")) {
                 return misuse("two sources are given as URLs; give one");
             }
@@ -172,9 +175,6 @@ Result<void> assign_arguments(std::string_view command, Parsed& parsed) {
 }
 
 Result<void> check_arguments(std::string_view command, const Parsed& parsed) {
-    if (command == "drain" && parsed.flag("selector")) {
-        return misuse("drain has no option --selector: it would leave other leaders on the host");
-    }
     if (command == "drain" && !parsed.flag("word")) {
         return misuse("drain needs one HOST or MEMBER, optionally followed by a SCOPE");
     }
@@ -204,6 +204,8 @@ std::vector<std::string> take_passed_on(std::string_view command, std::vector<st
     return rest;
 }
 
+}  // namespace
+
 void set_kubernetes_options(std::string_view command, Options& options) {
     const auto is = [command](std::string_view names) {
         return std::ranges::count(parts_of(names), command) > 0;
@@ -213,8 +215,6 @@ void set_kubernetes_options(std::string_view command, Options& options) {
     options.uses_kubectl = !is("serve,follow,check fleet") && !options.all;
     options.accepts_published = is("status,explain,wait,doctor,postmortem");
 }
-
-}  // namespace
 
 bool is_pod_name(std::string_view name) {
     name = name.substr(0, name.find('@'));
@@ -252,7 +252,8 @@ bool is_wanted(const std::string& scope, const Options& options) {
     return scope.empty() || patroni::selects_cluster(options.scope.value_or(""), scope);
 }
 
-Result<Options> parse_options(std::string_view command, std::span<const std::string> arguments) {
+Result<Options> parse_options(std::string_view command, std::span<const std::string> arguments,
+                              Options given) {
     const OptionSpec& help = option_rows().back();
     std::vector<std::string> words(arguments.begin(), arguments.end());
     if (command == "pause" || command == "resume") {
@@ -272,13 +273,19 @@ Result<Options> parse_options(std::string_view command, std::span<const std::str
     if (auto fits = check_command(parsed, command); !fits) {
         return std::move(fits).error();
     }
+    if (given.url) {
+        parsed.add("url", *given.url);
+    }
+    if (given.scope) {
+        parsed.add("scope", *given.scope);
+    }
     if (auto assigned = assign_arguments(command, parsed); !assigned) {
         return std::move(assigned).error();
     }
     if (auto checked = check_arguments(command, parsed); !checked) {
         return std::move(checked).error();
     }
-    Options options = options_of(parsed);
+    Options options = options_of(parsed, std::move(given));
     options.passed_on = std::move(passed_on);
     set_kubernetes_options(command, options);
     return options;

@@ -115,7 +115,7 @@ struct ChangeOptions {
     std::optional<std::string> replace_file;
     std::vector<std::string> approved_plans;  ///< Fingerprints; empty: any plan.
     bool anyway = false;
-    bool is_for_program = false;  ///< See BackgroundChange::Context.
+    bool is_for_program = false;  ///< No person sees the warnings before the change.
     bool yes = false;
     bool dry_run = false;
     bool no_wait = false;
@@ -181,9 +181,11 @@ constexpr std::string_view k_access = "Connection";
 
 /// Returns every option of patctl's own commands, grouped by the headings of the help.
 std::span<const OptionSpec> option_rows();
-/// Converts checked values into fields. Beside the keys of the options there are those of the
-/// arguments: "url", "scope" and "word".
-Options options_of(const Parsed& parsed);
+/// Converts checked values into fields of `options`. Beside the keys of the options there are those
+/// of the arguments: "url", "scope" and "word".
+Options options_of(const Parsed& parsed, Options options);
+/// The time of --announce without a value.
+std::chrono::seconds usual_notice();
 /// True if the command has this option.
 bool has_option(std::string_view command, const OptionSpec& option);
 /// Returns the index of the command word: the first argument that is neither an option nor the
@@ -203,9 +205,12 @@ bool is_pod_name(std::string_view name);
 /// cluster. Any other text stays as it is.
 std::string scope_of_argument(const std::string& argument);
 
+/// Sets the fields of ConnectionOptions that follow from the command.
+void set_kubernetes_options(std::string_view command, Options& options);
+
 /// Reads the arguments after the command word. An Error of kind `config` says what is wrong, and
-/// what was probably meant.
+/// what was probably meant. The arguments add to `given`.
 patroni::Result<Options> parse_options(std::string_view command,
-                                       std::span<const std::string> arguments);
+                                       std::span<const std::string> arguments, Options given = {});
 
 }  // namespace patctl

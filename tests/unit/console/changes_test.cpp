@@ -1,6 +1,7 @@
 #include "console/actions/changes.hpp"
 
 #include "support/event_loop.hpp"
+#include "unit/console/serve_options.hpp"
 
 #include <patroni/simulator.hpp>
 
@@ -42,7 +43,7 @@ protected:
     std::string audit_;
     Changes changes_{runtime_,
                      fleet_,
-                     {.sources = {{"eu1", {"etcd3://" + sim_.etcd().text()}}},
+                     {.sources = {{"eu1", serve_options({"etcd3://" + sim_.etcd().text()})}},
                       .audit = [this](const auto& line) { audit_ += line; }},
                      [](const Change&) {}};
 };

@@ -5,6 +5,7 @@
 #include "console/pages/html_pages.hpp"
 #include "support/event_loop.hpp"
 #include "support/own_file.hpp"
+#include "unit/console/serve_options.hpp"
 
 #include <patroni/simulator.hpp>
 
@@ -56,11 +57,11 @@ protected:
     patroni::Simulator sim_;
     FleetMonitor fleet_{runtime_, [](const WatchedStore&, const WatchedCluster*) {}};
     std::string ended_;
-    Diagnoses diagnoses_{
-        runtime_,
-        {.program = program_, .sources = {{"eu1", {"--etcd3=HOST", "--api-user=anna"}}}},
-        [this](const std::string& path) { ended_ += path + ";"; },
-        std::chrono::seconds(1)};
+    Diagnoses diagnoses_{runtime_,
+                         {.program = program_,
+                          .sources = {{"eu1", serve_options({"--etcd3=HOST", "--api-user=anna"})}}},
+                         [this](const std::string& path) { ended_ += path + ";"; },
+                         std::chrono::seconds(1)};
 };
 
 constexpr const char* k_report = R"sh(cat <<END

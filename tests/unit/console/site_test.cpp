@@ -8,6 +8,7 @@
 #include "console/pages/html_pages.hpp"
 #include "support/own_file.hpp"
 #include "unit/console/console_fleet.hpp"
+#include "unit/console/serve_options.hpp"
 
 #include <patroni/member.hpp>
 #include <patroni/simulator.hpp>
@@ -338,7 +339,7 @@ TEST_F(ConsoleFleet, ShowsNoButtonsAndNoFilesToAViewer) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
     watch("eu1", " -c /etc/secret.yml");
     Site site(runtime_, fleet_, with_operator_anna(),
-              {.sources = {{"eu1", {"etcd3://" + sim_.etcd().text()}}}});
+              {.sources = {{"eu1", serve_options({"etcd3://" + sim_.etcd().text()})}}});
     EXPECT_THAT(get(site, "/c/eu1/one", "User: anna\r\n"),
                 AllOf(HasSubstr("Switch over…"), HasSubstr("/etc/secret.yml")));
     EXPECT_THAT(get(site, "/c/eu1/one", "User: ben\r\n"),

@@ -8,6 +8,7 @@
 #include "daemon_support/patctl_process.hpp"
 #include "support/own_file.hpp"
 #include "unit/console/console_fleet.hpp"
+#include "unit/console/serve_options.hpp"
 #include "unit/entries/situations.hpp"
 #include "unit/patctl/command_line.hpp"
 
@@ -170,7 +171,7 @@ protected:
     Answer through_console() {
         watch();
         console::Site site(runtime_, fleet_, with_operator_anna(),
-                           {.sources = {{"eu1", {source()}}}});
+                           {.sources = {{"eu1", console::serve_options({source()})}}});
         Value body =
             Value::object({{"store", "eu1"}, {"scope", "demo"}, {"action", situation_.command}});
         if (!situation_.member.empty()) {

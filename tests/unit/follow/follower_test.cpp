@@ -25,7 +25,7 @@ protected:
         sim_.add_cluster({.scope = "demo", .automatic_failover = true});
         source_.seeds = patroni::Seeds::etcd3(sim_.etcd().text(), "demo").value();
         sim_.run_real_time(30);
-        followed_.emplace(runtime_, source_, patroni::MonitorOptions()).change_arguments.emplace();
+        followed_.emplace(runtime_, source_, patroni::MonitorOptions()).change_options.emplace();
         follower_.emplace(*followed_, [this](const std::string& line) {
             ASSERT_EQ(line.find('\n'), line.size() - 1) << "one line each";
             lines_.push_back(patroni::codec::parse_json(line).value());
@@ -112,8 +112,8 @@ TEST_F(FollowerTest, AnswersInvalidRequestsWithAnError) {
 TEST_F(FollowerTest, CancelsAScheduledChangeWithItsCredentials) {
     sim_.add_cluster(
         {.scope = "other", .members = {"a", "b"}, .rest_user = "admin", .rest_password = "s3cret"});
-    followed_->change_arguments = {"--etcd3=" + sim_.etcd().text()};
-    followed_->change_context.credentials.api = {"admin", patroni::Secret("s3cret")};
+    followed_->change_options->etcd3 = sim_.etcd().text();
+    followed_->change_options->credentials.api = {"admin", patroni::Secret("s3cret")};
     const auto result_of = [&](const std::string& command) {
         const Value line =
             answer(R"({"id":1,"ask":"execute","scope":"other","command":)" + command + "}");
