@@ -1,6 +1,6 @@
 # Builds the examples with an installed libpatroni:
 #     cmake -S examples -B build/examples -DCMAKE_PREFIX_PATH=DIR && cmake --build build/examples
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.22)
 project(patroni_examples LANGUAGES CXX)
 
 find_package(patroni 0.3 REQUIRED OPTIONAL_COMPONENTS asio)

@@ -34,4 +34,4 @@ add_library(patroni::asio ALIAS patroni_asio)
 set_target_properties(patroni_asio PROPERTIES EXPORT_NAME asio)
 # An installation looks for Boost only if a program asks for the component `asio`.
 target_link_libraries(patroni_asio INTERFACE patroni Threads::Threads
-    $<BUILD_INTERFACE:Boost::headers> $<INSTALL_INTERFACE:$<TARGET_NAME_IF_EXISTS:Boost::headers>>)
+    $<BUILD_INTERFACE:patroni_boost_headers> $<INSTALL_INTERFACE:$<TARGET_NAME_IF_EXISTS:Boost::headers>>)

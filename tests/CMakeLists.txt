@@ -1,6 +1,6 @@
 if(PATRONI_GOOGLETEST_SOURCES) # The libraries of the system are for libstdc++.
     set(INSTALL_GTEST OFF)
-    add_subdirectory("${PATRONI_GOOGLETEST_SOURCES}" googletest EXCLUDE_FROM_ALL SYSTEM)
+    add_subdirectory("${PATRONI_GOOGLETEST_SOURCES}" googletest EXCLUDE_FROM_ALL SYSTEM) # needs CMake 3.25
 else()
     find_package(GTest REQUIRED)
 endif()

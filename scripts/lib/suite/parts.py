@@ -203,6 +203,11 @@ def fuzz(_options: Options) -> list[Step]:
     return [Step("fuzz", f"{OFFLINE} scripts/fuzz --seconds 20", Load.COMPILES, (needs.build("asan", "fuzzers", "fuzzers"),), ("tests/fuzz/*", "scripts/fuzz"))]
 
 
+def toolchains(_options: Options) -> list[Step]:
+    """builds with GCC 11 and CMake 3.22; the client for musl and macOS; needs micromamba"""
+    return [Step("toolchains", "tests/toolchains/run", Load.COMPILES, reads=("README.md", "tests/toolchains/*"))]
+
+
 def distributions(_options: Options) -> list[Step]:
     """scripts/demo and the unit tests on a bare Debian 13"""
     return [Step("distributions", "tests/distributions/run", Load.COMPILES, reads=(*UNIT_FILES, "scripts/lib/*", "scripts/test", "tests/distributions/*"))]
@@ -322,5 +327,5 @@ def failover(_options: Options) -> list[Step]:
 DEFAULT: list[Part] = [source, unit, story, recorded, postmortem]
 CI: list[Part] = [source, unit, bindings, products, recorded, postmortem, story, demo, lint]
 FULL: list[Part] = [descriptors, source, unit, bindings, recorded, postmortem, demo, lint,  # servers includes story and products
-                    headers, release, tidy, tsan, fuzz, installs, distributions,
+                    headers, release, tidy, tsan, fuzz, installs, toolchains, distributions,
                     servers, browser, day, truth, evidence, lease, failover, patronis, incidents, systemd, chaos]
