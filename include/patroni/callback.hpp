@@ -25,6 +25,12 @@ class Callback<R(Args...)> {
 public:
     Callback() = default;
     Callback(std::nullptr_t) {}
+    Callback(Callback&& other) noexcept : target_(std::exchange(other.target_, nullptr)) {}
+    Callback& operator=(Callback&& other) noexcept {
+        delete std::exchange(target_, std::exchange(other.target_, nullptr));
+        return *this;
+    }
+    ~Callback() { delete target_; }
 
     template <class F>
         requires(!std::is_same_v<std::remove_cvref_t<F>, Callback> &&
@@ -32,14 +38,14 @@ public:
     /// Stores a copy of the function, or moves it in.
     Callback(F&& function) {
         using Function = std::decay_t<F>;
-        auto target = std::make_unique<Target<Function>>(std::forward<F>(function));
+        auto* const target = new Target<Function>(std::forward<F>(function));
+        target_ = target;
         if constexpr (std::is_constructible_v<Function, std::nullptr_t> &&
                       std::is_constructible_v<bool, Function>) {
             if (!target->function) {
-                return;
+                *this = nullptr;
             }
         }
-        target_ = std::move(target);
     }
 
     explicit operator bool() const noexcept { return target_ != nullptr; }
@@ -62,7 +68,8 @@ private:
         }
         F function;
     };
-    std::unique_ptr<Base> target_;
+    /// Owned. A unique_ptr for each signature and each lambda would be slow to compile.
+    Base* target_ = nullptr;
 };
 
 }  // namespace patroni

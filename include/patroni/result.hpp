@@ -3,6 +3,7 @@
 #include <patroni/error.hpp>
 
 #include <optional>
+#include <type_traits>
 #include <utility>
 #include <variant>
 
@@ -23,25 +24,36 @@ class [[nodiscard]] Result {
 public:
     using value_type = T;
 
-    Result() : state_(Error{}) {}
-    Result(T value) : state_(std::move(value)) {}
-    Result(Error error) : state_(std::move(error)) {}
+    Result() : error_(Error{}) {}
+    Result(T value) : value_(std::in_place, std::move(value)) {}
+    Result(Error error) : error_(std::move(error)) {}
+    Result(const Result&) = default;
+    Result(Result&&) = default;
+    /// If the copy throws, this object is unchanged.
+    Result& operator=(const Result& other)
+        requires std::is_copy_constructible_v<T>
+    {
+        *this = Result(other);
+        return *this;
+    }
+    Result& operator=(Result&&) = default;
+    ~Result() = default;
 
     /// False if there is an Error.
-    bool has_value() const noexcept { return state_.index() == 0; }
+    bool has_value() const noexcept { return !error_; }
     explicit operator bool() const noexcept { return has_value(); }
 
     /// Precondition: `has_value()`.
-    T& operator*() & { return *std::get_if<0>(&state_); }
-    const T& operator*() const& { return *std::get_if<0>(&state_); }
-    T&& operator*() && { return std::move(*std::get_if<0>(&state_)); }
-    T* operator->() { return std::get_if<0>(&state_); }
-    const T* operator->() const { return std::get_if<0>(&state_); }
+    T& operator*() & { return *value_; }
+    const T& operator*() const& { return *value_; }
+    T&& operator*() && { return std::move(*value_); }
+    T* operator->() { return value_.operator->(); }
+    const T* operator->() const { return value_.operator->(); }
 
     /// Precondition: `!has_value()`.
-    Error& error() & { return *std::get_if<1>(&state_); }
-    const Error& error() const& { return *std::get_if<1>(&state_); }
-    Error&& error() && { return std::move(*std::get_if<1>(&state_)); }
+    Error& error() & { return *error_; }
+    const Error& error() const& { return *error_; }
+    Error&& error() && { return std::move(*error_); }
 
     /// Returns the value. Throws Failure if there is an Error.
     T value() && {
@@ -59,7 +71,9 @@ public:
     }
 
 private:
-    std::variant<T, Error> state_;
+    // Exactly one is set. A variant for each T would take much longer to compile.
+    std::optional<T> value_;
+    std::optional<Error> error_;
 };
 
 /// Success without a value, or an Error.

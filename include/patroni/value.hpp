@@ -34,25 +34,32 @@ public:
         friend bool operator==(const Number&, const Number&) = default;
     };
 
-    Value() = default;  ///< null
-    Value(std::nullptr_t) {}
-    Value(bool value) : data_(value) {}
-    Value(int value) : data_(std::int64_t{value}) {}
-    Value(std::int64_t value) : data_(value) {}
+    // Nothing that changes the variant is inline, because that would slow down each compilation.
+
+    Value() noexcept;  ///< null
+    Value(std::nullptr_t);
+    Value(bool value);
+    Value(int value);
+    Value(std::int64_t value);
     Value(std::uint64_t value);
     /// Infinity and NaN, which JSON does not have, become null.
     Value(double value);
-    Value(Number value) : data_(std::move(value)) {}
-    Value(std::string value) : data_(std::move(value)) {}
-    Value(std::string_view value) : data_(std::in_place_type<std::string>, value) {}
-    Value(const char* value) : data_(std::string(value)) {}
-    Value(Array value) : data_(std::move(value)) {}
-    Value(Object value) : data_(std::move(value)) {}
+    Value(Number value);
+    Value(std::string value);
+    Value(std::string_view value);
+    Value(const char* value);
+    Value(Array value);
+    Value(Object value);
+    Value(const Value&);
+    Value(Value&&) noexcept;
+    Value& operator=(const Value&);
+    Value& operator=(Value&&) noexcept;
+    ~Value();
 
     /// Returns an empty array.
-    static Value array() { return Value(Array{}); }
+    static Value array();
     /// Returns an empty object.
-    static Value object() { return Value(Object{}); }
+    static Value object();
     /// Returns an object with these fields.
     static Value object(std::initializer_list<Field> fields);
 
@@ -84,12 +91,14 @@ public:
     /// Appends to an array. A null becomes an array first.
     void push_back(Value value);
 
-    friend bool operator==(const Value&, const Value&) = default;
+    friend bool operator==(const Value& one, const Value& other) { return one.equals(other); }
 
 private:
+    bool equals(const Value& other) const;
+
     std::variant<std::nullptr_t, bool, std::int64_t, std::uint64_t, Number, std::string, Array,
                  Object>
-        data_ = nullptr;
+        data_;
 };
 
 }  // namespace patroni

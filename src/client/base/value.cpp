@@ -41,6 +41,23 @@ double Value::Number::as_double() const {
     return value;
 }
 
+Value::Value() noexcept = default;
+Value::Value(std::nullptr_t) {}
+Value::Value(bool value) : data_(value) {}
+Value::Value(int value) : data_(std::int64_t{value}) {}
+Value::Value(std::int64_t value) : data_(value) {}
+Value::Value(Number value) : data_(std::move(value)) {}
+Value::Value(std::string value) : data_(std::move(value)) {}
+Value::Value(std::string_view value) : data_(std::in_place_type<std::string>, value) {}
+Value::Value(const char* value) : data_(std::string(value)) {}
+Value::Value(Array value) : data_(std::move(value)) {}
+Value::Value(Object value) : data_(std::move(value)) {}
+Value::Value(const Value&) = default;
+Value::Value(Value&&) noexcept = default;
+Value& Value::operator=(const Value&) = default;
+Value& Value::operator=(Value&&) noexcept = default;
+Value::~Value() = default;
+
 Value::Value(std::uint64_t value) {
     // Equal numbers need the same representation.
     if (value <= static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max())) {
@@ -48,6 +65,18 @@ Value::Value(std::uint64_t value) {
     } else {
         data_ = value;
     }
+}
+
+bool Value::equals(const Value& other) const {
+    return data_ == other.data_;
+}
+
+Value Value::array() {
+    return Array();
+}
+
+Value Value::object() {
+    return Object();
 }
 
 Value Value::object(std::initializer_list<Field> fields) {
