@@ -29,7 +29,7 @@ set(PATRONI_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (address,un
 # A unity build takes a third of the time, and it is the one that the tests cover.
 if(NOT DEFINED CMAKE_UNITY_BUILD)
     set(CMAKE_UNITY_BUILD ON)
-    set(CMAKE_UNITY_BUILD_BATCH_SIZE 30)
+    set(CMAKE_UNITY_BUILD_BATCH_SIZE 0) # all sources of a target
 endif()
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")

@@ -15,9 +15,23 @@ else()
     add_library(patroni_whole ALIAS patroni)
 endif()
 
+# Each row is one run of the compiler. Folders with the same headers share a row, so that these are compiled once.
 patroni_part(client)
+patroni_folders(client base cluster_settings)
+patroni_folders(client codec http_protocol)
+patroni_folders(client transport)
+patroni_folders(client dcs)
+patroni_folders(client topology roster advice postgres sql_check)
+patroni_folders(client rest discovery client_config)
+patroni_folders(client monitor status entry_points pool)
+
 patroni_part(diagnostics client)
+patroni_folders(diagnostics dcs_checks setting_checks server_files)
+patroni_folders(diagnostics doctor)
+patroni_folders(diagnostics postmortem)
+
 patroni_part(maintenance diagnostics client)
+patroni_folders(maintenance change_rules change_steps)
 
 target_sources(patroni_base PRIVATE "${PROJECT_BINARY_DIR}/build_version.cpp")
 add_dependencies(patroni_base patroni_version)

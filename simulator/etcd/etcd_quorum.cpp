@@ -7,7 +7,7 @@ namespace patroni::simulation {
 namespace {
 
 // etcd's request timeout: five seconds and two election timeouts.
-constexpr std::chrono::seconds patience{7};
+constexpr std::chrono::seconds k_quorum_timeout{7};
 
 }  // namespace
 
@@ -28,7 +28,7 @@ void EtcdQuorum::wait(std::function<void(bool)> then) {
     }
     const unsigned number = ++last_;
     waiting_.emplace(number, std::move(then));
-    clock_.after(patience, [this, alive = alive_, number] {
+    clock_.after(k_quorum_timeout, [this, alive = alive_, number] {
         if (*alive) {
             if (const auto late = waiting_.extract(number)) {
                 late.mapped()(false);

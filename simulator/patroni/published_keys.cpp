@@ -13,13 +13,12 @@ namespace {
 /// The action that watches of etcd 2 receive. Patroni writes with a condition if two members could
 /// write at the same time.
 EtcdChange::Action action_for(std::string_view name, bool exists) {
-    using Action = EtcdChange::Action;
     if (name == "initialize" || name == "leader") {
-        return exists ? Action::compare_and_swap : Action::create;
+        return exists ? EtcdChange::Action::compare_and_swap : EtcdChange::Action::create;
     }
     // The condition is the index that was read before.
     const bool compares = name == "config" || name == "sync" || name == "failover";
-    return exists && compares ? Action::compare_and_swap : Action::set;
+    return exists && compares ? EtcdChange::Action::compare_and_swap : EtcdChange::Action::set;
 }
 
 }  // namespace
