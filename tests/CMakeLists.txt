@@ -53,15 +53,15 @@ endfunction()
 file(GLOB folders CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/unit" "unit/*")
 list(REMOVE_ITEM folders faults descriptors allocation)
 patroni_tests(test_unit unit 8 ${folders})
-# Every fault of a server.
-patroni_tests(test_faults unit-faults 4 faults)
+# Every fault of a server, and of doctor's reads.
+patroni_tests(test_faults unit-sweep 4 faults)
 target_sources(tests_faults PRIVATE unit/dcs/zookeeper_server.cpp)
 # Every missing descriptor. These tests cannot run with the sanitizers, so they have a small program of their own.
-patroni_tests(test_descriptors unit-faults 1 descriptors)
+patroni_tests(test_descriptors unit 1 descriptors)
 target_sources(tests_descriptors PRIVATE unit/faults/fault_cell.cpp unit/faults/fault_lab.cpp)
 # With an operator new of its own. The thread sanitizer of clang defines one too.
 if(NOT PATRONI_SANITIZE STREQUAL "thread")
-    patroni_tests(test_allocation unit-faults 1 allocation)
+    patroni_tests(test_allocation unit-sweep 1 allocation)
     # GCC takes the replaced operators for calls that do not match.
     target_compile_options(tests_allocation PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
 endif()

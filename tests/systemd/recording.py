@@ -1,4 +1,4 @@
-"""Records what `doctor` reads from the hosts, for tests/unit/doctor/failed_reads_test.cpp."""
+"""Records what `doctor` reads from the hosts, for tests/unit/faults/failed_reads_test.cpp."""
 
 import json
 import re

@@ -99,9 +99,9 @@ def source(_options: Options) -> list[Step]:
 
 
 def unit(options: Options) -> list[Step]:
-    """all unit tests; with --sanitize also the corpora of the fuzzers"""
+    """the unit tests; with --sanitize, as in CI, also the sweeps and the corpora of the fuzzers"""
     if options.preset == "dev":
-        return [Step("unit", "scripts/lib/unit_tests dev -L unit", Load.WAITS, (options.short_build,), UNIT_FILES, UNIT_SKIPS)]
+        return [Step("unit", "scripts/lib/unit_tests dev -L unit -LE sweep", Load.WAITS, (options.short_build,), UNIT_FILES, UNIT_SKIPS)]
     return [Step("unit", "scripts/lib/unit_tests asan", Load.TWO_LABS, (options.short_build,), UNIT_FILES, ASAN_SKIPS)]
 
 
@@ -169,6 +169,12 @@ def lint(options: Options) -> list[Step]:
 def descriptors(_options: Options) -> list[Step]:
     """unit tests with too few file descriptors, which are impossible with a sanitizer"""
     return [Step("descriptors", "scripts/lib/unit_tests dev -R test_descriptors", Load.WAITS, (needs.PROGRAMS,), UNIT_FILES)]
+
+
+def sweeps(_options: Options) -> list[Step]:
+    """unit tests that repeat a call with every fault of a server, every failed read of doctor, and every failed allocation"""
+    built = needs.build("dev", "sweeps", "test_faults test_allocation")
+    return [Step("sweeps", "scripts/lib/unit_tests dev -L sweep", Load.TWO_LABS, (built,), UNIT_FILES)]
 
 
 def headers(_options: Options) -> list[Step]:
@@ -327,5 +333,5 @@ def failover(_options: Options) -> list[Step]:
 DEFAULT: list[Part] = [source, unit, story, recorded, postmortem]
 CI: list[Part] = [source, unit, bindings, products, recorded, postmortem, story, demo, lint]
 FULL: list[Part] = [descriptors, source, unit, bindings, recorded, postmortem, demo, lint,  # servers includes story and products
-                    headers, release, tidy, tsan, fuzz, installs, toolchains, distributions,
+                    sweeps, headers, release, tidy, tsan, fuzz, installs, toolchains, distributions,
                     servers, browser, day, truth, evidence, lease, failover, patronis, incidents, systemd, chaos]
