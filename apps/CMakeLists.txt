@@ -4,7 +4,7 @@ add_compile_options(${patroni_fuzzed_flags})
 file(GLOB daemon_sources CONFIGURE_DEPENDS "daemon_support/*.cpp")
 add_library(patroni_daemon_support STATIC ${daemon_sources})
 target_include_directories(patroni_daemon_support PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}" ${patroni_private_headers})
-target_link_libraries(patroni_daemon_support PUBLIC patroni_whole PRIVATE patroni_compiler patroni_boost)
+target_link_libraries(patroni_daemon_support PUBLIC patroni_whole patroni_boost OpenSSL::SSL PRIVATE patroni_compiler)
 
 add_subdirectory(patctl)
 add_subdirectory(compat)

@@ -4,4 +4,4 @@ add_library(patctl_commands STATIC ${sources})
 target_include_directories(patctl_commands PUBLIC
     "${PROJECT_SOURCE_DIR}/apps" ${patroni_private_headers})
 target_link_libraries(patctl_commands
-    PUBLIC patroni_whole PRIVATE patroni_compiler)
+    PUBLIC patroni_whole patroni_boost PRIVATE patroni_compiler)

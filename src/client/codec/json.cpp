@@ -13,7 +13,7 @@ namespace patroni::codec {
 namespace {
 
 namespace json = boost::json;
-using json::error_code;
+using boost::system::error_code;
 using Text = json::string_view;
 
 /// Functions on values are recursive, and a hostile document must not exhaust the stack.

@@ -57,6 +57,14 @@ private:
         }
     }
 
+    /// Only newer versions of Beast have this function, and pass the trailers to it.
+#pragma GCC diagnostic push
+#ifdef __clang__
+#pragma GCC diagnostic ignored "-Winconsistent-missing-override"
+#endif
+    void on_trailer_field_impl(boost::beast::http::field, View, View, ErrorCode&) {}
+#pragma GCC diagnostic pop
+
     void on_header_impl(ErrorCode&) override { head_done_ = true; }
 
     void on_body_init_impl(const boost::optional<std::uint64_t>& length, ErrorCode& ec) override {
