@@ -10,9 +10,7 @@ constexpr std::array k_commands = {
                "Sends one request to one member and prints the response; with -f json also the\n"
                "status, headers and result. A request that any member can answer goes to the\n"
                "first one that responds. For others, choose the member with --member. A write is\n"
-               "sent once, with the credentials of the configuration or --api-user. Exit code 0\n"
-               "means a status below 400, 1 that the request was refused, and 4 that the result\n"
-               "is unknown.",
+               "sent once, with the credentials of the configuration or --api-user.",
                "patctl api GET /cluster --api 10.0.0.1:8008\n"
                "patctl api PATCH /config --data loop_wait.json -c /etc/patroni.yml",
                run_api},
@@ -25,8 +23,7 @@ constexpr std::array k_commands = {
     CommandRow{"health", "MEMBER PATH [SOURCE] [SCOPE]", "explain the result of a health check",
                "Sends a health check to a member, as a load balancer does (/replica?lag=1MB,\n"
                "/sync, /read-only, ...), and explains the response: each condition in the\n"
-               "member's version of Patroni, whether it is met, and the evidence. Exit code 0\n"
-               "means status 200, and 1 another status.",
+               "member's version of Patroni, whether it is met, and the evidence.",
                "patctl health pg2 /replica?lag=1MB --api 10.0.0.1:8008\n"
                "patctl health pg1 /primary -c /etc/patroni.yml",
                run_health},
@@ -113,9 +110,9 @@ constexpr std::array k_commands = {
                run_switchover},
     CommandRow{"failover", "--candidate NAME [SOURCE] [SCOPE]",
                "promote a member, even without a leader (may lose data)",
-               "Promotes the candidate, even if there is no leader. Data that it has not\n"
-               "received is lost. While the primary is running, the candidate must catch up with\n"
-               "it, unless you use --anyway.",
+               "Promotes the candidate, even if there is no leader. Commits that it has not\n"
+               "received are lost. While the primary is running, the candidate must catch up\n"
+               "with it, unless you use --anyway.",
                "patctl failover batman --candidate pg2\n"
                "patctl failover etcd3://10.0.0.1 batman --candidate pg2 --dry-run",
                run_failover},

@@ -54,7 +54,8 @@ TEST(Program, EveryCommandHasHelpWithTwoExamplesAndEveryOption) {
             const auto printed = patctl(words);
             EXPECT_EQ(printed.code, 0) << name;
             EXPECT_THAT(printed.out, StartsWith("usage: patctl " + name));
-            const auto examples = printed.out.substr(printed.out.find("Examples:"));
+            auto examples = printed.out.substr(printed.out.find("Examples:"));
+            examples.resize(examples.find("\nExit codes:\n"));
             EXPECT_EQ(std::count(examples.begin(), examples.end(), '\n'), 3) << examples;
             for (const auto& row : ::patctl::option_rows()) {
                 EXPECT_EQ(
@@ -70,6 +71,26 @@ TEST(Program, EveryCommandHasHelpWithTwoExamplesAndEveryOption) {
                 EXPECT_LE(end - start, 100U) << printed.out.substr(start, end - start);
             }
         }
+    }
+}
+
+TEST(Program, HelpBeginsWithWhatIsSpecialToTheCommand) {
+    const std::string help = patctl({"failover", "-h"}).out;
+    std::size_t at = 0;
+    for (const char* part : {"Options:", "--candidate", "--anyway", "commits can be lost",
+                             "Examples:", "Exit codes:", "--etcd3", "--api-user"}) {
+        at = help.find(part, at);
+        ASSERT_NE(at, std::string::npos) << part;
+    }
+    EXPECT_THAT(patctl({"doctor", "-h"}).out, HasSubstr("3  a problem was found"));
+    EXPECT_THAT(patctl({"postmortem", "-h"}).out, HasSubstr("3  some logs could not be read"));
+}
+
+TEST(Program, EachCommandSaysWhatAnywayOverrides) {
+    const std::string general(::patctl::find_option(::patctl::option_rows(), "--anyway")->help);
+    for (const auto& command : ::patctl::command_rows()) {
+        EXPECT_THAT(patctl({std::string(command.name), "-h"}).out,
+                    ::testing::Not(HasSubstr(general)));
     }
 }
 
