@@ -65,6 +65,7 @@ if(TARGET patctl)
     install(FILES apps/patroni-router/systemd/patroni-router.service apps/patroni-router/systemd/patroni-router.socket
         apps/console/patctl-serve.service
         DESTINATION lib/systemd/system COMPONENT program)
+    install(FILES docs/monitoring/alerts.yml docs/monitoring/grafana.json DESTINATION share/patctl COMPONENT program)
     # For use in front of Patroni's own program, or in place of it. The directory is lib/ on every distribution,
     # whatever its library directory is, because users have this path in their PATH.
     file(RELATIVE_PATH to_patctl "/lib/patctl/compat" "/${CMAKE_INSTALL_BINDIR}/patctl")
