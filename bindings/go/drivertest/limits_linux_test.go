@@ -24,7 +24,6 @@ func socketOptions(to *server, option int) (limits []int) {
 	return limits
 }
 
-// Found by tests/chaos, seed 243.
 func TestPoolsLimitTheWaitForACutLink(t *testing.T) {
 	forEachPool(t, func(t *testing.T, open openPool) {
 		for isLimited, options := range map[bool][]patroni.SelectOption{true: nil, false: {patroni.MaxHang(time.Minute)}} {

@@ -44,7 +44,6 @@ TEST(ChooseCandidate, NeedsAStreamingMember) {
     EXPECT_EQ(advice::choose_candidate(cluster).value().name, "pg1");
 }
 
-// Found by tests/chaos, seed 9677294.
 TEST(ChooseCandidate, WaitsForTheEndOfFailsafeMode) {
     ClusterStatus cluster;
     cluster.primary = "pg1";

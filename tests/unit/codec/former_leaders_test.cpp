@@ -56,7 +56,6 @@ TEST(FormerLeaders, IgnoresOldLeaderChanges) {
     EXPECT_TRUE(overview.gone.empty());
 }
 
-// Found by tests/chaos, seed 291253.
 TEST(FormerLeaders, IncludeTheUnnamedFirstLeaderAfterASecondChange) {
     const auto after_second_change = [](const char* time) {
         return former_leaders({change("2026-12-20T10:00:00+00:00", "pg3"), change(time, "pg2")},

@@ -100,7 +100,6 @@ TEST_F(AlertRules, ShortDcsOutagesInARowDoNotHideAFailure) {
     EXPECT_EQ(sent_.size(), 1U);
 }
 
-// Found by tests/chaos, seeds 267 and 268.
 TEST_F(AlertRules, AFailureAfterAShortDcsOutageHasAnAlertAllTheTime) {
     add_clusters(2);
     lose_store();
@@ -231,7 +230,6 @@ TEST_F(AlertRules, AnAlertKeepsItsKindWhileTheProblemChanges) {
     EXPECT_THAT(firing_, IsEmpty());
 }
 
-// Found by tests/chaos, seed 305.
 TEST_F(AlertRules, AnAlertLastsThroughTheDelayOfTheNextProblem) {
     add_clusters(1);
     demote(scripts_[0]);

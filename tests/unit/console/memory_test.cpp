@@ -8,7 +8,6 @@
 namespace console {
 namespace {
 
-// Found by tests/chaos, seed 291233.
 TEST_F(ConsoleFleet, KeepsTheProvenPartOfAnOutageIfItIsKilled) {
     sim_.add_cluster({.scope = "one", .members = {"a1"}});
     const std::string file = patroni::testing::own_file("outage.db");

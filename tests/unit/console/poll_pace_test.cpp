@@ -12,7 +12,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// Found by tests/chaos, seed 1929430.
 TEST_F(ConsoleFleet, KeepsItsPaceAfterChangesOfTheDcsDuringAPoll) {
     sim_.add_cluster({.scope = "one", .members = {"a1", "a2"}});
     sim_.sync_mode(patroni::SimulatedSync::sync);
@@ -39,7 +38,6 @@ TEST_F(ConsoleFleet, KeepsItsPaceAfterChangesOfTheDcsDuringAPoll) {
     EXPECT_GE(std::chrono::steady_clock::now() - begin, 5s);
 }
 
-// Found by tests/chaos, seed 7487.
 TEST(PollPace, OfABusyClusterIsNoSlowerWithFiveMembers) {
     ClusterScript script = healthy_cluster();
     script.member("pg4", "replica");
@@ -50,7 +48,6 @@ TEST(PollPace, OfABusyClusterIsNoSlowerWithFiveMembers) {
               std::chrono::seconds(2));
 }
 
-// Found by tests/chaos, seed 6827822.
 TEST_F(ConsoleFleet, ChecksASilentWatchAsOftenAsAMonitor) {
     sim_.add_cluster({.scope = "one", .members = {"a1"}});
     watch();

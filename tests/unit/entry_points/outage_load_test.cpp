@@ -214,7 +214,6 @@ private:
     std::shared_ptr<RoundMemory> memory_ = std::make_shared<RoundMemory>();
 };
 
-// Found by tests/chaos, seed 329.
 TEST(LoadOfMemberUrls, ARequestWithoutAResponseCountsWhenItIsSent) {
     Simulator sim;
     sim.add_cluster({});
@@ -242,7 +241,6 @@ TEST(LoadOfMemberUrls, BothAddressesOfAKnownMemberCount) {
     EXPECT_EQ(counted, requests_to(sim) - before);
 }
 
-// Found by tests/chaos, seed 7602.
 TEST(LoadOfMemberUrls, EachRequestToASeedCountsWhileTheDcsIsDown) {
     Simulator sim;
     sim.add_cluster({});
@@ -301,7 +299,6 @@ TEST(LoadOfMemberUrls, AMonitorDoesNotTakeASlowSeedForAHungOne) {
     EXPECT_EQ(member.count("/cluster"), 0);
 }
 
-// Found by tests/chaos, seed 291216.
 TEST(TimeLimitOfStatus, LeavesTheHandshakeOfAMemberAllOfItsTime) {
     ScriptedServer busy([](const SeenRequest&) { return std::nullopt; });
     Client client(Seeds::members("https://" + busy.text()).value());

@@ -129,7 +129,6 @@ INSTANTIATE_TEST_SUITE_P(Of, PatroniOfAHungPostgres,
                                            std::tuple("registrator", "4.1")),
                          [](const auto& tested) { return std::get<0>(tested.param); });
 
-// Found by tests/chaos, seed 1075743.
 TEST(StandbyWithoutPatroni, IsNotReportedAsDownWhileItsPortResponds) {
     Simulator sim;
     sim.add_cluster({.members = {"pg1", "pg2"}});

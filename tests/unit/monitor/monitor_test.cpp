@@ -154,7 +154,6 @@ TEST(Monitor, ContinuesWithoutTheDcs) {
     events.wait(Kind::store_back);
 }
 
-// Found by tests/chaos, seed 2300572.
 TEST(Monitor, GivesItsFirstPollAfterTheLossOfTheDcsTheUsualTime) {
     Simulator sim;
     sim.add_cluster({});

@@ -185,7 +185,6 @@ TEST(StatusDocument, HasTheClaimsOfTheText) {
                    {"clusters.0.next_commands.0", R"("wait --for primary")"}});
 }
 
-// Found by tests/chaos, seed 6982561.
 TEST(StatusDocument, AdvisesNoRollingRestartWhileCommitsWait) {
     auto status = cluster(Verdict::degraded, {healthy("pg1", 1, Role::primary)});
     status.members[0].pending_restart = true;

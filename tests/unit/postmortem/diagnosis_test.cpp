@@ -29,7 +29,6 @@ protected:
     }
 };
 
-// Found by tests/chaos, seed 876535.
 TEST_F(Causes, ARestartBeforeTheLastHeartbeatIsNoCause) {
     restart_then_silence();
     patroni("a", 100, k_start);
@@ -86,7 +85,6 @@ TEST_F(Causes, ADcsErrorOfARestartedPatroniIsNoCause) {
     EXPECT_THAT(report().incidents.at(1).cause, Not(HasSubstr("dcs")));
 }
 
-// Found by tests/chaos, seed 5834291.
 TEST_F(Causes, ATimeoutOfARestartedPatroniIsNoCause) {
     leads("a", 0, 0);
     patroni("a", 50, k_start);
@@ -97,7 +95,6 @@ TEST_F(Causes, ATimeoutOfARestartedPatroniIsNoCause) {
     EXPECT_EQ(only_incident().cause, "host_lost");
 }
 
-// Found by tests/chaos, seed 1929430.
 TEST_F(Causes, ATimeoutAfterTheStopOfPostgresIsNoCause) {
     lose_dcs();
     patroni("b", 149, "Request failed to a: GET http://a:8008/patroni (Read timed out.)");

@@ -258,7 +258,6 @@ TEST_F(Chain, AReplicaThatIsPromotedByHandIsNoFailover) {
     EXPECT_EQ(incident.two_primaries, 4s);
 }
 
-// Found by tests/chaos, seed 7316.
 TEST_F(Chain, TheDemotionOfAClusterIsNoStopOfPatroni) {
     leads("a", 0, 0);
     patroni("a", 1, "Demoting self (demote-cluster)");
@@ -269,7 +268,6 @@ TEST_F(Chain, TheDemotionOfAClusterIsNoStopOfPatroni) {
     EXPECT_EQ(only_incident().wal_discarded, std::nullopt);
 }
 
-// Found by tests/chaos, seed 7482.
 TEST_F(Chain, ThePromotionOfAStandbyClusterIsNoFailover) {
     beat("a", 0, 0, "the standby leader with the lock");
     beat("b", 0, 10, "a secondary, and following a standby leader (a)");
@@ -300,7 +298,6 @@ TEST_F(Chain, TheHistoryAloneNamesTheLeaders) {
     EXPECT_EQ(incidents[1].writes_down, std::nullopt);
 }
 
-// Found by tests/chaos, seed 7602.
 TEST_F(Chain, AStandbyThatRestartsBeforeASwitchoverIsNotTheOldLeader) {
     for (const char* standby : {"b", "c"}) {
         postgres(standby, 0, "started streaming WAL from primary at 0/3000000 on timeline 1");

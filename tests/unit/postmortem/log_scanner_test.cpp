@@ -160,7 +160,6 @@ TEST(LogScanner, BadInputHasAClearMessage) {
 }
 
 // A power failure can leave zeros in a file.
-// Found by tests/chaos, seed 7601.
 TEST(LogScanner, FindsTheTimeAtTheEndOfALongLine) {
     const std::string line = R"({"message": "Error communicating with DCS\n)" +
                              std::string(9000, 'x') +

@@ -62,7 +62,6 @@ TEST(StallCheck, TakesALaterPositionForProgress) {
 }
 
 // After a restart, a standby reports 0 and then the start of its WAL segment.
-// Found by tests/chaos, seed 4152032.
 TEST(StallCheck, DoesNotTakeARestartForProgress) {
     EXPECT_EQ(is_stalled_with(standby_at(0)), true);
     EXPECT_EQ(is_stalled_with(standby_at(3000)), true);

@@ -82,7 +82,7 @@ TEST(SyncProblems, CommitsWaitForAChosenStandbyThatIsNotConnected) {
     EXPECT_THAT(message_of(picture.only(), "not_synchronous"), HasSubstr("r is not connected"));
 }
 
-// Found by tests/chaos, seed 968704. The primary still lists the connection from before a reboot.
+// The primary still lists the connection from before a reboot.
 TEST(SyncProblems, WritesAreUnknownWhileTheListedStandbyIsNotRunning) {
     for (const char* state : {"starting", "stopped"}) {
         MemberStatus standby = replica_at(std::nullopt, std::nullopt);
@@ -95,7 +95,7 @@ TEST(SyncProblems, WritesAreUnknownWhileTheListedStandbyIsNotRunning) {
     }
 }
 
-// Found by tests/chaos, seed 7316. There was only a warning until wal_sender_timeout.
+// The primary keeps listing a dead standby until wal_sender_timeout.
 TEST(SyncProblems, AListedStandbyWithoutASignOfLifeIsCritical) {
     auto picture = two_members(R"({"synchronous_mode": true, "synchronous_mode_strict": true})",
                                primary_with_standby("streaming", "sync"));
@@ -119,7 +119,6 @@ TEST(SyncProblems, AListedStandbyWithoutASignOfLifeIsCritical) {
     EXPECT_FALSE(picture.only().has_problem("standby_unseen")) << "only its Patroni has stopped";
 }
 
-// Found by tests/chaos, seed 10264502.
 TEST(SyncProblems, WritesAreUnknownWithoutTheDcsAndWithoutAConnectedStandby) {
     const auto may_block_commits = [](const char* config, const MemberStatus& primary) {
         Picture picture;
@@ -135,7 +134,6 @@ TEST(SyncProblems, WritesAreUnknownWithoutTheDcsAndWithoutAConnectedStandby) {
     EXPECT_FALSE(may_block_commits("{}", primary_with_standby("streaming", "async")));
 }
 
-// Found by tests/chaos, seed 291219.
 TEST(SyncProblems, CommitsWaitForAStalledStandbyThatTheDcsDoesNotNameYet) {
     auto picture =
         two_members(R"({"synchronous_mode": true})", primary_with_standby("streaming", "sync"));
@@ -175,7 +173,6 @@ TEST(SyncProblems, OneUnnamedStandbyOfAQuorumIsEnough) {
     EXPECT_TRUE(sync.strict);
 }
 
-// Found by tests/chaos, seed 304.
 TEST(SyncProblems, ANewPrimaryWaitsForTheFormerQuorum) {
     const auto after_promotion = [](const char* mode) {
         auto picture = two_members(mode);
