@@ -12,7 +12,7 @@ namespace [[gnu::visibility("default")]] patroni {
 /// A cause of trouble, a risk or a note. All texts but `scope` and `member` are escaped. All but
 /// the first two can be empty.
 struct DoctorFinding {
-    std::string kind;   ///< A stable identifier: docs/operations/troubleshooting.md.
+    std::string kind;   ///< A stable identifier: docs/operations/doctor.md.
     std::string cause;  ///< Continues the name of the member: "cannot log in to pg1 ...".
     std::optional<Severity> severity = Severity::warning;  ///< nullopt: a risk or a note.
     std::string scope = {};

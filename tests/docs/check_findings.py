@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that docs/operations/troubleshooting.md explains each kind of finding of `patctl doctor`."""
+"""Checks that docs/operations/doctor.md explains each kind of finding of `patctl doctor`."""
 
 import re
 import sys
@@ -17,7 +17,7 @@ for path in sorted(ROOT.glob("src/diagnostics/doctor/*.cpp")):
 if len(found) < 20:
     sys.exit("check_findings: too few kinds found in src/diagnostics/doctor. Adapt the patterns to the code")
 
-document = section(read("docs/operations/troubleshooting.md"), "Causes")
+document = section(read("docs/operations/doctor.md"), "Causes")
 explained = {kind for line in document.splitlines() if line.startswith("| `") for kind in re.findall(r"`([a-z_]+)`", line.split("|")[1])}
 report = Report("check_findings")
 report.same("finding", found, explained)

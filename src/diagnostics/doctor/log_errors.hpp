@@ -36,7 +36,7 @@ enum class Repair {
 /// values in the message, {member} is the affected member, {upstream} the server from which it
 /// replicates, {size} the size of its data, and {file} the configuration file of its Patroni.
 struct KnownError {
-    std::string_view kind;  ///< A stable identifier: docs/operations/troubleshooting.md.
+    std::string_view kind;  ///< A stable identifier: docs/operations/doctor.md.
     LogArea area;
     std::string_view pattern;  ///< The beginning of a message. {} is any text, which is a value.
     std::string_view cause;    ///< Continues a sentence about the member.
