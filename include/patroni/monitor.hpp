@@ -28,7 +28,7 @@ struct MonitorOptions {
     Discovery known = {};
     /// How long a former leader keeps its connections while no member holds the leader lock, and
     /// its Patroni may still acquire it again. Does not apply if the lock has expired, or if its
-    /// own status confirms that it may remain primary. docs/library/topology.md has the cases.
+    /// own status confirms that it may remain primary. conformance/rules.md has the cases.
     std::chrono::milliseconds lock_grace{1000};
     /// If true, writes wait as soon as a switchover is requested, not only when the leader refuses
     /// them. Fewer connections fail, but all clients wait slightly longer.

@@ -22,7 +22,7 @@ struct Route {
 };
 
 /// Detects the failovers of a cluster (`on_lock_changed`), and decides which member is writable and
-/// which sessions are stale. docs/library/topology.md has the rules R1 to R13.
+/// which sessions are stale. conformance/rules.md has the rules R1 to R13.
 ///
 /// The leader lock changes before a promotion is complete, and a primary with a hung Patroni
 /// accepts writes after it has lost the lock. So the members' own reports count as well.
