@@ -1,6 +1,7 @@
 # The programs of bench/run. They also measure internal parts of the library.
 find_package(benchmark REQUIRED)
 find_package(CURL REQUIRED)
+find_package(PostgreSQL REQUIRED)
 find_package(simdjson REQUIRED)
 
 function(patroni_bench name)
@@ -14,11 +15,12 @@ endfunction()
 
 add_custom_target(bench)
 if(TARGET patctl)
-    add_dependencies(bench patctl)
+    add_dependencies(bench patctl patroni-router)
 endif()
 patroni_bench(server)
 patroni_bench(empty)
 patroni_bench(exchange patroni_whole patroni_boost)
+patroni_bench(failover_writer patroni_whole PostgreSQL::PostgreSQL)
 patroni_bench(watch patroni_whole)
 patroni_bench(monitor_load patroni_whole)
 patroni_bench(poll patroni_whole patroni_boost)

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Measures how leader changes affect programs that write:  bench/failover.py [--writer FILE] [--times N] [SCENARIO...]
 
-The cluster has three members, three etcd nodes and Patroni's default timeouts. Seven programs write continuously:
+The cluster has three members, three etcd nodes and Patroni's default timeouts. Eight programs write continuously:
 
+pool         with a Pool
 guard        with a Monitor and a PoolGuard
 router       through patroni-router
 tested       through patroni-router, with a test of the connection before each use
@@ -11,7 +12,7 @@ controlled_haproxy  through a HAProxy that patroni-router controls
 hosts        with libpq's host list
 haproxy      through HAProxy, configured as in Patroni's documentation
 
-Each scenario runs N times. Prints the figures for docs/reference/performance.md. Fails if one of the first five programs lost a row that PostgreSQL had
+Each scenario runs N times. Prints the figures for docs/reference/performance.md. Fails if one of the first six programs lost a row that PostgreSQL had
 acknowledged, except in `kill`. Also fails if a scenario does not have its effect, or a program does not write afterwards.
 Needs haproxy, pgbouncer, nft (as root) and scripts/lab-install.
 """
@@ -85,7 +86,7 @@ OTHER_ROUTER = """clusters: {{demo: {{etcd3: {{hosts: [{etcd}]}}, ports: {{prima
 status_listen: off
 control: {folder}/other{number}
 """
-OURS = ("guard", "router", "tested", "pgbouncer", "controlled_haproxy")
+OURS = ("pool", "guard", "router", "tested", "pgbouncer", "controlled_haproxy")
 
 
 def require(condition, problem):
@@ -169,6 +170,7 @@ class Lab:
                  write("router.yml", ROUTER.format(etcd=etcd, port=router, socket=socket, folder=folder, bouncer=bouncer)))):
             processes.start([*command, config], folder / (config.name + ".log"))
         writers = {
+            "pool": ("", "etcd3://" + self.etcd.addresses(), "demo", "pool"),
             "guard": ("connect_timeout=2", "etcd3://" + self.etcd.addresses(), "demo"), "router": (f"host=127.0.0.1 port={router}",),
             "tested": (f"host=127.0.0.1 port={router}", "tested"),
             "pgbouncer": (f"host=127.0.0.1 port={bouncer}",), "controlled_haproxy": (f"host=127.0.0.1 port={controlled}",),
@@ -452,8 +454,8 @@ def main():
     options = parser.parse_args()
     lab = Lab(options.writer)
     print("longest time without a row: median (maximum); maximum of failed statements + failed connects; lost acknowledged rows\n")
-    print("| | Monitor, PoolGuard | patroni-router | a tested connection | PgBouncer in front of it | HAProxy controlled by it | libpq's host list | HAProxy |\n"
-          + "|---" * 8 + "|")
+    print("| | Pool | Monitor, PoolGuard | patroni-router | a tested connection | PgBouncer in front of it | HAProxy controlled by it | libpq's host list | HAProxy |\n"
+          + "|---" * 9 + "|")
     lost = sum(measure(lab, SCENARIOS[name], options.times) for name in options.scenario or SCENARIOS)
     return f"{lost} acknowledged rows are lost" if lost else 0
 

@@ -1,12 +1,13 @@
 // Writes rows continuously for bench/failover.py, which changes the leader during the run:
-//   failover_writer TABLE "LIBPQ OPTIONS" [SOURCE SCOPE | tested]
+//   failover_writer TABLE "LIBPQ OPTIONS" [SOURCE SCOPE [pool] | tested]
 // With SOURCE, a Monitor selects the server, and a PoolGuard closes stale connections. Otherwise
 // libpq uses the options. With `tested`, the connection is tested before each use, as pools do, and
-// silently replaced if it has ended.
+// silently replaced if it has ended. With `pool`, each row is a transaction of a Pool.
 //
 // Prints a line for each attempt: milliseconds since 1970, the number and the result. The result is
 // "+" with the port of the server that acknowledged the row, or an error: an SQLSTATE, "lost" or
 // "connect".
+#include <patroni/drivers/libpq.hpp>
 #include <patroni/monitor.hpp>
 #include <patroni/pool_guard.hpp>
 
@@ -88,15 +89,42 @@ void tell(long n, const char* what) {
     std::fflush(stdout);
 }
 
+std::string insertion(const std::string& table, long n) {
+    return "insert into " + table + " values (" + std::to_string(n) +
+           ") returning '+' || current_setting('port')";
+}
+
+[[noreturn]] void write_with_pool(const std::string& table, const char* options, const char* source,
+                                  const char* scope) {
+    patroni::Monitor monitor{source};
+    patroni::Pool pool{monitor,
+                       patroni::Libpq{options},
+                       {.selector = {.scope = scope}, .timeout = std::chrono::minutes(5)}};
+    for (long n = 1;; ++n) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+        try {
+            const auto result = pool.transaction(
+                [&](auto& transaction) { return transaction.execute(insertion(table, n)); });
+            tell(n, PQgetvalue(result.get(), 0, 0));
+        } catch (const std::exception&) {
+            tell(n, "lost");
+        }
+    }
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
     const bool is_tested = argc == 4 && argv[3] == std::string("tested");
-    if (argc != 3 && argc != 5 && !is_tested) {
+    const bool has_pool = argc == 6 && argv[5] == std::string("pool");
+    if (argc != 3 && argc != 5 && !is_tested && !has_pool) {
         std::fputs("usage: see the head of the source\n", stderr);
         return 2;
     }
     try {
+        if (has_pool) {
+            write_with_pool(argv[1], argv[2], argv[3], argv[4]);
+        }
         Way way(argv[2], argc == 5 ? argv[3] : nullptr, argc == 5 ? argv[4] : nullptr);
         const std::string table = argv[1];
         Connection connection{nullptr, &PQfinish};
@@ -111,8 +139,7 @@ int main(int argc, char** argv) {
                     continue;
                 }
             }
-            const std::string insert = "insert into " + table + " values (" + std::to_string(n) +
-                                       ") returning '+' || current_setting('port')";
+            const std::string insert = insertion(table, n);
             way.use(PQsocket(connection.get()));
             const std::unique_ptr<PGresult, decltype(&PQclear)> result(
                 PQexec(connection.get(), insert.c_str()), &PQclear);
