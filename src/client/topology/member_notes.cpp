@@ -10,17 +10,19 @@ struct [[gnu::visibility("hidden")]] MemberHealth::Notes : topology::MemberNotes
 namespace topology {
 
 MemberNotes notes_of(const MemberHealth& member) {
+    MemberNotes notes;
     if (member.notes) {
-        return *member.notes;
+        notes = *member.notes;
     }
-    // A program has filled the public fields itself.
-    return {.postgres_addresses = member.postgres_addresses,
-            .postgres_refuses_logins = member.postgres_refuses_logins,
-            .is_postgres_hung = member.is_postgres_hung,
-            .is_stalled = member.is_stalled,
-            .is_replay_stalled = member.is_replay_stalled,
-            .reports_failsafe = member.reports_failsafe,
-            .silent_for = member.silent_for};
+    // A program may have set the public fields itself.
+    notes.postgres_addresses = member.postgres_addresses;
+    notes.postgres_refuses_logins = member.postgres_refuses_logins;
+    notes.is_postgres_hung = member.is_postgres_hung;
+    notes.is_stalled = member.is_stalled;
+    notes.is_replay_stalled = member.is_replay_stalled;
+    notes.reports_failsafe = member.reports_failsafe;
+    notes.silent_for = member.silent_for;
+    return notes;
 }
 
 void set_notes(MemberHealth& member, MemberNotes notes) {

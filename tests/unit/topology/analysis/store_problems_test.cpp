@@ -64,7 +64,7 @@ TEST(StoreProblem, AReplicaOfADemotedPrimaryIsNoSignOfAnotherOne) {
     picture.discovery.is_remembered = true;
     ClusterStatus cluster = picture.only();
     cluster.members = {*cluster.find("p"), *cluster.find("r"), *cluster.find("off")};
-    topology::set_notes(cluster.members[1], {.postgres_addresses = {"10.0.0.2"}});
+    cluster.members[1].postgres_addresses = {"10.0.0.2"};
     EXPECT_FALSE(topology::has_streaming_replica(cluster));
     cluster.members[0].replication.clear();
     EXPECT_TRUE(topology::has_streaming_replica(cluster));
