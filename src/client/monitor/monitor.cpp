@@ -110,7 +110,7 @@ void Monitor::Impl::destroy(Impl* impl) {
 }
 
 void Monitor::Impl::detach_user() {
-    if (!own_) {
+    if (!own_ || runtime_.running_in_this_thread()) {
         user_detached_.request_stop();
         return;
     }
