@@ -50,13 +50,6 @@ int run_task(ChangeTask task, Terminal& terminal) {
 
 }  // namespace
 
-bool is_change(std::string_view command) {
-    const auto options = option_rows();
-    const auto dry_run = std::ranges::find(options, "dry-run", &OptionSpec::key);
-    return std::ranges::count(command_rows(), command, &CommandRow::name) > 0 &&
-           has_option(command, *dry_run);
-}
-
 ChangeTask::ChangeTask(std::string_view command_name, const Options& program)
     : command(command_name) {
     static_cast<SourceOptions&>(options) = program;

@@ -30,9 +30,6 @@ struct CommandResult {
     std::optional<patroni::Error> error = {};  ///< The last one.
 };
 
-/// True for "switchover" and the other commands that have --dry-run.
-bool is_change(std::string_view command);
-
 /// A change that `follow` or the console asks for.
 struct ChangeTask {
     /// Takes only the source and the connection from the options of the running program.

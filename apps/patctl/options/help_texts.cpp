@@ -105,10 +105,6 @@ constexpr std::string_view k_change_codes =
     "  4  the result is unknown. Run patctl status before you repeat the command\n"
     "  5  nothing could be reached, so nothing was changed\n";
 
-bool changes(std::string_view command) {
-    return has_option(command, *find_option(option_rows(), "--dry-run"));
-}
-
 }  // namespace
 
 std::string_view option_help(std::string_view command, const OptionSpec& option) {
@@ -117,14 +113,14 @@ std::string_view option_help(std::string_view command, const OptionSpec& option)
             return text.help;
         }
     }
-    if (option.key == "timeout" && changes(command)) {
+    if (option.key == "timeout" && is_change(command)) {
         return "limit for the whole command (default: 5min for each change)";
     }
     return option.help;
 }
 
 std::string_view exit_code_lines(std::string_view command) {
-    if (changes(command)) {
+    if (is_change(command)) {
         return k_change_codes;
     }
     for (const ExitCodeText& text : k_exit_code_texts) {

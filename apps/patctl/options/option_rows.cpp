@@ -485,22 +485,4 @@ Options options_of(const Parsed& parsed, Options options) {
     return options;
 }
 
-std::chrono::seconds usual_notice() {
-    return std::chrono::seconds(
-        *patroni::parse_integer<int>(find_option(k_options, "--announce")->usual));
-}
-
-bool has_option(std::string_view command, const OptionSpec& option) {
-    const auto owners = parts_of(option.commands);
-    if (command == "check fleet" && owners.empty()) {  // It queries `patctl serve`, not a cluster.
-        constexpr std::string_view k_useful = "cacert,insecure,token-file,timeout,verbose,help";
-        return std::ranges::count(parts_of(k_useful), option.key) > 0;
-    }
-    return owners.empty() || std::ranges::find(owners, command) != owners.end();
-}
-
-bool is_about_source(const OptionSpec& option) {
-    return option.commands.empty() && (option.heading == k_source || option.heading == k_access);
-}
-
 }  // namespace patctl

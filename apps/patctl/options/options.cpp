@@ -206,6 +206,28 @@ std::vector<std::string> take_passed_on(std::string_view command, std::vector<st
 
 }  // namespace
 
+std::chrono::seconds usual_notice() {
+    return std::chrono::seconds(
+        *patroni::parse_integer<int>(find_option(option_rows(), "--announce")->usual));
+}
+
+bool has_option(std::string_view command, const OptionSpec& option) {
+    const auto owners = parts_of(option.commands);
+    if (command == "check fleet" && owners.empty()) {  // It queries `patctl serve`, not a cluster.
+        constexpr std::string_view k_useful = "cacert,insecure,token-file,timeout,verbose,help";
+        return std::ranges::count(parts_of(k_useful), option.key) > 0;
+    }
+    return owners.empty() || std::ranges::find(owners, command) != owners.end();
+}
+
+bool is_about_source(const OptionSpec& option) {
+    return option.commands.empty() && (option.heading == k_source || option.heading == k_access);
+}
+
+bool is_change(std::string_view command) {
+    return has_option(command, *find_option(option_rows(), "--dry-run"));
+}
+
 void set_kubernetes_options(std::string_view command, Options& options) {
     const auto is = [command](std::string_view names) {
         return std::ranges::count(parts_of(names), command) > 0;

@@ -188,6 +188,8 @@ Options options_of(const Parsed& parsed, Options options);
 std::chrono::seconds usual_notice();
 /// True if the command has this option.
 bool has_option(std::string_view command, const OptionSpec& option);
+/// True for "switchover" and the other commands that have --dry-run.
+bool is_change(std::string_view command);
 /// Returns the index of the command word: the first argument that is neither an option nor the
 /// value of one.
 std::size_t command_index(const std::vector<std::string>& arguments);
