@@ -17,10 +17,10 @@ constexpr OptionText k_option_texts[] = {
     {"api", "timeout", "limit for the request (default: 2.5; longer for writes)"},
     {"demote-cluster", "anyway", "demote although the other site lacks WAL; commits can be lost"},
     {"doctor", "timeout", "limit for each of two steps (default: 2.5; Kubernetes: 10)"},
-    {"drain", "anyway", "continue although etcd can lose its quorum, or a server not start"},
+    {"drain", "anyway", "continue even if etcd would lose its quorum, or a start would fail"},
     {"edit-config", "anyway", "also send values that would be ignored or do harm"},
     {"edit-config", "quiet", "do not print the plan"},
-    {"failover", "anyway", "do not wait for the candidate to catch up; commits can be lost"},
+    {"failover", "anyway", "promote a candidate that has not caught up; commits can be lost"},
     {"follow", "timeout", "limit for each change (default: 5min)"},
     {"postmortem", "timeout", "limit for a request (default: 2.5); a host gets 24 times that"},
     {"promote-cluster", "anyway",
@@ -52,7 +52,7 @@ constexpr ExitCodeText k_exit_code_texts[] = {
      "  2  wrong options or configuration\n"
      "  5  the member did not respond\n"},
     {"discover",
-     "  0  all members are listed\n"
+     "  0  the source was read\n"
      "  2  wrong options or configuration\n"
      "  3  the list may be incomplete\n"
      "  5  the source could not be read, or has no such cluster\n"},
@@ -100,7 +100,7 @@ constexpr ExitCodeText k_exit_code_texts[] = {
 };
 constexpr std::string_view k_change_codes =
     "  0  done or scheduled; with --dry-run, the change is possible\n"
-    "  1  refused, or the result is another one; with --dry-run, also a serious warning\n"
+    "  1  refused, or not done as requested; with --dry-run, also a serious warning\n"
     "  2  wrong options or configuration, or no terminal for the confirmation\n"
     "  4  the result is unknown. Run patctl status before you repeat the command\n"
     "  5  nothing could be reached, so nothing was changed\n";
