@@ -37,8 +37,8 @@ std::int64_t seconds_of(const Value& value) {
     }
     const auto unit = std::ranges::find(units, std::string_view(end),
                                         &std::pair<std::string_view, double>::first);
-    const double seconds = unit == units.end() ? 0 : std::nearbyint(number * unit->second);
-    return std::abs(seconds) < 1e15 ? static_cast<std::int64_t>(seconds) : 0;
+    const double count = unit == units.end() ? 0 : std::nearbyint(number * unit->second);
+    return std::abs(count) < 1e15 ? static_cast<std::int64_t>(count) : 0;
 }
 
 /// The names for a primary changed twice: 3.0 added "primary", and 4.0 removed "master".
@@ -90,10 +90,10 @@ Refusal check(const RestCall& call, const std::string& key, Value& value, Schedu
         return check_version(value);
     }
     if (key == "timeout") {
-        const std::int64_t seconds = seconds_of(value);
-        value = seconds;
-        return seconds > 0 ? Refusal{}
-                           : Refusal{400, "Timeout should be a positive number of seconds"};
+        const std::int64_t count = seconds_of(value);
+        value = count;
+        return count > 0 ? Refusal{}
+                         : Refusal{400, "Timeout should be a positive number of seconds"};
     }
     return key == "restart_pending"
                ? Refusal{}
