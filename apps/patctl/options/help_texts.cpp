@@ -21,7 +21,7 @@ constexpr OptionText k_option_texts[] = {
     {"edit-config", "anyway", "also send values that would be ignored or do harm"},
     {"edit-config", "quiet", "do not print the plan"},
     {"failover", "anyway", "promote a candidate that has not caught up; commits can be lost"},
-    {"follow", "timeout", "limit for each change (default: 5min)"},
+    {"follow", "timeout", "has no effect; put --timeout into the command of a change"},
     {"postmortem", "timeout", "limit for a request (default: 2.5); a host gets 24 times that"},
     {"promote-cluster", "anyway",
      "promote although WAL is missing, or both sites would accept writes"},
