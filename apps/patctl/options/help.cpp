@@ -53,7 +53,7 @@ std::string own_options(const CommandRow& command) {
             lines += option_line(command.name, option);
         }
     }
-    return lines.empty() ? lines : "\nOptions:\n" + lines;
+    return lines.empty() ? lines : "\n" + std::string(k_own) + ":\n" + lines;
 }
 
 std::string shared_options(const CommandRow& command) {

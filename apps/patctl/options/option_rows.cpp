@@ -22,7 +22,6 @@ constexpr ValueKind k_port{"PORT", &port_problem};
 constexpr ValueKind k_setting{"KEY=VALUE", &setting_problem};
 constexpr ValueKind k_awaited{"WHAT", &awaited_problem};
 
-constexpr std::string_view k_own;  // No heading: it is listed with its command.
 constexpr std::string_view k_output = "Output";
 
 /// Commands that may need credentials for the members.

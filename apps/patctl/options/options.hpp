@@ -175,6 +175,8 @@ struct Options : SourceOptions,
                  ServeOptions,
                  OutputOptions {};
 
+/// The heading of the options that only some commands have.
+constexpr std::string_view k_own = "Options";
 /// The headings of the options for the source and the connection.
 constexpr std::string_view k_source = "Source (choose one)";
 constexpr std::string_view k_access = "Connection";
