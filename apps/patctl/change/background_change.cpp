@@ -52,8 +52,8 @@ int run_task(ChangeTask task, Terminal& terminal) {
 
 ChangeTask::ChangeTask(std::string_view command_name, const Options& program)
     : command(command_name) {
-    static_cast<SourceOptions&>(options) = program;
-    static_cast<ConnectionOptions&>(options) = program;
+    static_cast<SourceOptions&>(options) = static_cast<const SourceOptions&>(program);
+    static_cast<ConnectionOptions&>(options) = static_cast<const ConnectionOptions&>(program);
     options.scope.reset();
     options.timeout = ConnectionOptions().timeout;
     options.has_timeout = false;
