@@ -71,7 +71,7 @@ HttpExchange play(const Input& input, const std::vector<std::string_view>& piece
 }
 
 /// The state visible to a caller.
-struct Outcome {
+struct VisibleState {
     HttpExchange::Action action = HttpExchange::Action::read;
     bool reusable = false;
     int status = 0;
@@ -80,8 +80,8 @@ struct Outcome {
     Error error;
 };
 
-Outcome outcome(HttpExchange exchange) {
-    Outcome seen;
+VisibleState visible_state(HttpExchange exchange) {
+    VisibleState seen;
     seen.action = exchange.action();
     seen.reusable = exchange.reusable();
     seen.status = exchange.status();
@@ -94,7 +94,7 @@ Outcome outcome(HttpExchange exchange) {
     return seen;
 }
 
-void check_same(const Outcome& left, const Outcome& right) {
+void check_same(const VisibleState& left, const VisibleState& right) {
     fuzz::check(left.action == right.action, "borders do not change how it ends");
     fuzz::check(left.status == right.status && left.delivery == right.delivery,
                 "borders do not change the status");
@@ -108,7 +108,7 @@ void check_same(const Outcome& left, const Outcome& right) {
                 "borders do not change the error");
 }
 
-void check_outcome(const Input& input, const Outcome& seen) {
+void check_state(const Input& input, const VisibleState& seen) {
     if (seen.action == HttpExchange::Action::done) {
         fuzz::check(seen.response.status == seen.status && seen.status >= 200, "a final status");
         fuzz::check(!input.head_request || seen.response.body.empty(), "HEAD has no body");
@@ -137,8 +137,8 @@ void check_outcome(const Input& input, const Outcome& seen) {
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const Input input = read(fuzz::text(data, size));
-    const Outcome whole = outcome(play(input, {input.bytes}));
-    check_outcome(input, whole);
+    const VisibleState whole = visible_state(play(input, {input.bytes}));
+    check_state(input, whole);
 
     std::vector<std::string_view> pieces;
     std::size_t begin = 0;
@@ -147,12 +147,12 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
         begin = border;
     }
     pieces.push_back(input.bytes.substr(begin));
-    check_same(whole, outcome(play(input, pieces)));
+    check_same(whole, visible_state(play(input, pieces)));
 
     pieces.clear();
     for (std::size_t i = 0; i < input.bytes.size(); ++i) {
         pieces.push_back(input.bytes.substr(i, 1));
     }
-    check_same(whole, outcome(play(input, pieces)));
+    check_same(whole, visible_state(play(input, pieces)));
     return 0;
 }
