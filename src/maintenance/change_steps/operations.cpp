@@ -4,6 +4,7 @@
 #include "change_rules/plan.hpp"
 #include "change_steps/change_leader.hpp"
 #include "change_steps/changer.hpp"
+#include "change_steps/kept_connection.hpp"
 #include "change_steps/task_threads.hpp"
 #include "change_steps/verification.hpp"
 #include "entry_points/runtime_impl.hpp"
@@ -15,7 +16,6 @@
 #include <algorithm>
 #include <functional>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <utility>
 
@@ -23,6 +23,7 @@ namespace patroni {
 namespace {
 
 using maintenance::Changer;
+using maintenance::KeptConnection;
 using maintenance::Session;
 using std::chrono::milliseconds;
 using RawReply = Reply<RawRequest::Data>;
@@ -32,38 +33,6 @@ template <class T>
 struct Step {
     std::function<T(Session&)> run;
     milliseconds timeout{0};  ///< 0: only its requests have limits.
-};
-
-/// Keeps the connection to the DCS from one step to the next. Thread-safe.
-class KeptConnection {
-public:
-    /// All stores of a Runtime share their connection.
-    struct Connection {
-        std::shared_ptr<Runtime> runtime = std::make_shared<Runtime>();
-        std::optional<Store> store;
-    };
-
-    /// A step that runs beside another one gets a new connection.
-    std::unique_ptr<Connection> take(const Seeds& seeds) {
-        if (const std::lock_guard lock(mutex_); idle_) {
-            return std::move(idle_);
-        }
-        auto connection = std::make_unique<Connection>();
-        if (is_store(seeds.kind)) {
-            connection->runtime->impl().awaits_logins = true;
-            connection->store.emplace(*connection->runtime, seeds);
-        }
-        return connection;
-    }
-
-    void keep(std::unique_ptr<Connection> connection) {
-        const std::lock_guard lock(mutex_);
-        idle_ = std::move(connection);
-    }
-
-private:
-    std::mutex mutex_;
-    std::unique_ptr<Connection> idle_;
 };
 
 Step<OperationPlan> prepare_step(std::string_view scope, Action action, std::optional<int> group) {
