@@ -216,9 +216,12 @@ Result<void> Changer::check_replication(OperationPlan& plan) {
 }
 
 std::string Changer::make_fingerprint(const OperationPlan& plan, const Value& task) {
-    const std::int64_t notice = run_options().announce.value_or(std::chrono::seconds(-1)).count();
-    return change::fingerprint(
-        Value::Array{change::cluster_facts(plan), task, notice, run_options().anyway});
+    // A new option does not compile until it is named here. Add it to the facts if it changes what
+    // is done to the cluster.
+    const auto& [timeout, dry_run, waits, announce, anyway, approved_plans, stop, on_progress] =
+        run_options();
+    const std::int64_t notice = announce.value_or(std::chrono::seconds(-1)).count();
+    return change::fingerprint(Value::Array{change::cluster_facts(plan), task, notice, anyway});
 }
 
 bool Changer::is_approved(const OperationPlan& plan, const Value& task) {
