@@ -38,7 +38,12 @@ std::string option_line(std::string_view command, const OptionSpec& option) {
     if (left.size() >= k_left) {
         left += "\n" + std::string(k_left + 2, ' ');
     }
-    return "  " + padded(left, k_left) + std::string(option_help(command, option)) + "\n";
+    std::string text;
+    for (const auto line : patroni::split(option_help(command, option), '\n')) {
+        text += "  " + padded(left, k_left) + std::string(line) + "\n";
+        left.clear();
+    }
+    return text;
 }
 
 /// True for the options of all commands, and for the login of all changes.

@@ -15,9 +15,13 @@ struct OptionText {
 constexpr OptionText k_option_texts[] = {
     {"api", "member", "name of the member, or HOST:PORT"},
     {"api", "timeout", "limit for the request (default: 2.5; longer for writes)"},
-    {"demote-cluster", "anyway", "demote although the other site lacks WAL; commits can be lost"},
+    {"demote-cluster", "anyway",
+     "demote although the other site lacks WAL, has diverged, or is\n"
+     "another database. Commits can be lost"},
     {"doctor", "timeout", "limit for each of two steps (default: 2.5; Kubernetes: 10)"},
-    {"drain", "anyway", "continue even if etcd would lose its quorum, or a start would fail"},
+    {"drain", "anyway",
+     "continue although etcd would lose its quorum, a server would not\n"
+     "start again, or a leader may stay on the host"},
     {"edit-config", "anyway", "also send values that would be ignored or do harm"},
     {"edit-config", "quiet", "do not print the plan"},
     {"failover", "anyway", "promote a candidate that has not caught up; commits can be lost"},
@@ -28,7 +32,9 @@ constexpr OptionText k_option_texts[] = {
     {"reinit", "anyway", "first cancel what a busy member is doing"},
     {"remove", "anyway", "also delete the keys of a running cluster"},
     {"restart", "announce", "announce it this long before, at least loop_wait + 1 s"},
-    {"restart", "anyway", "restart although a server may not start, or a replica is missing"},
+    {"restart", "anyway",
+     "restart although a server may not start again, a replica is\n"
+     "missing, or commits would be blocked"},
     {"resume", "anyway", "for clients of follow: accept the loss of a second primary's writes"},
     {"status", "quiet", "with --check: print nothing if the cluster is healthy"},
     {"switchover", "anyway", "accept invalid files, or an unreachable leader; commits can be lost"},
@@ -60,7 +66,12 @@ constexpr ExitCodeText k_exit_code_texts[] = {
      "  0  all members responded, even if some are unhealthy. For monitoring, use --check\n"
      "  2  wrong options or configuration\n"
      "  3  the source or some members did not respond\n"
-     "  5  nothing could be read\n"},
+     "  5  nothing could be read\n"
+     "With --check:\n"
+     "  0  the cluster is healthy\n"
+     "  1  it is degraded\n"
+     "  2  writes fail, or two servers may accept them\n"
+     "  3  its state is unknown, or the options are wrong\n"},
     {"explain,dcs dump",
      "  0  the cluster was read, whatever its state\n"
      "  2  wrong options or configuration\n"
