@@ -1,4 +1,5 @@
-// Beast's compiled code for servers. protocol/beast_parser_impl.cpp has what clients need, too.
+// Beast's compiled code for servers. http_protocol/beast_parser_impl.cpp has what clients need,
+// too.
 #define BOOST_BEAST_SOURCE
 #include <boost/beast/core/detail/impl/temporary_buffer.ipp>
 #include <boost/beast/core/impl/error.ipp>

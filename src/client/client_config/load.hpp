@@ -25,7 +25,7 @@ struct LoadOptions {
 ///
 /// 1. The file, or all files of a directory (`config_files`).
 /// 2. The PATRONI_* variables. Without a file, PATRONI_CONFIGURATION replaces 1 and 2.
-/// 3. Patroni's rules (config/effective.hpp).
+/// 3. Patroni's rules (client_config/effective.hpp).
 /// 4. The options.
 ///
 /// Without -c, patctl uses `find_config_file`, patronictl $PATRONICTL_CONFIG_FILE or

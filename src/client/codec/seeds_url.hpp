@@ -7,7 +7,8 @@
 
 namespace patroni {
 
-/// `Seeds::from_url` except for Kubernetes, which also needs files (config/kubernetes_login.hpp).
+/// `Seeds::from_url` except for Kubernetes, which also needs files
+/// (client_config/kubernetes_login.hpp).
 Result<Seeds> parse_seeds_url(std::string_view url);
 
 /// True for several Kubernetes namespaces: "a,b", or "*" for all. Their clusters have names such as
