@@ -3,16 +3,21 @@
 cmake_minimum_required(VERSION 3.22)
 project(patroni_examples LANGUAGES CXX)
 
-find_package(patroni 0.3 REQUIRED OPTIONAL_COMPONENTS asio)
+find_package(patroni REQUIRED OPTIONAL_COMPONENTS asio)
 
-foreach(example 01_status 02_callback 03_discover_registrator 06_switchover 11_maintenance)
+foreach(example 01_status 02_callback 03_discover_registrator)
     add_executable(${example} ${example}.cpp)
-    target_link_libraries(${example} PRIVATE patroni::patroni)
+    target_link_libraries(${example} PRIVATE patroni::client)
+endforeach()
+
+foreach(example 06_switchover 11_maintenance)
+    add_executable(${example} ${example}.cpp)
+    target_link_libraries(${example} PRIVATE patroni::maintenance)
 endforeach()
 
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     add_executable(12_epoll 12_epoll.cpp)
-    target_link_libraries(12_epoll PRIVATE patroni::patroni)
+    target_link_libraries(12_epoll PRIVATE patroni::client)
 endif()
 
 # The simulator is an optional part of the installation.
@@ -38,10 +43,10 @@ endif()
 if(libpq_FOUND)
     foreach(example 08_always_write 10_near_replica 13_failover)
         add_executable(${example} ${example}.cpp)
-        target_link_libraries(${example} PRIVATE patroni::patroni PkgConfig::libpq)
+        target_link_libraries(${example} PRIVATE patroni::client PkgConfig::libpq)
     endforeach()
 endif()
 if(libpq_FOUND AND libpqxx_FOUND)
     add_executable(09_pool 09_pool.cpp)
-    target_link_libraries(09_pool PRIVATE patroni::patroni PkgConfig::libpqxx PkgConfig::libpq)
+    target_link_libraries(09_pool PRIVATE patroni::client PkgConfig::libpqxx PkgConfig::libpq)
 endif()

@@ -136,6 +136,12 @@ add_test(NAME readme_program
 set_tests_properties(readme_program PROPERTIES LABELS unit)
 add_dependencies(test_unit cluster-demo 01_status)
 
+# The same proof for the other two parts.
+foreach(part IN ITEMS diagnostics maintenance)
+    add_executable(links_${part} "${PROJECT_SOURCE_DIR}/examples/01_status.cpp")
+    target_link_libraries(links_${part} PRIVATE -Wl,--whole-archive patroni::${part} -Wl,--no-whole-archive patroni_compiler)
+endforeach()
+
 # The demo ends at once when it cannot start.
 add_test(NAME console_demo_refuses_options COMMAND patctl-console-demo --nonsense)
 set_tests_properties(console_demo_refuses_options PROPERTIES LABELS unit TIMEOUT 10
