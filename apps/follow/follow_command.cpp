@@ -15,10 +15,13 @@
 #include "patctl/commands/commands.hpp"
 #include "patctl/exit_code.hpp"
 #include "patctl/failure.hpp"
+#include "patctl/reporter.hpp"
 #include "patctl/source/source.hpp"
 #include "patctl/stop_signals.hpp"
 #include "roster/merge.hpp"
+#include "transport/loop_timer.hpp"
 
+#include <chrono>
 #include <csignal>
 #include <filesystem>
 #include <optional>
@@ -31,6 +34,8 @@ namespace {
 
 using patctl::Options;
 using patctl::Terminal;
+
+constexpr std::chrono::seconds k_first_member_wait{5};
 
 int run_follow(const Options& options, Terminal& terminal);
 
@@ -106,6 +111,17 @@ void serve_socket(Followed& followed, const std::string& address, Terminal& term
     followed.runtime.run_until_stopped();
 }
 
+/// A client would otherwise learn of a wrong address or namespace only when its own wait ends.
+void warn_of_missing_cluster(patroni::Monitor& monitor, Terminal& terminal) {
+    const auto warn = [&terminal](const patroni::Result<patroni::Selection>& selection) {
+        if (!selection) {
+            patctl::print_warning(terminal,
+                                  "no member is known yet: " + to_line(selection.error()));
+        }
+    };
+    monitor.start_select({}, std::chrono::milliseconds(1), warn);
+}
+
 /// Runs until the client has finished, or the Monitor ends. Returns the exit code.
 int follow(const Options& options, const patctl::ResolvedSource& source, Terminal& terminal) {
     const patroni::Descriptor input = patroni::daemon_support::take_standard_input();
@@ -119,7 +135,13 @@ int follow(const Options& options, const patctl::ResolvedSource& source, Termina
     std::optional<std::string> end;
     Followed followed(runtime, source, std::move(how), terminal.environment);
     patroni::keep_known_members(runtime, followed.monitor, source.seeds, terminal.environment);
+    patroni::transport::LoopTimer first_member_timer(runtime.impl().context);
+    first_member_timer.start(k_first_member_wait,
+                             [&] { warn_of_missing_cluster(followed.monitor, terminal); });
     followed.monitor.start_events([&](const patroni::TopologyEvent& event) {
+        if (!event.now->members.empty()) {
+            first_member_timer.stop();
+        }
         if (event.kind == patroni::TopologyEvent::Kind::ended) {
             end = event.why;
             runtime.post([&] { runtime.stop(); });  // After the clients have got this event.

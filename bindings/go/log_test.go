@@ -56,6 +56,13 @@ func TestFailoverIsLogged(t *testing.T) {
 	}
 }
 
+func TestWrongNamespaceIsLogged(t *testing.T) {
+	s := startSimulator(t)
+	var logged logText
+	watch(t, s.source()+"/other", logged.option())
+	eventually(t, "the cause is logged", func() bool { return logged.count("Check the namespace") == 1 })
+}
+
 func TestRestartIsLogged(t *testing.T) {
 	t.Setenv("FAKE", "warns")
 	var logged logText

@@ -193,12 +193,16 @@ Error ClusterWatcher::selection_timeout(const Selector& selector) {
         error.endpoint =
             is_complete_ && !endpoint_.empty() ? endpoint_ : dcs::all_endpoints(seeds_);
         error.delivery = is_complete_ ? Delivery::answered : Delivery::may_have_been_sent;
-        error.message = !is_complete_              ? "did not list the members in time"
-                        : !missing_reason_.empty() ? missing_reason_
-                        : scope.empty()
-                            ? "no cluster found"
-                            : "no cluster " + in_quotes(text_of({scope, selector.group})) +
-                                  " found" + (store_ ? ". Check the namespace" : "");
+        if (!is_complete_) {
+            error.message = "did not list the members in time";
+        } else if (!missing_reason_.empty()) {
+            error.message = missing_reason_;
+        } else {
+            const std::string name =
+                scope.empty() ? "" : " " + in_quotes(text_of({scope, selector.group}));
+            error.message =
+                "no cluster" + name + " found" + (store_ ? ". Check the namespace" : "");
+        }
     }
     if (source_error_) {
         error.message += "\n  the source cannot be read: " + to_line(*source_error_);
