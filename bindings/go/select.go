@@ -83,14 +83,16 @@ const (
 	defaultWait = 30 * time.Second // Without a deadline in the context.
 	maxWait     = 24 * time.Hour   // The limit of patctl.
 	// The error has the reason for each member, so it must arrive before the context ends.
-	answerTime = 50 * time.Millisecond
+	answerTime    = 50 * time.Millisecond
+	maxAnswerTime = time.Second // A long wait can spare more.
 )
 
 // remainingWait returns the time that patctl can wait, in seconds.
 func remainingWait(ctx context.Context) *float64 {
 	end, _ := ctx.Deadline()
 	left := min(time.Until(end), maxWait)
-	seconds := max(left-min(answerTime, left/10), 0).Seconds()
+	reserve := min(max(answerTime, left/100), left/10, maxAnswerTime)
+	seconds := max(left-reserve, 0).Seconds()
 	return &seconds
 }
 
