@@ -183,6 +183,11 @@ Result<std::string> parse_system_identifier(std::string_view query) {
 }  // namespace
 
 Result<Seeds> parse_seeds_url(std::string_view url) {
+    if (url.starts_with('/')) {
+        return config_error(
+            "expected a URL such as etcd3://HOST, but this is the path of a file. Read a file with "
+            "PatroniFile::read, or pass it to a program with -c");
+    }
     std::string_view scheme = scheme_of(url);
     if (scheme.empty() || scheme == "http" || scheme == "https") {
         return Seeds::api(url);

@@ -97,6 +97,11 @@ TEST(Seeds, EmptyListIsAnError) {
     }
 }
 
+TEST(Seeds, APathIsNoUrl) {
+    EXPECT_THAT(Seeds::from_url("/etc/patroni.yml").error().message,
+                HasSubstr("PatroniFile::read"));
+}
+
 TEST(Seeds, RegistratorUrls) {
     const auto seeds = Seeds::registrator("etcd://127.0.0.1:2379/dingo-postgresql95-8008").value();
     EXPECT_EQ(seeds.directory, "/dingo-postgresql95-8008");
