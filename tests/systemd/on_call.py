@@ -31,7 +31,7 @@ class OnCall:
 
     def doctor(self, access="--sudo"):
         """Returns the report. Each patctl command in it only shows something, so it is run too."""
-        words = f"doctor {SCOPE} --ssh {access} --timeout 10"
+        words = f"doctor {SCOPE} --ssh {access}"
         if self.verbose:
             self.patctl(f"{words} -f pretty")
         report = json.loads(self.lab.run("admin", f"patctl {words} -f json", "ben").stdout)

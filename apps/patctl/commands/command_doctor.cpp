@@ -66,6 +66,9 @@ int run_doctor(const Options& options, Terminal& terminal) {
     source->client.partners.are_read = true;
     auto request = host_access(*source, options, terminal);
     request.options.timeout *= is_slow ? 4 : 1;
+    if (request.options.uses_ssh && !options.has_timeout) {
+        request.extra_host_time = std::chrono::seconds(15);  // Hosts are often busy in an incident.
+    }
     try {
         DoctorReport report = patroni::doctor::run(request);
         add_options(options, report);

@@ -160,7 +160,7 @@ private:
         host.is_local = route.is_local;
         host.is_pod = !route.logs.empty();
         const auto output = host.is_pod ? std::optional(read_output(member, route)) : std::nullopt;
-        auto shell = open_shell(route, member, end_);
+        auto shell = open_shell(route, member, end_ + request_.extra_host_time);
         if (!shell) {
             host.config = gap_of_login(shell.error(), host.is_pod);
             if (output) {

@@ -6,6 +6,7 @@
 
 #include <patroni/doctor.hpp>
 
+#include <chrono>
 #include <memory>
 #include <optional>
 #include <string>
@@ -29,6 +30,8 @@ struct Request {
     config::Environment environment = {};
     std::string source = {};  ///< The options of `patctl` that select the source, for commands.
     std::shared_ptr<SudoLogin> sudo = {};  ///< Set by `with_sudo`.
+    /// Further time for the hosts. One that does not accept the connection of ssh gets none of it.
+    std::chrono::seconds extra_host_time{0};
 };
 
 /// Returns `read(request)`, which may read hosts. If sudo demands a password on one of them, it

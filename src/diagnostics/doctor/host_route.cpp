@@ -37,23 +37,26 @@ std::string host_of(const MemberHealth& member) {
 
 /// Nothing else ends a script that hangs on the other host, for example on a broken disk.
 std::string limited_shell(const Request& request) {
-    const auto limit = std::chrono::ceil<std::chrono::seconds>(request.options.timeout * 3);
+    const auto limit = std::chrono::ceil<std::chrono::seconds>(request.options.timeout * 3) +
+                       request.extra_host_time;
     return "command -v timeout >/dev/null && exec timeout -s KILL " +
            std::to_string(limit.count()) + " sh; exec sh";
 }
 
 /// The host gets neither the agent nor forwarded ports, and ssh asks no question.
-Words ssh_shell(const std::string& host, const std::string& script) {
-    return {"ssh",
-            "-T",
-            "-a",
-            "-x",
-            "-oBatchMode=yes",
-            "-oClearAllForwardings=yes",
-            "-oRemoteCommand=none",
-            "--",
-            host,
-            "sh -c '" + script + "'"};
+Words ssh_shell(const std::string& host, const Request& request) {
+    Words command{"ssh",
+                  "-T",
+                  "-a",
+                  "-x",
+                  "-oBatchMode=yes",
+                  "-oClearAllForwardings=yes",
+                  "-oRemoteCommand=none"};
+    if (request.extra_host_time > std::chrono::seconds(0)) {
+        command.emplace_back("-oConnectTimeout=3");
+    }
+    command.insert(command.end(), {"--", host, "sh -c '" + limited_shell(request) + "'"});
+    return command;
 }
 
 std::string remedy_if_denied(const HostRoute& route) {
@@ -95,7 +98,7 @@ std::optional<Result<HostRoute>> remote_route(const Request& request, const Memb
     }
     Words environment = variables_of(request.environment);
     if (uses_ssh) {
-        return HostRoute{.shell = ssh_shell(name, limited_shell(request)),
+        return HostRoute{.shell = ssh_shell(name, request),
                          .environment = std::move(environment),
                          .sudo = request.sudo,
                          .sudo_shell = limited_shell(request)};

@@ -182,6 +182,14 @@ TEST_F(Route, SshIsUsedOnlyOnRequest) {
                             HasSubstr("exec timeout -s KILL 8 sh")));
 }
 
+TEST_F(Route, OnlyAHostThatAcceptsTheConnectionGetsTheExtraTime) {
+    request_.options.uses_ssh = true;
+    request_.extra_host_time = std::chrono::seconds(15);
+    const Words command = remote_route(request_, member_, "").value().value().shell;
+    EXPECT_THAT(command, IsSupersetOf({"-oConnectTimeout=3"}));
+    EXPECT_THAT(command.back(), HasSubstr("exec timeout -s KILL 23 sh"));
+}
+
 TEST_F(Route, ANameFromAServerNeverBecomesAnOptionOrAWord) {
     for (const bool uses_ssh : {true, false}) {
         use_kubeconfig();
