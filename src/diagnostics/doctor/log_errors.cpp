@@ -267,10 +267,12 @@ constexpr std::array k_errors = {
     KnownError{"unknown_parameter", startup,
                "unrecognized configuration parameter \"{}\" in file \"{}\"",
                "cannot start PostgreSQL: there is no parameter {1}",
-               "Remove it from the configuration: patctl edit-config --explain shows where it is"},
+               "On the host of {member}, remove it from {2}. If Patroni writes that file, remove "
+               "it from {file}, or with patctl edit-config"},
     KnownError{"invalid_parameter", startup, "invalid value for parameter \"{}\": ",
                "cannot start PostgreSQL: the value of {1} is not valid",
-               "Correct it: patctl edit-config --explain shows where it is"},
+               "On the host of {member}, correct it in postgresql.base.conf, postgresql.auto.conf "
+               "or {file}. If patctl show-config has it, use patctl edit-config"},
     KnownError{"invalid_checkpoint", startup, "could not locate a valid checkpoint record",
                "cannot start PostgreSQL: its data is damaged (there is no valid checkpoint)",
                k_copy_again, Repair::copy},
