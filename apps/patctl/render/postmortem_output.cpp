@@ -55,7 +55,9 @@ Lines cells_of(const Incident::Step& step) {
 
 std::string scope_line(const PostmortemReport& report) {
     if (!report.covered) {
-        return "No log had a message of Patroni or PostgreSQL. Only English ones are understood.";
+        return std::string("No log had a message of Patroni or PostgreSQL. ") +
+               (report.unread.empty() ? "Only English ones are understood."
+                                      : "Some logs were not read.");
     }
     const std::string logs = patroni::joined(report.members, ", ", &shown_word) + ", from " +
                              date_and_time(report.covered->begins, report) + " to " +

@@ -133,7 +133,8 @@ private:
             return {};
         }
         return "The new leader had received no transaction of its last " +
-               duration_text(stop->time - course_.commit->time) + " as a primary. ";
+               duration_text(stop->time - course_.commit->time) +
+               " as a primary, in which it may have been idle. ";
     }
 
     /// It is the primary again, and has followed no other server.
