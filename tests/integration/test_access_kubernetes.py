@@ -189,8 +189,8 @@ class AccessKubernetes(LabTestCase):
     def test_nodes(self):
         """A node with replicas only, a node without members, and an unknown node. Only some users can check whether a node exists."""
         self.kubernetes.call("POST", "/api/v1/nodes", {"metadata": {"name": "idle"}})
-        for user, node, code, message in (("reader", "host-of-demo-1", 0, "host-of-demo-1 has no leader, and only replicas of 1 cluster"),
-                                       ("admin", "idle", 0, "idle has no leader"),
+        for user, node, code, message in (("reader", "host-of-demo-1", 0, "host-of-demo-1 hosts no leader, and only replicas of 1 cluster"),
+                                       ("admin", "idle", 0, "idle hosts no leader"),
                                        ("admin", "nosuch", 2, 'Kubernetes has no node "nosuch"'),
                                        ("reader", "idle", 2, "not allowed to check whether the node exists")):
             with self.subTest(node, user=user):

@@ -313,7 +313,7 @@ class ChangesOf41(Changes):
         leader = self.cluster.primary()
         result = self.patctl("drain", leader.name, self.store, "--yes", "-f", "pretty", *self.login, limit=60)
         self.assert_exit(result, 0)
-        self.assertIn(f"{leader.name} no longer has a leader", result.out)
+        self.assertIn(f"{leader.name} no longer hosts a leader", result.out)
         self.assertNotEqual(self.cluster.primary().name, leader.name)
         self.cluster.wait_until_healthy()
 

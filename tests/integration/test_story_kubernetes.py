@@ -87,7 +87,7 @@ class StoryKubernetes(test_changes.Changes):
         leader = self.cluster.primary().name
         result = self.patctl("drain", f"host-of-{leader}", *self.file, "--yes", "-f", "pretty", *self.login, limit=60)
         self.assert_exit(result, 0)
-        self.assertIn(f"host-of-{leader} no longer has a leader", result.out)
+        self.assertIn(f"host-of-{leader} no longer hosts a leader", result.out)
         self.assertNotEqual(self.cluster.primary().name, leader)
         self.cluster.wait_until_healthy()
 

@@ -58,7 +58,7 @@ public:
             return std::max(refusal_code_, patctl::exit_code(*report));
         }
         if (refusal_code_ == exit_done) {
-            dialog_.print_empty_plan("drain", "", render::safe(host_) + " has no leader");
+            dialog_.print_empty_plan("drain", "", render::safe(host_) + " hosts no leader");
         }
         return refusal_code_;
     }
@@ -141,7 +141,7 @@ private:
             return;  // It may be on this host. The refusal follows.
         }
         std::string text =
-            leaders == 0 ? " has no leader" : " has the leader of " + count_text(leaders);
+            leaders == 0 ? " hosts no leader" : " hosts the leader of " + count_text(leaders);
         if (std::ssize(clusters) > leaders) {
             text += ", and only replicas of " + count_text(std::ssize(clusters) - leaders);
         }
@@ -187,12 +187,12 @@ private:
         }
         const auto replaced = count_of(report, &DrainedMember::was_replaced);
         const auto left = count_of(report, &DrainedMember::is_leader) - replaced;
-        std::string text = " no longer has a leader";
+        std::string text = " no longer hosts a leader";
         if (report.outcome == patroni::OutcomeKind::unknown) {
-            text = " may still have the leader of " + count_text(left) +
+            text = " may still host the leader of " + count_text(left) +
                    ". Check it:  patctl status" + access_.source().described;
         } else if (left > 0) {
-            text = " still has the leader of " + count_text(left);
+            text = " still hosts the leader of " + count_text(left);
         }
         reporter_.say(render::safe(host_) + text + "\n");
         if (replaced > 0) {

@@ -338,7 +338,7 @@ TEST_F(ChangeCommands, ADrainChecksEveryClusterOfTheDcs) {
     std::ofstream(file) << "scope: demo\nname: pg1\netcd3: {hosts: ['" << sim_.etcd().text()
                         << "']}\n";
     const auto host = patctl({"drain", "127.0.0.1", "-c", file, "--dry-run", "-fpretty"});
-    EXPECT_THAT(host.out, HasSubstr("127.0.0.1 has the leader of 2 clusters")) << host.err;
+    EXPECT_THAT(host.out, HasSubstr("127.0.0.1 hosts the leader of 2 clusters")) << host.err;
     const auto by_variable = patctl({"drain", "b1", "--dry-run", "-fpretty"},
                                     {.variables = {{"PATRONICTL_CONFIG_FILE", file}}});
     EXPECT_EQ(by_variable.code, 0) << by_variable.err;
@@ -415,7 +415,7 @@ TEST_F(ChangeCommands, ADrainedMemberIsNoLongerLeader) {
         const std::string leader = sim_.leader("demo").value();
         const auto printed = patctl(with({"drain", leader, "--yes", "-fpretty"}, source));
         EXPECT_EQ(printed.code, 0) << printed.out << printed.err;
-        EXPECT_THAT(printed.out, AllOf(HasSubstr(leader + " no longer has a leader"),
+        EXPECT_THAT(printed.out, AllOf(HasSubstr(leader + " no longer hosts a leader"),
                                        HasSubstr("--candidate " + leader)));
         EXPECT_NE(sim_.leader("demo"), leader);
     }
@@ -429,7 +429,7 @@ TEST_F(ChangeCommands, ADrainOfAReplicaShowsTheRemainingMembers) {
     const auto printed = patctl(with({"drain", "pg2", "--yes", "-fpretty"}, store));
     EXPECT_EQ(printed.code, 0) << printed.out << printed.err;
     EXPECT_THAT(printed.out,
-                AllOf(HasSubstr("pg2 has no leader, and only replicas of 1 cluster"),
+                AllOf(HasSubstr("pg2 hosts no leader, and only replicas of 1 cluster"),
                       HasSubstr("! demo: pg3 is unhealthy"),
                       HasSubstr("! demo: while pg2 is down, pg1 has the only copy of the data")));
     // All commits would be blocked.
