@@ -447,8 +447,8 @@ def measure(lab, scenario, times):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--writer", default=ROOT / "build/asan/bin/failover_writer",
-                        help="failover_writer of any build. Its speed does not affect the results")
+    parser.add_argument("--writer", default=ROOT / "build/bench/bin/bench_failover_writer",
+                        help="failover_writer of any build (default: the release build of bench/run)")
     parser.add_argument("--times", type=int, default=3)
     parser.add_argument("scenario", nargs="*", choices=[[], *SCENARIOS], help=", ".join(SCENARIOS))
     options = parser.parse_args()
