@@ -49,8 +49,13 @@ bool has_lost_same_nodes(const std::string& member, Span after, const Course& co
 DcsWitness witness_of(const std::string& member, const Course& course) {
     const Evidence& evidence = course.evidence;
     const WallTime failure = course.outage.first_sign->time;
-    const Span span{std::max(course.span.begin, failure - k_usual_ttl),
-                    std::min(failure + k_usual_ttl, course.span.end + k_usual_loop)};
+    Span span{std::max(course.span.begin, failure - k_usual_ttl),
+              std::min(failure + k_usual_ttl, course.span.end + k_usual_loop)};
+    // The new leader had the DCS when it took the lock. Its later errors are another failure, such
+    // as the election of etcd when a node returns.
+    if (const auto& takeover = course.outage.takeover; takeover && takeover->member == member) {
+        span.end = std::min(span.end, takeover->first_sign->latest_time());
+    }
     if (const Event* loss = evidence.first_or_run({Kind::dcs_lost}, span, member)) {
         return {.loss = had_dcs_again_before(failure, member, evidence) ? nullptr : loss};
     }

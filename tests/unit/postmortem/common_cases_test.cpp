@@ -20,6 +20,19 @@ TEST_F(CommonCases, ALostQuorumIsProvenByAReplicaWithHeartbeats) {
     EXPECT_EQ(only_incident().cause, "dcs_down");
 }
 
+TEST_F(CommonCases, AFailureOfTheDcsAfterTheFailoverIsNotItsCause) {
+    leads("a", 0, 20);
+    follows("b", "a", 0, 40);
+    patroni("a", 36, "demoting self because DCS is not accessible and I was a leader");
+    postgres("a", 36.1, k_shutdown);
+    promote("b", 50);
+    patroni("b", 58, "Error communicating with DCS");
+    leads("b", 60, 90);
+    const Incident incident = only_incident();
+    EXPECT_THAT(incident.cause, ::testing::AnyOf("leader_isolated", "dcs_unreachable_from_leader"));
+    EXPECT_THAT(incident.other_causes, ::testing::Not(::testing::Contains("dcs_down")));
+}
+
 TEST_F(CommonCases, ACrashLoopIsOneIncident) {
     leads("a", 0, 300);
     follows("b", "a", 0, 300);
