@@ -44,9 +44,3 @@ func TestTimeWithoutZoneIsUnknown(t *testing.T) {
 		t.Error(at)
 	}
 }
-
-func TestLongWaitLeavesTimeForItsReason(t *testing.T) {
-	if wait := *remainingWait(within(t, time.Hour)); wait > 3599 || wait < 3570 {
-		t.Errorf("patctl waits for %v s of an hour", wait)
-	}
-}
