@@ -27,7 +27,10 @@ using ::testing::Not;
 
 class MaintainedCluster : public ::testing::Test {
 protected:
-    MaintainedCluster() { sim_.add_cluster({.scope = "demo"}); }
+    explicit MaintainedCluster(double time_scale = 20)
+        : sim_({.time = SimulatedTime::real, .time_scale = time_scale}) {
+        sim_.add_cluster({.scope = "demo"});
+    }
 
     Seeds dcs() const { return Seeds::etcd3(sim_.etcd().text(), "demo").value(); }
     static Finding::Kind refusal_in(const std::vector<Finding>& findings) {
@@ -35,7 +38,7 @@ protected:
         return refusal != nullptr ? refusal->kind : throw std::logic_error("no refusal");
     }
 
-    Simulator sim_{{.time = SimulatedTime::real, .time_scale = 20}};
+    Simulator sim_;
     Maintenance maintenance_{dcs()};
 };
 
@@ -285,8 +288,13 @@ TEST_F(MaintainedCluster, GetsNoStepWithTheApprovalOfAnEmptyPlan) {
     EXPECT_EQ(sim_.leader(), "pg2");
 }
 
-TEST_F(MaintainedCluster, SwitchesOverAtAnAnnouncedTime) {
-    sim_.run_real_time(1);
+/// A faster clock would get ahead during the set-up, so that an announced time is in its past.
+class ClusterInRealTime : public MaintainedCluster {
+protected:
+    ClusterInRealTime() : MaintainedCluster(1) {}
+};
+
+TEST_F(ClusterInRealTime, SwitchesOverAtAnAnnouncedTime) {
     const auto report =
         maintenance_.run(Change{SwitchLeader{.candidate = "pg3"}}, {.announce = 3s});
     EXPECT_TRUE(report.succeeded()) << to_line(*report.outcome);
@@ -294,10 +302,8 @@ TEST_F(MaintainedCluster, SwitchesOverAtAnAnnouncedTime) {
     EXPECT_THROW(maintenance_.run(Change{SetPause{}}, {.announce = 3s}), Failure);
 }
 
-class StoppedAnnouncement : public MaintainedCluster {
+class StoppedAnnouncement : public ClusterInRealTime {
 protected:
-    StoppedAnnouncement() { sim_.run_real_time(1); }
-
     Cluster in_dcs() const { return Store(dcs()).clusters("demo").at(0); }
 
     /// Stops the task as soon as the DCS has its announcement.
