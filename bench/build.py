@@ -39,10 +39,10 @@ def processor_seconds(commit: str, what: str) -> float:
             process = subprocess.Popen(["sh", "-c", COMMANDS[what]], cwd=directory, env=os.environ | {"CCACHE_DISABLE": "1"},
                                        stdout=output, stderr=output)
             _, status, usage = os.wait4(process.pid, 0)
-        if status != 0:
-            sys.exit(f"{commit} has failed:\n{log.read_text(encoding='utf-8', errors='replace')[-5000:]}")
         seconds = usage.ru_utime + usage.ru_stime
         print(f"{commit}: {seconds:.0f} s")
+        if status != 0:
+            sys.exit(f"{commit} has failed:\n{log.read_text(encoding='utf-8', errors='replace')[-5000:]}")
         if what == "program":
             print(f"{commit}: the stripped program has {(directory / 'build/program').stat().st_size / 1e6:.1f} MB")
         return seconds
