@@ -57,6 +57,11 @@ class Options:
         return dataclasses.replace(self, preset="dev") if self.is_full else self
 
     @property
+    def load(self) -> Load:
+        """Returns the load of a test on one host. Programs with sanitizers need so much time that four tests starve their servers."""
+        return Load.WAITS if self.preset == "dev" else Load.LAB
+
+    @property
     def offline(self) -> str:
         return offline_with(self.preset)
 
@@ -82,9 +87,9 @@ def integration_step(module: str, options: Options) -> Step:
     needed = (options.whole_build, needs.SERVERS)
     if options.is_full and module != "test_tour":  # With --full, that module has only the tours of the part patronis.
         needed_for_all = (*needed, needs.HOSTS, needs.FURTHER_DCS)
-        load = Load.TWO_LABS if module in BUSY_MODULES else Load.WAITS
+        load = Load.TWO_LABS if module in BUSY_MODULES else options.load
         return Step(f"servers/{module}", f"{command} --full", load, needed_for_all, INTEGRATION_FILES, INTEGRATION_SKIPS)
-    return Step(f"servers/{module}", command, Load.WAITS, needed, INTEGRATION_FILES)
+    return Step(f"servers/{module}", command, options.load, needed, INTEGRATION_FILES)
 
 
 # ---------------------------------------------------------------- the default parts
@@ -109,22 +114,22 @@ def recorded(options: Options) -> list[Step]:
     """recorded runs of patronictl and check_patroni; the manual; promises of releases; predictions, judged by Patroni's code"""
     built = (options.short_build,)
     golden, oracle = (*LAB_FILES, "tests/golden/*"), (*LAB_FILES, "tests/oracle/*")
-    return [Step("recorded/patronictl", f"{options.offline} tests/golden/run --jobs 4", Load.WAITS, built, golden),
-            Step("recorded/documents", f"{options.offline} CXX=clang++-19 tests/docs/run", Load.WAITS, built, EVERYTHING),
-            Step("recorded/oracle", f"{options.offline} tests/oracle/run --count 100", Load.WAITS, (*built, needs.SERVERS), oracle),
-            Step("recorded/promises", f"{options.offline} tests/compat/run", Load.WAITS, built, EVERYTHING),
-            Step("recorded/check_patroni", f"{options.offline} tests/golden/run_check_patroni", Load.WAITS, built, golden)]
+    return [Step("recorded/patronictl", f"{options.offline} tests/golden/run --jobs 4", options.load, built, golden),
+            Step("recorded/documents", f"{options.offline} CXX=clang++-19 tests/docs/run", options.load, built, EVERYTHING),
+            Step("recorded/oracle", f"{options.offline} tests/oracle/run --count 100", options.load, (*built, needs.SERVERS), oracle),
+            Step("recorded/promises", f"{options.offline} tests/compat/run", options.load, built, EVERYTHING),
+            Step("recorded/check_patroni", f"{options.offline} tests/golden/run_check_patroni", options.load, built, golden)]
 
 
 def postmortem(options: Options) -> list[Step]:
     """patctl postmortem with recorded logs, and with 200 random changes of them; with --full 2,000"""
-    cases, load = (2000, Load.TWO_LABS) if options.is_full else (200, Load.WAITS)
+    cases, load = (2000, Load.TWO_LABS) if options.is_full else (200, options.load)
     return [Step("postmortem", f"{options.offline} tests/postmortem/run --cases {cases}", load, (options.short_build,), (*LAB_FILES, "tests/postmortem/*"))]
 
 
 def story(options: Options) -> list[Step]:
     """discovery, monitoring, switchover and failover of real clusters: Patroni 4.1 and 0.90"""
-    return [Step("story", f"{options.offline} tests/integration/run -j 2 test_story_41 test_story_090", Load.WAITS,
+    return [Step("story", f"{options.offline} tests/integration/run -j 2 test_story_41 test_story_090", options.load,
                  (options.short_build, needs.SERVERS), INTEGRATION_FILES)]
 
 
@@ -140,14 +145,14 @@ def bindings(options: Options) -> list[Step]:
     tree = f"$PWD/build/{options.preset}"
     variables = f"PATCTL={tree}/bin/patctl SIMULATED_ETCD={tree}/bin/simulated-etcd FOLLOW_STORIES={tree}/follow-stories.jsonl"
     stories = Job("record the stories of follow", f"{OFFLINE} env {variables} {tree}/tests/test_unit --gtest_filter=Conformance.ThroughFollow",
-                  Load.WAITS, (options.whole_build,))
+                  options.load, (options.whole_build,))
     files = ("bindings/*", "tests/support/*", "tests/unit/*", *INTEGRATION_FILES)
     plans = f"env {variables} PLAN_PROGRAMS=$PWD/bindings/python/tests/print_plan:{tree}/bin/printplan {tree}/tests/test_unit '--gtest_filter=*SameDecision*'"
-    return [Step("bindings/decisions", f"go -C bindings/go build -o {tree}/bin/printplan ./internal/printplan && {OFFLINE} {plans}", Load.WAITS,
+    return [Step("bindings/decisions", f"go -C bindings/go build -o {tree}/bin/printplan ./internal/printplan && {OFFLINE} {plans}", options.load,
                  (options.whole_build,), files),
-            Step("bindings/python", f"{OFFLINE} env {variables} build/python-tests/bin/pytest -q -rs bindings/python", Load.WAITS,
+            Step("bindings/python", f"{OFFLINE} env {variables} build/python-tests/bin/pytest -q -rs bindings/python", options.load,
                  (stories, needs.SERVERS, needs.PYTEST), files),
-            Step("bindings/go", f"env {variables} bindings/go/check --real", Load.WAITS, (stories, needs.SERVERS), files)]
+            Step("bindings/go", f"env {variables} bindings/go/check --real", options.load, (stories, needs.SERVERS), files)]
 
 
 def demo(options: Options) -> list[Step]:
@@ -155,7 +160,7 @@ def demo(options: Options) -> list[Step]:
     offline, needed = f"{OFFLINE} env PATRONI_PRESET={options.preset}", (options.whole_build, needs.SERVERS)
     compared = f"{offline} python3 -B tests/docs/readme_output.py scripts/demo"
     command = f"{offline} scripts/demo && {compared} examples/01_status.cpp && {compared} failover"
-    return [Step("demo", command, Load.WAITS, needed, (*LAB_FILES, "README.md"))]
+    return [Step("demo", command, options.load, needed, (*LAB_FILES, "README.md"))]
 
 
 def lint(options: Options) -> list[Step]:
