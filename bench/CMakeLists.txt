@@ -33,3 +33,12 @@ patroni_bench(directory patroni::simulator)
 patroni_bench(directory_by_hand CURL::libcurl simdjson::simdjson)
 patroni_bench(decode patroni_whole patroni_boost benchmark::benchmark)
 patroni_bench(count patroni_whole patroni_boost)
+
+# The C++ writer of tests/lease/run. A build with tests has it already.
+if(NOT TARGET 09_pool)
+    pkg_check_modules(libpqxx REQUIRED IMPORTED_TARGET libpqxx)
+    add_executable(09_pool "${PROJECT_SOURCE_DIR}/examples/09_pool.cpp")
+    target_link_libraries(09_pool PRIVATE patroni_whole patroni_compiler PkgConfig::libpqxx PostgreSQL::PostgreSQL)
+    set_target_properties(09_pool PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
+    add_dependencies(bench 09_pool)
+endif()
