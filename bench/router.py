@@ -261,7 +261,7 @@ def main():
     options = parser.parse_args()
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
-    lab = Lab(options.build / "bin/patroni-router")
+    lab = Lab(options.build.resolve() / "bin/patroni-router")
     print("| | direct | HAProxy | patroni-router | CPU, router / HAProxy |\n|---|---|---|---|---|")
     for name in options.part or PARTS:
         PARTS[name](lab, options.rounds)
