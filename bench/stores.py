@@ -55,8 +55,8 @@ def curl_pages(folder, etcd, names):
     return ["curl", "-K", str(config)]
 
 
-def compare(options, commands, clusters, title, target):
-    """Runs both alternately and prints the row."""
+def compare(options, commands, clusters, title, target=None):
+    """Runs both alternately and prints the row. There is a target only if both send the same requests."""
     lines = subprocess.run(commands["patctl"], capture_output=True, text=True, check=True).stdout.count("\n")
     if lines != clusters + 1:
         sys.exit(f"patctl prints {lines} lines for {clusters} clusters")
@@ -67,8 +67,9 @@ def compare(options, commands, clusters, title, target):
     middle = {name: [statistics.median(column) for column in zip(*rounds)] for name, rounds in figures.items()}
     ratio = statistics.median(mine[0] / curls[0] for mine, curls in zip(figures["patctl"], figures["curl"]))
     memory = max(one[2] for one in figures["patctl"])
+    verdict = "" if target is None else f"<= {target}: {'met' if ratio <= target else 'MISSED'}"
     print(f"| {title}: `patctl status --all` | {middle['patctl'][0]:.2f} s wall, {middle['patctl'][1]:.2f} s CPU"
-          f" | curl, the same pages: {middle['curl'][0]:.2f} s wall, {middle['curl'][1]:.2f} s CPU | {ratio:.2f} | <= {target}: {'met' if ratio <= target else 'MISSED'} |")
+          f" | curl, the same pages: {middle['curl'][0]:.2f} s wall, {middle['curl'][1]:.2f} s CPU | {ratio:.2f} | {verdict} |")
     print(f"| the same: peak memory | {memory:.0f} MB | | | < 300 MB: {'met' if memory < 300 else 'MISSED'} |")
 
 
@@ -116,7 +117,7 @@ def kubernetes(options):
         file = workspace.write("pages.curl", "next\n".join(config))
         os.environ["KUBECONFIG"] = str(server.kubeconfig)
         commands = {"curl": ["curl", "-K", str(file)], "patctl": [str(options.patctl), "status", *server.source("reader"), "--all", "-f", "tsv", "--timeout", "120"]}
-        compare(options, commands, clusters, f"{clusters} clusters in Kubernetes", 1.3)
+        compare(options, commands, clusters, f"{clusters} clusters in Kubernetes")
     finally:
         server.stop()
         workspace.remove()
