@@ -66,8 +66,10 @@ def measure(lab: Lab, title: str, count: int, source: str, seconds: int) -> None
     for host in DB_HOSTS:
         lab.signal(host, "dcs", "CONT")
     time.sleep(SETUP.dynamic["ttl"])  # until the members have renewed their keys
-    if "demot" in lab.patroni_log("db1").lower():
-        sys.exit(f"bench/clients.py: the primary was demoted with {title}")
+    log = lab.patroni_log("db1")
+    if "demot" in log.lower():
+        causes = re.findall(r"(?im)^.*(?:demot|Request failed).*$", log)
+        sys.exit("\n".join([f"bench/clients.py: the primary was demoted (clients: {title}). Its log has:", *causes]))
 
 
 def main() -> None:
