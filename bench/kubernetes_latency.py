@@ -70,7 +70,7 @@ def main() -> None:
                 site.kubernetes.add_context(user, user, line.address)
                 peer = seconds_of(["kubectl", "--context", user, "get", "pods"], variables)
                 own = seconds_of([str(parts.patctl()), "status", "--context", user, "--check"], variables)
-                print(f"{user}: status {own:.2f} s, kubectl get pods {peer:.2f} s, ratio {own / peer:.2f} (limit 2)", flush=True)
+                print(f"{user}: status {own:.2f} s, kubectl get pods {peer:.2f} s, ratio {own / peer:.2f}", flush=True)
     finally:
         site.stop()
         folder.remove()
