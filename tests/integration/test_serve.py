@@ -133,17 +133,18 @@ class Serve(LabTestCase):
             candidate = next(member.name for member in self.cluster.members if member is not old)
             old.request("POST", "/switchover", json.dumps({"leader": old.name, "candidate": candidate, "scheduled_at": at.isoformat()}))
             time.sleep(8)  # No page is requested in this time.
+            start = time.monotonic()
             wait_until("another leader", lambda: self.seen()["leader"] not in (None, old.name), 30)
             new = self.seen()["leader"]
             wait_until("the new primary accepts writes", lambda: f"Primary {new} is running." in self.get("/c/etcd3/demo")[1])
+            self.assertLess(time.monotonic() - start, 10)
             wait_until("a commit on the new primary", lambda: self.attempts[-1].is_committed)
         event = wait_until("the event", lambda: next((event for event in self.events() if event["kind"] == "leader"), None))
         self.assertIn(f"Switchover from {old.name} to {new}; no writes for ", event["detail"])
         [outage] = json.loads(self.get("/api/v1/clusters/etcd3/demo/outages")[1])["outages"]
         at_least, at_most = self.limits_of_outage()
         self.assertGreaterEqual(outage["at_most_seconds"], at_least, outage)
-        self.assertGreater(datetime.datetime.fromisoformat(outage["began"]), at - datetime.timedelta(seconds=5), "frequent polls begin at this time")
-        self.assertLess(outage["at_most_seconds"], at_most + 10, "the next regular poll would be later")
+        self.assertLess(outage["at_most_seconds"], at_most + 1, outage)
         self.assertFalse([one for one in self.events() if one["severity"] == "critical"], "no alert for a problem that ends on its own")
         wait_until("the verdict ok", lambda: self.seen()["verdict"] == "ok", 60)
 
@@ -197,8 +198,10 @@ class Serve(LabTestCase):
             wait_until("the replica's Patroni is paused", lambda: replica.status().get("pause"), 20)
             time.sleep(1.5)  # its next HA loop
             replica.sql("select pg_wal_replay_pause()")
+            begin = time.monotonic()
             self.assertEqual(self.post(path, {})[0], 202)
-            self.assertIn("Examining PostgreSQL", self.get(page)[1], "no response waits for the diagnosis")
+            self.assertIn("Examining PostgreSQL", self.get(page)[1])
+            self.assertLess(time.monotonic() - begin, 1, "no response waits for the diagnosis")
             found = wait_until("the diagnosis has ended", lambda: (now := json.loads(self.get(path)[1]))["ended"] and now)
         finally:
             replica.sql("select pg_wal_replay_resume()")
