@@ -203,6 +203,9 @@ void ClusterWatcher::on_watch_ended(const Error& error) {
 void ClusterWatcher::set_source(RouteRules::Source source) {
     source_ = source;
     for_each_cluster([this](const Name&, ClusterEntry& cluster) {
+        if (source_ == RouteRules::Source::store) {
+            cluster.overload = Overload::none;  // No poll would show its end.
+        }
         cluster.live.set_source(source_, steady_clock::now());
         publish_changes(cluster);
     });
@@ -301,7 +304,11 @@ void ClusterWatcher::update_requests(ClusterEntry& cluster) {
                                                ? k_probe_interval_without_store * clusters_.size()
                                                : k_probe_interval * probed_clusters_,
                            .is_polled = needs_polls()});
-    const bool is_unsettled = is_awaited || !topology.writable || cluster.prober.needs_poll();
+    const bool is_unsettled =
+        is_awaited || !topology.writable || cluster.prober.needs_poll(cluster.overload);
+    if (is_unsettled && !cluster.is_unsettled && cluster.overload == Overload::lasting) {
+        cluster.overload = Overload::seen_once;  // It may be over, so one poll need not wait.
+    }
     const bool has_changed = cluster.is_urgent != is_urgent || cluster.is_unsettled != is_unsettled;
     cluster.is_urgent = is_urgent;
     cluster.is_unsettled = is_unsettled;

@@ -4,6 +4,7 @@
 #include "dcs/backend.hpp"
 #include "entry_points/store_watcher.hpp"
 #include "monitor/member_prober.hpp"
+#include "monitor/overload.hpp"
 #include "status/status_round.hpp"
 #include "topology/cluster_choice.hpp"
 #include "topology/live_cluster.hpp"
@@ -76,9 +77,10 @@ private:
         MemberProber prober;
         std::shared_ptr<const Cluster> stored;  ///< In the DCS; nullptr: it has no keys there.
         Time measured_at;
+        Overload overload = Overload::none;
         bool needs_probe = false;
         bool is_urgent = false;     ///< A selection waits for its primary.
-        bool is_unsettled = false;  ///< It is polled as often as the budget allows.
+        bool is_unsettled = false;  ///< It is polled as often as the members can bear.
     };
     struct PendingSelection {
         Selector selector;
@@ -108,6 +110,7 @@ private:
     topology::LiveCluster::Overview overview_of(const ClusterStatus& status) const;
     void schedule_poll();
     Time next_poll_at();
+    std::chrono::milliseconds wanted_poll_interval() const;
     std::shared_ptr<roster::Roster> members_to_poll() const;
     void on_poll_ended(Result<StatusReport> report, Time started_at);
     void discard_report(const StatusReport& report);

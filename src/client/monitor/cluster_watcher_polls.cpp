@@ -17,6 +17,7 @@ using std::chrono::steady_clock;
 /// While a cluster has a primary that responds to its probes, a poll costs this for each member.
 constexpr milliseconds k_poll_interval_per_member{7000};
 constexpr milliseconds k_min_poll_interval{500};
+constexpr milliseconds k_min_poll_interval_in_overload{15000};
 /// With more clusters than this, only their primaries are probed while the DCS does not respond.
 constexpr std::size_t k_max_polled_clusters = 20;
 
@@ -241,6 +242,8 @@ bool ClusterWatcher::on_namesakes(const Name& name, const topology::Namesakes& c
     }
     if (status != nullptr) {
         check_unlisted_members(*status);
+        cluster.overload = overload_after_poll(cluster.overload, status->members,
+                                               steady_clock::now() - started_at);
         cluster.live.on_status(*status, overview_of(*status), started_at, steady_clock::now());
     }
     publish_changes(cluster);
@@ -318,20 +321,34 @@ ClusterWatcher::Time ClusterWatcher::next_poll_at() {
     const bool is_urgent =
         std::ranges::any_of(clusters_, [](const auto& entry) { return entry.second->is_urgent; });
     Time ready_at = std::max(now, source_budget_.ready_at());
-    bool is_unsettled = clusters_.empty();
-    std::size_t members = 1;
     for (const auto& [name, cluster] : clusters_) {
         if (cluster->is_urgent || !is_urgent) {
             ready_at = std::max(ready_at,
                                 cluster->budget.ready_at(cluster->live.topology()->members.size()));
         }
-        is_unsettled = is_unsettled || cluster->is_unsettled;
+    }
+    return std::max(*polled_at_ + with_jitter(wanted_poll_interval()),
+                    now + with_jitter(std::chrono::ceil<milliseconds>(ready_at - now)));
+}
+
+/// The cluster that needs a poll first decides.
+milliseconds ClusterWatcher::wanted_poll_interval() const {
+    if (clusters_.empty()) {
+        return k_min_poll_interval;
+    }
+    std::size_t members = 1;
+    bool waits_in_overload = false;
+    for (const auto& [name, cluster] : clusters_) {
+        if (cluster->is_unsettled && cluster->overload != Overload::lasting) {
+            return k_min_poll_interval;
+        }
+        waits_in_overload = waits_in_overload || cluster->is_unsettled;
         members = std::max(members, cluster->live.topology()->members.size());
     }
-    const milliseconds interval =
-        is_unsettled ? k_min_poll_interval : k_poll_interval_per_member * static_cast<int>(members);
-    return std::max(*polled_at_ + with_jitter(interval),
-                    now + with_jitter(std::chrono::ceil<milliseconds>(ready_at - now)));
+    if (waits_in_overload) {
+        return k_min_poll_interval_in_overload;
+    }
+    return k_poll_interval_per_member * static_cast<int>(members);
 }
 
 /// A member reports its own cluster, even if the seeds name another scope.

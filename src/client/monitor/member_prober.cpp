@@ -95,7 +95,7 @@ std::optional<MemberProber::Time> MemberProber::update_probe(Pace pace, Time now
         attempts_ = 0;
         probed_at_ = now;
         jitter_ = random_part();
-        has_failed_ = false;
+        failure_.reset();
     }
     probe_ = next;
     const auto* member = next ? cluster_.topology()->find(next->member) : nullptr;
@@ -160,7 +160,7 @@ void MemberProber::probe(const TopologyMember& member, ProbeReason reason) {
     probed_member_ = member.name;
     jitter_ = random_part();
     // The polls need the budget to find the successor of a member that does not respond.
-    if (!has_failed_ || !is_routine(reason)) {
+    if (!failure_ || !is_routine(reason)) {
         budget_.spend(1, probed_at_);
     }
     const bool is_early = (reason == ProbeReason::promotion || reason == ProbeReason::lock_lost) &&
@@ -202,12 +202,21 @@ void MemberProber::check_for_full_queue(const std::string& member) {
 }
 
 void MemberProber::note_result(const Result<MemberStatus>& response) {
-    has_failed_ = !response;
-    if (response) {
-        const auto before =
-            std::exchange(reported_, std::pair(response->cluster_unlocked, response->timeline));
-        has_news_ = has_news_ || (before && before != reported_);
+    if (!response) {
+        failure_ = topology::stop_sign(response.error());
+        return;
     }
+    failure_.reset();
+    const auto before =
+        std::exchange(reported_, std::pair(response->cluster_unlocked, response->timeline));
+    has_news_ = has_news_ || (before && before != reported_);
+}
+
+bool MemberProber::needs_poll(Overload overload) const noexcept {
+    if (overload != Overload::none && failure_ == topology::StopSign::no_response) {
+        return has_news_;
+    }
+    return failure_.has_value() || has_news_;
 }
 
 void MemberProber::measure(const TopologyMember& member) {

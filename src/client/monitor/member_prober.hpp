@@ -1,5 +1,6 @@
 #pragma once
 
+#include "monitor/overload.hpp"
 #include "status/observe_member.hpp"
 #include "status/request_budget.hpp"
 #include "topology/live_cluster.hpp"
@@ -43,8 +44,8 @@ public:
     void update(Pace pace);
 
     /// True if the other members may know more: the probed one has not responded, or has reported a
-    /// change since `on_polled`.
-    bool needs_poll() const noexcept { return has_failed_ || has_news_; }
+    /// change since `on_polled`. An overload explains why a response is late.
+    bool needs_poll(Overload overload) const noexcept;
     void on_polled() noexcept { has_news_ = false; }
 
     /// Measures the round trip to the member.
@@ -81,7 +82,7 @@ private:
     std::string lock_holder_;
     /// Of the last response of the member in `probe_`; nullptr while the DCS responds.
     std::shared_ptr<transport::SpentConnection> spent_;
-    bool has_failed_ = false;  ///< The last probe.
+    std::optional<topology::StopSign> failure_;  ///< Of the last probe.
     bool has_news_ = false;
     /// Of the last response: whether the leader lock is free, and the timeline.
     std::optional<std::pair<bool, std::optional<std::int64_t>>> reported_;
