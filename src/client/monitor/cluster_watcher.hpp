@@ -200,6 +200,8 @@ private:
     transport::LoopTimer poll_timer_;
     bool is_polling_ = false;
     bool has_polled_ = false;  ///< Since the DCS was last read.
+    /// The last poll followed the loss of the DCS, which all clients notice at the same time.
+    bool has_polled_with_all_clients_ = false;
     static constexpr std::chrono::milliseconds k_poll_timeout{2000};
     /// Short for a poll at the start, because a selection may be pending. Not for the first one
     /// after the loss of the DCS: its checks for a hang would get too little time to connect.

@@ -6,6 +6,7 @@
 #include "topology/member_identity.hpp"
 
 #include <algorithm>
+#include <random>
 #include <utility>
 
 namespace patroni {
@@ -20,6 +21,11 @@ constexpr milliseconds k_min_poll_interval{500};
 constexpr milliseconds k_min_poll_interval_in_overload{15000};
 /// With more clusters than this, only their primaries are probed while the DCS does not respond.
 constexpr std::size_t k_max_polled_clusters = 20;
+
+/// Spreads the polls of many clients over the interval, after a pause for the members.
+milliseconds random_part_of(milliseconds interval) {
+    return interval * std::uniform_int_distribution(25, 100)(random_engine()) / 100;
+}
 
 bool has_leader(const StatusReport& report, const std::string& scope) {
     return std::ranges::any_of(report.clusters, [&](const ClusterStatus& cluster) {
@@ -137,6 +143,7 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
         }
         return;
     }
+    has_polled_with_all_clients_ = store_ && !has_polled_;
     const bool has_report = report.has_value();
     if (report) {
         on_report(*report, started_at);
@@ -348,7 +355,8 @@ milliseconds ClusterWatcher::wanted_poll_interval() const {
     if (waits_in_overload) {
         return k_min_poll_interval_in_overload;
     }
-    return k_poll_interval_per_member * static_cast<int>(members);
+    const milliseconds idle = k_poll_interval_per_member * static_cast<int>(members);
+    return has_polled_with_all_clients_ ? random_part_of(idle) : idle;
 }
 
 /// A member reports its own cluster, even if the seeds name another scope.
