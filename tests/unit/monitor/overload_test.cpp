@@ -82,7 +82,7 @@ TEST(OverloadOfMembers, SlowsThePollsOfAWaitingMonitor) {
     Monitor monitor(Seeds::etcd3(closed_port().text(), "demo").value(), {.known = known});
     EXPECT_THROW(monitor.select({}, 10s), Failure);
     EXPECT_GE(first.requests().size(), 2U);
-    EXPECT_LE(first.requests().size(), 4U) << "the budget alone allows six";
+    EXPECT_LE(first.requests().size(), 4U) << "the budget alone allows seven";
 }
 
 }  // namespace
