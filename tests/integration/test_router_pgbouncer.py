@@ -359,9 +359,9 @@ class AnnouncedSwitchover(LabTestCase):
                                                                   control=self.workspace.path / "second.control"))
         logs = [self.workspace.path / f"second-{listen}.log", self.workspace.path / f"pgbouncer-{listen}.log"]
         pooler = self.start_pooler(logs[1].stem, listen, more)
-        router = processes.start([parts.built("patroni-router"), "-c", config], logs[0], environment)
-        try:
+        with contextlib.ExitStack() as running:
+            running.callback(processes.stop, pooler)
+            wait_until("PgBouncer listens", lambda: "process up" in logs[1].read_text())
+            router = processes.start([parts.built("patroni-router"), "-c", config], logs[0], environment)
+            running.callback(processes.stop, router)
             yield logs
-        finally:
-            processes.stop(router)
-            processes.stop(pooler)
