@@ -261,8 +261,8 @@ class Tour:
         if "falling back to DCS" in result.out:  # otherwise the member has already published its own port again
             self.assertIn("Could not switchover using Patroni api", result.out)
         wait_until("the candidate has the leader lock", lambda: self.key("leader") == candidate.name, 60)
-        self.run_and_check("resume", "demo")
-        self.settle()
+        self.settle()  # In Kubernetes, the new leader writes the history to the object that resume changes.
+        self.run_and_check("resume", "demo", "--wait", text="Success: cluster management is resumed")
 
     def test_3_failover_replaces_a_pending_switchover(self):
         """After kill -9 of the primary and its Patroni, a failover with a candidate replaces the switchover in the DCS."""
