@@ -9,7 +9,7 @@ import datetime
 import json
 import re
 
-from .tour import postmaster_start, wait_for
+from .tour import number, postmaster_start, wait_for
 
 PRIMARY_ROLES = ("master", "primary")
 
@@ -76,6 +76,8 @@ def true_cluster(test, step):
 
 @contextlib.contextmanager
 def true_history(test, step):
+    if number(step.tour.version) >= number("1.6.1"):  # A new leader needs further HA loops to write the history, and to read it.
+        wait_for("the history is complete", lambda: len(document(step, "/history")) == document(step)["timeline"] - 1)
     yield
     if step.summary != "ok":
         return
@@ -241,10 +243,12 @@ def tag_appears(test, step):
 @contextlib.contextmanager
 def certificate_optional(_test, step):
     """The guarded member requires a client certificate for writes only."""
-    text = step.member.config.read_text()
+    text = step.member.config.read_text().replace("tags:\n", "tags:\n  reloaded: true\n")
     step.member.config.write_text(text.replace("verify_client: required", "verify_client: optional"))
     yield
     if step.done():
+        # In Patroni 2.0, a connection during the reload keeps the old listener open, so the new one cannot bind.
+        wait_for("the reload", lambda: "reloaded" in step.tour.keys()[f"members/{step.member.name}"])
         wait_for("reads without a certificate", lambda: step.tour.rest_without_certificate(step.member) == 200)
 
 
