@@ -59,6 +59,10 @@ bool has_unknown_recent_leader(const std::vector<HistoryEntry>& history,
     return has_recent_change(history, now) && former_leaders(history, leader, now).has_unknown;
 }
 
+bool names_previous_leader(const std::vector<HistoryEntry>& history) {
+    return history.size() >= 2 && history[history.size() - 2].new_leader.has_value();
+}
+
 void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntry>& history,
                         WallTime now, const std::vector<DiscoveredMember>& known) {
     overview.promoted_at = history.empty() ? std::nullopt : time_of(history.back());

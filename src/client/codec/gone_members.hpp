@@ -46,6 +46,9 @@ std::set<std::string> recent_leaders(const std::vector<HistoryEntry>& history,
 bool has_unknown_recent_leader(const std::vector<HistoryEntry>& history,
                                const std::optional<std::string>& leader, WallTime now);
 
+/// True if the history shows which member was the leader before the last promotion.
+bool names_previous_leader(const std::vector<HistoryEntry>& history);
+
 /// Adds the recent leaders that `GET /cluster` no longer lists, except for `known` members that
 /// followed the present leader or were forgotten.
 void add_former_leaders(ClusterOverview& overview, const std::vector<HistoryEntry>& history,

@@ -129,6 +129,7 @@ public:
         if (answer != nullptr && answer->overview) {
             view_ = PublishedView(*answer->overview);
             has_unknown_recent_leader_ = answer->has_unknown_recent_leader;
+            names_previous_leader_ = answer->names_previous_leader;
             add_config_problem(*answer);
             return;
         }
@@ -399,7 +400,7 @@ private:
             std::ranges::move(find(status_, view_), std::back_inserter(status_.problems));
         };
         add(find_fencing_problems);
-        if (has_unknown_recent_leader_ && discovery_.source == "api") {
+        if (has_unknown_recent_leader_ && !names_previous_leader_ && discovery_.source == "api") {
             std::ranges::move(find_unnamed_former_leader(status_),
                               std::back_inserter(status_.problems));
         }
@@ -427,6 +428,7 @@ private:
     PublishedView view_;
     const OverviewAnswer* failed_overview_ = nullptr;
     bool has_unknown_recent_leader_ = false;
+    bool names_previous_leader_ = false;
     std::map<std::string, const PublishedMember*> records_;  ///< By the name in `status_`.
     std::set<const PublishedMember*> listed_;  ///< By the source; nullptr: without a record.
     ClusterStatus status_;

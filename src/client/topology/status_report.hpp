@@ -17,6 +17,7 @@ struct OverviewAnswer {
     Result<ClusterOverview> overview;
     std::optional<Error> config_error = {};  ///< Of `GET /config`.
     bool has_unknown_recent_leader = false;  ///< By `GET /history`.
+    bool names_previous_leader = false;      ///< Also by `GET /history`.
 };
 
 struct ReportOptions {

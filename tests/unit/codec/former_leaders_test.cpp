@@ -28,6 +28,15 @@ const std::vector<HistoryEntry> k_history = {
     change("2026-12-20T01:00:00+00:00", "pg9"), change("2026-12-20T08:30:00+00:00", "pg1"),
     change("2026-12-20T09:40:00+00:00", "pg2"), change("2026-12-20T10:00:00+00:00", "pg3")};
 
+TEST(PreviousLeader, IsNamedFromTheSecondPromotionOn) {
+    std::vector history{change("2026-12-20T10:00:00+00:00", "pg2")};
+    EXPECT_FALSE(names_previous_leader(history));
+    history.push_back(change("2026-12-20T10:10:00+00:00", "pg2"));
+    EXPECT_TRUE(names_previous_leader(history));
+    history.front().new_leader.reset();
+    EXPECT_FALSE(names_previous_leader(history)) << "that promotion was not made by Patroni";
+}
+
 TEST(FormerLeaders, ListsLeadersOfTheLastHour) {
     auto overview = led_by_pg3();
     add_former_leaders(overview, k_history, at("2026-12-20T10:01:00+00:00"));

@@ -111,8 +111,8 @@ Problems find_fencing_problems(const ClusterStatus& cluster, const PublishedView
     return problems;
 }
 
-/// A primary must restart to become a replica. It does so at most a ttl before the promotion, when
-/// it has lost the DCS.
+/// A primary must restart to become a replica. If only it has lost the DCS, it does so at most a
+/// ttl before the promotion. A longer outage of the whole DCS looks like a missing primary.
 Problems find_unnamed_former_leader(const ClusterStatus& cluster) {
     // It has no name that a user could forget.
     constexpr std::chrono::minutes k_max_age{5};
@@ -128,8 +128,8 @@ Problems find_unnamed_former_leader(const ClusterStatus& cluster) {
         return {};
     }
     return {{problem_kind::former_leader_unseen, "",
-             *cluster.primary + " has just been promoted, and the primary before it is not among "
-                                "these members. Make sure that it is stopped"}};
+             *cluster.primary + " has just been promoted, and the primary before it is unknown. If "
+                                "that is none of these members, make sure that it is stopped"}};
 }
 
 }  // namespace patroni::topology

@@ -108,6 +108,20 @@ TEST(FencingProblems, FormerLeaderMayAcceptWrites) {
         << "it is a standby, and only its Patroni hangs";
 }
 
+TEST(FencingProblems, StartTimesDecideOnlyIfTheHistoryLacksThePreviousLeader) {
+    Picture picture;
+    picture.answers("p", primary_at(5)).overview(0, overview_of({published("p", Role::primary)}));
+    picture.discovery.source = "api";
+    const WallTime now = picture.observations[0].at;
+    picture.observations[0].answer->postmaster_start_time =
+        Timestamp{"", now - std::chrono::minutes(2)};
+    picture.overviews[0].overview->promoted_at = now;
+    picture.overviews[0].has_unknown_recent_leader = true;
+    EXPECT_TRUE(picture.only().has_problem(problem_kind::former_leader_unseen));
+    picture.overviews[0].names_previous_leader = true;
+    EXPECT_FALSE(picture.only().has_problem(problem_kind::former_leader_unseen));
+}
+
 TEST(FencingProblems, BackupStreamHidesNoUnnamedFormerLeader) {
     Picture picture;
     picture.answers("p", primary_at(5))
