@@ -243,12 +243,16 @@ def tag_appears(test, step):
 @contextlib.contextmanager
 def certificate_optional(_test, step):
     """The guarded member requires a client certificate for writes only."""
-    text = step.member.config.read_text().replace("tags:\n", "tags:\n  reloaded: true\n")
-    step.member.config.write_text(text.replace("verify_client: required", "verify_client: optional"))
+    text = step.member.config.read_text()
+    requires_certificate = "verify_client: required" in text  # since Patroni 1.6.1
+    if requires_certificate:
+        text = text.replace("tags:\n", "tags:\n  reloaded: true\n")
+        step.member.config.write_text(text.replace("verify_client: required", "verify_client: optional"))
     yield
-    if step.done():
+    if requires_certificate:
         # In Patroni 2.0, a connection during the reload keeps the old listener open, so the new one cannot bind.
         wait_for("the reload", lambda: "reloaded" in step.tour.keys()[f"members/{step.member.name}"])
+    if step.done():
         wait_for("reads without a certificate", lambda: step.tour.rest_without_certificate(step.member) == 200)
 
 
