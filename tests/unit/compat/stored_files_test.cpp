@@ -310,4 +310,37 @@ TEST_F(StoredBy030, HistoryKeepsAnOutageAndTheLeader) {
     EXPECT_EQ(shop.leadership.leader, "pg2");
 }
 
+/// The files describe a cluster of Patroni 4.1, whose primary node2 was killed after the cache was
+/// written. The console ran with `--test-write`.
+class StoredBy040 : public StoredCopy {
+protected:
+    StoredBy040() : StoredCopy("v0.4.0") {}
+};
+
+TEST_F(StoredBy040, CacheKeepsContainers) {
+    const auto seeds =
+        patroni::Seeds::registrator("etcd://127.0.0.1:18811/dingo-postgresql95-8008").value();
+    const auto known = patroni::config::load_known_members(seeds, with_cache());
+
+    const std::string prefix = "shop cf-95520c98-2b1c-4a5c-8d3a-";
+    ASSERT_THAT(lines_of(known.members),
+                ElementsAre(prefix + "000000000001 http://127.0.0.1:22935 127.0.0.1:18154",
+                            prefix + "000000000002 http://127.0.0.1:24230 127.0.0.1:17534",
+                            prefix + "000000000003 http://127.0.0.1:21331 127.0.0.1:30669"));
+    EXPECT_EQ(known.members[0].led_by, "node2");
+    EXPECT_TRUE(known.members[1].notes.was_primary);
+}
+
+TEST_F(StoredBy040, HistoryKeepsAMeasuredOutageAndTheLeader) {
+    const auto on_error = [](const std::string& line) { ADD_FAILURE() << line; };
+    const auto history = console::EventHistory::open(file("history.db"), on_error).value();
+
+    const console::Outage outage = history->read_outages({}, 10).at(0).facts.outage.value();
+    EXPECT_EQ(outage.old_leader, "node2");
+    EXPECT_EQ(outage.limits.at_least.count(), 19'534);
+    EXPECT_EQ(outage.limits.at_most.value().count(), 20'648);
+    const auto shop = console::decode_cluster_memory(history->read_states().at({"etcd3", "shop"}));
+    EXPECT_EQ(shop.leadership.leader, "node3");
+}
+
 }  // namespace
