@@ -56,6 +56,12 @@ protected:
         return environment;
     }
 
+    std::unique_ptr<console::EventHistory> open_history() const {
+        return console::EventHistory::open(file("history.db"),
+                                           [](const std::string& line) { ADD_FAILURE() << line; })
+            .value();
+    }
+
     const fs::path folder_ = patroni::testing::own_file("stored");
 };
 
@@ -134,12 +140,6 @@ TEST(StoredHistory, KeepsOutagesAndReasons) {
 class StoredBy44b8e4a5 : public StoredCopy {
 protected:
     StoredBy44b8e4a5() : StoredCopy("44b8e4a5") {}
-
-    std::unique_ptr<console::EventHistory> open_history() const {
-        return console::EventHistory::open(file("history.db"),
-                                           [](const std::string& line) { ADD_FAILURE() << line; })
-            .value();
-    }
 };
 
 constexpr const char* k_shop_identifier = "7725529784178797970";
@@ -300,8 +300,7 @@ TEST_F(StoredBy030, CacheKeepsContainers) {
 }
 
 TEST_F(StoredBy030, HistoryKeepsAnOutageAndTheLeader) {
-    const auto on_error = [](const std::string& line) { ADD_FAILURE() << line; };
-    const auto history = console::EventHistory::open(file("history.db"), on_error).value();
+    const auto history = open_history();
 
     const console::Outage outage = history->read_outages({}, 10).at(0).facts.outage.value();
     EXPECT_EQ(outage.limits.at_least.count(), 20'819);
@@ -332,11 +331,11 @@ TEST_F(StoredBy040, CacheKeepsContainers) {
 }
 
 TEST_F(StoredBy040, HistoryKeepsAMeasuredOutageAndTheLeader) {
-    const auto on_error = [](const std::string& line) { ADD_FAILURE() << line; };
-    const auto history = console::EventHistory::open(file("history.db"), on_error).value();
+    const auto history = open_history();
 
     const console::Outage outage = history->read_outages({}, 10).at(0).facts.outage.value();
     EXPECT_EQ(outage.old_leader, "node2");
+    EXPECT_EQ(outage.length.value().count(), 20'648);
     EXPECT_EQ(outage.limits.at_least.count(), 19'534);
     EXPECT_EQ(outage.limits.at_most.value().count(), 20'648);
     const auto shop = console::decode_cluster_memory(history->read_states().at({"etcd3", "shop"}));
