@@ -77,6 +77,9 @@ function(patroni_precompile folder)
         endif()
         target_precompile_headers(patroni_precompiled PRIVATE "${PROJECT_SOURCE_DIR}/cmake/precompiled.hpp")
         target_compile_options(patroni_precompiled PRIVATE "SHELL:-Xclang -fno-pch-timestamp")
+        # The compiled header contains the path of this clone, so ccache hashes this file instead. It can be constant,
+        # because ccache also hashes the output of the preprocessor, which has the text of all these headers.
+        file(CONFIGURE OUTPUT CMakeFiles/patroni_precompiled.dir/cmake_pch.hxx.pch.sum CONTENT "constant")
     endif()
     get_property(folders DIRECTORY "${folder}" PROPERTY SUBDIRECTORIES)
     list(REMOVE_ITEM folders "${PATRONI_GOOGLETEST_SOURCES}")
@@ -107,7 +110,16 @@ if(PROJECT_IS_TOP_LEVEL)
     set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
     find_program(PATRONI_CCACHE ccache)
     if(PATRONI_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-        set(CMAKE_C_COMPILER_LAUNCHER ${PATRONI_CCACHE})
-        set(CMAKE_CXX_COMPILER_LAUNCHER ${PATRONI_CCACHE})
+        # All clones and build directories share one cache.
+        set(ccache_settings "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1)
+        if(PATRONI_PRECOMPILE)
+            list(APPEND ccache_settings CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_PCH_EXTSUM=1)
+            target_compile_options(patroni_compiler INTERFACE "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
+            # CMake names the header after -Xclang, where ccache keeps its absolute path. Without the header, ccache would miss its changes.
+            set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>
+                -include "${PROJECT_SOURCE_DIR}/cmake/precompiled.hpp")
+        endif()
+        set(CMAKE_C_COMPILER_LAUNCHER env ${ccache_settings} ${PATRONI_CCACHE})
+        set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_C_COMPILER_LAUNCHER})
     endif()
 endif()

@@ -1,5 +1,7 @@
 // Headers that most sources include, compiled once per build (PATRONI_PRECOMPILE). Sources still
 // need their own #include lines: the preset `release` builds without this header.
+#pragma once
+
 #include <patroni/client.hpp>
 #include <patroni/doctor.hpp>
 #include <patroni/maintenance.hpp>

@@ -33,5 +33,5 @@ quietly() {
     return "$status"
 }
 
-# All clones and build directories share one compiler cache.
+# For the projects that use this one, such as the examples. Its own build has these settings in cmake/PatroniCompiler.cmake.
 export CCACHE_BASEDIR=$root CCACHE_NOHASHDIR=1

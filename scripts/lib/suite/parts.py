@@ -99,6 +99,7 @@ def source(_options: Options) -> list[Step]:
     files = ("scripts/*", "tests/scripts/*")
     return [Step("source/scripts", "tests/scripts/run", Load.WAITS, reads=files),
             Step("source/suite", "/usr/bin/python3 -B tests/scripts/test_suite.py", Load.WAITS, reads=files),
+            Step("source/cache", "tests/scripts/compiler_cache", Load.WAITS, reads=files),
             Step("source/chaos", "tests/chaos/self_test", Load.WAITS, reads=(*HOST_FILES, "tests/chaos/*")),
             Step("source/layers", "scripts/check-layers && scripts/check-layers --self-test", Load.WAITS, reads=EVERYTHING)]
 
