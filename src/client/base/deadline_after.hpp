@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/clock.hpp"
+
 #include <algorithm>
 #include <chrono>
 
@@ -22,8 +24,7 @@ constexpr std::chrono::milliseconds positive_or(std::chrono::milliseconds timeou
 
 /// Returns the end of a timeout that a user has chosen, even for `milliseconds::max()`.
 inline std::chrono::steady_clock::time_point deadline_after(std::chrono::milliseconds timeout) {
-    return std::chrono::steady_clock::now() +
-           std::clamp(timeout, std::chrono::milliseconds(0), k_longest_timeout);
+    return steady_now() + std::clamp(timeout, std::chrono::milliseconds(0), k_longest_timeout);
 }
 
 }  // namespace patroni

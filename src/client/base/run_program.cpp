@@ -1,5 +1,6 @@
 #include "base/run_program.hpp"
 
+#include "base/clock.hpp"
 #include "base/start_program.hpp"
 #include "base/system.hpp"
 
@@ -21,9 +22,9 @@ constexpr std::size_t k_max_output_bytes = 1024 * 1024;
 class ProgramTime {
 public:
     ProgramTime(std::chrono::milliseconds limit, const std::atomic<bool>& is_cancelled)
-        : is_cancelled_(is_cancelled), end_(std::chrono::steady_clock::now() + limit) {}
+        : is_cancelled_(is_cancelled), end_(steady_now() + limit) {}
 
-    bool is_over() const { return is_cancelled_ || std::chrono::steady_clock::now() >= end_; }
+    bool is_over() const { return is_cancelled_ || steady_now() >= end_; }
     /// The number of bytes read: 0 at the end of the pipe, -1 if the time is over.
     ssize_t read(int pipe, std::span<char> buffer) const {
         while (!is_over()) {

@@ -1,5 +1,7 @@
 #include "base/stall_detector.hpp"
 
+#include "base/clock.hpp"
+
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
@@ -30,7 +32,7 @@ bool misses_acknowledgement([[maybe_unused]] int socket) {
 }  // namespace
 
 bool StallDetector::is_stalled(int socket, std::chrono::milliseconds limit) {
-    const auto now = std::chrono::steady_clock::now();
+    const auto now = steady_now();
     if (!misses_acknowledgement(socket)) {
         stalled_since_.reset();
     } else if (!stalled_since_) {

@@ -7,10 +7,8 @@
 
 namespace patroni {
 
-inline WallTime wall_now() {
-    return std::chrono::time_point_cast<std::chrono::microseconds>(
-        std::chrono::system_clock::now());
-}
+/// The date of the system, or that of a simulation; see base/clock.hpp.
+WallTime wall_now() noexcept;
 
 inline std::uint64_t epoch_seconds(WallTime time) {
     return static_cast<std::uint64_t>(

@@ -1,5 +1,6 @@
 #include "dcs/endpoint_turns.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "transport/connect_limit.hpp"
@@ -32,8 +33,7 @@ public:
 private:
     void on_response(Result<protocol::Response> result) {
         const std::chrono::seconds delay = retry_delay(result);
-        if (delay.count() == 0 || is_cancelled_ ||
-            std::chrono::steady_clock::now() + delay >= call_.deadlines.total) {
+        if (delay.count() == 0 || is_cancelled_ || steady_now() + delay >= call_.deadlines.total) {
             if (!result && result.error().delivery == Delivery::may_have_been_sent) {
                 const std::string& target = call_.request.target;
                 result.error().message = call_.request.method + " " +
@@ -157,7 +157,7 @@ void EndpointTurns::begin(transport::SteadyTime deadline, Operation& search,
 }
 
 void EndpointTurns::share_time() {
-    const auto now = std::chrono::steady_clock::now();
+    const auto now = steady_now();
     const auto left = access_.endpoints.size() - index_;
     end_of_turn_ = now + (deadline_ - now) / static_cast<std::chrono::steady_clock::rep>(left);
 }

@@ -1,5 +1,6 @@
 #include "dcs/find_endpoints.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "codec/fields.hpp"
@@ -133,7 +134,7 @@ private:
         call.origin = servers_.front();
         servers_.erase(servers_.begin());
         call.request.target = path;
-        const auto now = steady_clock::now();
+        const auto now = steady_now();
         const auto share = (deadline_ - now) / static_cast<steady_clock::rep>(servers_.size() + 1);
         // Ends before the search does, so that the error can name the server.
         call.deadlines.total =
@@ -296,7 +297,7 @@ Operation find_endpoints(transport::HttpClient& http, const Seeds& seeds,
 }
 
 std::vector<Origin> EndpointSearch::known() const {
-    const auto age = std::chrono::steady_clock::now() - found_at_;
+    const auto age = steady_now() - found_at_;
     return age < seeds_.exhibitor_poll_interval ? endpoints_ : std::vector<Origin>();
 }
 
@@ -308,7 +309,7 @@ Operation EndpointSearch::start(transport::SteadyTime deadline,
                               const auto self = weak.lock();
                               if (self && found) {
                                   self->endpoints_ = *found;
-                                  self->found_at_ = std::chrono::steady_clock::now();
+                                  self->found_at_ = steady_now();
                               }
                               done(std::move(found));
                           });

@@ -1,5 +1,6 @@
 #include "dcs/http_backend.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/random_engine.hpp"
 #include "dcs/store_reader.hpp"
@@ -50,7 +51,7 @@ Operation HttpBackend::start_read(std::string prefix, transport::SteadyTime dead
 void HttpBackend::find_nodes() {
     constexpr std::chrono::minutes k_interval{5};
     constexpr std::chrono::seconds k_limit{5};
-    const auto now = std::chrono::steady_clock::now();
+    const auto now = steady_now();
     auto dialogue = access_.nodes ? dialogues_->nodes() : nullptr;
     if (!dialogue || (nodes_requested_at_ && now - *nodes_requested_at_ < k_interval)) {
         return;

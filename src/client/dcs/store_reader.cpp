@@ -1,5 +1,6 @@
 #include "dcs/store_reader.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "transport/budget.hpp"
 
@@ -79,7 +80,7 @@ private:
     }
 
     void start_turn_timer() {
-        const auto left = turns_.end_of_turn() - std::chrono::steady_clock::now();
+        const auto left = turns_.end_of_turn() - steady_now();
         turn_timer_ = http_.wait(std::chrono::ceil<std::chrono::milliseconds>(left),
                                  [self = shared_from_this(), turn = ++turn_] {
                                      if (turn == self->turn_) {
@@ -182,7 +183,7 @@ private:
             return on_refused(Refusal{std::move(page).error(), false, true});
         }
         if (!budget_->add_entries(page->entries.size())) {
-            Error error = *budget_->refusal(std::chrono::steady_clock::now());
+            Error error = *budget_->refusal(steady_now());
             error.endpoint = turns_.name();
             error.delivery = Delivery::answered;
             return finish(Refusal{std::move(error)});

@@ -1,5 +1,6 @@
 #include "dcs/store_writer.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "dcs/store_reader.hpp"
 #include "dcs/write_judge.hpp"
@@ -37,7 +38,7 @@ public:
           done_(std::move(done)) {}
 
     void start() {
-        const auto now = std::chrono::steady_clock::now();
+        const auto now = steady_now();
         // Half of the time is reserved for reading the DCS if the response is lost.
         const auto half = now + (deadline_ - now) / 2;
         turns_.begin(half, call_, [self = shared_from_this()](Result<void> ready) {

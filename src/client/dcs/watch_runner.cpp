@@ -1,5 +1,6 @@
 #include "dcs/watch_runner.hpp"
 
+#include "base/clock.hpp"
 #include "base/random_engine.hpp"
 #include "dcs/store_reader.hpp"
 #include "transport/network_error.hpp"
@@ -12,7 +13,6 @@ namespace patroni::dcs {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 
 /// Less than the seven seconds that etcd needs to notice a lost quorum.
 constexpr milliseconds k_silence{5000};
@@ -126,7 +126,7 @@ void WatchRunner::try_endpoint() {
 /// Tells a hung endpoint from a busy one, before the long wait for a login.
 void WatchRunner::check_liveness() {
     transport::Call call = access_.call(index_, liveness_request(false));
-    call.deadlines.total = steady_clock::now() + k_transfer_limit;
+    call.deadlines.total = steady_now() + k_transfer_limit;
     call.keep_alive = true;
     call_ =
         http_.start(std::move(call),
@@ -141,14 +141,14 @@ void WatchRunner::check_liveness() {
 
 void WatchRunner::start_login() {
     access_.silence = k_login_silence;
-    login_started_at_ = steady_clock::now();
+    login_started_at_ = steady_now();
     handle(dialogue_->start(access_.endpoints[index_].text()));
 }
 
 void WatchRunner::find_endpoints() {
     cancel_requests();
     call_ = access_.search->start(
-        steady_clock::now() + k_search_limit,
+        steady_now() + k_search_limit,
         while_current<Result<std::vector<Origin>>>(
             [](WatchRunner& self, Result<std::vector<Origin>> found) {
                 if (!found) {
@@ -211,7 +211,7 @@ void WatchRunner::notify(WatchEvent event) {
 // early.
 void WatchRunner::schedule_read() {
     cancel_requests();
-    const auto now = steady_clock::now();
+    const auto now = steady_now();
     const bool is_calm = now - next_read_ > k_max_read_delay;
     read_delay_ = is_calm ? k_read_delay : std::min(2 * read_delay_, k_max_read_delay);
     turn_timer_.start(std::exchange(next_read_, std::max(now, next_read_) + read_delay_),
@@ -223,7 +223,7 @@ void WatchRunner::read() {
         return;
     }
     call_ = try_read_store(
-        http_, access_.only(index_), dialogue_->reader(), steady_clock::now() + k_read_limit,
+        http_, access_.only(index_), dialogue_->reader(), steady_now() + k_read_limit,
         while_current<ReadResult>([](WatchRunner& self, ReadResult now) {
             if (auto* refusal = std::get_if<Refusal>(&now)) {
                 return self.on_failed(std::move(*refusal));
@@ -250,7 +250,7 @@ void WatchRunner::send_query(Ask query) {
         query.limit = k_login_silence;
     }
     transport::Call call = access_.call(index_, std::move(query.request));
-    call.deadlines.total = steady_clock::now() + query.limit + k_transfer_limit;
+    call.deadlines.total = steady_now() + query.limit + k_transfer_limit;
     call.deadlines.first_byte = query.limit;
     call.limits.body_bytes = k_answer_bytes;
     call.keep_alive = true;
@@ -276,13 +276,13 @@ void WatchRunner::open_stream(protocol::Request request) {
     call.sink = std::make_shared<transport::BodySink>();
     call.sink->head = while_current<const protocol::Response&>(
         [](WatchRunner& self, const protocol::Response& head) {
-            self.last_data_at_ = steady_clock::now();
+            self.last_data_at_ = steady_now();
             self.start_silence_timer();
             self.handle(self.dialogue_->on_opened(head));
         });
     call.sink->body =
         while_current<std::string_view>([](WatchRunner& self, std::string_view bytes) {
-            self.last_data_at_ = steady_clock::now();
+            self.last_data_at_ = steady_now();
             self.handle(self.dialogue_->on_received(bytes));
         });
     stream_ = own_http_->start(std::move(call),
@@ -308,9 +308,9 @@ void WatchRunner::start_silence_timer() {
 }
 
 void WatchRunner::on_silence_timer() {
-    if (steady_clock::now() - last_data_at_ >= silence_) {
+    if (steady_now() - last_data_at_ >= silence_) {
         probe();
-        last_data_at_ = steady_clock::now();
+        last_data_at_ = steady_now();
     }
     start_silence_timer();
 }
@@ -324,7 +324,7 @@ void WatchRunner::probe() {
     access.silence = k_silence;
     const auto limit = access.has_password ? k_login_silence : k_probe_limit;
     probe_ =
-        read_store(http_, std::move(access), dialogue_->probe(), steady_clock::now() + limit,
+        read_store(http_, std::move(access), dialogue_->probe(), steady_now() + limit,
                    while_current<Result<Snapshot>>([](WatchRunner& self, Result<Snapshot> now) {
                        self.probing_ = false;
                        if (!now) {
@@ -414,9 +414,8 @@ milliseconds WatchRunner::retry_delay() {
 /// least about as long as the attempt, and doubles.
 milliseconds WatchRunner::login_delay(const Error& error) {
     const auto started_at = std::exchange(login_started_at_, std::nullopt);
-    const auto elapsed = started_at
-                             ? std::chrono::ceil<milliseconds>(steady_clock::now() - *started_at)
-                             : milliseconds(0);
+    const auto elapsed =
+        started_at ? std::chrono::ceil<milliseconds>(steady_now() - *started_at) : milliseconds(0);
     const bool was_rejected = access_.has_password && error.kind == ErrorKind::unauthorized;
     if (!was_rejected && elapsed < k_min_login_delay) {
         return milliseconds(0);

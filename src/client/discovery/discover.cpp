@@ -1,5 +1,6 @@
 #include "discovery/discover.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/sort_by.hpp"
 #include "base/text.hpp"
@@ -66,8 +67,7 @@ Operation read_dcs(transport::HttpClient& http, const Request& request,
             }
             // The name is probably misspelled.
             *steps = backend->start_read(
-                dcs_prefix(seeds.name_space, ""),
-                std::min(deadline, std::chrono::steady_clock::now() + k_list_timeout),
+                dcs_prefix(seeds.name_space, ""), std::min(deadline, steady_now() + k_list_timeout),
                 [seeds, steps, own, error = std::move(found).error(),
                  done = std::move(done)](Result<dcs::Snapshot> all) mutable {
                     if (all) {

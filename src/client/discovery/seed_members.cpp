@@ -1,3 +1,4 @@
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
@@ -44,7 +45,7 @@ public:
 
     void query_next() {
         // A dead seed must not use up the time of the others.
-        const auto now = std::chrono::steady_clock::now();
+        const auto now = steady_now();
         const auto left = request_.seeds.endpoints.size() - index_;
         const auto share =
             (request_.deadline - now) / static_cast<std::chrono::steady_clock::rep>(left);
@@ -163,8 +164,7 @@ private:
     Callback<void(Result<Discovery>)> done_;
     /// A seed that is only slow may have lost its DCS, and the next attempt has more time.
     bool has_short_deadline_ =
-        request_.is_repeated &&
-        request_.deadline - std::chrono::steady_clock::now() < k_min_hang_time;
+        request_.is_repeated && request_.deadline - steady_now() < k_min_hang_time;
     std::size_t index_ = 0;
     std::optional<std::size_t>
         hung_seed_;  ///< The first one that did not respond to `GET /patroni`.

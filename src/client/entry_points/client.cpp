@@ -1,3 +1,4 @@
+#include "base/clock.hpp"
 #include "base/deadline_after.hpp"
 #include "base/logging.hpp"
 #include "base/operation_of.hpp"
@@ -111,7 +112,7 @@ public:
     }
 
     std::chrono::milliseconds status_delay() const {
-        const auto now = std::chrono::steady_clock::now();
+        const auto now = steady_now();
         return std::chrono::ceil<std::chrono::milliseconds>(std::max(next_status_at_.load(), now) -
                                                             now);
     }
@@ -185,7 +186,7 @@ private:
             members = std::max(members, cluster.members.size());
             is_urgent = is_urgent && !works_without_dcs(report, cluster);
         }
-        const auto now = std::chrono::steady_clock::now();
+        const auto now = steady_now();
         budget_.set(is_urgent, members, now);
         budget_.spend(requests, now);
         next_status_at_ = budget_.ready_at();
@@ -216,10 +217,10 @@ private:
                                    deadline_after(or_default(timeout, default_timeout))};
         return loop_.begin<T>(std::move(done), [this, request = std::move(request), start_request](
                                                    Callback<void(Result<T>)> next) mutable {
-            const auto begun = std::chrono::steady_clock::now();
+            const auto begun = steady_now();
             auto store = this->store();
             // For Kubernetes, a program may have waited for its user to log in.
-            request.deadline += std::chrono::steady_clock::now() - begun;
+            request.deadline += steady_now() - begun;
             if (!store) {
                 return loop_.http().wait(
                     std::chrono::milliseconds(0),

@@ -1,5 +1,6 @@
 #include "entry_points/primary_search.hpp"
 
+#include "base/clock.hpp"
 #include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
@@ -110,7 +111,7 @@ public:
 
 private:
     milliseconds time_left() const {
-        return std::chrono::ceil<milliseconds>(deadline_ - steady_clock::now());
+        return std::chrono::ceil<milliseconds>(deadline_ - steady_now());
     }
 
     /// True if the lock holder is unknown now, but the member did not hold the lock before.

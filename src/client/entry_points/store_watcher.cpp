@@ -1,10 +1,10 @@
 #include "entry_points/store_watcher.hpp"
 
+#include "base/clock.hpp"
+
 #include <utility>
 
 namespace patroni {
-
-using std::chrono::steady_clock;
 
 /// Only in etcd v3 is the check so cheap that it can be more frequent than usual.
 std::chrono::milliseconds close_watch_silence(Seeds::Kind kind) {
@@ -51,7 +51,7 @@ void StoreWatcher::on_watch_event(dcs::WatchEvent event) {
     if (has_ended_ || (is_cancelled_ && !is_end)) {
         return;
     }
-    publish(mirror_.on_event(std::move(event), steady_clock::now()));
+    publish(mirror_.on_event(std::move(event), steady_now()));
     if (has_ended_ && !is_end) {
         operation_.cancel();  // The mirror has reached its limit.
     }
@@ -87,7 +87,7 @@ void StoreWatcher::start_timer() {
     }
     timer_.start(*due, [weak = weak_from_this()] {
         if (const auto self = weak.lock(); self && !self->is_cancelled_) {
-            self->publish(self->mirror_.release_removals(steady_clock::now()));
+            self->publish(self->mirror_.release_removals(steady_now()));
             if (!self->is_cancelled_) {
                 self->start_timer();
             }

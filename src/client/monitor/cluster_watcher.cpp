@@ -1,5 +1,6 @@
 #include "monitor/cluster_watcher.hpp"
 
+#include "base/clock.hpp"
 #include "base/wall_now.hpp"
 #include "roster/listing.hpp"
 
@@ -10,7 +11,6 @@ namespace patroni {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 using topology::RouteRules;
 
 /// Detecting a hung DCS takes seconds. Known members are polled earlier.
@@ -178,7 +178,7 @@ void ClusterWatcher::on_cluster_changed(const Name& name,
     if (has_polled_ && stored && has_older_leader(*stored, *cluster.live.topology())) {
         return;  // The DCS repeats what it has missed; see `on_store_caught_up`.
     }
-    cluster.live.on_cluster_changed(stored.get(), steady_clock::now());
+    cluster.live.on_cluster_changed(stored.get(), steady_now());
     publish_changes(cluster);
     // A cluster that was requested by name is kept, because it may be created again.
     if (!stored && seeds_.scope.empty() && !is_stopped_) {
@@ -206,14 +206,14 @@ void ClusterWatcher::set_source(RouteRules::Source source) {
         if (source_ == RouteRules::Source::store) {
             cluster.overload = Overload::none;  // No poll would show its end.
         }
-        cluster.live.set_source(source_, steady_clock::now());
+        cluster.live.set_source(source_, steady_now());
         publish_changes(cluster);
     });
 }
 
 /// When the cluster does not exist, the discovery error lists those that do.
 void ClusterWatcher::find_missing_reason() {
-    discovery::Request request{seeds_, member_tls_, steady_clock::now() + k_discovery_timeout};
+    discovery::Request request{seeds_, member_tls_, steady_now() + k_discovery_timeout};
     request.store = store_;
     discovery::discover(http_, request, [weak = weak_from_this()](Result<Discovery> found) {
         if (const auto self = weak.lock();
@@ -229,13 +229,13 @@ ClusterWatcher::ClusterEntry& ClusterWatcher::entry(const Name& name) {
     auto& cluster = clusters_[name];
     if (!cluster) {
         cluster = std::make_unique<ClusterEntry>(*this, name);
-        cluster->live.set_source(source_, steady_clock::now());
+        cluster->live.set_source(source_, steady_now());
         if (const auto known = known_addresses_.find(text_of(name));
             known != known_addresses_.end()) {
             cluster->live.set_known_addresses(known->second);
         }
     }
-    cluster->live.set_clock(wall_now(), steady_clock::now());
+    cluster->live.set_clock(wall_now(), steady_now());
     return *cluster;
 }
 
@@ -296,7 +296,7 @@ void ClusterWatcher::update_requests(ClusterEntry& cluster) {
                         pending.selector.target == Selector::Target::primary;
         }
     }
-    cluster.budget.set(is_urgent, topology.members.size(), steady_clock::now());
+    cluster.budget.set(is_urgent, topology.members.size(), steady_now());
     const bool needed_probe = std::exchange(cluster.needs_probe, cluster.live.probe().has_value());
     probed_clusters_ += cluster.needs_probe ? 1 : 0;
     probed_clusters_ -= needed_probe ? 1 : 0;
@@ -374,14 +374,14 @@ TopologyEvent ClusterWatcher::end_event() const {
 void ClusterWatcher::report_refused(const Selector& pool, const HostPort& postgres,
                                     ErrorKind kind) {
     report(pool, postgres, [kind](topology::LiveCluster& live, const std::string& name) {
-        const auto now = steady_clock::now();
+        const auto now = steady_now();
         live.on_connect(name, kind, now, now);
     });
 }
 
 void ClusterWatcher::report_lost_session(const Selector& pool, const HostPort& postgres) {
     report(pool, postgres, [](topology::LiveCluster& live, const std::string& name) {
-        live.on_session_lost(name, steady_clock::now());
+        live.on_session_lost(name, steady_now());
     });
 }
 

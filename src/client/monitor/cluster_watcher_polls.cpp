@@ -1,4 +1,5 @@
 // The part of ClusterWatcher that polls the members while no DCS responds.
+#include "base/clock.hpp"
 #include "base/random_engine.hpp"
 #include "base/text.hpp"
 #include "monitor/cluster_watcher.hpp"
@@ -13,7 +14,6 @@ namespace patroni {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 
 /// While a cluster has a primary that responds to its probes, a poll costs this for each member.
 constexpr milliseconds k_poll_interval_per_member{7000};
@@ -78,7 +78,7 @@ void ClusterWatcher::poll_members() {
         require_overview(name, *cluster);
     }
     is_polling_ = true;
-    const auto started_at = steady_clock::now();
+    const auto started_at = steady_now();
     discovery::Request request{seeds_, member_tls_,
                                started_at + std::exchange(poll_timeout_, k_poll_timeout)};
     if (store_) {
@@ -101,7 +101,7 @@ void ClusterWatcher::require_overview(const Name& name, const ClusterEntry& clus
     const auto due = cluster.live.overview_due();
     OverviewSchedule* schedule =
         poll_memory_->schedule_of(name.first, cluster.live.system_identifier());
-    if (due && *due <= steady_clock::now() && schedule != nullptr) {
+    if (due && *due <= steady_now() && schedule != nullptr) {
         schedule->require_read_after(*due);
     }
 }
@@ -135,7 +135,7 @@ std::shared_ptr<roster::Roster> ClusterWatcher::members_to_poll() const {
 }
 
 void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at) {
-    polled_at_ = steady_clock::now();
+    polled_at_ = steady_now();
     if (!needs_polls()) {
         is_polling_ = false;
         if (report) {
@@ -171,7 +171,7 @@ void ClusterWatcher::on_poll_ended(Result<StatusReport> report, Time started_at)
 void ClusterWatcher::discard_report(const StatusReport& report) {
     for (const ClusterStatus& status : report.clusters) {
         if (const auto found = clusters_.find(name_of(status.scope)); found != clusters_.end()) {
-            found->second->budget.spend(poll_memory_->requests_for(status), steady_clock::now());
+            found->second->budget.spend(poll_memory_->requests_for(status), steady_now());
         }
     }
 }
@@ -239,8 +239,7 @@ bool ClusterWatcher::on_namesakes(const Name& name, const topology::Namesakes& c
     const ClusterStatus* status = choice.choose(clusters);
     ClusterEntry& cluster = entry(name);
     cluster.budget.spend(
-        poll_memory_->requests_for(status != nullptr ? *status : *clusters.front()),
-        steady_clock::now());
+        poll_memory_->requests_for(status != nullptr ? *status : *clusters.front()), steady_now());
     // The outage of another cluster may have set the pace. That must not delay later polls.
     cluster.budget.limit_debt();
     cluster.live.set_outlived(choice.is_outlived());
@@ -249,9 +248,9 @@ bool ClusterWatcher::on_namesakes(const Name& name, const topology::Namesakes& c
     }
     if (status != nullptr) {
         check_unlisted_members(*status);
-        cluster.overload = overload_after_poll(cluster.overload, status->members,
-                                               steady_clock::now() - started_at);
-        cluster.live.on_status(*status, overview_of(*status), started_at, steady_clock::now());
+        cluster.overload =
+            overload_after_poll(cluster.overload, status->members, steady_now() - started_at);
+        cluster.live.on_status(*status, overview_of(*status), started_at, steady_now());
     }
     publish_changes(cluster);
     return true;
@@ -294,7 +293,7 @@ std::string ClusterWatcher::why_missing(const StatusReport& report) const {
 void ClusterWatcher::on_silent_poll(const std::set<Name>& reported, Time started_at) {
     for_each_cluster([&](const Name& name, ClusterEntry& cluster) {
         if (!reported.contains(name)) {
-            cluster.live.on_silent_poll(started_at, steady_clock::now());
+            cluster.live.on_silent_poll(started_at, steady_now());
             publish_changes(cluster);
         }
     });
@@ -320,7 +319,7 @@ void ClusterWatcher::schedule_poll() {
 
 /// A poll queries all clusters, so their budgets must allow it, unless one of them is urgent.
 ClusterWatcher::Time ClusterWatcher::next_poll_at() {
-    const auto now = steady_clock::now();
+    const auto now = steady_now();
     if (!polled_at_) {
         return now;
     }

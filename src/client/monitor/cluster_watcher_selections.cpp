@@ -1,4 +1,5 @@
 // The part of ClusterWatcher that selects members.
+#include "base/clock.hpp"
 #include "base/deadline_after.hpp"
 #include "base/random_engine.hpp"
 #include "base/text.hpp"
@@ -15,7 +16,6 @@ namespace patroni {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 
 /// Round trips are measured again when they are older than this and a selection needs them.
 constexpr std::chrono::seconds k_round_trip_lifetime{30};
@@ -52,7 +52,7 @@ void ClusterWatcher::try_selection(int number) {
     if (auto result = select(pending.selector)) {
         return end_selection(number, *std::move(result));
     }
-    const auto now = steady_clock::now();
+    const auto now = steady_now();
     if (now >= pending.deadline) {
         return end_selection(number, selection_timeout(pending.selector));
     }
@@ -162,7 +162,7 @@ Result<ClusterWatcher::ClusterEntry*> ClusterWatcher::find_cluster(const Selecto
 /// choice. Retries members that accepted no connection, sooner if no other member matches.
 void ClusterWatcher::measure(ClusterEntry& cluster,
                              const std::vector<const TopologyMember*>& matching) {
-    const auto now = steady_clock::now();
+    const auto now = steady_now();
     const bool is_old =
         now - cluster.measured_at >= (matching.empty() ? k_retry_interval : k_round_trip_lifetime);
     if (is_old) {

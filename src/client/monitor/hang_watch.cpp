@@ -1,5 +1,6 @@
 #include "monitor/hang_watch.hpp"
 
+#include "base/clock.hpp"
 #include "base/random_engine.hpp"
 #include "status/port_probe.hpp"
 
@@ -48,7 +49,7 @@ void HangWatch::review() {
         }
         Server& server = servers_[endpoint];
         server.pool = use.pool;
-        if (server.rules.is_due(use.facts, std::chrono::steady_clock::now())) {
+        if (server.rules.is_due(use.facts, steady_now())) {
             probe(endpoint, server);
         }
         // For a new pool, and for a member that has joined again.
@@ -93,7 +94,7 @@ void HangWatch::forget_unused(const std::map<HostPort, Use>& used) {
 }
 
 void HangWatch::probe(const HostPort& endpoint, Server& server) {
-    const auto now = std::chrono::steady_clock::now();
+    const auto now = steady_now();
     probe_port(http_, endpoint, server.rules.on_probe(now), k_port_connect_timeout,
                now + k_port_response_timeout,
                [weak = weak_from_this(), endpoint](const Result<PortResponse>& response) {
@@ -110,7 +111,7 @@ void HangWatch::on_response(const HostPort& endpoint, PortResponse response) {
     }
     auto& [pool, rules] = found->second;
     const bool was_hung = rules.is_hung();
-    rules.on_response(response, key_of(pool, endpoint), std::chrono::steady_clock::now());
+    rules.on_response(response, key_of(pool, endpoint), steady_now());
     if (rules.is_hung()) {
         withhold(pool, endpoint);
     } else if (was_hung) {

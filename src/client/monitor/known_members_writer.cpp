@@ -1,5 +1,6 @@
 #include "monitor/known_members_writer.hpp"
 
+#include "base/clock.hpp"
 #include "client_config/known_members.hpp"
 #include "entry_points/runtime_impl.hpp"
 #include "transport/loop_timer.hpp"
@@ -57,7 +58,7 @@ public:
 private:
     void write() {
         is_due_ = false;
-        written_at_ = std::chrono::steady_clock::now();
+        written_at_ = steady_now();
         config::save_known_members(source_, monitor_.known(), environment_);
         timer_.start(written_at_ + k_refresh_interval, [this] { write(); });
     }

@@ -1,5 +1,6 @@
 #include "monitor/member_prober.hpp"
 
+#include "base/clock.hpp"
 #include "base/earlier.hpp"
 #include "base/proxy.hpp"
 #include "base/random_engine.hpp"
@@ -12,7 +13,6 @@ namespace patroni {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 using topology::ProbeReason;
 
 /// Interval after new evidence, which makes earlier responses worthless.
@@ -69,7 +69,7 @@ void MemberProber::update(Pace pace) {
         std::exchange(lock_holder_, name) != name) {
         budget_.refill();
     }
-    const auto now = steady_clock::now();
+    const auto now = steady_now();
     const auto due = cluster_.due();
     const auto next_probe = update_probe(pace, now);
     const auto next_connection = retry_connections(pace.min_interval, now);
@@ -78,7 +78,7 @@ void MemberProber::update(Pace pace) {
         return timer_.stop();
     }
     timer_.start(*next, [this] {
-        cluster_.on_timer(steady_clock::now());
+        cluster_.on_timer(steady_now());
         on_result_();
     });
 }
@@ -156,7 +156,7 @@ std::optional<MemberProber::Time> MemberProber::retry_connections(milliseconds m
 
 void MemberProber::probe(const TopologyMember& member, ProbeReason reason) {
     ++attempts_;
-    probed_at_ = steady_clock::now();
+    probed_at_ = steady_now();
     probed_member_ = member.name;
     jitter_ = random_part();
     // The polls need the budget to find the successor of a member that does not respond.
@@ -171,7 +171,7 @@ void MemberProber::probe(const TopologyMember& member, ProbeReason reason) {
         is_early ? std::max(k_early_connect_timeout, 3 * round_trip) : k_response_timeout;
     get_status(member, connect_timeout, [this, member, reason](const topology::Observation& seen) {
         note_result(seen.answer);
-        response_time_ = std::chrono::duration_cast<milliseconds>(steady_clock::now() - probed_at_);
+        response_time_ = std::chrono::duration_cast<milliseconds>(steady_now() - probed_at_);
         if (probed_member_ == member.name) {
             probed_member_.clear();
         }
@@ -195,7 +195,7 @@ void MemberProber::check_for_full_queue(const std::string& member) {
     }
     spent_->check_port(http_, [this, alive = std::weak_ptr(alive_), member](bool is_reached) {
         if (is_reached && !alive.expired()) {
-            cluster_.on_patroni_hung(member, steady_clock::now());
+            cluster_.on_patroni_hung(member, steady_now());
             on_result_();
         }
     });
@@ -224,7 +224,7 @@ void MemberProber::measure(const TopologyMember& member) {
     if (member.unreachable) {
         return connect(member);
     }
-    const auto now = steady_clock::now();
+    const auto now = steady_now();
     const auto [last, is_first] = measured_at_.try_emplace(member.name, now);
     if (connections_.contains(member.name) ||
         (!is_first && now - last->second < k_min_measure_interval)) {
@@ -241,7 +241,7 @@ void MemberProber::measure(const TopologyMember& member) {
 
 void MemberProber::get_status(const TopologyMember& member, milliseconds connect_timeout,
                               std::function<void(const topology::Observation&)> done) {
-    const auto started_at = steady_clock::now();
+    const auto started_at = steady_now();
     const bool is_probed = probe_ && probe_->member == member.name;
     observe_member(http_, member.api, member.postgres,
                    {.tls = tls_,
@@ -255,7 +255,7 @@ void MemberProber::get_status(const TopologyMember& member, milliseconds connect
                        }
                        unchecked_.note(api, seen.answer);
                        cluster_.reject_other_member(name, seen.answer);
-                       const auto now = steady_clock::now();
+                       const auto now = steady_now();
                        cluster_.on_probe(name, seen.answer, now - seen.round_trip, now);
                        if (seen.notes.is_postgres_hung) {
                            cluster_.on_patroni_hung(name, now);
@@ -278,11 +278,11 @@ void MemberProber::connect(const TopologyMember& member) {
         hung_.contains(*member.postgres)) {
         return;
     }
-    const auto started_at = steady_clock::now();
+    const auto started_at = steady_now();
     connected_at_[member.name] = started_at;
     const auto end = [this, name = member.name, started_at](std::optional<ErrorKind> failure) {
         const auto ended = connections_.extract(name);  // The channel must outlive this call.
-        const auto now = steady_clock::now();
+        const auto now = steady_now();
         if (failure && probe_ && probe_->member == name) {
             probed_at_ = now;  // Part of the same probe, so the next one need not hurry.
         }

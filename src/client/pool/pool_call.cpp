@@ -1,5 +1,6 @@
 #include "pool/pool_call.hpp"
 
+#include "base/clock.hpp"
 #include "base/deadline_after.hpp"
 
 #include <algorithm>
@@ -12,7 +13,6 @@ namespace patroni {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 
 /// As `Error::server_text` promises.
 constexpr std::size_t k_max_driver_text = 1024;
@@ -28,7 +28,7 @@ PoolCall::PoolCall(const PoolCallOptions& options, milliseconds wait_limit,
 }
 
 bool PoolCall::is_overdue() const {
-    return deadline_ && steady_clock::now() >= *deadline_;
+    return deadline_ && steady_now() >= *deadline_;
 }
 
 void PoolCall::begin_wait() noexcept {
@@ -46,7 +46,7 @@ PoolCall::Time PoolCall::wait_deadline() {
 
 milliseconds PoolCall::wait_left() {
     const Time end = wait_deadline();
-    return std::chrono::ceil<milliseconds>(end - steady_clock::now());
+    return std::chrono::ceil<milliseconds>(end - steady_now());
 }
 
 void PoolCall::pause(milliseconds time) {

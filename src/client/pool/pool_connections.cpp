@@ -1,5 +1,6 @@
 #include "pool/pool_connections.hpp"
 
+#include "base/clock.hpp"
 #include "base/deadline_after.hpp"
 #include "base/earlier.hpp"
 #include "monitor/monitor_impl.hpp"
@@ -97,7 +98,7 @@ PoolEntry* PoolConnections::add(PoolCore::Slot slot, std::uint64_t generation) {
     static_cast<PoolCore::Slot&>(entry) = std::move(slot);
     entry.duplicate = std::move(duplicate);
     entry.generation = generation;
-    entry.opened_at = steady_clock::now();
+    entry.opened_at = steady_now();
     // With the mutex, so that `on_clear` finds every connection that was current before it.
     const std::lock_guard lock(mutex_);
     if (is_closed_) {
@@ -120,7 +121,7 @@ void PoolConnections::release(PoolEntry& entry, PoolCloseReason reason) noexcept
     const std::lock_guard lock(mutex_);
     const auto place = std::ranges::find(in_use_, &entry, [](PoolEntry& one) { return &one; });
     if (has_time_limits()) {
-        entry.idle_since = steady_clock::now();
+        entry.idle_since = steady_now();
     }
     if (const PoolCloseReason cut = reason_of_cut(entry.cut)) {
         reason = cut;
@@ -201,7 +202,7 @@ bool PoolConnections::matches(const PoolEntry& entry, const Selector& selector) 
 /// Asks the guard and the socket about an idle connection.
 PoolCloseReason PoolConnections::check(PoolEntry& entry) const {
     if (trusts_recent_checks_) {
-        const Time now = steady_clock::now();
+        const Time now = steady_now();
         if (now - entry.checked_at < k_check_interval) {
             return nullptr;
         }
@@ -222,7 +223,7 @@ PoolCloseReason PoolConnections::why_unusable(const PoolEntry& entry) const {
     if (!is_selected || entry.is_cleared) {
         return &ClosedCounts::stale;
     }
-    return has_time_limits() ? why_expired(entry, steady_clock::now()) : nullptr;
+    return has_time_limits() ? why_expired(entry, steady_now()) : nullptr;
 }
 
 bool PoolConnections::has_time_limits() const noexcept {
@@ -253,7 +254,7 @@ void PoolConnections::discard(Entries& from, Entries::iterator entry, PoolCloseR
 std::optional<PoolConnections::Time> PoolConnections::on_timer() {
     Entries closing;
     const std::lock_guard lock(mutex_);
-    const Time now = steady_clock::now();
+    const Time now = steady_now();
     std::optional<Time> due;
     if (!in_use_.empty() || !idle_.empty()) {
         due = now + k_link_check_interval;

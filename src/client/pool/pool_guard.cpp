@@ -1,3 +1,4 @@
+#include "base/clock.hpp"
 #include "monitor/monitor_impl.hpp"
 #include "monitor/read_servers.hpp"
 #include "pool/pool_guard_access.hpp"
@@ -89,7 +90,7 @@ public:
         if (is_for_writes()) {
             return true;
         }
-        reads_.on_used(endpoint, steady_clock::now());
+        reads_.on_used(endpoint, steady_now());
         const auto topology = monitor_.topology(selector_.scope, selector_.group);
         return !topology || reads_.why_stale(endpoint, *topology).empty();
     }
@@ -99,7 +100,7 @@ public:
         std::vector<ServerUse> servers;
         {
             const std::lock_guard lock(mutex_);
-            for (auto& [endpoint, reason] : reads_.take_stale(cluster, steady_clock::now())) {
+            for (auto& [endpoint, reason] : reads_.take_stale(cluster, steady_now())) {
                 cleared.push_back({endpoint, clear_all(endpoint), false, std::move(reason)});
             }
             servers = reads_.servers();
@@ -124,7 +125,7 @@ public:
 
     void on_failure(const HostPort& endpoint) {
         const std::lock_guard lock(mutex_);
-        reads_.on_failed(endpoint, steady_clock::now());
+        reads_.on_failed(endpoint, steady_now());
     }
 
     /// The previous callback is not running when this function returns.
@@ -179,7 +180,7 @@ public:
             // A session is terminated only once, so the second error comes from another session,
             // even with the same generation.
             auto& before = connections->terminated;
-            const auto now = steady_clock::now();
+            const auto now = steady_now();
             if (before && generation <= before->last && now - before->at < k_shutdown_time) {
                 is_server_down = true;
                 stale = before->last;  // Later connections were opened after the shutdown.
@@ -237,7 +238,7 @@ private:
     }
 
     void add_read_connection(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes) {
-        if (reads_.on_opened(endpoint, max_lag_bytes, steady_clock::now())) {
+        if (reads_.on_opened(endpoint, max_lag_bytes, steady_now())) {
             monitor_.watch_for_hangs(weak_from_this());
         }
     }

@@ -1,5 +1,6 @@
 #include "pool/pool_history.hpp"
 
+#include "base/clock.hpp"
 #include "base/random_engine.hpp"
 #include "pool/pool_position.hpp"
 
@@ -42,7 +43,7 @@ std::shared_ptr<const History> PoolHistory::find(PoolCall& call, const Topology&
         delay_ = k_first_history_delay;
         next_read_ = {};
     }
-    if (std::chrono::steady_clock::now() >= next_read_) {
+    if (steady_now() >= next_read_) {
         Result<History> history = read(call, cluster);
         if (history && is_history_of(*history, timeline)) {
             source_.reset();
@@ -60,7 +61,7 @@ std::shared_ptr<const History> PoolHistory::find(PoolCall& call, const Topology&
                 last_error_.kind = ErrorKind::conflict;
             }
         }
-        next_read_ = std::chrono::steady_clock::now() + with_jitter(delay_);
+        next_read_ = steady_now() + with_jitter(delay_);
         delay_ = std::min(2 * delay_, k_max_history_delay);
     }
     if (last_error_.kind == ErrorKind::conflict) {  // Waiting cannot help.

@@ -1,5 +1,6 @@
 #include "pool/pool_supply.hpp"
 
+#include "base/clock.hpp"
 #include "monitor/monitor_impl.hpp"
 
 #include <algorithm>
@@ -21,7 +22,7 @@ public:
 
 private:
     PoolSupply& supply_;
-    const std::chrono::steady_clock::time_point since_ = std::chrono::steady_clock::now();
+    const std::chrono::steady_clock::time_point since_ = steady_now();
 };
 
 PoolSupply::PoolSupply(Monitor& monitor, const PoolOptions& options, PoolCore::Connect connect,
@@ -48,7 +49,7 @@ PoolQueue::Turn PoolSupply::wait_for_turn(PoolCall& call) {
     if (PoolQueue::Turn turn = queue_.try_enter()) {
         return turn;
     }
-    const auto since = std::chrono::steady_clock::now();
+    const auto since = steady_now();
     PoolQueue::Turn turn = queue_.enter(call.wait_deadline(), call.cancellation());
     count_wait(since);
     if (turn) {
@@ -102,7 +103,7 @@ Error PoolSupply::with_statistics(Error timeout) const {
 }
 
 void PoolSupply::count_wait(std::chrono::steady_clock::time_point since) noexcept {
-    const std::chrono::nanoseconds waited = std::chrono::steady_clock::now() - since;
+    const std::chrono::nanoseconds waited = steady_now() - since;
     nanoseconds_waited_ += waited.count();
 }
 

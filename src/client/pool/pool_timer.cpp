@@ -1,5 +1,6 @@
 #include "pool/pool_timer.hpp"
 
+#include "base/clock.hpp"
 #include "base/earlier.hpp"
 #include "base/start_thread.hpp"
 
@@ -30,7 +31,7 @@ void PoolTimer::run() {
     while (!is_stopped_) {
         if (!due_) {
             changed_.wait(lock);
-        } else if (const Time due = *due_; std::chrono::steady_clock::now() < due) {
+        } else if (const Time due = *due_; steady_now() < due) {
             changed_.wait_until(lock, due);
         } else {
             due_.reset();

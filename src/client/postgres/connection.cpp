@@ -1,5 +1,6 @@
 #include "postgres/connection.hpp"
 
+#include "base/clock.hpp"
 #include "base/start_thread.hpp"
 #include "base/system.hpp"
 
@@ -40,7 +41,7 @@ std::string exceeded_limit(int socket, Clock::time_point deadline, std::uint64_t
     if (received_bytes(socket) > bytes_before + k_max_bytes) {
         return "it sent more than 16 MB";
     }
-    return Clock::now() >= deadline ? "no response in time" : "";
+    return steady_now() >= deadline ? "no response in time" : "";
 }
 
 /// Closes a connection that exceeds its limits. libpq itself has none.
@@ -143,7 +144,7 @@ Result<Connection> Connection::open_warily(Parameters parameters, std::chrono::m
 }
 
 void Connection::set_limit(std::chrono::milliseconds limit) {
-    deadline_ = Clock::now() + limit;
+    deadline_ = steady_now() + limit;
     bytes_before_limit_ = handle_ ? received_bytes(libpq_->socket(handle_.get())).value_or(0) : 0;
 }
 
@@ -189,7 +190,7 @@ void Connection::wait_for_connection() {
         pollfd socket{libpq_->socket(handle_.get()),
                       static_cast<short>(next == polling_reading ? POLLIN : POLLOUT), 0};
         const auto left =
-            std::chrono::ceil<std::chrono::milliseconds>(*deadline_ - Clock::now()).count();
+            std::chrono::ceil<std::chrono::milliseconds>(*deadline_ - steady_now()).count();
         const int ready = ::poll(&socket, 1, static_cast<int>(std::max<std::int64_t>(left, 0)));
         abort_reason_ = exceeded_limit(socket.fd, *deadline_, bytes_before_limit_);
         if (!abort_reason_.empty()) {
@@ -302,7 +303,7 @@ QueryAnswer Connection::query_or_cancel(const std::string& statement,
     QueryAnswer answer = query(statement);
     answer.has_notice = *has_notice_;
     answered.set_value();
-    if (canceller.wait_for(*deadline_ - Clock::now()) == std::future_status::timeout) {
+    if (canceller.wait_for(*deadline_ - steady_now()) == std::future_status::timeout) {
         handle_.reset();  // The request could cancel a later statement.
     }
     return answer;

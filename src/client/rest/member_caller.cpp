@@ -1,5 +1,6 @@
 #include "rest/member_caller.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "rest/command_outcome.hpp"
 #include "rest/send.hpp"
@@ -75,7 +76,7 @@ private:
         row_ = encoded.capability;
         method_ = encoded.request.method;
         call_ = method_ + ' ' + encoded.request.target.substr(0, k_max_target);
-        begun_ = steady_clock::now();
+        begun_ = steady_now();
         step_ = rest::send(state_->http, access_, std::move(encoded.request), std::move(done));
     }
 
@@ -160,7 +161,7 @@ private:
 
     void finish(AnyReply reply) {
         reply.elapsed =
-            std::chrono::duration_cast<std::chrono::microseconds>(steady_clock::now() - begun_);
+            std::chrono::duration_cast<std::chrono::microseconds>(steady_now() - begun_);
         done_(std::move(reply));
     }
 
@@ -171,8 +172,7 @@ private:
     }
 
     Error with_duration(Error error) const {
-        const auto elapsed =
-            std::chrono::round<std::chrono::milliseconds>(steady_clock::now() - begun_);
+        const auto elapsed = std::chrono::round<std::chrono::milliseconds>(steady_now() - begun_);
         error.message += " (after " + std::to_string(elapsed.count()) + " ms)";
         return located(std::move(error));
     }

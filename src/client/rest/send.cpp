@@ -1,6 +1,7 @@
 #include "rest/send.hpp"
 
 #include "base/base64.hpp"
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/random_engine.hpp"
 
@@ -111,7 +112,7 @@ private:
         std::uniform_int_distribution<std::chrono::milliseconds::rep> more(0,
                                                                            2 * least.count() - 1);
         const auto time = least + std::chrono::milliseconds(more(random_engine()));
-        if (std::chrono::steady_clock::now() + time >= access_.deadlines.total) {
+        if (steady_now() + time >= access_.deadlines.total) {
             return fail(std::move(last));
         }
         is_waiting_ = true;

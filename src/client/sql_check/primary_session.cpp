@@ -1,5 +1,6 @@
 #include "sql_check/primary_session.hpp"
 
+#include "base/clock.hpp"
 #include "base/text.hpp"
 #include "base/wall_now.hpp"
 
@@ -11,7 +12,6 @@ namespace patroni::sql {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 
 /// An object of a user must not replace a function of the server. Only a warning shows that the
 /// wait of a commit was cancelled.
@@ -27,7 +27,7 @@ constexpr const char* k_test_write =
     "pg_advisory_xact_lock(123563866813548)";
 
 milliseconds time_until(PrimarySession::Time deadline) {
-    return std::chrono::floor<milliseconds>(deadline - steady_clock::now());
+    return std::chrono::floor<milliseconds>(deadline - steady_now());
 }
 
 std::string first_line(std::string_view text) {
@@ -82,9 +82,9 @@ Evidence PrimarySession::examine(const Target& target, Time deadline) {
         return evidence;
     }
     // The end of blocked commits must be seen immediately.
-    if (identity->is_new_login || steady_clock::now() >= statistics_due_ ||
+    if (identity->is_new_login || steady_now() >= statistics_due_ ||
         statistics_.commit_wait.is_blocked()) {
-        statistics_due_ = steady_clock::now() + statistics_interval_;
+        statistics_due_ = steady_now() + statistics_interval_;
         statistics_ = read_statistics(*identity, target, deadline);
     }
     evidence.statistics = statistics_;
@@ -137,7 +137,7 @@ bool PrimarySession::connect(const Target& target, Time deadline, Evidence& evid
     constexpr std::chrono::seconds k_password_pause{60};  // Many failures can lock an account.
     connection_.reset();
     stalls_ = {};
-    if (steady_clock::now() < next_login_at_) {
+    if (steady_now() < next_login_at_) {
         evidence.error = password_error_;
         return false;
     }
@@ -163,7 +163,7 @@ bool PrimarySession::connect(const Target& target, Time deadline, Evidence& evid
     evidence.error = first_line(text) + ". Check that psql can log in to " +
                      target.address->text() + " from this host, with PGUSER and ~/.pgpass";
     if (contains(text, "authentication failed")) {
-        next_login_at_ = steady_clock::now() + k_password_pause;
+        next_login_at_ = steady_now() + k_password_pause;
         password_error_ = evidence.error;
     }
     return false;
@@ -210,21 +210,20 @@ void PrimarySession::test_write(const Identity& identity, Time deadline, Evidenc
             "this role turns synchronous_commit off, so it would prove nothing. Use another role";
         return;
     }
-    const Time began = steady_clock::now();
+    const Time began = steady_now();
     const Time cancel_at = std::min<Time>(began + k_max_commit_time, deadline - k_cancel_time);
     if (cancel_at <= began) {
         evidence.error = "no time was left. Allow at least 8 s";
         return;
     }
-    const postgres::QueryAnswer answer =
-        connection_->query_or_cancel(k_test_write, [cancel_at, is_stopped = is_stopped_] {
-            return *is_stopped || steady_clock::now() >= cancel_at;
-        });
+    const postgres::QueryAnswer answer = connection_->query_or_cancel(
+        k_test_write,
+        [cancel_at, is_stopped = is_stopped_] { return *is_stopped || steady_now() >= cancel_at; });
     const bool is_cancelled =
         answer.failure ? answer.failure->sqlstate == "57014" : answer.has_notice;
-    if (is_cancelled && steady_clock::now() - began >= k_max_commit_time) {
+    if (is_cancelled && steady_now() - began >= k_max_commit_time) {
         evidence.test = TestResult::waited;
-    } else if (is_cancelled && steady_clock::now() >= cancel_at) {
+    } else if (is_cancelled && steady_now() >= cancel_at) {
         evidence.error = "it was not confirmed in the time that was left. Allow at least 8 s";
     } else if (is_cancelled) {
         evidence.error =

@@ -1,5 +1,6 @@
 #include "sql_check/stall_watch.hpp"
 
+#include "base/clock.hpp"
 #include "topology/standby_progress.hpp"
 
 #include <algorithm>
@@ -7,11 +8,9 @@
 
 namespace patroni::sql {
 
-using std::chrono::steady_clock;
-
 /// A query on a standby often holds up its replay for a moment. A base backup has no position.
 StallWatch::Sample StallWatch::read_sample(postgres::RowReader& reader) {
-    Sample sample{steady_clock::now(), {}};
+    Sample sample{steady_now(), {}};
     for (const auto& row : reader.rows(
              "SELECT application_name, write_lsn - '0/0', replay_lsn - '0/0', "
              "write_lsn < pg_current_wal_flush_lsn(), "

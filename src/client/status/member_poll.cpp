@@ -1,5 +1,6 @@
 #include "status/member_poll.hpp"
 
+#include "base/clock.hpp"
 #include "base/wall_now.hpp"
 #include "codec/gone_members.hpp"
 #include "dcs/find_endpoints.hpp"
@@ -46,7 +47,7 @@ bool is_temporary(ErrorKind kind) {
 }
 
 transport::SteadyTime part_of(transport::SteadyTime deadline, int percent) {
-    const auto now = steady_clock::now();
+    const auto now = steady_now();
     return now + (deadline - now) * percent / 100;
 }
 
@@ -60,7 +61,7 @@ MemberPoll::MemberPoll(transport::HttpClient& http, discovery::Request request, 
 void MemberPoll::start(std::weak_ptr<void> owner, Callback<void(std::optional<Error>)> done) {
     owner_ = std::move(owner);
     done_ = std::move(done);
-    started_at_ = steady_clock::now();
+    started_at_ = steady_now();
     if (request_.listed) {
         operations_.push_back(
             http_.wait(std::chrono::milliseconds(0),
@@ -109,7 +110,7 @@ std::vector<std::string> MemberPoll::waiting_for() const {
 
 void MemberPoll::on_discovery(Result<Discovery> result) {
     // Reading a long response can use up the time. Then all members would look unreachable.
-    const auto now = steady_clock::now();
+    const auto now = steady_now();
     if (request_.deadline - now < (request_.deadline - started_at_) / 20) {
         return end(result ? source_too_slow(now - started_at_) : std::move(result).error());
     }

@@ -1,5 +1,6 @@
 #include "status/observe_member.hpp"
 
+#include "base/clock.hpp"
 #include "base/host.hpp"
 #include "base/proxy.hpp"
 #include "base/wall_now.hpp"
@@ -18,14 +19,13 @@ namespace patroni {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 
 /// Earlier versions log the check for a hang as an error.
 constexpr std::int64_t k_postgres_12 = 120000;
 
 /// An eighth of the member's time. The rest of the time is for other members.
 milliseconds port_timeout(transport::SteadyTime deadline) {
-    return std::clamp(std::chrono::ceil<milliseconds>((deadline - steady_clock::now()) / 8),
+    return std::clamp(std::chrono::ceil<milliseconds>((deadline - steady_now()) / 8),
                       milliseconds(1), k_port_timeout);
 }
 
@@ -40,10 +40,10 @@ bool must_check_port(const Result<MemberStatus>& response) {
 void query(transport::HttpClient& http, const std::optional<Origin>& api,
            const std::optional<HostPort>& port, PortDepth depth, rest::MemberAccess access,
            const std::shared_ptr<Operation>& step, Callback<void(topology::Observation)> done) {
-    auto on_response = [&http, api, port, depth, step, started_at = steady_clock::now(),
+    auto on_response = [&http, api, port, depth, step, started_at = steady_now(),
                         timeout = port_timeout(access.deadlines.total),
                         done = std::move(done)](Result<MemberStatus>&& response) mutable {
-        const auto time = steady_clock::now() - started_at;
+        const auto time = steady_now() - started_at;
         const bool checks_port = port && must_check_port(response) && !is_behind_proxy(api);
         topology::Observation seen{std::move(response), wall_now(),
                                    std::chrono::duration_cast<std::chrono::microseconds>(time)};
@@ -82,7 +82,7 @@ void probe_primary(transport::HttpClient& http, const HostPort& port, topology::
     const bool is_primary =
         seen.answer && seen.answer->role == Role::primary && seen.answer->state == "running";
     if (!is_primary || seen.answer->server_version < k_postgres_12 ||
-        deadline - steady_clock::now() < k_min_hang_time) {
+        deadline - steady_now() < k_min_hang_time) {
         return done(std::move(seen));
     }
     const auto connect_time = std::clamp(std::chrono::ceil<milliseconds>(seen.round_trip),

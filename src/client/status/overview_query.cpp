@@ -1,5 +1,6 @@
 #include "status/overview_query.hpp"
 
+#include "base/clock.hpp"
 #include "rest/member_api.hpp"
 #include "rest/member_caller.hpp"
 #include "status/member_poll.hpp"
@@ -89,7 +90,7 @@ void OverviewQuery::read_history() {
 transport::SteadyTime OverviewQuery::deadline_for(int percent) const {
     const Candidate& candidate = candidates_[index_];
     const auto deadline = candidate.access.deadlines.total;
-    const auto expected = std::chrono::steady_clock::now() + 2 * candidate.round_trip;
+    const auto expected = steady_now() + 2 * candidate.round_trip;
     return std::max(part_of(deadline, percent),
                     std::min(expected, part_of(deadline, k_overview_percent)));
 }

@@ -1,5 +1,6 @@
 #include "status/partner_search.hpp"
 
+#include "base/clock.hpp"
 #include "base/cluster_name.hpp"
 #include "base/operation_of.hpp"
 #include "codec/partnerships.hpp"
@@ -72,7 +73,7 @@ std::optional<discovery::Request> PartnerSearch::request_for(const Seeds& seeds)
     if (is_cancelled_ || !started_.insert(codec::source_name(seeds)).second) {
         return std::nullopt;
     }
-    if (std::chrono::steady_clock::now() >= own_.deadline) {
+    if (steady_now() >= own_.deadline) {
         found_.error = Error{.kind = ErrorKind::timeout, .message = "no time was left to read it"};
         return std::nullopt;
     }

@@ -1,5 +1,6 @@
 #include "status/port_probe.hpp"
 
+#include "base/clock.hpp"
 #include "base/host.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
@@ -69,7 +70,7 @@ public:
             timer_ = http.wait(milliseconds(0), on_end);
             return;
         }
-        const auto now = std::chrono::steady_clock::now();
+        const auto now = steady_now();
         timer_ = http.wait(std::chrono::ceil<milliseconds>(deadline - now), on_end);
         // The connection calls no handler after its owner has gone.
         connection_ = std::make_unique<RawConnection>(
@@ -132,14 +133,14 @@ std::optional<bool> listens(PortResponse response) {
 Operation probe_once(transport::HttpClient& http, const HostPort& address, PortRequest request,
                      milliseconds timeout, Callback<void(Result<PortResponse>)> done) {
     const auto probe = std::make_shared<PortProbe>(Unanswered::closed, std::move(done));
-    probe->start(http, address, request, timeout, std::chrono::steady_clock::now() + timeout);
+    probe->start(http, address, request, timeout, steady_now() + timeout);
     return operation_of(probe);
 }
 
 }  // namespace
 
 milliseconds port_timeout_until(transport::SteadyTime deadline) {
-    const auto left = std::chrono::ceil<milliseconds>(deadline - std::chrono::steady_clock::now());
+    const auto left = std::chrono::ceil<milliseconds>(deadline - steady_now());
     return std::clamp(left / 2, milliseconds(1), k_port_timeout);
 }
 

@@ -1,5 +1,6 @@
 #include "status/stall_check.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "codec/member_decoder.hpp"
@@ -148,7 +149,7 @@ private:
             return;
         }
         // With less time, a working standby can still show its progress.
-        const auto left = access_.deadlines.total - std::chrono::steady_clock::now();
+        const auto left = access_.deadlines.total - steady_now();
         const auto delay = std::min(k_stall_time, std::chrono::floor<milliseconds>(left * 3 / 4));
         if (undecided_.empty() || waited_.count() > 0 || is_cancelled_ || delay.count() <= 0) {
             return done_();

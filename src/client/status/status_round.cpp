@@ -1,5 +1,6 @@
 #include "status/status_round.hpp"
 
+#include "base/clock.hpp"
 #include "base/wall_now.hpp"
 #include "codec/gone_members.hpp"
 #include "codec/member_decoder.hpp"
@@ -19,7 +20,6 @@ namespace {
 using std::chrono::duration_cast;
 using std::chrono::microseconds;
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 
 std::string schedule_key(const std::string& scope, const std::string& system_identifier) {
     return scope + "/" + system_identifier;
@@ -89,7 +89,7 @@ StatusRound::StatusRound(transport::HttpClient& http, discovery::Request request
       is_repeated_(std::exchange(memory_->is_repeated, true)),
       skips_seeds_(memory_->listed.has_value()),
       done_(std::move(done)),
-      started_at_(steady_clock::now()),
+      started_at_(steady_now()),
       members_(http, with_memory(std::move(request)), memory_->poll) {}
 
 discovery::Request StatusRound::with_memory(discovery::Request request) const {
@@ -174,7 +174,7 @@ void StatusRound::read_clusters() {
     }
     const auto& error = members_.source_error();
     if (error && !skips_seeds_ && error->delivery == Delivery::may_have_been_sent) {
-        schedule("").on_failure(*error, steady_clock::now());
+        schedule("").on_failure(*error, steady_now());
     }
     read_cluster("", all_members());
 }
@@ -210,8 +210,7 @@ void StatusRound::read_seed_details() {
 
 void StatusRound::read_cluster(const std::string& key, const Indices& members) {
     OverviewSchedule& reads = schedule(key);
-    auto decision =
-        reads.decide(responses_of(members), steady_clock::now(), wall_now(), is_repeated_);
+    auto decision = reads.decide(responses_of(members), steady_now(), wall_now(), is_repeated_);
     if (!decision.candidates.empty()) {
         auto earlier = decision.keeps_details ? reads.last() : std::nullopt;
         return make_query(key, decision.candidates, members, std::move(earlier))->start();
@@ -264,7 +263,7 @@ void StatusRound::on_read(const std::string& key, const Indices& members,
         read = discovery::no_member_listed(read->member);
     }
     if (!read) {
-        schedule(key).on_failure(read.error(), steady_clock::now());
+        schedule(key).on_failure(read.error(), steady_now());
     }
     // A seed that was too slow for the list may fail before the next poll of a Monitor.
     const bool completes_list = read && seeds_.kind == Seeds::Kind::api &&
@@ -278,7 +277,7 @@ void StatusRound::on_read(const std::string& key, const Indices& members,
         return;
     }
     add_overview(*read, members);
-    schedule(key).on_read(*std::move(read), responses_of(members), steady_clock::now());
+    schedule(key).on_read(*std::move(read), responses_of(members), steady_now());
 }
 
 /// The list of an earlier round is out of date. Only new members are queried.
@@ -292,7 +291,7 @@ void StatusRound::list_again(Result<OverviewRead> read) {
         error_ = std::move(error);
         if (read && !error_ && !is_cancelled_) {
             add_overview(*read, all_members());
-            schedule("").on_read(*read, responses_of(all_members()), steady_clock::now());
+            schedule("").on_read(*read, responses_of(all_members()), steady_now());
         } else if (!read && !error_ && read.error().delivery != Delivery::not_sent) {
             overviews_.push_back(
                 {index_of(read.error().endpoint.raw(), all_members()), read.error()});
@@ -407,7 +406,7 @@ Result<StatusReport> StatusRound::make_report() {
     members_.roster().on_report(report);
     report.store = members_.discovery().store;
     report.observed_at = wall_now();
-    report.elapsed = duration_cast<microseconds>(steady_clock::now() - started_at_);
+    report.elapsed = duration_cast<microseconds>(steady_now() - started_at_);
     return report;
 }
 

@@ -1,5 +1,6 @@
 #include "transport/client_core.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "http_protocol/header_table.hpp"
 #include "http_protocol/request_text.hpp"
@@ -39,7 +40,7 @@ std::unique_ptr<Stream> ClientCore::take_idle_connection(const Call& call) {
 
 Operation ClientCore::start(Call call, Callback<void(Result<protocol::Response>)> done) {
     if (call.budget) {
-        if (auto refusal = call.budget->refusal(std::chrono::steady_clock::now())) {
+        if (auto refusal = call.budget->refusal(steady_now())) {
             refuse(*std::move(refusal), call.origin, std::move(done));
             return {};
         }

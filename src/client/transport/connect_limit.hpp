@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/clock.hpp"
 #include "transport/http_client.hpp"
 
 #include <algorithm>
@@ -13,7 +14,7 @@ inline void extend_connect_limit(Deadlines& deadlines) {
     using std::chrono::milliseconds;
     constexpr milliseconds k_max{10'000};
     if (deadlines.total != SteadyTime::max()) {
-        const auto third = (deadlines.total - std::chrono::steady_clock::now()) / 3;
+        const auto third = (deadlines.total - steady_now()) / 3;
         deadlines.connect =
             std::max(deadlines.connect, std::min(std::chrono::floor<milliseconds>(third), k_max));
     }

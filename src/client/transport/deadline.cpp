@@ -1,11 +1,11 @@
 #include "transport/deadline.hpp"
 
+#include "base/clock.hpp"
+
 #include <algorithm>
 #include <utility>
 
 namespace patroni::transport {
-
-using Clock = std::chrono::steady_clock;
 
 Deadline::Deadline(boost::asio::io_context& context, Time total, Callback<void()> expired)
     : timer_(context),
@@ -13,7 +13,7 @@ Deadline::Deadline(boost::asio::io_context& context, Time total, Callback<void()
       expired_(std::make_shared<Callback<void()>>(std::move(expired))) {}
 
 void Deadline::begin_phase(Milliseconds limit) {
-    phase_start_ = Clock::now();
+    phase_start_ = steady_now();
     due_ = limit.count() > 0 ? std::min(total_, phase_start_ + limit) : total_;
     if (!is_stopped_) {
         timer_.start(due_, [this] {
@@ -29,7 +29,7 @@ void Deadline::stop() {
 }
 
 bool Deadline::is_total_over() const {
-    return Clock::now() >= total_;
+    return steady_now() >= total_;
 }
 
 Deadline::Milliseconds Deadline::phase_limit() const {

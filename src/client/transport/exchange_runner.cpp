@@ -1,5 +1,6 @@
 #include "transport/exchange_runner.hpp"
 
+#include "base/clock.hpp"
 #include "transport/tls_error.hpp"
 
 #include <boost/asio/post.hpp>
@@ -137,7 +138,7 @@ void ExchangeRunner::on_progress(std::size_t bytes) {
     const bool is_first = phase_ != Phase::reading;
     if (is_first) {
         phase_ = Phase::reading;
-        reading_since_ = std::chrono::steady_clock::now();
+        reading_since_ = steady_now();
     }
     const bool is_limited = environment_.next_byte_limit.count() > 0;
     if (is_first || (is_limited && phase_bytes_ >= k_min_progress)) {
@@ -193,8 +194,7 @@ std::string ExchangeRunner::timeout_message() const {
                 return "the response stopped for " + time + " before it was complete (" + bytes +
                        " received)";
             }
-            const auto elapsed =
-                std::chrono::round<milliseconds>(std::chrono::steady_clock::now() - reading_since_);
+            const auto elapsed = std::chrono::round<milliseconds>(steady_now() - reading_since_);
             return "the response is too slow: " + bytes + " in " + std::to_string(elapsed.count()) +
                    " ms";
     }

@@ -1,5 +1,6 @@
 #include "transport/http_call.hpp"
 
+#include "base/clock.hpp"
 #include "base/text.hpp"
 #include "http_protocol/gunzip.hpp"
 #include "http_protocol/request_text.hpp"
@@ -53,7 +54,7 @@ void HttpCall::run(std::unique_ptr<Stream> stream) {
 
 bool HttpCall::await_earlier_request() {
     key_.emplace(call_.host(), std::hash<std::string_view>()(exchange_.unsent()));
-    auto stream = core_.unanswered().take(*key_, call_, std::chrono::steady_clock::now());
+    auto stream = core_.unanswered().take(*key_, call_, steady_now());
     if (!stream) {
         return false;
     }
@@ -73,7 +74,7 @@ void HttpCall::remember_if_unanswered(const Result<protocol::Response>& result) 
         auto stream = runner_->take_stream();
         boost::system::error_code ignored;
         stream->socket().cancel(ignored);
-        core_.unanswered().put(*key_, call_, std::move(stream), std::chrono::steady_clock::now());
+        core_.unanswered().put(*key_, call_, std::move(stream), steady_now());
     }
 }
 
@@ -156,7 +157,7 @@ void HttpCall::on_received() {
         const std::size_t received = exchange_.received_bytes();
         const std::size_t more = received - std::exchange(counted_bytes_, received);
         if (!call_.budget->add_bytes(more)) {
-            const auto refusal = call_.budget->refusal(std::chrono::steady_clock::now());
+            const auto refusal = call_.budget->refusal(steady_now());
             return finish(exchange_.failure(refusal->kind, refusal->message));
         }
     }
@@ -332,7 +333,7 @@ void HttpCall::log_result(const Result<protocol::Response>& result) {
                        .method = call_.request.method,
                        .path = path(),
                        .duration = std::chrono::duration_cast<std::chrono::microseconds>(
-                           std::chrono::steady_clock::now() - started_at_)};
+                           steady_now() - started_at_)};
     if (result) {
         event.http_status = result->status;
     } else {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/clock.hpp"
 #include "http_protocol/http_exchange.hpp"
 #include "transport/connector.hpp"
 #include "transport/deadline.hpp"
@@ -71,7 +72,7 @@ private:
     protocol::HttpExchange exchange_;
     Callback<void(Result<protocol::Response>)> done_;
     std::uint64_t number_;
-    SteadyTime started_at_ = std::chrono::steady_clock::now();
+    SteadyTime started_at_ = steady_now();
     std::optional<Deadline> deadline_;
     std::shared_ptr<Connector> connector_;
     std::shared_ptr<ExchangeRunner> runner_;

@@ -1,13 +1,12 @@
 #include "transport/kept_streams.hpp"
 
+#include "base/clock.hpp"
 #include "transport/tls_context_cache.hpp"
 
 #include <iterator>
 #include <utility>
 
 namespace patroni::transport {
-
-using Clock = std::chrono::steady_clock;
 
 std::unique_ptr<Stream> KeptStreams::take(const Call& call) {
     // The newest one, so that connections beyond the need expire.
@@ -22,7 +21,7 @@ std::unique_ptr<Stream> KeptStreams::take(const Call& call) {
     const bool same_trust = !call.origin.tls || is_same_trust(entry.tls, call.tls);
     const bool fits = call.keep_alive && entry.origin == call.origin &&
                       entry.origin.way == call.origin.way && same_trust;
-    if (fits && Clock::now() < entry.until && entry.stream->is_idle()) {
+    if (fits && steady_now() < entry.until && entry.stream->is_idle()) {
         return std::move(entry.stream);
     }
     entry.stream->send_close_notify();
@@ -36,7 +35,7 @@ void KeptStreams::put(const Call& call, std::unique_ptr<Stream> stream) {
     }
     // If an allocation fails, both containers must stay as they are.
     Entries added;
-    added.push_back({call.origin, call.tls, std::move(stream), Clock::now() + limit_});
+    added.push_back({call.origin, call.tls, std::move(stream), steady_now() + limit_});
     by_address_.emplace(call.origin.address, added.begin());
     entries_.splice(entries_.end(), added);
     start_timer();
@@ -56,7 +55,7 @@ void KeptStreams::close_first() {
 
 void KeptStreams::start_timer() {
     timer_.start(entries_.front().until, [this] {
-        while (!entries_.empty() && entries_.front().until <= Clock::now()) {
+        while (!entries_.empty() && entries_.front().until <= steady_now()) {
             close_first();
         }
         if (!entries_.empty()) {

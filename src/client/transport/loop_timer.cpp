@@ -1,5 +1,7 @@
 #include "transport/loop_timer.hpp"
 
+#include "base/clock.hpp"
+
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -39,7 +41,7 @@ struct LoopTimer::State : std::enable_shared_from_this<State> {
 
     void ring() {
         rings_at = Time::max();
-        if (Clock::now() < due) {
+        if (steady_now() < due) {
             return set();
         }
         std::exchange(work, nullptr)();
@@ -64,7 +66,7 @@ LoopTimer::~LoopTimer() {
 }
 
 void LoopTimer::start(std::chrono::milliseconds delay, Callback<void()> work) {
-    start(std::chrono::steady_clock::now() + delay, std::move(work));
+    start(steady_now() + delay, std::move(work));
 }
 
 void LoopTimer::start(std::chrono::steady_clock::time_point at, Callback<void()> work) {

@@ -1,5 +1,6 @@
 #include "transport/program_call.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/start_program.hpp"
 #include "base/system.hpp"
@@ -30,8 +31,7 @@ public:
             pipe_, boost::asio::dynamic_buffer(output_, k_max_bytes),
             [self = shared_from_this()](const auto&, std::size_t) { self->finish(); });
         timer_ = http.wait(
-            std::chrono::ceil<std::chrono::milliseconds>(deadline -
-                                                         std::chrono::steady_clock::now()),
+            std::chrono::ceil<std::chrono::milliseconds>(deadline - steady_now()),
             [self = shared_from_this()] { self->fail(ErrorKind::timeout, "no response in time"); });
     }
     void cancel() { fail(ErrorKind::cancelled, "cancelled"); }

@@ -1,5 +1,6 @@
 #include "transport/raw_connection.hpp"
 
+#include "base/clock.hpp"
 #include "base/system.hpp"
 #include "transport/client_core.hpp"
 #include "transport/connector.hpp"
@@ -69,8 +70,7 @@ public:
         if (!is_dropped() && stream_) {
             boost::system::error_code ignored;
             stream_->socket().cancel(ignored);
-            core_.unanswered().put_raw(origin_.address, std::move(stream_),
-                                       std::chrono::steady_clock::now());
+            core_.unanswered().put_raw(origin_.address, std::move(stream_), steady_now());
         }
         close();
     }
@@ -253,7 +253,7 @@ void RawConnection::keep_unanswered() {
 }
 
 bool RawConnection::is_unanswered(HttpClient& http, const HostPort& address) {
-    return http.core_->unanswered().is_unanswered(address, std::chrono::steady_clock::now());
+    return http.core_->unanswered().is_unanswered(address, steady_now());
 }
 
 void RawConnection::trace(std::string_view text) {

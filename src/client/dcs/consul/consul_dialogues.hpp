@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/clock.hpp"
 #include "dcs/consul/consul_requests.hpp"
 
 #include <patroni/seeds.hpp>
@@ -84,7 +85,7 @@ public:
 
     /// A query waits for `silence`, or longer if responses are large.
     WatchPrefix(std::string prefix, Access access, std::chrono::milliseconds silence,
-                std::function<Time()> clock = std::chrono::steady_clock::now);
+                std::function<Time()> clock = steady_now);
 
     WatchStep start(const std::string& endpoint) override;
     WatchStep on_response(const protocol::Response& response) override;

@@ -1,5 +1,6 @@
 #include "dcs/kubernetes/joined_read.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/url_encoding.hpp"
 #include "codec/fields.hpp"
@@ -71,7 +72,7 @@ private:
         pending_ = round.size();
         operations_.clear();
         if (read_.asks_for_details()) {
-            deadline_ = std::min(deadline_, std::chrono::steady_clock::now() + k_details_timeout);
+            deadline_ = std::min(deadline_, steady_now() + k_details_timeout);
         }
         for (std::size_t index = 0; index < round.size(); ++index) {
             store_.lane = static_cast<unsigned>(index % k_lanes);
@@ -228,8 +229,7 @@ JoinedRead::Round JoinedRead::ask_for_details() {
         }
         return round;
     }
-    if (const auto now = std::chrono::steady_clock::now();
-        now > details_->since + k_details_interval) {
+    if (const auto now = steady_now(); now > details_->since + k_details_interval) {
         *details_ = {.since = now};
     }
     for (Entry& entry : snapshot_.entries) {

@@ -1,5 +1,7 @@
 #include "dcs/kubernetes/joined_watch.hpp"
 
+#include "base/clock.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -260,9 +262,9 @@ void JoinedWatch::on_changes(Stream& stream, WatchChanges changes) {
 
 /// On time, because the replicas can stop following a third of a second later.
 void JoinedWatch::expire_leaders() {
-    auto next = std::chrono::steady_clock::now() + k_lease_interval;
+    auto next = steady_now() + k_lease_interval;
     for (const auto& stream : std::vector(streams_)) {
-        for (std::string& key : stream->clock->expire(std::chrono::steady_clock::now())) {
+        for (std::string& key : stream->clock->expire(steady_now())) {
             on_changes(*stream, {{Change{Entry{std::move(key), "", 0}, true}}, 0});
         }
         next = std::min(next, stream->clock->next_end());

@@ -1,3 +1,4 @@
+#include "base/clock.hpp"
 #include "base/url_encoding.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
@@ -82,7 +83,7 @@ Step ReadObjects::on_list(const protocol::Response& response) {
 void ReadObjects::add_object(const Value& object, const std::optional<WallTime>& now) {
     const auto lease = lease_of(object, access_);
     if (lease && clock_) {
-        clock_->on_lease(*lease, std::chrono::steady_clock::now());
+        clock_->on_lease(*lease, steady_now());
     }
     ObjectKeys keys = keys_of(object, kind_, access_);
     if (kind_ == Kind::state) {

@@ -1,3 +1,4 @@
+#include "base/clock.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
 #include "dcs/kubernetes/kubernetes_dialogues.hpp"
@@ -73,7 +74,7 @@ WatchStep WatchObjects::request_stream() {
 /// The server ends each stream after half an hour or more. If something ends them immediately,
 /// everything is read again, because reads have a delay between them.
 WatchStep WatchObjects::on_stream_closed() {
-    const bool is_early = std::chrono::steady_clock::now() - opened_at_ < k_min_stream;
+    const bool is_early = steady_now() - opened_at_ < k_min_stream;
     early_ends_ = is_early ? early_ends_ + 1 : 0;
     return early_ends_ < k_max_early_ends ? open() : read_again();
 }
@@ -88,7 +89,7 @@ WatchStep WatchObjects::on_response(const protocol::Response& response) {
 /// The server accepts the stream even if it no longer has the changes, or was restored and will
 /// send nothing. So the endpoint is probed.
 WatchStep WatchObjects::on_opened(const protocol::Response&) {
-    opened_at_ = std::chrono::steady_clock::now();
+    opened_at_ = steady_now();
     return {.probe_now = true};
 }
 
@@ -139,7 +140,7 @@ void WatchObjects::add_object(const Value& object, bool is_deleted, WatchStep& s
     if (lease && is_deleted) {
         clock_->forget(lease->key);
     } else if (lease) {
-        clock_->on_lease(*lease, std::chrono::steady_clock::now());
+        clock_->on_lease(*lease, steady_now());
     }
     if (!changes.changes.empty()) {
         step.events.push_back(std::move(changes));

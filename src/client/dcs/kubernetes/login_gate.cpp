@@ -1,5 +1,6 @@
 #include "dcs/kubernetes/login_gate.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "transport/http_client.hpp"
 
@@ -54,7 +55,7 @@ private:
     }
 
     bool is_late() const {
-        const auto now = std::chrono::steady_clock::now();
+        const auto now = steady_now();
         return now >= call_.deadlines.total || (call_.budget && now >= call_.budget->deadline());
     }
 

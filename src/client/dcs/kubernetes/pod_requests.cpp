@@ -1,5 +1,6 @@
 #include "dcs/kubernetes/pod_requests.hpp"
 
+#include "base/clock.hpp"
 #include "base/text.hpp"
 #include "base/url_encoding.hpp"
 #include "codec/fields.hpp"
@@ -130,8 +131,7 @@ bool denies_exec(const Result<protocol::Response>& review) {
 
 std::vector<std::string> exec_command(const transport::Call& call) {
     using std::chrono::seconds;
-    const auto left =
-        std::chrono::ceil<seconds>(call.deadlines.total - std::chrono::steady_clock::now());
+    const auto left = std::chrono::ceil<seconds>(call.deadlines.total - steady_now());
     const Origin& api = call.origin;
     return {"python3",
             "-c",

@@ -1,5 +1,6 @@
 #include "dcs/kubernetes/pod_route.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "codec/kubectl.hpp"
 #include "transport/program_call.hpp"
@@ -12,7 +13,6 @@ namespace {
 using Reach = PodRoutes::Reach;
 using Answer = Result<protocol::Response>;
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 
 /// Within a Kubernetes cluster, a connection takes a few milliseconds.
 constexpr milliseconds k_head_start{50};
@@ -140,7 +140,7 @@ private:
         }
         const auto end =
             std::min(call_.deadlines.total, started_at_ + std::chrono::minutes(1)) + k_kubectl_time;
-        if (is_cancelled_ || steady_clock::now() >= end) {
+        if (is_cancelled_ || steady_now() >= end) {
             return finish(Error{.kind = is_cancelled_ ? ErrorKind::cancelled : ErrorKind::timeout,
                                 .message = "not sent: kubectl exec was busy with other pods"});
         }
@@ -192,7 +192,7 @@ private:
         }
         is_on_detour_ = false;
         if (how().uses_kubectl) {
-            const auto elapsed = std::chrono::ceil<milliseconds>(steady_clock::now() - started_at_);
+            const auto elapsed = std::chrono::ceil<milliseconds>(steady_now() - started_at_);
             step_ = http_.wait(std::max(k_min_connect_time - elapsed, milliseconds(0)),
                                bound(&RoutedCall::give_up));
         }
@@ -231,7 +231,7 @@ private:
     PodName pod_;
     transport::Call call_;
     Callback<void(Answer)> done_;
-    transport::SteadyTime started_at_ = steady_clock::now();
+    transport::SteadyTime started_at_ = steady_now();
     Operation direct_;
     Operation step_;
     std::optional<Error> direct_error_;   ///< The direct attempt has ended without sending.
@@ -271,14 +271,14 @@ private:
 std::optional<bool> PodRoutes::is_permitted(const std::string& permission) {
     const std::scoped_lock lock(mutex_);
     const auto found = permissions_.find(permission);
-    return found != permissions_.end() && steady_clock::now() < found->second.second
+    return found != permissions_.end() && steady_now() < found->second.second
                ? std::optional(found->second.first)
                : std::nullopt;
 }
 
 void PodRoutes::set_permitted(const std::string& permission, bool is_granted) {
     const std::scoped_lock lock(mutex_);
-    permissions_[permission] = {is_granted, steady_clock::now() + std::chrono::minutes(1)};
+    permissions_[permission] = {is_granted, steady_now() + std::chrono::minutes(1)};
 }
 
 std::shared_ptr<const Proxy> make_pod_route(std::shared_ptr<PodRoutes> routes, PodName pod) {

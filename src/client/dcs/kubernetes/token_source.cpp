@@ -1,5 +1,6 @@
 #include "dcs/kubernetes/token_source.hpp"
 
+#include "base/clock.hpp"
 #include "base/named_file.hpp"
 #include "base/run_program.hpp"
 #include "base/start_task.hpp"
@@ -220,8 +221,7 @@ void TokenSource::renew() {
 
 /// A program that fails, or whose token is refused, does not run for each request.
 void TokenSource::run_again() {
-    const bool is_too_early =
-        ended_at_ && std::chrono::steady_clock::now() - *ended_at_ < program_.limit;
+    const bool is_too_early = ended_at_ && steady_now() - *ended_at_ < program_.limit;
     if (program_.words.empty() || next_.valid() || is_too_early) {
         return;
     }
@@ -229,7 +229,7 @@ void TokenSource::run_again() {
     program.limit = needs_login_ ? login_limit_ : program_.limit;
     next_ = start_task([program = std::move(program)] {
         auto token = run(program);
-        return Run{std::move(token), std::chrono::steady_clock::now()};
+        return Run{std::move(token), steady_now()};
     });
 }
 

@@ -1,5 +1,6 @@
 #include "dcs/zookeeper/zookeeper_backend.hpp"
 
+#include "base/clock.hpp"
 #include "base/operation_of.hpp"
 #include "base/text.hpp"
 #include "dcs/write_judge.hpp"
@@ -98,7 +99,7 @@ private:
 
     void read() {
         watch_.on_started();
-        const auto deadline = std::chrono::steady_clock::now() + k_read_limit;
+        const auto deadline = steady_now() + k_read_limit;
         task_ = session_->run(watch_.reader(), deadline,
                               [weak = weak_from_this()](const Result<void>& result) {
                                   if (const auto self = weak.lock(); self && self->self_) {
@@ -141,7 +142,7 @@ public:
           done_(std::move(done)) {}
 
     void start() {
-        const auto now = std::chrono::steady_clock::now();
+        const auto now = steady_now();
         // Half of the time is reserved for reading the DCS if the response is lost.
         const auto end = now + (deadline_ - now) / 2;
         if (removes_cluster()) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/clock.hpp"
 #include "dcs/find_endpoints.hpp"
 #include "dcs/zookeeper/session_machine.hpp"
 #include "transport/http_client.hpp"
@@ -58,7 +59,7 @@ public:
 private:
     Session(transport::HttpClient& http, const Seeds& seeds, SessionSetup setup);
 
-    static Time now() { return std::chrono::steady_clock::now(); }
+    static Time now() { return steady_now(); }
     Callback<void(Result<void>)> with_log(std::shared_ptr<const Dialogue> dialogue,
                                           Callback<void(Result<void>)> done);
     void open(std::size_t endpoint);
