@@ -9,7 +9,7 @@ namespace patroni {
 
 /// Non-cryptographic random numbers, for jitter and load spreading. One per thread, because a
 /// std::random_device takes 10 us in a virtual machine. A child process gets a new seed, or all
-/// workers of a server would make the same choices.
+/// workers of a server would make the same choices. A simulation seeds it to repeat a run.
 inline std::minstd_rand& random_engine() {
     thread_local std::minstd_rand engine(std::random_device{}());
     thread_local OwningProcess owner;

@@ -1,8 +1,8 @@
 #include "entry_points/call_loop.hpp"
 
 #include "entry_points/runtime_impl.hpp"
+#include "transport/loop_timer.hpp"
 
-#include <boost/asio/steady_timer.hpp>
 #include <boost/system/system_error.hpp>
 
 namespace patroni {
@@ -29,7 +29,7 @@ CallLoop::CallLoop(Runtime* runtime, transport::HttpClient::Options options) try
     }
     options_.log.write = user_callback(runtime_, std::move(options_.log.write));
     // Asio opens its file descriptors with the first timer. Fail here, not within a call.
-    const boost::asio::steady_timer first(context());
+    const transport::LoopTimer first(context());
     http_.emplace(context(), options_);
 } catch (const boost::system::system_error& reason) {
     throw Failure(no_loop(reason));

@@ -1,13 +1,14 @@
 #include "transport/client_core.hpp"
 
 #include "base/clock.hpp"
+#include "base/deadline_after.hpp"
 #include "base/operation_of.hpp"
 #include "http_protocol/header_table.hpp"
 #include "http_protocol/request_text.hpp"
 #include "transport/no_fork.hpp"
+#include "transport/virtual_io.hpp"
 
 #include <boost/asio/post.hpp>
-#include <boost/asio/steady_timer.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -64,31 +65,30 @@ Operation ClientCore::start(Call call, Callback<void(Result<protocol::Response>)
 }
 
 Operation ClientCore::wait(std::chrono::milliseconds time, Callback<void()> done) {
-    // The timer calls back when it expires and when it is cancelled. Both end the wait.
+    // The work of its timer owns it.
     struct Pause final : HttpClient::Companion {
-        Pause(boost::asio::io_context& context, std::chrono::milliseconds time_in,
-              Callback<void()> done_in)
-            : timer(context, time_in), done(std::move(done_in)) {}
-        void cancel() { timer.cancel(); }
+        Pause(boost::asio::io_context& context, Callback<void()> done_in)
+            : timer(context), done(std::move(done_in)) {}
+        void cancel() { timer.ring_early(); }
         void on_client_end() override {
             const auto dropped = std::exchange(done, nullptr);
-            timer.cancel();
+            timer.stop();
         }
-        boost::asio::steady_timer timer;
+        LoopTimer timer;
         Callback<void()> done;
     };
-    const auto pause = std::make_shared<Pause>(context_, time, std::move(done));
-    const auto end = [pause](const boost::system::error_code& = {}) {
+    const auto pause = std::make_shared<Pause>(context_, std::move(done));
+    add(pause);
+    const auto end = [pause] {
         if (auto over = std::exchange(pause->done, nullptr)) {
             over();
         }
     };
     if (time.count() > 0) {
-        pause->timer.async_wait(end);
+        pause->timer.start(deadline_after(time), end);
     } else {  // Even a timer that is due would put the thread to sleep.
         boost::asio::post(context_, end);
     }
-    add(pause);
     return operation_of(pause);
 }
 
@@ -226,7 +226,8 @@ Result<std::shared_ptr<Connector>> ClientCore::connector_to(
     const Origin& origin, const std::shared_ptr<const TlsSettings>& settings, Deadline& deadline,
     std::chrono::milliseconds step_limit, std::function<void(std::string_view)> trace) {
     std::shared_ptr<TlsContext> tls;
-    if (origin.tls || (origin.way && origin.way->scheme == "https")) {
+    const bool uses_tls = origin.tls || (origin.way && origin.way->scheme == "https");
+    if (uses_tls && VirtualIo::current() == nullptr) {
         auto loaded = shared_->tls_contexts().get(settings, [this](const Error& error) {
             write_log(log(), LogLevel::warning,
                       "the changed TLS files are invalid, so the previous ones stay in use: " +

@@ -34,6 +34,11 @@ boost::system::error_code open_socket(boost::asio::ip::tcp::socket& socket,
     return ec;
 }
 
+/// A connection to a proxy always has a socket.
+boost::asio::ip::tcp::socket take_socket(Stream& to_proxy) {
+    return std::move(static_cast<SocketStream&>(to_proxy).socket());
+}
+
 }  // namespace
 
 Connector::Connector(Environment environment, Origin origin, std::shared_ptr<TlsContext> tls)
@@ -58,7 +63,7 @@ void Connector::start(Callback<void(Result<std::unique_ptr<Stream>>)> done) {
     phase_ = Phase::resolving;
     environment_.deadline.begin_phase(environment_.step_limit);
     trace("resolve ", address.host);
-    lookup_ = environment_.resolver->resolve(
+    pending_ = environment_.resolver->resolve(
         address.host, address.port, [self = shared_from_this()](Result<Endpoints> endpoints) {
             self->on_resolved(std::move(endpoints));
         });
@@ -84,6 +89,9 @@ void Connector::connect_next() {
         trace("connect to ", address_text());
     }
 
+    if (VirtualIo* io = VirtualIo::current()) {
+        return connect_virtually(*io);
+    }
     boost::system::error_code ec =
         open_socket(socket_.emplace(environment_.context), endpoint.protocol());
     if (ec) {
@@ -99,6 +107,22 @@ void Connector::connect_next() {
             self->on_connected(result);
         }
     });
+}
+
+void Connector::connect_virtually(VirtualIo& io) {
+    pending_.cancel();
+    auto done = [this, self = shared_from_this()](std::error_code code,
+                                                  std::unique_ptr<Stream> stream) {
+        if (code) {
+            return address_failed(connect_error(code, address_text()));
+        }
+        if (on_reached) {
+            on_reached();
+        }
+        stream_ = std::move(stream);
+        origin_.tls ? begin_handshake() : finish(std::move(stream_));
+    };
+    pending_ = io.connect(environment_.context, endpoints_[next_ - 1], std::move(done));
 }
 
 void Connector::on_connected(std::error_code code) {
@@ -137,11 +161,15 @@ void Connector::on_tcp_ready() {
 }
 
 void Connector::start_tls(const HostPort& peer) {
+    auto below = std::exchange(stream_, nullptr);
+    Socket socket = below ? take_socket(*below) : *std::move(socket_);
+    stream_ = std::make_unique<TlsStream>(std::move(socket), tls_, peer, std::move(below));
+    begin_handshake();
+}
+
+void Connector::begin_handshake() {
     phase_ = Phase::handshake;
     environment_.deadline.begin_phase(environment_.step_limit);
-    auto below = std::exchange(stream_, nullptr);
-    Socket socket = below ? std::move(below->socket()) : *std::move(socket_);
-    stream_ = std::make_unique<TlsStream>(std::move(socket), tls_, peer, std::move(below));
     continue_handshake();
 }
 
@@ -200,20 +228,18 @@ void Connector::on_host_ready() {
         return finish(std::move(stream_));
     }
     if (stream_ && !stream_->may_hold_bytes()) {
-        socket_ = std::move(stream_->socket());
+        socket_ = take_socket(*stream_);
         stream_.reset();
     }
     start_tls(origin_.address);
 }
 
 void Connector::wait(Io direction, void (Connector::*next)()) {
-    stream_->socket().async_wait(
-        direction == Io::want_read ? Socket::wait_read : Socket::wait_write,
-        [self = shared_from_this(), phase = phase_, next](const boost::system::error_code&) {
-            if (self->phase_ == phase) {
-                ((*self).*next)();
-            }
-        });
+    stream_->wait(direction, [self = shared_from_this(), phase = phase_, next] {
+        if (self->phase_ == phase) {
+            ((*self).*next)();
+        }
+    });
 }
 
 void Connector::continue_handshake() {
@@ -309,7 +335,7 @@ void Connector::finish(Result<std::unique_ptr<Stream>> result) {
 void Connector::cancel() {
     phase_ = Phase::ended;
     done_ = {};
-    std::exchange(lookup_, {}).cancel();
+    std::exchange(pending_, {}).cancel();
     socket_.reset();
     stream_.reset();
 }

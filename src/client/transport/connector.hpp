@@ -5,6 +5,7 @@
 #include "transport/resolver.hpp"
 #include "transport/stream.hpp"
 #include "transport/tls_context.hpp"
+#include "transport/virtual_io.hpp"
 
 #include <patroni/url.hpp>
 
@@ -49,10 +50,12 @@ private:
 
     void on_resolved(Result<Endpoints> endpoints);
     void connect_next();
+    void connect_virtually(VirtualIo& io);
     void on_connected(std::error_code code);
     void address_failed(Error error);
     void on_tcp_ready();
     void start_tls(const HostPort& peer);
+    void begin_handshake();
     void continue_handshake();
     void on_proxy_ready();
     void negotiate_with_proxy();
@@ -71,7 +74,7 @@ private:
     std::shared_ptr<TlsContext> tls_;
     Callback<void(Result<std::unique_ptr<Stream>>)> done_;
     Phase phase_ = Phase::idle;
-    Operation lookup_;
+    Operation pending_;  ///< The name lookup, or the attempt to connect in a simulation.
     Endpoints endpoints_;
     std::size_t next_ = 0;  ///< Index of the next address.
     std::optional<Socket> socket_;

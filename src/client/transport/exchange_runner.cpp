@@ -147,16 +147,12 @@ void ExchangeRunner::on_progress(std::size_t bytes) {
     }
 }
 
-/// Errors are ignored: the next read or write reports them.
 void ExchangeRunner::wait(Io direction) {
-    using Socket = boost::asio::ip::tcp::socket;
-    stream_->socket().async_wait(
-        direction == Io::want_read ? Socket::wait_read : Socket::wait_write,
-        [self = shared_from_this()](const boost::system::error_code&) {
-            if (self->phase_ != Phase::ended) {
-                self->advance();
-            }
-        });
+    stream_->wait(direction, [self = shared_from_this()] {
+        if (self->phase_ != Phase::ended) {
+            self->advance();
+        }
+    });
 }
 
 void ExchangeRunner::yield() {

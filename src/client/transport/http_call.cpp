@@ -72,8 +72,7 @@ void HttpCall::remember_if_unanswered(const Result<protocol::Response>& result) 
     }
     if (runner_ && exchange_.action() == HttpExchange::Action::read) {
         auto stream = runner_->take_stream();
-        boost::system::error_code ignored;
-        stream->socket().cancel(ignored);
+        stream->cancel_waits();
         core_.unanswered().put(*key_, call_, std::move(stream), steady_now());
     }
 }

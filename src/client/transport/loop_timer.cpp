@@ -1,12 +1,14 @@
 #include "transport/loop_timer.hpp"
 
 #include "base/clock.hpp"
+#include "transport/virtual_io.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 
 #include <cstdint>
+#include <optional>
 #include <utility>
 
 namespace patroni::transport {
@@ -20,12 +22,21 @@ void post(boost::asio::io_context& context, Callback<void()> work) {
 
 struct LoopTimer::State : std::enable_shared_from_this<State> {
     State(boost::asio::io_context& context, Kind kind)
-        : timer(context), loop(context.get_executor()), is_background(kind == Kind::background) {}
+        : loop(context.get_executor()), is_background(kind == Kind::background) {
+        if (VirtualIo::current() == nullptr) {
+            timer.emplace(context);
+        }
+    }
 
     void set() {
         rings_at = due;
-        timer.expires_at(due);
-        timer.async_wait(
+        if (!timer) {
+            virtual_ring =
+                std::make_shared<Callback<void()>>([this] { shared_from_this()->ring(); });
+            return VirtualIo::current()->call_at(loop.context(), due, virtual_ring);
+        }
+        timer->expires_at(due);
+        timer->async_wait(
             [state = shared_from_this(), number = ++setting](const boost::system::error_code&) {
                 if (state->is_background) {
                     state->loop.on_work_started();  // Asio counts the end of this handler.
@@ -47,7 +58,8 @@ struct LoopTimer::State : std::enable_shared_from_this<State> {
         std::exchange(work, nullptr)();
     }
 
-    boost::asio::steady_timer timer;
+    std::optional<boost::asio::steady_timer> timer;  ///< Empty in a simulation.
+    std::shared_ptr<Callback<void()>> virtual_ring;
     boost::asio::io_context::executor_type loop;
     bool is_background;
     Callback<void()> work;
@@ -70,9 +82,21 @@ void LoopTimer::start(std::chrono::milliseconds delay, Callback<void()> work) {
 }
 
 void LoopTimer::start(std::chrono::steady_clock::time_point at, Callback<void()> work) {
-    state_->work = std::move(work);
     state_->due = at;
     if (at < state_->rings_at) {
+        state_->set();
+    }
+    state_->work = std::move(work);  // Last: it may own this timer, and `set` may throw.
+}
+
+void LoopTimer::ring_early() {
+    if (!state_->work) {
+        return;
+    }
+    state_->due = steady_now();
+    if (state_->timer) {
+        state_->timer->cancel();  // Unlike `set`, it needs no memory.
+    } else {
         state_->set();
     }
 }
@@ -81,7 +105,10 @@ void LoopTimer::stop() {
     ++state_->setting;
     state_->rings_at = Time::max();
     state_->work = nullptr;
-    state_->timer.cancel();
+    state_->virtual_ring.reset();
+    if (state_->timer) {
+        state_->timer->cancel();
+    }
 }
 
 }  // namespace patroni::transport

@@ -1,7 +1,6 @@
 #include "transport/raw_connection.hpp"
 
 #include "base/clock.hpp"
-#include "base/system.hpp"
 #include "transport/client_core.hpp"
 #include "transport/connector.hpp"
 #include "transport/tls_error.hpp"
@@ -59,17 +58,11 @@ public:
         }
     }
 
-    void send_last(std::string_view bytes) {
-        hold_until_shutdown(stream_->socket().native_handle());
-        send(bytes);
-        boost::system::error_code ignored;
-        stream_->socket().shutdown(boost::asio::socket_base::shutdown_send, ignored);
-    }
+    void send_last(std::string_view bytes) { stream_->write_last(bytes); }
 
     void keep_unanswered() {
         if (!is_dropped() && stream_) {
-            boost::system::error_code ignored;
-            stream_->socket().cancel(ignored);
+            stream_->cancel_waits();
             core_.unanswered().put_raw(origin_.address, std::move(stream_), steady_now());
         }
         close();
@@ -194,14 +187,11 @@ private:
 
     template <class Work>
     void wait(Io direction, Work work) {
-        using Socket = boost::asio::ip::tcp::socket;
-        stream_->socket().async_wait(
-            direction == Io::want_read ? Socket::wait_read : Socket::wait_write,
-            [self = shared_from_this(), work](const boost::system::error_code&) {
-                if (!self->is_dropped()) {
-                    work(*self);
-                }
-            });
+        stream_->wait(direction, [self = shared_from_this(), work] {
+            if (!self->is_dropped()) {
+                work(*self);
+            }
+        });
     }
 
     /// The handler may destroy the RawConnection.

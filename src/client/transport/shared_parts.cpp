@@ -1,6 +1,7 @@
 #include "transport/shared_parts.hpp"
 
 #include "transport/cares_resolver.hpp"
+#include "transport/virtual_io.hpp"
 
 #include <utility>
 
@@ -63,7 +64,9 @@ void SharedParts::release(const HostPort& host) {
 
 std::shared_ptr<Resolver> SharedParts::resolver() {
     if (!resolver_) {
-        resolver_ = std::make_shared<CaresResolver>(context_);
+        VirtualIo* const io = VirtualIo::current();
+        resolver_ =
+            io != nullptr ? io->make_resolver(context_) : std::make_shared<CaresResolver>(context_);
     }
     return resolver_;
 }

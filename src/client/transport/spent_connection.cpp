@@ -1,9 +1,6 @@
 #include "transport/spent_connection.hpp"
 
-#include <cerrno>
 #include <chrono>
-#include <memory>
-#include <sys/socket.h>
 
 namespace patroni::transport {
 namespace {
@@ -11,22 +8,19 @@ namespace {
 /// More than a round trip between continents.
 constexpr std::chrono::milliseconds k_reset_timeout{400};
 
-bool send_byte(const Descriptor& socket) {
-    return ::send(socket.number(), "\n", 1, MSG_DONTWAIT | MSG_NOSIGNAL) == 1;
-}
-
-bool is_reset(const Descriptor& socket) {
-    return !send_byte(socket) && (errno == EPIPE || errno == ECONNRESET);
+bool is_reset(std::error_code code) {
+    return code == std::errc::broken_pipe || code == std::errc::connection_reset;
 }
 
 }  // namespace
 
 void SpentConnection::check_port(HttpClient& http, Callback<void(bool is_reached)> done) {
-    const auto socket = std::make_shared<Descriptor>(std::move(socket_));
-    const bool is_sent = send_byte(*socket);  // An earlier reset says nothing about the present.
-    http.wait(k_reset_timeout, [socket, is_sent, done = std::move(done)]() mutable {
-        done(is_sent && is_reset(*socket));
-    });
+    // An earlier reset says nothing about the present.
+    const bool is_sent = !is_empty() && send_byte_() == std::error_code();
+    http.wait(k_reset_timeout,
+              [send_byte = std::move(send_byte_), is_sent, done = std::move(done)]() mutable {
+                  done(is_sent && is_reset(send_byte()));
+              });
 }
 
 }  // namespace patroni::transport

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "base/descriptor.hpp"
 #include "transport/http_client.hpp"
 
 #include <patroni/callback.hpp>
 
+#include <system_error>
 #include <utility>
 
 namespace patroni::transport {
@@ -18,16 +18,16 @@ namespace patroni::transport {
 /// reset.
 class SpentConnection {
 public:
-    /// Replaces the earlier one.
-    void keep(Descriptor socket) noexcept { socket_ = std::move(socket); }
-    bool is_empty() const noexcept { return socket_.number() < 0; }
+    /// Takes the result of `Stream::release`, and closes the earlier connection.
+    void keep(Callback<std::error_code()> send_byte) noexcept { send_byte_ = std::move(send_byte); }
+    bool is_empty() const noexcept { return !send_byte_; }
 
     /// Calls `done` with true if packets reach the server's port. False is no evidence. The check
     /// uses up the connection.
     void check_port(HttpClient& http, Callback<void(bool is_reached)> done);
 
 private:
-    Descriptor socket_;
+    Callback<std::error_code()> send_byte_;
 };
 
 }  // namespace patroni::transport

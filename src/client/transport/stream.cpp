@@ -1,5 +1,6 @@
 #include "transport/stream.hpp"
 
+#include "base/descriptor.hpp"
 #include "base/system.hpp"
 
 #include <cerrno>
@@ -20,30 +21,52 @@ IoResult result_of(ssize_t count, Io when_blocked) {
 
 }  // namespace
 
-Stream::~Stream() {
+SocketStream::~SocketStream() {
     if (socket_.is_open()) {
         ::shutdown(socket_.native_handle(), SHUT_RDWR);
     }
 }
 
+void SocketStream::wait(Io direction, Callback<void()> ready) {
+    using Socket = boost::asio::ip::tcp::socket;
+    socket_.async_wait(
+        direction == Io::want_read ? Socket::wait_read : Socket::wait_write,
+        [ready = std::move(ready)](const boost::system::error_code&) mutable { ready(); });
+}
+
+void SocketStream::cancel_waits() {
+    boost::system::error_code ignored;
+    socket_.cancel(ignored);
+}
+
+void SocketStream::write_last(std::string_view bytes) {
+    hold_until_shutdown(socket_.native_handle());
+    write_some(bytes);
+    boost::system::error_code ignored;
+    socket_.shutdown(boost::asio::socket_base::shutdown_send, ignored);
+}
+
 /// A received byte cannot belong to a request that was not sent yet.
-bool Stream::is_idle() {
+bool SocketStream::is_idle() {
     char byte = 0;
     const ssize_t count =
         ::recv(socket_.native_handle(), &byte, 1, MSG_PEEK | MSG_DONTWAIT | MSG_NOSIGNAL);
     return count < 0 && (errno == EAGAIN || errno == EWOULDBLOCK);
 }
 
-void Stream::enable_keepalive() {
+void SocketStream::enable_keepalive() {
     using namespace std::chrono_literals;
     patroni::enable_keepalive(socket_.native_handle(),
                               {.idle = 6s, .interval = 3s, .probes = 3, .unacknowledged = 15s});
 }
 
-Descriptor Stream::release() {
+Callback<std::error_code()> SocketStream::release() {
     send_close_notify();
     boost::system::error_code ignored;
-    return Descriptor(socket_.release(ignored));
+    return [socket = Descriptor(socket_.release(ignored))] {
+        const bool is_sent = ::send(socket.number(), "\n", 1, MSG_DONTWAIT | MSG_NOSIGNAL) == 1;
+        return std::error_code(is_sent ? 0 : errno, std::system_category());
+    };
 }
 
 IoResult PlainStream::read_some(char* data, std::size_t size) {

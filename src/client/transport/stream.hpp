@@ -1,7 +1,6 @@
 #pragma once
 
-#include "base/descriptor.hpp"
-
+#include <patroni/callback.hpp>
 #include <patroni/error.hpp>
 #include <patroni/timestamp.hpp>
 
@@ -34,13 +33,10 @@ struct IoResult {
 /// and a write `want_read`.
 class Stream {
 public:
-    explicit Stream(boost::asio::ip::tcp::socket socket) : socket_(std::move(socket)) {}
-    /// Ends the connection even if a child process has inherited the descriptor.
-    virtual ~Stream();
+    Stream() = default;
+    virtual ~Stream() = default;
     Stream(const Stream&) = delete;
     Stream& operator=(const Stream&) = delete;
-
-    boost::asio::ip::tcp::socket& socket() noexcept { return socket_; }
 
     /// Repeat it until it returns `done`.
     virtual IoResult handshake() { return {Io::done, 0, {}}; }
@@ -56,21 +52,45 @@ public:
     /// Explains a `failed` result with a code of tls_category().
     virtual Error tls_failure() const { return {}; }
 
+    /// Calls `ready` from the loop when a call that has returned `direction` is worth repeating,
+    /// and also after `cancel_waits` or the end of the stream. The next read or write reports any
+    /// error.
+    virtual void wait(Io direction, Callback<void()> ready) = 0;
+    virtual void cancel_waits() = 0;
+    /// Sends a few bytes, and the end of the data in the same packet. Only without TLS.
+    virtual void write_last(std::string_view bytes) = 0;
     /// True if the connection is open and no byte has arrived.
-    bool is_idle();
+    virtual bool is_idle() = 0;
     /// Makes reads fail when the peer has not responded for 15 s. For event streams, which may be
     /// silent for long.
-    void enable_keepalive();
-    /// Ends TLS, and returns the socket without closing it. The stream is useless afterwards.
-    Descriptor release();
+    virtual void enable_keepalive() = 0;
+    /// Ends TLS, and returns a function that owns the open connection and sends one byte on it. It
+    /// needs no event loop. The stream is useless afterwards.
+    virtual Callback<std::error_code()> release() = 0;
+};
+
+class SocketStream : public Stream {
+public:
+    explicit SocketStream(boost::asio::ip::tcp::socket socket) : socket_(std::move(socket)) {}
+    /// Ends the connection even if a child process has inherited the descriptor.
+    ~SocketStream() override;
+
+    boost::asio::ip::tcp::socket& socket() noexcept { return socket_; }
+
+    void wait(Io direction, Callback<void()> ready) override;
+    void cancel_waits() override;
+    void write_last(std::string_view bytes) override;
+    bool is_idle() override;
+    void enable_keepalive() override;
+    Callback<std::error_code()> release() override;
 
 private:
     boost::asio::ip::tcp::socket socket_;
 };
 
-class PlainStream final : public Stream {
+class PlainStream final : public SocketStream {
 public:
-    using Stream::Stream;
+    using SocketStream::SocketStream;
     IoResult read_some(char* data, std::size_t size) override;
     IoResult write_some(std::string_view bytes) override;
 };

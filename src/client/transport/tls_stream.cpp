@@ -30,7 +30,7 @@ int clamped(std::size_t size) {
 /// Without memory `ssl_` is empty, and the handshake fails.
 TlsStream::TlsStream(boost::asio::ip::tcp::socket socket_in, std::shared_ptr<TlsContext> context,
                      const HostPort& address, std::unique_ptr<Stream> below)
-    : Stream(std::move(socket_in)),
+    : SocketStream(std::move(socket_in)),
       context_(std::move(context)),
       name_(context_->name_for(address.host)),
       peer_(address.text()),

@@ -12,7 +12,7 @@
 namespace patroni::transport {
 
 /// Calls OpenSSL directly, because asio::ssl would copy every byte twice more.
-class TlsStream final : public Stream {
+class TlsStream final : public SocketStream {
 public:
     /// `address`: the name for the certificate, and the key for resuming the session. `below`: a
     /// TLS connection to a proxy that carries this one.

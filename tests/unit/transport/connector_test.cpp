@@ -59,7 +59,8 @@ TEST_F(ConnectorTest, SocketsAreClosedOnExec) {
         call_to(server.port()).origin, nullptr);
     int flags = 0;
     connector->start([&](Result<std::unique_ptr<Stream>> stream) {
-        flags = ::fcntl(stream.value()->socket().native_handle(), F_GETFD);
+        flags =
+            ::fcntl(dynamic_cast<SocketStream&>(*stream.value()).socket().native_handle(), F_GETFD);
         deadline.stop();
     });
     context_->run();

@@ -15,10 +15,10 @@ namespace {
 using protocol::HttpExchange;
 
 /// A peer whose response never ends and is always available.
-class EndlessStream final : public Stream {
+class EndlessStream final : public SocketStream {
 public:
     EndlessStream(boost::asio::io_context& context, std::size_t& sent)
-        : Stream(boost::asio::ip::tcp::socket(context)), sent_(sent) {}
+        : SocketStream(boost::asio::ip::tcp::socket(context)), sent_(sent) {}
 
     IoResult read_some(char* data, std::size_t size) override {
         std::fill_n(data, size, ' ');
