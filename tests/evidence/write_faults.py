@@ -20,6 +20,17 @@ def idle(lab):
     lab.expect("sql_unread", 3, user="stranger")
 
 
+def logical_consumer(lab):
+    primary = lab.primary()
+    with lab.fault() as repair:
+        repair(lab.configure, {"slots": None})
+        lab.configure({"slots": {"consumer": {"type": "logical", "database": "postgres", "plugin": "test_decoding"}}})
+        wait_until("the slot", lambda: lab.sql(primary, "SELECT confirmed_flush_lsn FROM pg_replication_slots WHERE slot_name = 'consumer'"), 60, 0.5)
+        assert lab.status("--test-write --timeout 30")["write_evidence"] == "test_write"
+        changes = lab.sql(primary, "SELECT data FROM pg_logical_slot_peek_changes('consumer', NULL, NULL)")
+        assert {change.split()[0] for change in changes.splitlines()} == {"BEGIN", "COMMIT"}, changes
+
+
 def under_pgbench(lab):
     primary = lab.primary()
     lab.must(primary, "pgbench -h /run/postgresql -iq app 2>&1")
@@ -195,7 +206,7 @@ def after_a_switchover(lab):
     wait_until("OK from a URL", lambda: lab.status(from_url("db1"))["code"] == 0, 30, 1)
 
 
-CASES = [idle, under_pgbench, batch_with_a_synchronous_standby, firewall, read_only_in_the_dynamic_configuration, read_only_by_alter_system,
+CASES = [idle, logical_consumer, under_pgbench, batch_with_a_synchronous_standby, firewall, read_only_in_the_dynamic_configuration, read_only_by_alter_system,
          read_only_database_with_a_kept_connection, read_only_role, suspended_postmaster,
          exhausted_connections, failing_archiver, neglected_slot, blocked_replay, cut_links, lost_confirmations, interrupted_tests,
          unfenced_first_primary, after_a_switchover]

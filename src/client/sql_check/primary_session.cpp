@@ -22,9 +22,12 @@ constexpr const char* k_login_options =
 /// The session of a killed client keeps waiting for its standby, and keeps the lock. Later tests
 /// wait for that lock instead, which statement_timeout ends. So tests cannot use up the
 /// connections. The number is "patctl" in ASCII.
+///
+/// The message is rolled back, so that no logical consumer receives it. The transaction has still
+/// written WAL, so its commit waits for a synchronous standby.
 constexpr const char* k_test_write =
-    "SELECT pg_logical_emit_message(true, 'patctl', '') FROM "
-    "pg_advisory_xact_lock(123563866813548)";
+    "BEGIN; SELECT pg_advisory_xact_lock(123563866813548); SAVEPOINT test; "
+    "SELECT pg_logical_emit_message(true, 'patctl', ''); ROLLBACK TO test; COMMIT";
 
 milliseconds time_until(PrimarySession::Time deadline) {
     return std::chrono::floor<milliseconds>(deadline - steady_now());
@@ -234,6 +237,10 @@ void PrimarySession::test_write(const Identity& identity, Time deadline, Evidenc
             fails_every_write(answer.failure->sqlstate) ? TestResult::failed : TestResult::unknown;
     } else {
         evidence.test = TestResult::committed;
+    }
+    // A failed transaction would keep the lock, and refuse the queries for the statistics.
+    if (answer.failure && connection_->is_open()) {
+        connection_->query("ROLLBACK");
     }
 }
 
