@@ -1,5 +1,6 @@
 #include "postgres/libpq.hpp"
 
+#include "base/never_destroyed.hpp"
 #include "base/system.hpp"
 
 #include <dlfcn.h>
@@ -96,8 +97,8 @@ Result<const Libpq*> load() {
 }  // namespace
 
 Result<const Libpq*> load_libpq() {
-    static const Result<const Libpq*> loaded = load();
-    return loaded;
+    static const NeverDestroyed loaded(load());
+    return loaded.value;
 }
 
 }  // namespace patroni::postgres

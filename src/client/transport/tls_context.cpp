@@ -19,6 +19,14 @@ namespace {
 /// One for each server.
 constexpr std::size_t k_max_sessions = 4096;
 
+/// The thread of a global Monitor still runs during `exit`, so OpenSSL must not free its state
+/// then. The first call of OpenSSL in a process decides that, and it may come from libpq. So this
+/// function runs before the constructors of the program's global variables.
+[[gnu::constructor(101)]] void keep_tls_during_exit() {
+    OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
+    tls_category();  // What is created before those variables is destroyed after them.
+}
+
 /// `file` can be a PEM text with a key, which must not be shown.
 Error file_error(const std::string& file, std::string message, std::error_code code) {
     return Error{.kind = ErrorKind::config,

@@ -1,5 +1,6 @@
 #include "transport/tls_context_cache.hpp"
 
+#include "base/never_destroyed.hpp"
 #include "base/pem.hpp"
 
 #include <openssl/x509.h>
@@ -36,8 +37,8 @@ const char* system_ca_file() {
 
 std::shared_ptr<const TlsSettings> or_defaults(const std::shared_ptr<const TlsSettings>& settings) {
     const NoFork no_fork;
-    static const auto defaults = std::make_shared<const TlsSettings>();
-    return settings ? settings : defaults;
+    static const NeverDestroyed defaults(std::make_shared<const TlsSettings>());
+    return settings ? settings : defaults.value;
 }
 
 std::string files_of(const TlsSettings& settings) {

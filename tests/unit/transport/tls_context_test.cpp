@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <filesystem>
 #include <vector>
 
@@ -34,6 +35,19 @@ protected:
 
     TestPki pki_;
 };
+
+/// The handler runs as late as the destructor of a global Monitor.
+[[noreturn]] void use_tls_before_and_during_exit() {
+    std::atexit([] { std::_Exit(TlsContextCache().get(nullptr, nullptr) ? 0 : 1); });
+    SSL_CTX_free(SSL_CTX_new(TLS_client_method()));  // libpq may be the first to use OpenSSL.
+    EXPECT_TRUE(TlsContextCache().get(nullptr, nullptr));
+    std::exit(2);
+}
+
+TEST(TlsContextDeathTest, WorksDuringExit) {
+    GTEST_FLAG_SET(death_test_style, "threadsafe");  // A new process has not used OpenSSL yet.
+    EXPECT_EXIT(use_tls_before_and_during_exit(), ::testing::ExitedWithCode(0), "");
+}
 
 TEST_F(TlsContextTest, LoadsValidFiles) {
     EXPECT_TRUE(TlsContext::create(with_client("client.pem", "client.key")));

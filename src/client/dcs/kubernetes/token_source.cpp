@@ -2,6 +2,7 @@
 
 #include "base/clock.hpp"
 #include "base/named_file.hpp"
+#include "base/never_destroyed.hpp"
 #include "base/run_program.hpp"
 #include "base/start_task.hpp"
 #include "base/system.hpp"
@@ -64,8 +65,8 @@ private:
         return {seeds.kubernetes.token_command, seeds.kubernetes.token_environment};
     }
     static Logins& instance() {
-        static Logins logins;
-        return logins;
+        static NeverDestroyed<Logins> logins;
+        return logins.value;
     }
 
     std::mutex mutex_;

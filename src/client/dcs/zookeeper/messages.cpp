@@ -32,8 +32,8 @@ void put_parts(JuteWriter& writer, const std::vector<Request>& parts) {
 
 void put_permissions(JuteWriter& writer, const std::vector<Permission>& permissions) {
     // The default is that of Patroni.
-    static const std::vector<Permission> k_everybody(1);
-    const auto& list = permissions.empty() ? k_everybody : permissions;
+    const std::vector<Permission> everybody(1);
+    const auto& list = permissions.empty() ? everybody : permissions;
     writer.put_int(static_cast<std::int32_t>(list.size()));
     for (const Permission& permission : list) {
         writer.put_int(permission.permissions);
