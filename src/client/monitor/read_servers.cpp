@@ -4,7 +4,6 @@
 #include "base/text.hpp"
 #include "topology/selection.hpp"
 
-#include <algorithm>
 #include <utility>
 
 namespace patroni {
@@ -17,10 +16,8 @@ constexpr std::chrono::minutes k_last_statement_time{5};
 }  // namespace
 
 const TopologyMember* listed_member(const Topology& cluster, const HostPort& endpoint) {
-    const auto member = std::ranges::find_if(cluster.members, [&](const TopologyMember& one) {
-        return one.postgres == endpoint && one.role != Role::gone;
-    });
-    return member == cluster.members.end() ? nullptr : &*member;
+    const TopologyMember* member = topology::member_at(cluster, endpoint);
+    return member != nullptr && member->role != Role::gone ? member : nullptr;
 }
 
 bool ReadServers::on_opened(const HostPort& endpoint, std::optional<std::uint64_t> max_lag_bytes,

@@ -2,6 +2,7 @@
 #include "monitor/monitor_impl.hpp"
 #include "monitor/read_servers.hpp"
 #include "pool/pool_guard_access.hpp"
+#include "topology/selection.hpp"
 
 #include <patroni/pool_guard.hpp>
 
@@ -217,6 +218,7 @@ private:
     };
 
     struct Connections {
+        std::optional<std::string> member;    ///< Only in a guard for writes.
         std::uint64_t member_generation = 1;  ///< When `first` was opened.
         std::uint64_t first = 1;              ///< Earlier ones are stale.
         std::uint64_t last = 0;
@@ -243,11 +245,11 @@ private:
         }
     }
 
-    /// All connections are stale if the member has a new generation.
+    /// All connections are stale if the address has another member, or that has a new generation.
     Connections& connections_to(const TopologyMember* member, const HostPort& endpoint) {
         Connections& connections = connections_[endpoint];
         if (is_for_writes() && member != nullptr) {
-            follow_member(connections, member->generation);
+            follow_member(connections, *member);
         }
         if (!options_.generation_per_connection) {
             connections.last = connections.first;
@@ -255,9 +257,12 @@ private:
         return connections;
     }
 
-    void follow_member(Connections& connections, std::uint64_t now) const {
+    void follow_member(Connections& connections, const TopologyMember& member) const {
+        const bool is_other = connections.member && connections.member != member.name;
+        connections.member = member.name;
+        const std::uint64_t now = member.generation;
         const std::uint64_t before = std::exchange(connections.member_generation, now);
-        if (now == before) {
+        if (now == before && !is_other) {
             return;
         }
         if (options_.generation_per_connection) {
@@ -287,15 +292,22 @@ private:
         return watched && watched->scope == topology.scope && watched->group == topology.group;
     }
 
-    static const TopologyMember* find(const Topology* topology, const HostPort& endpoint) {
-        if (topology != nullptr) {
-            for (const TopologyMember& member : topology->members) {
-                if (member.postgres == endpoint) {
-                    return &member;
-                }
-            }
+    /// Several members can publish one address. Until another one of them is writable, write
+    /// connections stay with the member for which they were opened, even if it has lost the lock.
+    const TopologyMember* find(const Topology* cluster, const HostPort& endpoint) const {
+        if (cluster == nullptr) {
+            return nullptr;
         }
-        return nullptr;
+        const TopologyMember* member = topology::member_at(*cluster, endpoint);
+        if (member == nullptr || member->writable) {
+            return member;
+        }
+        const auto known = connections_.find(endpoint);
+        if (known == connections_.end() || !known->second.member) {
+            return member;
+        }
+        const TopologyMember* earlier = cluster->find(*known->second.member);
+        return earlier != nullptr && earlier->postgres == endpoint ? earlier : member;
     }
 
     OwningProcess owner_;

@@ -5,6 +5,7 @@
 #include "cluster_settings/setting_value.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 namespace patroni::topology {
 namespace {
@@ -114,6 +115,19 @@ bool is_sync(Role role) {
 
 bool is_standby(Role role) {
     return role == Role::replica || is_sync(role);
+}
+
+const TopologyMember* member_at(const Topology& topology, const HostPort& postgres) {
+    const auto rank = [](const TopologyMember& member) {
+        return std::tuple(member.writable, member.holds_lock, member.role != Role::gone);
+    };
+    const TopologyMember* found = nullptr;
+    for (const TopologyMember& member : topology.members) {
+        if (member.postgres == postgres && (found == nullptr || rank(member) > rank(*found))) {
+            found = &member;
+        }
+    }
+    return found;
 }
 
 std::vector<const TopologyMember*> matching_members(const Topology& topology,

@@ -11,6 +11,11 @@ bool is_standby(Role role);
 /// True for a synchronous or quorum standby.
 bool is_sync(Role role);
 
+/// Returns the member whose PostgreSQL has this address, or nullptr. Several members can publish
+/// one address: a replica with a copied configuration, or a primary under its old and its new name.
+/// The writable member comes first, then the lock holder, then one that is not gone.
+const TopologyMember* member_at(const Topology& topology, const HostPort& postgres);
+
 std::vector<const TopologyMember*> matching_members(const Topology& topology,
                                                     const Selector& selector);
 
