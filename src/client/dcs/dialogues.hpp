@@ -22,11 +22,17 @@ namespace patroni::dcs {
 // A DCS with an HTTP API is implemented as dialogues: state machines that return the next request
 // and receive its response. They do no I/O, so tests run them as scripts.
 
+struct LoginToken {
+    Secret text;
+    std::chrono::steady_clock::time_point
+        accepted_at;  ///< When etcd last served a request with it.
+};
+
 struct Credentials {
     std::string user;
     Secret password;
     /// The last token of etcd v3, shared by all dialogues of a backend.
-    std::shared_ptr<Secret> last_token = nullptr;
+    std::shared_ptr<LoginToken> last_token = nullptr;
 };
 /// Empty without a password: Patroni ignores a user name alone.
 Credentials credentials_of(const Seeds& seeds);

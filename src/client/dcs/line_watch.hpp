@@ -43,12 +43,12 @@ class LineWatch : public WatchDialogue {
 public:
     explicit LineWatch(std::shared_ptr<StoreIdentity> identity);
 
-    WatchStep start(const std::string& endpoint) final;
-    WatchStep on_read(Snapshot snapshot) final;
+    WatchStep start(const std::string& endpoint) override;
+    WatchStep on_read(Snapshot snapshot) override;
     WatchStep on_gap() final { return read_again(); }
     WatchStep on_received(std::string_view bytes) final;
     WatchStep on_ended() final;
-    std::unique_ptr<ReadDialogue> probe() final;
+    std::unique_ptr<ReadDialogue> probe() override;
     WatchStep on_probed(const Snapshot& now) override;
 
 protected:

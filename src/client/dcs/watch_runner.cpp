@@ -190,7 +190,7 @@ void WatchRunner::handle(WatchStep step) {
     } else if (auto* refusal = std::get_if<Refusal>(&step.next)) {
         on_failed(std::move(*refusal));
     } else if (step.probe_now) {
-        probe();
+        probe(k_transfer_limit);  // It may read all keys.
     }
 }
 
@@ -309,20 +309,22 @@ void WatchRunner::start_silence_timer() {
 
 void WatchRunner::on_silence_timer() {
     if (steady_now() - last_data_at_ >= silence_) {
-        probe();
+        probe(k_probe_limit);
         last_data_at_ = steady_now();
     }
     start_silence_timer();
 }
 
-void WatchRunner::probe() {
+void WatchRunner::probe(milliseconds limit) {
     if (std::exchange(probing_, true)) {
         return;
     }
     // The token may have expired, and the silence does not limit a login.
     StoreAccess access = access_.only(index_);
     access.silence = k_silence;
-    const auto limit = access.has_password ? k_login_silence : k_probe_limit;
+    if (access.has_password) {
+        limit = std::max(limit, k_login_silence);
+    }
     probe_ =
         read_store(http_, std::move(access), dialogue_->probe(), steady_now() + limit,
                    while_current<Result<Snapshot>>([](WatchRunner& self, Result<Snapshot> now) {

@@ -51,7 +51,7 @@ private:
     void send_query(Ask query);
     void open_stream(protocol::Request request);
     void on_stream_ended(Result<protocol::Response> result);
-    void probe();
+    void probe(std::chrono::milliseconds limit);
     void start_silence_timer();
     void on_silence_timer();
     void on_failed(Refusal refusal);

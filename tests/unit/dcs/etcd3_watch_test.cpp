@@ -167,10 +167,48 @@ TEST_F(Etcd3Watch, AnEndpointThatLagsIsProbedAndARestoredDcsIsReadAgain) {
     watch.on_opened(response(200, ""));
     EXPECT_TRUE(watch.on_received(created(12)).probe_now);
     watch.probe();
-    EXPECT_EQ(wants(watch.on_probed({{}, 20, "1"})), "listen") << "it lags, and will catch up";
+    EXPECT_EQ(wants(watch.on_probed({{{"/s/a", "2", 20}}, 20, "1"})), "listen")
+        << "it lags, and will catch up";
     watch.probe();
     EXPECT_EQ(wants(watch.on_probed({{}, 12, "1"})), "read") << "it was restored from a backup";
     EXPECT_THAT(events_in(watch.on_read(now(12))), ElementsAre("snapshot@12 gap /s/a=1"));
+}
+
+TEST_F(Etcd3Watch, AResumedWatchComparesItsKeysOnce) {
+    begin(watch);
+    watch.on_received(events(8, event("b", "2", 8) + "," + removal("a", 8)));
+    watch.start("a");
+    EXPECT_TRUE(watch.on_received(created(50)).probe_now);
+    EXPECT_THAT(watch.probe()->start().body, HasSubstr(R"("revision":"8")"));
+    watch.on_received(events(50, event("b", "3", 9)));
+    EXPECT_EQ(wants(watch.on_probed({{{"/s/b", "2", 8}}, 8, "1"})), "listen");
+    EXPECT_THAT(watch.probe()->start().body, HasSubstr("count_only"));
+}
+
+TEST_F(Etcd3Watch, AnotherHistoryWithAHigherRevisionIsReadAgain) {
+    const std::vector<std::vector<dcs::Entry>> histories = {
+        {}, {{"/s/a", "2", 5}}, {{"/s/a", "1", 6}}, {{"/s/a", "1", 5}, {"/s/leader", "pg1", 6}}};
+    for (const auto& keys : histories) {
+        WatchPrefix one{"/s/", {}};
+        begin(one);
+        one.start("a");
+        one.on_received(created(50));
+        one.probe();
+        EXPECT_EQ(wants(one.on_probed({keys, 7, "1"})), "read");
+    }
+}
+
+TEST_F(Etcd3Watch, KeysThatCannotBeComparedAreReadAgain) {
+    for (const std::string reason : {"is a future revision", "has been compacted"}) {
+        WatchPrefix one{"/s/", {}};
+        begin(one);
+        one.start("a");
+        const auto probe = one.probe();
+        probe->start();
+        const auto step = probe->resume(
+            response(400, R"({"code":11,"message":"required revision )" + reason + R"("})"));
+        EXPECT_EQ(wants(one.on_probed(expect_step<Snapshot>(step))), "read");
+    }
 }
 
 TEST_F(Etcd3Watch, LaterChangesDoNotAffectAProbe) {
@@ -239,6 +277,10 @@ protected:
         const auto open = user.on_response(response(200, R"({"token":")" + token + R"("})"));
         EXPECT_EQ(header_of(expect_step<Open>(open.next).request, "Authorization"), token);
     }
+    static std::shared_ptr<dcs::LoginToken> token_of_age(std::chrono::minutes age) {
+        return std::make_shared<dcs::LoginToken>(
+            dcs::LoginToken{Secret("old"), std::chrono::steady_clock::now() - age});
+    }
     WatchPrefix user;
 };
 
@@ -259,7 +301,7 @@ TEST_F(Etcd3WatchWithLogin, LogsInOnceMoreWhenItsTokenHasEnded) {
 
 /// Older releases have the same error for an expired token and for missing rights.
 TEST_F(Etcd3WatchWithLogin, ATokenOfAnEarlierLoginIsRenewed) {
-    WatchPrefix one("/s/", {"u", Secret("p"), std::make_shared<Secret>("old")});
+    WatchPrefix one("/s/", {"u", Secret("p"), token_of_age(std::chrono::minutes(0))});
     one.start("a");
     const auto open = one.on_read(now(7));
     EXPECT_EQ(header_of(expect_step<Open>(open.next).request, "Authorization"), "old");
@@ -268,6 +310,18 @@ TEST_F(Etcd3WatchWithLogin, ATokenOfAnEarlierLoginIsRenewed) {
         header(7) +
         R"(,"created":true,"canceled":true,"cancel_reason":"rpc error: code = PermissionDenied desc = etcdserver: permission denied")"));
     EXPECT_THAT(expect_step<Ask>(step.next).request.target, HasSubstr("/auth/authenticate"));
+}
+
+/// A restored etcd leaves requests with an old token unanswered.
+TEST_F(Etcd3WatchWithLogin, ATokenIsKeptForFiveMinutesAfterItsLastResponse) {
+    const auto token = token_of_age(std::chrono::minutes(3));
+    dcs::etcd3::ReadPrefix read("/s/", {"u", Secret("p"), token});
+    EXPECT_FALSE(read.start().is_login);
+    read.resume(response(200, "{" + header(7) + "}"));
+    token->accepted_at -= std::chrono::minutes(3);
+    EXPECT_FALSE(read.start().is_login);
+    token->accepted_at -= std::chrono::minutes(3);
+    EXPECT_TRUE(read.start().is_login);
 }
 
 TEST_F(Etcd3WatchWithLogin, MissingRightsAreReported) {

@@ -64,7 +64,7 @@ private:
 std::unique_ptr<Dialogues> make_dialogues(const Seeds& seeds) {
     Credentials credentials = credentials_of(seeds);
     // A login takes a tenth of a second, so all dialogues share its token.
-    credentials.last_token = std::make_shared<Secret>();
+    credentials.last_token = std::make_shared<LoginToken>();
     return std::make_unique<Etcd3>(std::move(credentials));
 }
 

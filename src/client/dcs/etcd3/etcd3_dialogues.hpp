@@ -1,6 +1,7 @@
 #pragma once
 
 #include "dcs/etcd3/etcd3_requests.hpp"
+#include "dcs/etcd3/key_digest.hpp"
 #include "dcs/line_watch.hpp"
 
 #include <patroni/seeds.hpp>
@@ -15,7 +16,8 @@ std::unique_ptr<Dialogues> make_dialogues(const Seeds& seeds);
 /// Reads all keys below a prefix in pages, all at the revision of the first one.
 class ReadPrefix final : public ReadDialogue {
 public:
-    ReadPrefix(std::string prefix, Credentials credentials);
+    /// `revision` 0 is the newest one. If etcd lacks the revision, the result has the revision 0.
+    ReadPrefix(std::string prefix, Credentials credentials, std::uint64_t revision = 0);
 
     protocol::Request start() override;
     Step resume(const protocol::Response& response) override;
@@ -26,6 +28,7 @@ private:
     void begin();
 
     std::string prefix_;
+    std::uint64_t revision_;
     Session session_;
     std::string next_key_;   ///< The start of the next page.
     std::string last_key_;   ///< The last decoded key.
@@ -53,11 +56,18 @@ private:
     Session session_;
 };
 
+/// An etcd that was restored or rebuilt can have its old cluster ID, and the same revisions for
+/// other changes. So after a lost connection, the probe reads all keys at the revision of the
+/// cursor. If they differ from the reported keys, the watch starts over.
 class WatchPrefix final : public LineWatch {
 public:
     WatchPrefix(std::string prefix, Credentials credentials,
                 std::shared_ptr<StoreIdentity> identity = nullptr);
 
+    WatchStep start(const std::string& endpoint) override;
+    WatchStep on_read(Snapshot snapshot) override;
+    std::unique_ptr<ReadDialogue> probe() override;
+    WatchStep on_probed(const Snapshot& now) override;
     WatchStep on_response(const protocol::Response& response) override;
     WatchStep on_opened(const protocol::Response& head) override;
     std::unique_ptr<ReadDialogue> reader() const override;
@@ -75,6 +85,9 @@ private:
     std::string prefix_;
     Credentials credentials_;
     Session session_;
+    KeyDigest reported_;
+    std::size_t reported_at_probe_ = 0;
+    bool must_compare_keys_ = false;
 };
 
 }  // namespace patroni::dcs::etcd3

@@ -43,13 +43,13 @@ std::string_view last_field(std::string_view body, std::string_view name) {
 
 }  // namespace
 
-ReadPrefix::ReadPrefix(std::string prefix, Credentials credentials)
-    : prefix_(std::move(prefix)), session_(std::move(credentials)) {}
+ReadPrefix::ReadPrefix(std::string prefix, Credentials credentials, std::uint64_t revision)
+    : prefix_(std::move(prefix)), revision_(revision), session_(std::move(credentials)) {}
 
 void ReadPrefix::begin() {
     next_key_ = prefix_;
     last_key_.clear();
-    head_ = Snapshot();
+    head_ = Snapshot{.revision = revision_};
     is_first_ = true;
 }
 
@@ -77,6 +77,9 @@ Step ReadPrefix::resume(const protocol::Response& response) {
         return step_of<Step>(*std::move(detour));
     }
     if (response.status != 200) {
+        if (revision_ != 0 && (is_compacted(response) || is_future_revision(response))) {
+            return Snapshot();
+        }
         if (head_.revision != 0 && is_compacted(response) && restarts_++ < k_max_restarts) {
             begin();
             return session_.next(k_range, page());

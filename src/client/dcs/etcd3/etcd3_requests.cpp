@@ -1,5 +1,6 @@
 #include "dcs/etcd3/etcd3_requests.hpp"
 
+#include "base/clock.hpp"
 #include "base/text.hpp"
 #include "codec/fields.hpp"
 #include "codec/json.hpp"
@@ -92,11 +93,27 @@ void require_leader(protocol::Request& request) {
     request.headers.emplace_back("Grpc-Metadata-hasleader", "true");
 }
 
+/// A restored etcd does not reject a token from before the restore, but leaves its requests
+/// unanswered. A new login after each timeout would overload an etcd that was only hung. So a token
+/// is kept until it would have expired with the default `--auth-token-ttl`.
+Secret usable_token(const std::shared_ptr<LoginToken>& last) {
+    constexpr std::chrono::minutes k_token_ttl{5};
+    if (!last || steady_now() - last->accepted_at > k_token_ttl) {
+        return {};
+    }
+    return last->text;
+}
+
 }  // namespace
 
 bool is_compacted(const protocol::Response& response) {
     const auto error = read_error(response);
     return error.code == k_out_of_range && contains(error.message, "compacted");
+}
+
+bool is_future_revision(const protocol::Response& response) {
+    const auto error = read_error(response);
+    return error.code == k_out_of_range && contains(error.message, "future revision");
 }
 
 bool may_have_acted(const protocol::Response& response) {
@@ -196,7 +213,7 @@ protocol::Request Session::start(std::string_view path, Value body) {
     gateway_ = 0;
     is_gateway_known_ = false;
     is_renewed_ = false;
-    token_ = credentials_.last_token ? *credentials_.last_token : Secret();
+    token_ = usable_token(credentials_.last_token);
     return next(path, std::move(body));
 }
 
@@ -249,6 +266,9 @@ std::optional<Session::Detour> Session::handle(const protocol::Response& respons
         return on_login(response, what);
     }
     is_gateway_known_ = true;
+    if (response.status == 200 && credentials_.last_token) {
+        credentials_.last_token->accepted_at = steady_now();
+    }
     // Tokens expire, even between two pages.
     if (token_is_stale(response) && !token_.empty()) {
         if (auto again = renew()) {
@@ -282,7 +302,7 @@ Session::Detour Session::on_login(const protocol::Response& response, std::strin
     }
     token_ = Secret(*token);
     if (credentials_.last_token) {
-        *credentials_.last_token = token_;
+        *credentials_.last_token = {token_, steady_now()};
     }
     return request();
 }

@@ -24,6 +24,8 @@ Refusal explain(const protocol::Response& response, std::string_view what);
 bool may_have_acted(const protocol::Response& response);
 /// True if etcd no longer has the requested revision.
 bool is_compacted(const protocol::Response& response);
+/// True if etcd has not reached the requested revision.
+bool is_future_revision(const protocol::Response& response);
 /// etcd refuses a watch within the stream, after status 200. Returns the `reason` as an ordinary
 /// error response.
 protocol::Response refused_watch(std::string_view reason);

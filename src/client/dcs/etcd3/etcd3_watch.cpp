@@ -58,11 +58,40 @@ WatchPrefix::WatchPrefix(std::string prefix, Credentials credentials,
       credentials_(std::move(credentials)),
       session_(credentials_) {}
 
+WatchStep WatchPrefix::start(const std::string& endpoint) {
+    must_compare_keys_ = true;
+    return LineWatch::start(endpoint);
+}
+
+WatchStep WatchPrefix::on_read(Snapshot snapshot) {
+    reported_ = KeyDigest(snapshot.entries);
+    must_compare_keys_ = false;
+    return LineWatch::on_read(std::move(snapshot));
+}
+
+std::unique_ptr<ReadDialogue> WatchPrefix::probe() {
+    if (must_compare_keys_) {
+        reported_at_probe_ = reported_.value();  // Changes can arrive before the response.
+    }
+    return LineWatch::probe();
+}
+
+WatchStep WatchPrefix::on_probed(const Snapshot& now) {
+    if (std::exchange(must_compare_keys_, false) &&
+        KeyDigest(now.entries).value() != reported_at_probe_) {
+        return read_again();
+    }
+    return LineWatch::on_probed(now);
+}
+
 std::unique_ptr<ReadDialogue> WatchPrefix::reader() const {
     return std::make_unique<ReadPrefix>(prefix_, credentials_);
 }
 
 std::unique_ptr<ReadDialogue> WatchPrefix::make_probe() const {
+    if (must_compare_keys_) {
+        return std::make_unique<ReadPrefix>(prefix_, credentials_, cursor());
+    }
     return std::make_unique<Probe>(prefix_, credentials_);
 }
 
@@ -137,8 +166,8 @@ void WatchPrefix::on_result(const Value& result, WatchStep& step) {
     }
     if (is_created) {
         step.served = true;
-        // Either this node lags behind the others, or the DCS was restored from a backup.
-        step.probe_now = revision < cursor();
+        // With a lower revision, this node lags behind the others, or the DCS was restored.
+        step.probe_now = must_compare_keys_ || revision < cursor();
         return;
     }
     const Value* events = result.find("events");
@@ -204,6 +233,9 @@ bool WatchPrefix::add_events(const Value& events, WatchStep& step) {
         changes_by_revision.back().changes.push_back(std::move(change));
     }
     for (WatchChanges& changes : changes_by_revision) {
+        for (const Change& change : changes.changes) {
+            reported_.apply(change);
+        }
         step.events.push_back(std::move(changes));
     }
     set_cursor(std::max(cursor(), last));
