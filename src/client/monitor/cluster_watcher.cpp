@@ -271,7 +271,7 @@ void ClusterWatcher::publish_changes(ClusterEntry& cluster) {
     const auto topology = cluster.live.topology();
     {
         const std::lock_guard lock(mutex_);
-        newest_[{topology->scope, topology->group}] = topology;
+        newest_[{topology->scope, topology->group}] = {topology, cluster.live.timing()};
     }
     update_requests(cluster);
     for (TopologyEvent event : events) {
@@ -329,7 +329,17 @@ std::shared_ptr<const Topology> ClusterWatcher::topology(const std::string& scop
                                                          std::optional<int> group) const {
     const std::lock_guard lock(mutex_);
     const auto* found = find(newest_, scope.empty() ? default_scope_ : scope, group);
-    return found != nullptr ? *found : nullptr;
+    return found != nullptr ? found->cluster : nullptr;
+}
+
+std::chrono::milliseconds ClusterWatcher::write_permission(const std::string& scope,
+                                                           std::optional<int> group) const {
+    const std::lock_guard lock(mutex_);
+    const auto* found = find(newest_, scope.empty() ? default_scope_ : scope, group);
+    if (found == nullptr) {
+        return {};
+    }
+    return std::max(found->timing.ttl - 2 * found->timing.loop_wait, std::chrono::seconds(0));
 }
 
 // Listeners

@@ -64,6 +64,10 @@ public:
     /// Thread-safe.
     std::shared_ptr<const Topology> topology(const std::string& scope,
                                              std::optional<int> group) const;
+    /// How long from now writes to the present primary stay safe without further news. 0 for an
+    /// unknown cluster. Thread-safe.
+    std::chrono::milliseconds write_permission(const std::string& scope,
+                                               std::optional<int> group) const;
     /// Thread-safe.
     Discovery known() const { return roster_->known(); }
 
@@ -81,6 +85,10 @@ private:
         bool needs_probe = false;
         bool is_urgent = false;     ///< A selection waits for its primary.
         bool is_unsettled = false;  ///< It is polled as often as the members can bear.
+    };
+    struct Published {
+        std::shared_ptr<const Topology> cluster;
+        topology::LockTiming timing;
     };
     struct PendingSelection {
         Selector selector;
@@ -232,7 +240,7 @@ private:
     std::map<int, PendingSelection> selections_;
 
     mutable std::mutex mutex_;
-    std::map<Name, std::shared_ptr<const Topology>> newest_;
+    std::map<Name, Published> newest_;
 };
 
 }  // namespace patroni

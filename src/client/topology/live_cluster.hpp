@@ -82,6 +82,7 @@ public:
     std::optional<Time> due() const;
     /// From this time on, a poll should have a `GET /cluster` that is not older.
     std::optional<Time> overview_due() const { return rules_.lock_expiry().lock_read_due(); }
+    LockTiming timing() const { return rules_.lock_expiry().timing(); }
 
 private:
     void find_failsafe_leader(const Cluster& cluster);

@@ -41,6 +41,7 @@ public:
 
     void set_clock(WallTime clock, Time now) noexcept { clock_ = {clock, now}; }
     void set_timing(LockTiming timing) noexcept { timing_ = timing; }
+    LockTiming timing() const noexcept { return timing_; }
     /// Forgets the evidence about the leader, because there is another one or the DCS responds.
     void reset() noexcept { leader_ = {}; }
 
