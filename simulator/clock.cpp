@@ -17,11 +17,17 @@ WallTime system_time() {
 
 /// In manual time, the date is the system's plus the time that the test has let pass.
 WallTime Clock::wall() const {
-    return scale_ > 0 ? wall_start_ + (time_ - time_start_) : system_time() + wall_ahead_;
+    if (is_manual() && timer_) {
+        return system_time() + wall_ahead_;
+    }
+    return wall_start_ + (time_ - time_start_);
 }
 
 void Clock::at(SimulatedMoment moment, std::function<void()> event) {
     events_.emplace(std::max(moment, time_), std::move(event));
+    if (on_scheduled_) {
+        on_scheduled_(moment);
+    }
     arm();
 }
 
@@ -55,7 +61,9 @@ void Clock::catch_up() {
 void Clock::stop() {
     scale_ = 0;
     events_.clear();
-    timer_.cancel();
+    if (timer_) {
+        timer_->cancel();
+    }
 }
 
 /// Each event runs with the clock at its own time, so delays that it requests are exact.
@@ -100,9 +108,10 @@ void Clock::arm() {
     }
     const std::chrono::duration<double, std::micro> simulated =
         events_.begin()->first - time_start_;
-    timer_.expires_at(real_start_ + std::chrono::duration_cast<std::chrono::steady_clock::duration>(
-                                        simulated / scale_));
-    timer_.async_wait([this](boost::system::error_code error) {
+    timer_->expires_at(
+        real_start_ +
+        std::chrono::duration_cast<std::chrono::steady_clock::duration>(simulated / scale_));
+    timer_->async_wait([this](boost::system::error_code error) {
         if (!error) {
             catch_up();
         }

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <functional>
 #include <map>
+#include <optional>
 #include <utility>
 
 namespace patroni::simulation {
@@ -22,7 +23,11 @@ using SimulatedMoment = std::chrono::microseconds;
 /// their scheduled time even if they run late. Use it on the thread of the io_context only.
 class Clock {
 public:
-    explicit Clock(boost::asio::io_context& context) : timer_(context) {}
+    explicit Clock(boost::asio::io_context& context) : timer_(std::in_place, context) {}
+    /// A clock that does not depend on the system's, and cannot `run`. `on_scheduled` gets the time
+    /// of each new event, so that the owner can `advance` to it.
+    Clock(WallTime start, std::function<void(SimulatedMoment)> on_scheduled)
+        : wall_start_(start), on_scheduled_(std::move(on_scheduled)) {}
 
     SimulatedMoment time() const { return time_; }
     WallTime wall() const;
@@ -53,7 +58,7 @@ private:
     SimulatedMoment real_time_now() const;
     void arm();
 
-    boost::asio::steady_timer timer_;
+    std::optional<boost::asio::steady_timer> timer_;
     std::multimap<SimulatedMoment, std::function<void()>> events_;
     SimulatedMoment time_{0};
     double scale_ = 0;
@@ -63,6 +68,7 @@ private:
     std::chrono::microseconds wall_ahead_{0};  ///< Ahead of the system's clock, in manual time.
     bool running_ = false;
     std::function<void()> listener_;
+    std::function<void(SimulatedMoment)> on_scheduled_;
 };
 
 }  // namespace patroni::simulation

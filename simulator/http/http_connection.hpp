@@ -45,22 +45,25 @@ struct HttpService {
 };
 
 /// One accepted connection of an `HttpServer`. The `SendPlanner` applies faults to its responses.
-class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
+class HttpConnection final : public ResponseSink,
+                             public std::enable_shared_from_this<HttpConnection> {
 public:
     HttpConnection(boost::asio::ip::tcp::socket socket, std::shared_ptr<HttpService> service);
 
     void start();
     /// Continues, unless another hold or fault still applies.
     void resume();
-    void reset();
+    void reset() override;
     void close();
     /// Stops waiting for the handler of the current request.
     void end_handler();
 
-    // For HttpResponder. `answer` is the number of the response.
-    bool answers(std::uint64_t answer) const { return answering_ && answer == answer_ && !over_; }
-    void answer(std::uint64_t answer, std::vector<std::string> segments, SendPlan::End end);
-    void when_gone(std::function<void()> gone) { gone_ = std::move(gone); }
+    bool answers(std::uint64_t answer) const override {
+        return answering_ && answer == answer_ && !over_;
+    }
+    void answer(std::uint64_t answer, std::vector<std::string> segments,
+                SendPlan::End end) override;
+    void when_gone(std::function<void()> gone) override { gone_ = std::move(gone); }
 
 private:
     void read();

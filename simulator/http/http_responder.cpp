@@ -1,12 +1,10 @@
 #include "simulator/http/http_responder.hpp"
 
-#include "simulator/http/http_connection.hpp"
-
 #include <utility>
 
 namespace patroni::simulation {
 
-HttpResponder::HttpResponder(std::weak_ptr<HttpConnection> connection, std::uint64_t answer,
+HttpResponder::HttpResponder(std::weak_ptr<ResponseSink> connection, std::uint64_t answer,
                              std::shared_ptr<void> guard)
     : connection_(std::move(connection)), answer_(answer), guard_(std::move(guard)) {}
 

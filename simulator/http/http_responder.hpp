@@ -1,15 +1,27 @@
 #pragma once
 
 #include "simulator/http/http_request.hpp"
+#include "simulator/http/send_plan.hpp"
 
 #include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace patroni::simulation {
 
-class HttpConnection;
+/// The connection of an HttpResponder. `answer` is the number of a response on it.
+class ResponseSink {
+public:
+    virtual ~ResponseSink() = default;
+    /// True while the client is waiting for that response.
+    virtual bool answers(std::uint64_t answer) const = 0;
+    virtual void answer(std::uint64_t answer, std::vector<std::string> segments,
+                        SendPlan::End end) = 0;
+    virtual void when_gone(std::function<void()> gone) = 0;
+    virtual void reset() = 0;
+};
 
 /// Answers one request, now or later: with `reply`, or in pieces with `send` and `end`.
 ///
@@ -22,7 +34,7 @@ class HttpConnection;
 class HttpResponder {
 public:
     /// `guard` is destroyed with the last copy.
-    HttpResponder(std::weak_ptr<HttpConnection> connection, std::uint64_t answer,
+    HttpResponder(std::weak_ptr<ResponseSink> connection, std::uint64_t answer,
                   std::shared_ptr<void> guard);
 
     void reply(HttpReply reply) const;
@@ -37,7 +49,7 @@ public:
     void when_gone(std::function<void()> gone) const;
 
 private:
-    std::weak_ptr<HttpConnection> connection_;
+    std::weak_ptr<ResponseSink> connection_;
     std::uint64_t answer_;
     std::shared_ptr<void> guard_;
 };

@@ -144,7 +144,7 @@ bool ClusterState::in_sync_set(const MemberState& member) const {
 Value member_key(const ClusterState& cluster, const MemberState& member) {
     const bool running = member.state == Postgres::running;
     Value key = Value::object({{"conn_url", conn_url(cluster, member)},
-                               {"api_url", "http://" + member.api.text() + "/patroni"},
+                               {"api_url", cluster.api_url(member)},
                                {"state", published_state_word(member)},
                                {"role", role_word(cluster, member)}});
     if (cluster.since(1, 6)) {

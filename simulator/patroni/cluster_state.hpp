@@ -55,7 +55,7 @@ struct MemberState {
     Value tags;
     HostPort api;
     HostPort postgres;
-    const HttpServer* server = nullptr;  ///< The server at `api`.
+    const HttpServer* server = nullptr;  ///< The server at `api`; nullptr in virtual time.
 
     bool alive = true;  ///< The processes exist.
     /// Only this member cannot reach the DCS.
@@ -75,6 +75,8 @@ struct MemberState {
     Interim interim = Interim::none;
     /// Its last view of the cluster is valid until an HA loop fails.
     bool has_view = true;
+    /// It has not noticed yet that etcd 3 is hung, so reads of its copy of the keys still succeed.
+    bool has_stale_cache = false;
     /// It cannot reach the DCS but remains the leader.
     bool leads_alone = false;
     bool answers = true;  ///< The other members can reach its REST API.
@@ -82,6 +84,7 @@ struct MemberState {
     Value pending_restart;  ///< `pending_restart_reason`, or null.
     std::optional<ScheduledRestart> scheduled_restart;
     bool start_fails = false;
+    bool has_backup_connection = false;  ///< `pg_receivewal` is streaming from it.
 
     Postgres state = Postgres::running;
     bool primary = false;  ///< PostgreSQL is not a standby, or was not before it stopped.
@@ -130,6 +133,11 @@ struct ClusterState {
     /// If true, members act in their HA loops. Otherwise they publish changes immediately, and a
     /// free leader lock is acquired only on request.
     bool automatic = false;
+    /// If true, `dcs_last_seen`, `cluster_unlocked` and failsafe mode change exactly when they do
+    /// in Patroni. That needs clients with the same clock. Otherwise a member with a DCS is always
+    /// up to date.
+    bool has_exact_timing = false;
+    bool publishes_https = false;
     /// The DCS has a quorum.
     bool store_decides = true;
     SimulatedMoment time{0};
@@ -189,6 +197,12 @@ struct ClusterState {
     }
     bool failsafe_active(const MemberState& member) const {
         return member.failsafe_until && *member.failsafe_until > time;
+    }
+    WallTime dcs_last_seen(const MemberState& member, WallTime now) const {
+        return member.reaches_store && !has_exact_timing ? now : member.seen;
+    }
+    std::string api_url(const MemberState& member) const {
+        return (publishes_https ? "https://" : "http://") + member.api.text() + "/patroni";
     }
     /// True if a compare-and-write must fail because of a concurrent write.
     bool loses_race() {

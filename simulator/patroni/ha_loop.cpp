@@ -10,8 +10,11 @@ namespace patroni::simulation {
 
 using std::chrono::milliseconds;
 
-HaLoop::HaLoop(ClusterState& cluster, Clock& clock, Store store)
-    : cluster_(cluster), clock_(clock), store_(std::move(store)) {}
+HaLoop::HaLoop(ClusterState& cluster, Clock& clock, Store store, QueryPeers query_peers)
+    : cluster_(cluster),
+      clock_(clock),
+      store_(std::move(store)),
+      query_peers_(std::move(query_peers)) {}
 
 // Order of a member's decisions: `loop` checks the DCS, and `cycle` the PostgreSQL state and the
 // leader lock. Then `recover`, `without_leader`, `lead` or `follow` acts.
@@ -127,6 +130,9 @@ void HaLoop::loop(MemberState& member) {
     member.has_key = member.has_view = true;
     expire_later(member);
     cycle(member);
+    if (cluster_.has_exact_timing && cluster_.lock == member.name) {
+        member.failsafe_until.reset();
+    }
     changed(member);
 }
 
@@ -198,7 +204,7 @@ void HaLoop::lead(MemberState& member) {
             known = Value::object();
             for (const MemberState& each : cluster_.members) {
                 if (each.has_key) {
-                    known.set(each.name, "http://" + each.api.text() + "/patroni");
+                    known.set(each.name, cluster_.api_url(each));
                 }
             }
         }
@@ -227,6 +233,23 @@ void HaLoop::without_leader(MemberState& member) {
     if (!cluster_.automatic && !cluster_.failover && !cluster_.paused) {
         return;  // the test chooses the leader
     }
+    if (member.primary) {
+        return race_for_lock(member);
+    }
+    if (cluster_.has_exact_timing && cluster_.failsafe_active(member)) {
+        return;  // `Failsafe.update_cluster`: the sender of `POST /failsafe` counts as the leader
+    }
+    if (cluster_.failover && cluster_.failover->candidate == member.name) {
+        return race_for_lock(member);
+    }
+    after_querying_peers(member, PeerRequest::status, [this](MemberState& standby) {
+        if (!cluster_.lock && standby.reaches_store) {
+            race_for_lock(standby);
+        }
+    });
+}
+
+void HaLoop::race_for_lock(MemberState& member) {
     if (!is_healthiest(member)) {
         if (member.primary && !cluster_.paused) {
             step_down(member);

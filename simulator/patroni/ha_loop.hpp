@@ -30,7 +30,13 @@ public:
     /// Called once, with the result of an action and Patroni's text for it.
     using Done = std::function<void(bool, const std::string&)>;
 
-    HaLoop(ClusterState& cluster, Clock& clock, Store store);
+    enum class PeerRequest { status, failsafe };
+    /// Sends a member's request to the others, sets their `answers`, and calls `then`.
+    using QueryPeers =
+        std::function<void(const MemberState&, PeerRequest, std::function<void()> then)>;
+
+    /// Without `query_peers`, members read each other's state directly.
+    HaLoop(ClusterState& cluster, Clock& clock, Store store, QueryPeers query_peers = nullptr);
 
     ClusterState& cluster() { return cluster_; }
     Clock& clock() { return clock_; }
@@ -85,6 +91,7 @@ private:
     void lead(MemberState& member);
     void follow(MemberState& member);
     void without_leader(MemberState& member);
+    void race_for_lock(MemberState& member);
     void run_scheduled_restart(MemberState& member);
     void step_down(MemberState& member);
     void release(MemberState& member);
@@ -102,6 +109,10 @@ private:
     // postgres_actions.cpp
     /// Runs `next` after the delay, unless the member died or its action was cancelled.
     void step(MemberState& member, SimulatedMoment delay, std::function<void(MemberState&)> next);
+    std::function<void()> as_step(const MemberState& member,
+                                  std::function<void(MemberState&)> next);
+    void after_querying_peers(MemberState& member, PeerRequest request,
+                              std::function<void(MemberState&)> next);
     void begin(MemberState& member, std::string action);
     void start_postgres(MemberState& member, std::function<void(MemberState&)> then);
     void promote(MemberState& member);
@@ -120,6 +131,7 @@ private:
     ClusterState& cluster_;
     Clock& clock_;
     Store store_;
+    QueryPeers query_peers_;
     std::map<std::string, unsigned> loops_;  ///< The number of each member's valid scheduled loop.
 };
 

@@ -35,7 +35,8 @@ bool in_sync_key(const ClusterState& cluster, const MemberState& member) {
 /// stopped counts as unreachable.
 bool is_reachable(const ClusterState& cluster, const MemberState& member) {
     const bool up = member.state == Postgres::running;
-    const bool blocks = member.postgres_hung_since || member.server->is_blocked();
+    const bool blocks =
+        member.postgres_hung_since || (member.server != nullptr && member.server->is_blocked());
     return member.alive && member.answers && !blocks && (up || !cluster.since(2, 1));
 }
 
@@ -199,11 +200,16 @@ void HaLoop::act_on_request(MemberState& leader) {
     const bool for_me = asked.leader.empty() || asked.leader == leader.name;
     const bool to_another = asked.candidate != leader.name;
     const bool allowed = !asked.candidate.empty() || !cluster_.paused;
-    if (for_me && to_another && allowed && someone_can_take_over(leader, false)) {
-        demote(leader);
-    } else {
-        clean_up();
+    if (!for_me || !to_another || !allowed) {
+        return clean_up();
     }
+    after_querying_peers(leader, PeerRequest::status, [this, clean_up](MemberState& sender) {
+        if (cluster_.failover && someone_can_take_over(sender, false)) {
+            demote(sender);
+        } else {
+            clean_up();
+        }
+    });
 }
 
 /// True if a scheduled action is due (`should_run_scheduled_action`). It is dropped if it is more

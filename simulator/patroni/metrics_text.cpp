@@ -163,7 +163,7 @@ std::string metrics_text(const ClusterState& cluster, const MemberState& member,
              number(up, member.timeline), fixed ? "gauge" : "counter");
     page.add("dcs_last_seen",
              "Epoch timestamp when DCS was last contacted successfully by Patroni.",
-             std::to_string(epoch_seconds(member.reaches_store ? now : member.seen)));
+             std::to_string(epoch_seconds(cluster.dcs_last_seen(member, now))));
     page.add("pending_restart", "Value is 1 if the node needs a restart, 0 otherwise.",
              !member.pending_restart.is_null());
     page.add("is_paused", "Value is 1 if auto failover is disabled, 0 otherwise.", cluster.paused);

@@ -12,15 +12,34 @@ std::string HaLoop::busy(const MemberState& member) const {
 
 void HaLoop::step(MemberState& member, SimulatedMoment delay,
                   std::function<void(MemberState&)> next) {
-    clock_.after(delay,
-                 [this, name = member.name, number = member.action_count, next = std::move(next)] {
-                     MemberState* found = cluster_.find(name);
-                     if (found != nullptr && found->alive && found->action_count == number) {
-                         cluster_.time = clock_.time();
-                         next(*found);
-                         changed(*found);
+    clock_.after(delay, as_step(member, std::move(next)));
+}
+
+std::function<void()> HaLoop::as_step(const MemberState& member,
+                                      std::function<void(MemberState&)> next) {
+    return [this, name = member.name, number = member.action_count, next = std::move(next)] {
+        MemberState* found = cluster_.find(name);
+        if (found != nullptr && found->alive && found->action_count == number) {
+            cluster_.time = clock_.time();
+            next(*found);
+            changed(*found);
+        }
+    };
+}
+
+void HaLoop::after_querying_peers(MemberState& member, PeerRequest request,
+                                  std::function<void(MemberState&)> next) {
+    if (!query_peers_) {
+        return next(member);
+    }
+    if (member.hangs) {
+        return;
+    }
+    query_peers_(member, request, as_step(member, [next = std::move(next)](MemberState& sender) {
+                     if (!sender.hangs) {
+                         next(sender);
                      }
-                 });
+                 }));
 }
 
 void HaLoop::begin(MemberState& member, std::string action) {

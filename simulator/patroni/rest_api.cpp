@@ -76,6 +76,25 @@ bool needs_store(const ClusterState& cluster, const MemberState& member, std::st
                                 (name == "history" && cluster.since(1, 6, 1)));
 }
 
+/// `get_cluster`: a success advances `dcs_last_seen`, and a failure discards the member's view. If
+/// it returns false, the request fails later.
+bool reads_store(const RestCall& call) {
+    if (call.member.has_stale_cache || !call.fails_without_store()) {
+        if (call.cluster().has_exact_timing) {
+            call.member.seen = call.ha.clock().wall();
+        }
+        return true;
+    }
+    if (call.cluster().has_exact_timing) {
+        call.ha.clock().after(call.cluster().retry_timeout,
+                              [&ha = call.ha, name = call.member.name] {
+                                  MemberState& member = *ha.cluster().find(name);
+                                  member.has_view = member.has_view && member.reaches_store;
+                              });
+    }
+    return false;
+}
+
 /// True if a GET request calls `get_postgresql_status`, as all do that return the status.
 bool queries_postgres(const ClusterState& cluster, const MemberState& member,
                       std::string_view name) {
@@ -171,7 +190,7 @@ void answer_rest(HaLoop& ha, MemberState& member, const HttpRequest& request,
     const std::string_view name = first_segment(
         cluster.since(2) ? path_of(request.target) : std::string_view(request.target));
     if (request.method == "GET") {
-        if (needs_store(cluster, member, name) && call.fails_without_store()) {
+        if (needs_store(cluster, member, name) && !reads_store(call)) {
             return;
         }
         if (queries_postgres(cluster, member, name) && waits_for_postgres(call)) {

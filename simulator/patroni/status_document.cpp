@@ -32,6 +32,15 @@ Value xlog(const ClusterState& cluster, const MemberState& member) {
                           {"paused", member.replay_paused}});
 }
 
+Value wal_sender(std::string_view application, std::string_view sync_state) {
+    return Value::object({{"usename", "replicator"},
+                          {"application_name", application},
+                          {"client_addr", "127.0.0.1"},
+                          {"state", "streaming"},
+                          {"sync_state", sync_state},
+                          {"sync_priority", sync_state == "async" ? 0 : 1}});
+}
+
 /// Returns the member's WAL senders, one for each standby that streams from it.
 Value replication(const ClusterState& cluster, const MemberState& member) {
     Value senders = Value::array();
@@ -44,12 +53,10 @@ Value replication(const ClusterState& cluster, const MemberState& member) {
         const bool sync =
             cluster.in_sync_set(standby) || (member.primary && awaited.includes(standby.name));
         const char* word = cluster.sync == SimulatedSync::quorum ? "quorum" : "sync";
-        senders.push_back(Value::object({{"usename", "replicator"},
-                                         {"application_name", standby.name},
-                                         {"client_addr", "127.0.0.1"},
-                                         {"state", "streaming"},
-                                         {"sync_state", sync ? word : "async"},
-                                         {"sync_priority", sync ? 1 : 0}}));
+        senders.push_back(wal_sender(standby.name, sync ? word : "async"));
+    }
+    if (member.has_backup_connection) {
+        senders.push_back(wal_sender("pg_receivewal", "async"));
     }
     return senders;
 }
@@ -101,7 +108,9 @@ Value status_document(const ClusterState& cluster, const MemberState& member, Wa
     }
     // The lock is free, or this member cannot know. Since 2.1.2 the field appears only if it is
     // true.
-    const bool unlocked = !member.has_view || (!cluster.lock && member.reaches_store);
+    const bool has_view =
+        member.has_view && (!cluster.has_exact_timing || now < member.seen + cluster.ttl);
+    const bool unlocked = !has_view || (!cluster.lock && member.reaches_store);
     if (unlocked && cluster.since(2, 1, 2)) {
         document.set("cluster_unlocked", true);
     }
@@ -109,7 +118,7 @@ Value status_document(const ClusterState& cluster, const MemberState& member, Wa
         document.set("failsafe_mode_is_active", true);
     }
     if (cluster.since(2, 1, 2)) {
-        document.set("dcs_last_seen", epoch_seconds(member.reaches_store ? now : member.seen));
+        document.set("dcs_last_seen", epoch_seconds(cluster.dcs_last_seen(member, now)));
     }
     if (!member.tags.is_null()) {
         document.set("tags", member.tags);

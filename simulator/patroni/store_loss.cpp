@@ -62,7 +62,10 @@ void HaLoop::heal(MemberState& member) {
         return;
     }
     member.leads_alone = false;
-    member.failsafe_until.reset();
+    member.has_stale_cache = false;
+    if (!cluster_.has_exact_timing) {
+        member.failsafe_until.reset();
+    }
     wake(member);
 }
 
@@ -72,12 +75,22 @@ void HaLoop::without_store(MemberState& member) {
     if (!member.action.empty()) {
         return;
     }
+    const bool has_read = member.has_stale_cache;
+    if (has_read) {
+        // The renewal then times out at the first of three etcd servers, which restarts the watch.
+        member.seen = clock_.wall();
+        clock_.after(SimulatedMoment(cluster_.retry_timeout) / 3,
+                     [this, name = member.name] { cluster_.find(name)->has_stale_cache = false; });
+    }
+    if (cluster_.has_exact_timing) {
+        schedule(member.name, std::max(cluster_.loop_wait, cluster_.retry_timeout));
+    }
     // `_handle_dcs_error`, after the requests to the DCS have timed out.
-    step(member, cluster_.retry_timeout, [this](MemberState& lonely) {
+    step(member, cluster_.retry_timeout, [this, has_read](MemberState& lonely) {
         if (lonely.reaches_store || !lonely.action.empty()) {
             return;
         }
-        lonely.has_view = false;
+        lonely.has_view = lonely.has_view && has_read;
         if (cluster_.paused || lonely.state != Postgres::running || !lonely.primary) {
             return;
         }
@@ -90,7 +103,7 @@ void HaLoop::send_failsafe(MemberState& member) {
     QueuePlaces places;
     for (const MemberState& other : cluster_.members) {
         if (&other != &member && cluster_.failsafe.find(other.name) != nullptr &&
-            other.server->is_blocked()) {
+            other.server != nullptr && other.server->is_blocked()) {
             places.emplace(other.name, other.server->queue_place());
         }
     }
@@ -102,7 +115,7 @@ void HaLoop::send_failsafe(MemberState& member) {
         }
     };
     if (places.empty()) {
-        decide(member);
+        after_querying_peers(member, PeerRequest::failsafe, decide);
     } else {
         step(member, k_failsafe_timeout, decide);
     }
