@@ -66,6 +66,18 @@ if(NOT PATRONI_SANITIZE STREQUAL "thread")
     target_compile_options(tests_allocation PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
 endif()
 
+# Many clients in virtual time: tests/simulation/README.md. These two tests check the simulation itself.
+file(GLOB simulation_sources CONFIGURE_DEPENDS "simulation/*.cpp")
+add_executable(simulation ${simulation_sources})
+target_include_directories(simulation PRIVATE ${patroni_private_headers} "${PROJECT_SOURCE_DIR}" "${CMAKE_CURRENT_SOURCE_DIR}")
+target_link_libraries(simulation PRIVATE patroni::simulator patroni_test_support patroni_compiler patroni_boost)
+set_target_properties(simulation PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
+add_test(NAME simulation_repeats COMMAND simulation --check-repeat --seeds 1-12 --clients 3)
+add_test(NAME simulation_finds_lost_rows COMMAND simulation --scenario careless-client)
+set_tests_properties(simulation_finds_lost_rows PROPERTIES PASS_REGULAR_EXPRESSION "FAIL seed 1: invariant 1")
+set_tests_properties(simulation_repeats simulation_finds_lost_rows PROPERTIES LABELS unit)
+add_dependencies(test_unit simulation)
+
 # `scripts/test day`, and no test for ctest: it takes minutes, and the whole machine.
 add_executable(console_day console_day.cpp)
 target_include_directories(console_day PRIVATE ${patroni_private_headers})

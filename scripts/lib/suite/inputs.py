@@ -22,7 +22,7 @@ SPECIFIC = (
     "tests/browser/*", "tests/chaos/*", "tests/compat/*", "tests/conan/*", "tests/distributions/*", "tests/docs/check_*", "tests/examples/*",
     "tests/golden/*", "tests/headers/*", "tests/hosts/*", "tests/incidents/*", "tests/installs/*", "tests/integration/lab/*",
     "tests/integration/test_*", "tests/lease/*", "tests/oracle/*", "tests/packages/*", "tests/postmortem/*", "tests/scripts/*", "tests/support/*",
-    "tests/evidence/*", "tests/release/*", "tests/systemd/*", "tests/toolchains/*", "tests/truth/*", "tests/unit/*",
+    "tests/evidence/*", "tests/release/*", "tests/simulation/*", "tests/systemd/*", "tests/toolchains/*", "tests/truth/*", "tests/unit/*",
 )
 
 

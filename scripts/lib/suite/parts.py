@@ -17,7 +17,7 @@ TOURS = "$PWD/build/test-results/tours"
 # What steps read, beside the files on which every step depends (inputs.py).
 EVERYTHING = ("*",)
 LAB_FILES = ("tests/integration/lab/*",)
-UNIT_FILES = ("README.md", "docs/*", "tests/fuzz/*", "tests/compat/*", "tests/docs/*", "tests/support/*", "tests/unit/*")
+UNIT_FILES = ("README.md", "docs/*", "tests/fuzz/*", "tests/compat/*", "tests/docs/*", "tests/simulation/*", "tests/support/*", "tests/unit/*")
 INTEGRATION_FILES = (*LAB_FILES, "bench/*.cpp", "bindings/python/libpatroni/*", "tests/compat/*", "tests/docs/*", "tests/hosts/*", "tests/integration/*.py")
 HOST_FILES = (*LAB_FILES, "bindings/*", "tests/hosts/*")
 PACKAGED_FILES = ("README.md", "bindings/*", "scripts/lib/*.bash", "scripts/package*", "tests/examples/*")

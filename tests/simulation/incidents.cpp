@@ -1,0 +1,145 @@
+// What each incident does to the servers.
+#include "simulation/servers.hpp"
+#include "simulator/patroni/failover_request.hpp"
+#include "simulator/patroni/transitions.hpp"
+#include "simulator/time_text.hpp"
+
+#include <algorithm>
+
+namespace patroni::many_clients {
+
+void Servers::set(const Incident& incident, bool is_active) {
+    using enum Incident::Kind;
+    catch_up();
+    timeline_.note((is_active ? "BEGIN " : "END ") + describe(incident));
+    if (incident.is_dcs_outage()) {
+        set_dcs_outage(incident, is_active);
+    } else if (is_active &&
+               (incident.kind == switchover || incident.kind == scheduled_switchover)) {
+        request_switchover(incident);
+    } else if (is_active && incident.kind == new_member) {
+        MemberState& member = add_member(cluster_, "pg4", clock_.wall());
+        add_host(member);
+        ha_.changed(member);
+        ha_.wake(member);
+    } else {
+        for (MemberState& member : cluster_.members) {
+            if (is_target(member, incident.target)) {
+                set_on_member(member, incident.kind, is_active);
+            }
+        }
+    }
+    publish();
+}
+
+bool Servers::is_target(const MemberState& member, Incident::Target target) const {
+    using enum Incident::Target;
+    const auto& members = scenario_.cluster.members;
+    if (member.name == members[0].name) {
+        return target == all || target == primary;
+    }
+    return target == all || target == replicas ||
+           (target == replica && member.name == members[1].name);
+}
+
+void Servers::set_on_member(MemberState& member, Incident::Kind kind, bool is_active) {
+    using enum Incident::Kind;
+    using Packets = MemberHost::Packets;
+    MemberHost& host = hosts_.at(member.name);
+    switch (kind) {
+        case killed_patroni:
+            if (!is_active) {
+                return restart_patroni(member);
+            }
+            host.patroni.set_killed(true);
+            return ha_.hang(member, true);
+        case hung_patroni:
+            host.patroni.set_hung(is_active);
+            return ha_.hang(member, is_active);
+        case dead_host:
+            host.patroni.set_killed(is_active);
+            if (!is_active) {
+                return ha_.boot(member);
+            }
+            simulation::kill(cluster_, member);
+            return ha_.stop_renewing(member);
+        case crashed_postgres:
+            if (is_active) {
+                ha_.crash(member);
+            }
+            return;
+        case slow_member: {
+            const int factor = k_supported_clients / 2 / std::max(scenario_.clients, 5);
+            return host.patroni.slow_down_to(is_active ? factor * k_tls_request_cost : 0s);
+        }
+        case very_slow_member:
+            return host.patroni.slow_down_to(is_active ? k_peer_timeout + 500ms : 0s);
+        case dropping_firewall:
+            host.api_firewall = is_active ? Packets::drop : Packets::pass;
+            return;
+        case rejecting_firewall:
+            host.api_firewall = is_active ? Packets::reject : Packets::pass;
+            return;
+        case backup_connection:
+            member.has_backup_connection = is_active;
+            return;
+        default:
+            return;
+    }
+}
+
+/// Patroni opens its REST API only after it has reached the DCS.
+void Servers::restart_patroni(MemberState& member) {
+    if (!member.reaches_store) {
+        return clock_.after(1s,
+                            [this, name = member.name] { restart_patroni(*cluster_.find(name)); });
+    }
+    member.failsafe_until.reset();
+    hosts_.at(member.name).patroni.set_killed(false);
+    ha_.hang(member, false);
+}
+
+void Servers::set_dcs_outage(const Incident& incident, bool is_active) {
+    using Packets = MemberHost::Packets;
+    const bool is_hung = incident.kind == Incident::Kind::hung_dcs;
+    const bool is_stopped = incident.kind == Incident::Kind::stopped_dcs;
+    const bool is_etcd3 = cluster_.store == SimulatedStore::etcd3;
+    if (incident.target == Incident::Target::clients) {
+        const Packets blocked = is_hung ? Packets::drop : Packets::reject;
+        etcd_firewall_ = is_active ? blocked : Packets::pass;
+        return;
+    }
+    for (MemberState& member : cluster_.members) {
+        if (!is_target(member, incident.target)) {
+            continue;
+        }
+        member.has_stale_cache = is_active && is_etcd3 && !is_stopped;
+        if (incident.target != Incident::Target::all) {
+            is_active ? ha_.partition(member) : ha_.heal(member);
+        }
+    }
+    if (incident.target != Incident::Target::all) {
+        return;
+    }
+    etcd_.set_quorum(!is_active);
+    is_active ? ha_.store_lost() : ha_.store_back(is_etcd3);
+    for (HttpProcess& node : etcd_nodes_) {
+        node.set_hung(is_active && is_hung);
+        node.set_killed(is_active && is_stopped);
+    }
+}
+
+void Servers::request_switchover(const Incident& incident) {
+    const auto& members = scenario_.cluster.members;
+    const std::string candidate =
+        incident.target == Incident::Target::replica ? members[1].name : "";
+    std::string due;
+    if (incident.kind == Incident::Kind::scheduled_switchover) {
+        due = simulation::iso_time(
+            std::chrono::floor<std::chrono::seconds>(clock_.wall() + incident.length));
+    }
+    set_failover(cluster_, simulation::failover_text(members[0].name, candidate, due));
+    ha_.wake(*cluster_.find(members[0].name));
+}
+
+}  // namespace patroni::many_clients

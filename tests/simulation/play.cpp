@@ -1,0 +1,146 @@
+#include "simulation/play.hpp"
+
+#include "simulation/dice.hpp"
+#include "simulation/judge.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace patroni::many_clients {
+namespace {
+
+class Run {
+public:
+    Run(const Scenario& scenario, const Printing& printing)
+        : scenario_(scenario), world_(scenario.seed), timeline_{world_, printing.timeline} {
+        for (int number = 0; number < scenario.clients; ++number) {
+            const Timeline trace{world_,
+                                 number == printing.traced_client ? printing.timeline : nullptr};
+            Writer& writer = writers_.emplace_back(world_, servers_, scenario, trace);
+            writer.on_started_writing = [this, &writer] { judge_.on_started_writing(writer); };
+            writer.on_stopped_writing = [this, &writer](const std::string& reason) {
+                judge_.on_stopped_writing(writer, reason);
+            };
+        }
+        servers_.on_change = [this] { on_servers_changed(); };
+        servers_.on_crowded_out = std::bind_front(&Judge::on_crowded_out, &judge_);
+        if (printing.timeline != nullptr) {
+            note_load();
+        }
+    }
+
+    Verdict play() {
+        // Each member runs its HA loop once.
+        world_.run_for(scenario_.cluster.loop_wait +
+                       dice_.between(0s, scenario_.cluster.loop_wait));
+        start_early_clients();
+        world_.run_for(scenario_.calm);
+        play_incidents();
+        if (!wait_until([this] { return judge_.has_recovered(); }, 1s)) {
+            judge_.on_recovery_timeout();
+        }
+        Verdict verdict;
+        verdict.violations = judge_.violations();
+        for (const Writer& writer : writers_) {
+            if (writer.first_select()) {
+                verdict.first_selects.push_back(*writer.first_select());
+                verdict.interruptions.push_back(writer.interruption());
+            }
+        }
+        return verdict;
+    }
+
+private:
+    bool is_late(const Writer& writer) const {
+        return writer.number() >= scenario_.clients - scenario_.late_clients;
+    }
+
+    void start_early_clients() {
+        for (Writer& writer : writers_) {
+            if (!is_late(writer)) {
+                world_.after(dice_.between(0s, scenario_.start_spread),
+                             [&writer] { writer.start(); });
+            }
+        }
+        world_.run_for(scenario_.start_spread + 1s);
+        const auto has_started = [this](const Writer& writer) {
+            return is_late(writer) || writer.first_select();
+        };
+        // With whole HA loops, the incidents hit the same phase however fast the clients are.
+        wait_until([&] { return std::ranges::all_of(writers_, has_started); },
+                   scenario_.cluster.loop_wait);
+    }
+
+    void play_incidents() {
+        Duration end{0};
+        for (const Incident& incident : scenario_.incidents) {
+            const auto set = [this, &incident](bool is_active) {
+                judge_.on_incident(incident, is_active);
+                servers_.set(incident, is_active);
+            };
+            world_.after(incident.start, [set] { set(true); });
+            world_.after(incident.start + incident.length, [set] { set(false); });
+            end = std::max(end, incident.start + incident.length);
+        }
+        for (Writer& writer : writers_) {
+            if (is_late(writer)) {
+                world_.after(scenario_.late_start + dice_.between(0s, 1s),
+                             [&writer] { writer.start(); });
+            }
+        }
+        // The end of an incident can cause an election.
+        world_.run_for(end + k_peer_timeout + 1s);
+    }
+
+    bool wait_until(const std::function<bool()>& condition, Duration step) {
+        const Duration limit =
+            world_.now() + (scenario_.clients > k_supported_clients ? 5min : 2min);
+        while (!condition()) {
+            if (world_.now() >= limit) {
+                return false;
+            }
+            world_.run_for(step);
+        }
+        return true;
+    }
+
+    void on_servers_changed() {
+        for (const MemberState& member : servers_.cluster().members) {
+            if (accepts_writes(member)) {
+                primaries_.insert(member.name);
+            } else if (primaries_.erase(member.name) > 0) {
+                for (Writer& writer : writers_) {
+                    writer.on_server_stopped(member);
+                }
+            }
+        }
+        judge_.on_servers_changed();
+    }
+
+    void note_load() {
+        const auto writing = std::ranges::count_if(writers_, &Writer::is_writing);
+        const std::string load = servers_.take_load_text();
+        if (std::exchange(noted_writing_, writing) != writing || !load.empty()) {
+            timeline_.note(std::to_string(writing) + " writing" + load);
+        }
+        world_.after(1s, [this] { note_load(); });
+    }
+
+    const Scenario& scenario_;
+    testing::VirtualWorld world_;
+    Timeline timeline_;
+    Dice dice_{scenario_.seed << 16U};
+    Servers servers_{world_, scenario_, timeline_};
+    std::deque<Writer> writers_;
+    Judge judge_{world_, scenario_, servers_, writers_, timeline_};
+    std::set<std::string> primaries_;
+    std::ptrdiff_t noted_writing_ = 0;
+};
+
+}  // namespace
+
+Verdict play(const Scenario& scenario, const Printing& printing) {
+    return Run(scenario, printing).play();
+}
+
+}  // namespace patroni::many_clients

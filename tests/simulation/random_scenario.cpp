@@ -1,0 +1,180 @@
+// What a seed chooses. README.md lists what the seeds leave out.
+#include "simulation/dice.hpp"
+#include "simulation/scenario.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace patroni::many_clients {
+namespace {
+
+class ScenarioChooser {
+public:
+    explicit ScenarioChooser(std::uint32_t seed) : dice_(seed) { scenario_.seed = seed; }
+
+    Scenario choose(std::optional<int> client_count) {
+        choose_clients(client_count);
+        choose_servers();
+        using Self = ScenarioChooser;
+        const auto story =
+            dice_.pick({&Self::stop_patroni, &Self::stop_patroni, &Self::lose_dcs, &Self::lose_dcs,
+                        &Self::lose_dcs, &Self::lose_dcs_and_patroni, &Self::lose_postgres,
+                        &Self::switch_over, &Self::disturb});
+        (this->*story)();
+        if (dice_.one_in(3)) {
+            add(backup_connection, primary, dice_.between(0s, 10s), 15s);
+        }
+        return scenario_;
+    }
+
+private:
+    using enum Incident::Kind;
+    using enum Incident::Target;
+
+    bool has_2000_clients() const { return scenario_.seed % 333 == 0; }
+    bool is_large() const { return scenario_.seed % 50 == 0 || has_2000_clients(); }
+
+    void choose_clients(std::optional<int> count) {
+        if (is_large()) {
+            scenario_.clients = count.value_or(has_2000_clients() ? 2000 : k_supported_clients);
+        } else {
+            scenario_.clients = count.value_or(dice_.pick({1, 1, 2, 2, 3, 3, 5, 6, 10, 20}));
+            scenario_.observers = std::min(scenario_.clients, dice_.pick({0, 0, 1, 2}));
+        }
+        scenario_.start_spread = dice_.pick({0s, 1s, 9s});
+        scenario_.calm = dice_.between(6s, 16s);
+        scenario_.source = dice_.pick(
+            {Source::etcd, Source::etcd, Source::api, Source::members, Source::registrator});
+    }
+
+    /// The few large runs use the newest Patroni with the default timing, so that all invariants
+    /// apply.
+    void choose_servers() {
+        SimulatedCluster& cluster = scenario_.cluster;
+        std::ranges::rotate(cluster.members, cluster.members.begin() + dice_.below(3));
+        scenario_.has_tls = scenario_.source != Source::registrator;
+        if (is_large()) {
+            return;
+        }
+        std::string& version = cluster.patroni_version;
+        version = dice_.pick({"1.6", "2.1", "3.0", "3.3", "4.0", "4.1", "4.1", "4.1"});
+        // With member URLs, Patroni 0.90 does not report the address of PostgreSQL.
+        if ((scenario_.source == Source::etcd || scenario_.source == Source::registrator) &&
+            dice_.one_in(5)) {
+            version = "0.90";
+        }
+        if (version < "2" || dice_.one_in(5)) {
+            cluster.store = SimulatedStore::etcd2;
+        }
+        if (dice_.one_in(3)) {
+            using Timing = std::array<std::chrono::seconds, 3>;
+            const auto timing =
+                dice_.pick<Timing>({{20s, 4s, 5s}, {20s, 2s, 3s}, {25s, 5s, 10s}, {45s, 15s, 15s}});
+            cluster.ttl = timing[0];
+            cluster.loop_wait = timing[1];
+            cluster.retry_timeout = timing[2];
+        }
+        scenario_.has_failsafe_mode = version >= "3" && !dice_.one_in(4);
+        scenario_.has_tls = scenario_.has_tls && !dice_.one_in(3);
+        scenario_.has_etcd_login =
+            scenario_.source == Source::etcd && !cluster.store && dice_.one_in(3);
+        scenario_.writes_wal = dice_.one_in(2);
+        scenario_.latency = dice_.pick({50us, 250us, 1000us, 5000us});
+    }
+
+    void stop_patroni() {
+        const Duration length = short_or_beyond_ttl();
+        const Duration start = dice_.between(0s, 8s);
+        add(dice_.pick({killed_patroni, hung_patroni}), primary, start, length);
+        if (dice_.one_in(2)) {
+            return;
+        }
+        const auto kind = dice_.pick({slow_member, very_slow_member, killed_patroni, dead_host});
+        add(kind, dice_.pick({replica, replicas}), 0s, start + length + 1s);
+    }
+
+    void lose_dcs() {
+        const auto kind =
+            dice_.pick({stopped_dcs, stopped_dcs, hung_dcs, hung_dcs, dcs_without_quorum});
+        const auto target = dice_.pick({all, all, all, all, primary, replicas, clients});
+        add(kind, kind == dcs_without_quorum ? all : target, 0s, short_or_beyond_ttl());
+        maybe_start_late();
+    }
+
+    void lose_dcs_and_patroni() {
+        auto target = dice_.pick({all, primary, clients});
+        const auto stop = dice_.pick({killed_patroni, hung_patroni});
+        // Only a client that has queried Patroni before can distinguish a hang from a firewall.
+        const Duration start = dice_.between(stop == hung_patroni ? 25s : 5s, 30s);
+        const Duration length = scenario_.cluster.ttl + 15s;
+        // After a long outage of etcd 2, the lock expires just when the first candidate appears.
+        if (target == all && scenario_.cluster.store == SimulatedStore::etcd2) {
+            target = clients;
+        }
+        add(dice_.pick({stopped_dcs, hung_dcs}), target, 0s, start + (target == all ? 8s : length));
+        add(stop, primary, start, length);
+    }
+
+    void lose_postgres() {
+        if (dice_.one_in(3)) {
+            add(crashed_postgres, primary, 0s, 1s);
+        } else {
+            add(dead_host, primary, 0s, short_or_beyond_ttl());
+        }
+        maybe_start_late();
+    }
+
+    void switch_over() {
+        const auto kind = dice_.pick({switchover, switchover, scheduled_switchover});
+        add(kind, dice_.pick({replica, replicas}), 1s, kind == switchover ? 5s : 20s);
+        if (dice_.one_in(3)) {
+            add(dice_.pick({slow_member, dropping_firewall, rejecting_firewall}), all, 0s, 25s);
+        } else {
+            maybe_start_late();
+        }
+    }
+
+    /// The primary stays healthy.
+    void disturb() {
+        const Duration length = short_or_beyond_ttl();
+        const bool lists_new_members =
+            scenario_.source != Source::members && scenario_.cluster.patroni_version != "0.90";
+        if (lists_new_members && dice_.one_in(4)) {
+            add(new_member, all, 0s, 1s);
+        } else if (dice_.one_in(3)) {
+            add(dice_.pick({killed_patroni, hung_patroni, dead_host, crashed_postgres}), replica,
+                0s, length);
+        } else {
+            const auto kind =
+                dice_.pick({dropping_firewall, rejecting_firewall, slow_member, very_slow_member});
+            add(kind, dice_.pick({primary, all}), 0s, length);
+        }
+    }
+
+    void maybe_start_late() {
+        if (dice_.one_in(3)) {
+            scenario_.late_clients = dice_.pick({scenario_.clients, (scenario_.clients + 1) / 2});
+            scenario_.late_start = dice_.between(0s, dice_.pick({1s, 20s}));
+        }
+    }
+
+    Duration short_or_beyond_ttl() {
+        const Duration ttl = scenario_.cluster.ttl;
+        return dice_.one_in(4) ? dice_.between(2s, ttl) : ttl + dice_.between(5s, 20s);
+    }
+
+    void add(Incident::Kind kind, Incident::Target target, Duration start, Duration length) {
+        scenario_.incidents.push_back({kind, target, start, length});
+    }
+
+    Dice dice_;
+    Scenario scenario_;
+};
+
+}  // namespace
+
+Scenario random_scenario(std::uint32_t seed, std::optional<int> clients) {
+    return ScenarioChooser(seed).choose(clients);
+}
+
+}  // namespace patroni::many_clients

@@ -1,0 +1,99 @@
+#include "simulation/scenario.hpp"
+
+#include "simulation/dice.hpp"
+#include "simulation/timeline.hpp"
+
+#include <array>
+#include <map>
+#include <stdexcept>
+
+namespace patroni::many_clients {
+namespace {
+
+constexpr std::array k_source_names{"etcd", "api", "members", "registrator"};
+
+std::map<std::string, Scenario> named_scenarios() {
+    using enum Incident::Kind;
+    using enum Incident::Target;
+    std::map<std::string, Scenario> named;
+    const auto add = [&](const std::string& name, Source source, int count,
+                         Incident incident) -> Scenario& {
+        Scenario& scenario = named[name];
+        scenario.source = source;
+        scenario.has_tls = source != Source::registrator;
+        scenario.clients = count;
+        scenario.start_spread = 20s;
+        scenario.incidents = {incident};
+        return scenario;
+    };
+    add("start-in-outage", Source::api, 10, {stopped_dcs, all, 0s, 55s}).late_clients = 10;
+    add("killed-patroni", Source::api, 500, {killed_patroni, primary, 0s, 40s}).start_spread = 40s;
+    add("hung-dcs", Source::etcd, 500, {hung_dcs, all, 0s, 55s});
+    add("careless-client", Source::etcd, 1, {killed_patroni, primary, 0s, 55s}).ignores_cuts = true;
+    for (const Source source : {Source::etcd, Source::api, Source::members, Source::registrator}) {
+        const std::string name = k_source_names.at(static_cast<std::size_t>(source));
+        add("switchover-" + name, source, 10, {switchover, replica, 0s, 5s});
+        add("failover-" + name, source, 10, {dead_host, primary, 0s, 55s});
+        add("kill-" + name, source, 10, {killed_patroni, primary, 0s, 55s});
+    }
+    return named;
+}
+
+}  // namespace
+
+bool Scenario::has_default_timing() const {
+    const SimulatedCluster defaults;
+    return cluster.ttl == defaults.ttl && cluster.loop_wait == defaults.loop_wait &&
+           cluster.retry_timeout == defaults.retry_timeout;
+}
+
+Scenario named_scenario(const std::string& name, std::uint32_t seed, std::optional<int> clients) {
+    const auto named = named_scenarios();
+    if (!named.contains(name)) {
+        std::string message = "there is no scenario " + name + ". Use one of:";
+        for (const auto& [known, scenario] : named) {
+            message += " " + known;
+        }
+        throw std::invalid_argument(message);
+    }
+    Scenario scenario = named.at(name);
+    scenario.seed = seed;
+    scenario.calm = Dice(seed).between(10s, 20s);
+    scenario.clients = clients.value_or(scenario.clients);
+    if (scenario.late_clients > 0) {
+        scenario.late_clients = scenario.clients;
+        scenario.late_start = 3s;
+    }
+    return scenario;
+}
+
+std::string describe(const Incident& incident) {
+    constexpr std::array k_kinds{
+        "killed Patroni",       "hung Patroni",       "dead host",
+        "crashed PostgreSQL",   "slow member",        "very slow member",
+        "dropping firewall",    "rejecting firewall", "switchover",
+        "scheduled switchover", "backup connection",  "new member",
+        "stopped DCS",          "hung DCS",           "DCS without quorum"};
+    constexpr std::array k_targets{"all", "primary", "replica", "replicas", "clients"};
+    return std::string(k_kinds.at(static_cast<std::size_t>(incident.kind))) + " (" +
+           k_targets.at(static_cast<std::size_t>(incident.target)) + ")";
+}
+
+std::string describe(const Scenario& scenario) {
+    const SimulatedCluster& cluster = scenario.cluster;
+    std::ostringstream text;
+    text << scenario.clients << " clients (" << scenario.late_clients << " late, "
+         << scenario.observers << " observing), source "
+         << k_source_names.at(static_cast<std::size_t>(scenario.source)) << ", Patroni "
+         << cluster.patroni_version
+         << (cluster.store == SimulatedStore::etcd2 ? ", etcd v2" : ", etcd v3") << ", timing "
+         << cluster.ttl.count() << '/' << cluster.loop_wait.count() << '/'
+         << cluster.retry_timeout.count() << (scenario.has_failsafe_mode ? ", failsafe" : "")
+         << (scenario.has_tls ? ", TLS" : "");
+    for (const Incident& incident : scenario.incidents) {
+        text << "; " << describe(incident);
+    }
+    return text.str();
+}
+
+}  // namespace patroni::many_clients

@@ -1,0 +1,83 @@
+#pragma once
+
+#include <patroni/simulator.hpp>
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace patroni::many_clients {
+
+using namespace std::chrono_literals;
+using Duration = std::chrono::nanoseconds;
+
+/// Invariants 2 and 3 apply up to this number.
+constexpr int k_supported_clients = 500;
+
+/// `api` and `members` both have the URLs of all members; see `Seeds::Kind`.
+enum class Source { etcd, api, members, registrator };
+
+struct Incident {
+    enum class Kind {
+        killed_patroni,  ///< PostgreSQL keeps running. Patroni is restarted at the end.
+        hung_patroni,
+        dead_host,
+        crashed_postgres,
+        slow_member,        ///< As if it had half of the supported clients.
+        very_slow_member,   ///< Too slow for the other members, even without clients.
+        dropping_firewall,  ///< Between every second client and the REST API.
+        rejecting_firewall,
+        switchover,            ///< To the target; with `replicas`, to any of them.
+        scheduled_switchover,  ///< It is due at the end of the incident.
+        backup_connection,
+        new_member,
+        stopped_dcs,
+        hung_dcs,
+        dcs_without_quorum,
+    };
+    /// The roles are those at the start. `clients` means every second one, and is only for the DCS.
+    enum class Target { all, primary, replica, replicas, clients };
+
+    Kind kind;
+    Target target;
+    Duration start;  ///< After `Scenario::calm`.
+    Duration length;
+
+    bool is_dcs_outage() const { return kind >= Kind::stopped_dcs; }
+};
+
+struct Scenario {
+    std::uint32_t seed = 1;
+    Source source = Source::api;
+    SimulatedCluster cluster;
+    bool has_failsafe_mode = true;
+    bool has_tls = true;  ///< For the REST API.
+    bool has_etcd_login = false;
+    bool writes_wal = false;  ///< The member keys change in each HA loop.
+    Duration latency = 250us;
+
+    int clients = 20;
+    int observers = 0;     ///< The first ones also call `start_events`.
+    int late_clients = 0;  ///< The last ones start within a second after `late_start`.
+    Duration start_spread = 0s;
+    Duration late_start = 0s;   ///< Counted like `Incident::start`.
+    bool ignores_cuts = false;  ///< A defect of the clients, to test the judge.
+
+    /// The time without incidents after all early clients have found the primary.
+    Duration calm = 10s;
+    std::vector<Incident> incidents;
+
+    bool has_default_timing() const;
+};
+
+/// `clients` replaces the number that the scenario has.
+Scenario random_scenario(std::uint32_t seed, std::optional<int> clients);
+/// The seed only changes the timing. Throws std::invalid_argument with the list of names.
+Scenario named_scenario(const std::string& name, std::uint32_t seed, std::optional<int> clients);
+
+std::string describe(const Incident& incident);
+std::string describe(const Scenario& scenario);
+
+}  // namespace patroni::many_clients

@@ -1,0 +1,83 @@
+#pragma once
+
+#include "simulation/member_host.hpp"
+#include "simulation/timeline.hpp"
+#include "simulator/etcd/etcd_server.hpp"
+#include "simulator/patroni/ha_loop.hpp"
+#include "simulator/patroni/published_keys.hpp"
+
+#include <patroni/seeds.hpp>
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <string>
+
+namespace patroni::many_clients {
+
+using simulation::ClusterState;
+using simulation::MemberState;
+using PeerRequest = simulation::HaLoop::PeerRequest;
+
+inline bool accepts_writes(const MemberState& member) {
+    return member.running() && member.primary;
+}
+
+/// The Patroni and the three etcd nodes of simulator/, on the ports of a VirtualWorld. A member's
+/// name is its host name.
+class Servers {
+public:
+    Servers(testing::VirtualWorld& world, const Scenario& scenario, Timeline timeline);
+
+    /// Called after anything may have changed in `cluster()`.
+    std::function<void()> on_change;
+    /// Called when only its clients have kept a member from responding to another one.
+    std::function<void(const MemberState&, PeerRequest)> on_crowded_out;
+
+    const ClusterState& cluster() const { return cluster_; }
+    /// True if all members are running, and the replicas follow the primary.
+    bool is_healthy() const;
+    bool has_working_watch(int client) const;
+    Seeds seeds() const;
+
+    /// Begins or ends the incident.
+    void set(const Incident& incident, bool is_active);
+    /// Returns the requests since the last call.
+    std::string take_load_text();
+
+private:
+    // servers.cpp
+    void add_host(MemberState& member);
+    void add_etcd_node(const std::string& host);
+    void catch_up();
+    void every_second();
+    void publish();
+    void answer(const std::string& member, const simulation::HttpRequest& request,
+                const simulation::HttpResponder& responder);
+    void query_peers(const MemberState& sender, PeerRequest request,
+                     const std::function<void()>& then);
+
+    // incidents.cpp
+    bool is_target(const MemberState& member, Incident::Target target) const;
+    void set_on_member(MemberState& member, Incident::Kind kind, bool is_active);
+    void set_dcs_outage(const Incident& incident, bool is_active);
+    void restart_patroni(MemberState& member);
+    void request_switchover(const Incident& incident);
+
+    testing::VirtualWorld& world_;
+    const Scenario& scenario_;
+    Timeline timeline_;
+    simulation::Clock clock_;
+    simulation::EtcdServer etcd_{clock_};
+    ClusterState cluster_;
+    simulation::PublishedKeys keys_;
+    simulation::HaLoop ha_;
+    std::map<std::string, MemberHost> hosts_;
+    std::deque<HttpProcess> etcd_nodes_;
+    MemberHost::Packets etcd_firewall_ = MemberHost::Packets::pass;
+    /// The responses to `GET /patroni`, until the next event of `clock_` or another request.
+    std::map<std::string, simulation::HttpReply> statuses_;
+    std::string noted_state_;
+};
+
+}  // namespace patroni::many_clients
