@@ -10,6 +10,7 @@
 #include "entry_points/runtime_impl.hpp"
 #include "follow/change_answer.hpp"
 #include "follow/output_lines.hpp"
+#include "monitor/monitor_impl.hpp"
 #include "patctl/failure.hpp"
 #include "pool/pool_guard_access.hpp"
 
@@ -25,6 +26,10 @@ using patroni::Value;
 
 /// Clients treat the program as hung after three missed heartbeats.
 constexpr std::chrono::seconds k_heartbeat{5};
+/// Leaves most of the write permission for a restart of this program.
+constexpr std::chrono::seconds k_writer_heartbeat{1};
+/// A late heartbeat must not stop writes. While this program runs, a `clear` stops them in time.
+constexpr std::chrono::milliseconds k_min_write_permission = 3 * k_writer_heartbeat;
 constexpr std::chrono::milliseconds k_status_timeout{2500};
 constexpr std::size_t k_max_changes = 32;
 constexpr std::size_t k_max_queries = 100;
@@ -86,8 +91,25 @@ void Follower::print(const Value& line) const {
 }
 
 void Follower::send_heartbeat() {
-    print(alive_line(patroni::wall_now()));
-    heartbeat_timer_.start(k_heartbeat, [this] { send_heartbeat(); });
+    const auto permission = write_permission();
+    // Without a selection, the client may still have write connections from before a restart.
+    print(alive_line(permission.value_or(2 * k_heartbeat), patroni::wall_now()));
+    heartbeat_timer_.start(permission ? k_writer_heartbeat : k_heartbeat,
+                           [this] { send_heartbeat(); });
+}
+
+std::optional<std::chrono::milliseconds> Follower::write_permission() const {
+    const patroni::ClusterWatcher& watcher = followed_.monitor.impl()->watcher();
+    std::optional<std::chrono::milliseconds> shortest;
+    for (const auto& [pool, guard] : guards_) {
+        const auto& [scope, group, is_for_writes] = pool;
+        if (is_for_writes) {
+            const auto left =
+                std::max(watcher.write_permission(scope, group), k_min_write_permission);
+            shortest = std::min(left, shortest.value_or(left));
+        }
+    }
+    return shortest;
 }
 
 void Follower::on_event(const patroni::TopologyEvent& event) {
@@ -324,6 +346,9 @@ patroni::PoolGuard& Follower::pool_guard(const patroni::Topology& cluster,
         guard->on_clear([this, pool](const patroni::PoolClear& clear) {
             print(clear_line(pool, clear, patroni::wall_now()));
         });
+        if (is_for_writes) {
+            send_heartbeat();  // The client needs the permission of this cluster before it writes.
+        }
     }
     return *guard;
 }

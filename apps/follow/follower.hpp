@@ -12,6 +12,7 @@
 #include <patroni/pool_guard.hpp>
 #include <patroni/runtime.hpp>
 
+#include <chrono>
 #include <functional>
 #include <list>
 #include <map>
@@ -71,6 +72,8 @@ private:
 
     void print(const patroni::Value& line) const;
     void send_heartbeat();
+    /// The shortest one of the clusters to which this client writes; nullopt: there is none.
+    std::optional<std::chrono::milliseconds> write_permission() const;
     void on_event(const patroni::TopologyEvent& event);
     void answer(const patroni::Value& id, patroni::Result<patroni::Value> answer);
     void finish_request();

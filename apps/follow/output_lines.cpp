@@ -26,7 +26,8 @@ Value line(std::string_view event, WallTime at) {
                           {"cluster", {}},
                           {"clear", {}},
                           {"answer", {}},
-                          {"error", {}}});
+                          {"error", {}},
+                          {"write_permission", {}}});
 }
 
 Value member_value(const TopologyMember& member) {
@@ -72,8 +73,10 @@ Value cluster_value(const Topology& cluster) {
 
 }  // namespace
 
-Value alive_line(WallTime at) {
-    return line("alive", at);
+Value alive_line(std::chrono::milliseconds write_permission, WallTime at) {
+    Value result = line("alive", at);
+    result.set("write_permission", std::chrono::duration<double>(write_permission).count());
+    return result;
 }
 
 Value event_line(const patroni::TopologyEvent& event, bool with_cluster, WallTime at) {

@@ -21,6 +21,8 @@ type line struct {
 	Clear   *clearing       `json:"clear"`
 	Answer  json.RawMessage `json:"answer"`
 	Error   *Error          `json:"error"`
+
+	WritePermission *float64 `json:"write_permission"` // Seconds.
 }
 
 type clearing struct {

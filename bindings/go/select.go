@@ -127,6 +127,11 @@ func (w *Watcher) Select(ctx context.Context, target Target, options ...SelectOp
 	if w.isOtherCluster(selected.Scope) {
 		return Selection{}, w.otherClusterError(selected.Scope)
 	}
+	if target == Primary {
+		w.mu.Lock()
+		w.permission.onSelected(keyOf(selected.Scope, selected.Group))
+		w.mu.Unlock()
+	}
 	return Selection{
 		Host: selected.Postgres.Host, Port: selected.Postgres.Port, Generation: selected.Generation, Member: selected.Member,
 		Scope: selected.Scope, Group: selected.Group, run: run, pool: poolKey{keyOf(selected.Scope, selected.Group), target == Primary, selected.Postgres},

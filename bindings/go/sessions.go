@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"time"
 
 	"libpatroni.internal/patroni/internal/readonly"
 	"libpatroni.internal/patroni/internal/socket"
@@ -31,6 +32,9 @@ type session struct {
 func (w *Watcher) IsCurrent(selection Selection) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if w.permission.hasEnded(selection, time.Now()) {
+		return false
+	}
 	return w.life.Err() == nil && selection.Generation > w.cleared[selection.pool].idle && selection.run >= w.run && !w.isLostInUse(selection)
 }
 
@@ -78,16 +82,24 @@ func (w *Watcher) OnCut(selection Selection, cut func()) (stop func()) {
 	}
 }
 
-// lostInUse removes and returns the sessions that must be closed now. It is called with the lock held.
-func (w *Watcher) lostInUse() []*session {
+// takeSessions removes and returns the sessions that must be closed now. It is called with the lock held.
+func (w *Watcher) takeSessions(isLost func(Selection) bool) []*session {
 	var lost []*session
 	for s := range w.sessions {
-		if w.isLostInUse(s.selection) {
+		if isLost(s.selection) {
 			lost = append(lost, s)
 			delete(w.sessions, s)
 		}
 	}
 	return lost
+}
+
+// cut is called without the lock.
+func (w *Watcher) cut(lost []*session) {
+	for _, s := range lost {
+		s.cut()
+	}
+	w.logLost(lost)
 }
 
 // clear is called with the lock held.

@@ -40,6 +40,8 @@ type Watcher struct {
 	cleared  map[poolKey]cleared
 	sessions map[*session]struct{}
 	readers  map[*reader]struct{}
+
+	permission writePermission
 }
 
 type clusterKey struct {
@@ -127,8 +129,9 @@ func Watch(ctx context.Context, source string, options ...WatchOption) (*Watcher
 	}
 
 	w := newWatcher(command, variables, settings)
-	w.work.Add(1)
+	w.work.Add(2)
 	go w.keepRunning()
+	go w.enforcePermission()
 	if _, err := w.running(ctx, true); err != nil {
 		w.Close()
 		return nil, err
@@ -327,17 +330,15 @@ func (w *Watcher) handle(from *process, received line) {
 	var event Event
 	switch received.Event {
 	case "alive":
+		w.permission.onAlive(from.number, received.WritePermission)
 	case "clear":
 		w.clear(received)
 	default:
 		event = w.update(from, received)
 	}
-	lost := w.lostInUse()
+	lost := w.takeSessions(w.isLostInUse)
 	w.mu.Unlock()
-	for _, s := range lost {
-		s.cut()
-	}
-	w.logLost(lost)
+	w.cut(lost)
 	w.logEvent(event)
 }
 
@@ -354,6 +355,9 @@ func (w *Watcher) update(from *process, received line) Event {
 	now := w.clusters[key]
 	if now == nil {
 		now = &Cluster{Scope: received.Scope, Group: received.Group, Kind: "unknown"}
+	}
+	if now.Writable != "" {
+		w.permission.onWritable(key)
 	}
 	event := Event{Kind: received.Event, At: received.At, Member: received.Member, Why: received.Why, Cluster: now}
 	w.publish(event)

@@ -23,6 +23,7 @@ from .model import Cluster, Event, Member, Selection, time_from
 from .request import Request
 from .subscription import Subscription
 from .watched import LINK_CHECK_INTERVAL, Watched
+from .write_permission import READ_TIME, WritePermission
 
 #: Seconds before a restart. The delay doubles after each restart, and is reset after the process has run for RESET_AFTER seconds.
 FIRST_DELAY, LONGEST_DELAY, RESET_AFTER = 0.1, 10.0, 60.0
@@ -65,12 +66,13 @@ class Follower:
         self._last_id = 0
         self._has_started = threading.Event()
         self._rejection = ""
-        #: The process of `run` has ended. Its connections stay valid until the next one can replace them.
+        #: The process of `run` has ended. Its connections stay valid until the next one can replace them, or `_permission` ends.
         self._has_run_ended = False
         #: The last error since the last response.
         self.last_error = ""
         self.clusters: dict[Key, Cluster] = {}
         self._cleared: dict[tuple[Any, ...], int] = {}
+        self._permission = WritePermission()
         self._watched: weakref.WeakSet[Watched] = weakref.WeakSet()
         self._hung_reads = HungReads(self._hung_read_limit, self._closing, self._report_hung) if self._hung_read_limit else None
 
@@ -183,12 +185,16 @@ class Follower:
     def selection(self, response: Mapping[str, Any], is_for_writes: bool) -> Selection:
         """Reads a response to `select`."""
         self._begin_run()
+        if is_for_writes:
+            self._permission.on_selected((response["scope"], response["group"]))
         return Selection(response["postgres"]["host"], response["postgres"]["port"], response["generation"], Member.from_fields(response["member"]),
                          response["scope"], response["group"], is_for_writes, self.run)
 
     def is_current(self, selection: Selection) -> bool:
         """Whether a connection is still valid, by the rules in docs/library/follow.md, "A pool"."""
         notice_fork()
+        if self._permission.has_ended(selection):
+            return False
         cleared = self._cleared.get((*selection.pool, selection.host, selection.port), 0)
         return selection.run == self.run and selection.generation > cleared and not self._has_other_primary(selection)
 
@@ -217,6 +223,13 @@ class Follower:
         while not self._closing.wait(LINK_CHECK_INTERVAL):
             for watched in self._all(self._watched):
                 watched.check_link()
+            self._check_permission()
+
+    def _check_permission(self) -> None:
+        """Waits for a permission that ends before the next check, and closes its connections unless it was renewed."""
+        left = min((self._permission.seconds_left(one.selection) for one in self._all(self._watched) if not one.is_cut), default=LINK_CHECK_INTERVAL)
+        if left < LINK_CHECK_INTERVAL and not self._closing.wait(max(left, 0) + READ_TIME):
+            self._close_connections(self._permission.has_ended)
 
     def _report_hung(self, selection: Selection) -> None:
         self.report(selection, "08001", 0)
@@ -278,6 +291,7 @@ class Follower:
             with self._lock:
                 self._channel = None
                 self._has_run_ended = True
+            self._permission.on_process_ended()
             end = channel.end(is_hung=is_hung)
         return PatroniError(why, "reset", "may_have_been_sent") if why else end
 
@@ -309,11 +323,13 @@ class Follower:
             request = self._requests.get(line["id"])
             if request:
                 request.finish(line["answer"], line["error"] and error_from(line["error"]))
+        elif kind == "alive":
+            self._permission.on_alive(line.get("write_permission"))
         elif self.scope and line["scope"] != self.scope:
             return
         elif kind == "clear":
             self._clear(line["scope"], line["group"], line["clear"])
-        elif kind != "alive":
+        else:
             self._publish(kind, line)
 
     def _clear(self, scope: str | None, group: int | None, clear: Mapping[str, Any]) -> None:
@@ -331,6 +347,7 @@ class Follower:
                 self.clusters[key] = Cluster.from_fields(line["cluster"], *key)
             event = Event(kind, self.clusters.get(key) or Cluster(*key), line["member"], line["why"], time_from(line["at"]))
             if kind in ("writable", "current") and event.cluster.writable:
+                self._permission.on_writable(key)
                 log(logging.INFO, "%s: %s is the primary", line["scope"], event.cluster.writable)
             elif kind == "not_writable":
                 log(logging.WARNING, "%s: no writable primary: %s", line["scope"], line["why"])

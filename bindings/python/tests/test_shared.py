@@ -1,6 +1,7 @@
 """Monitors that share one `patctl follow --listen`, which follows two simulated clusters."""
 
 import os
+import signal
 import socket
 import subprocess
 import tempfile
@@ -19,6 +20,9 @@ class Server:
 
     def start(self):
         self._process = subprocess.Popen(self._command, stdin=subprocess.DEVNULL)
+
+    def send_signal(self, number):
+        self._process.send_signal(number)
 
     def kill(self):
         if self._process:
@@ -76,6 +80,22 @@ def test_a_missing_or_lost_socket(simulator, server):
         server.start()
         assert connection.recv(1) == b""
         assert not guard.is_current
+        assert monitor.is_current(monitor.select())
+
+
+@pytest.mark.parametrize("fault", [signal.SIGKILL, signal.SIGSTOP])
+def test_silence_closes_write_connections(server, fault):
+    server.start()
+    with Monitor(server.source, "demo") as monitor, socket.create_server(("127.0.0.1", 0)) as postgres, \
+            socket.create_connection(postgres.getsockname(), timeout=60) as connection:
+        guard, reader = Guard(monitor, monitor.select()), monitor.select("replica")
+        guard.watch(connection.fileno())
+        server.send_signal(fault)
+        assert connection.recv(1) == b""
+        assert not monitor.is_current(guard.selection)
+        assert monitor.is_current(reader)
+        server.kill()
+        server.start()
         assert monitor.is_current(monitor.select())
 
 

@@ -79,6 +79,19 @@ TEST_F(FollowerTest, ClearsConnectionsBeforeItPrintsTheNextPrimary) {
     EXPECT_NE(text_field(writable, "member"), old);
 }
 
+TEST_F(FollowerTest, PrintsTheWritePermissionBeforeTheFirstPrimary) {
+    sim_.stop_time();
+    sim_.put(patroni::SimulatedStore::etcd3, "/service/demo/config",
+             R"({"ttl":60,"loop_wait":10})");
+    answer(R"({"id":1,"ask":"select"})");
+    EXPECT_EQ(*lines_.at(seen_ - 2).find("write_permission"), Value(40.0));
+
+    sim_.put(patroni::SimulatedStore::etcd3, "/service/demo/config",
+             R"({"ttl":20,"loop_wait":10,"pause":true})");
+    next("paused");
+    EXPECT_EQ(*next("alive").find("write_permission"), Value(3.0));
+}
+
 TEST_F(FollowerTest, AReportedErrorClearsConnectionsOfThatTarget) {
     const Value selection = object_field(
         answer(R"({"id":1,"ask":"select","target":"replica","or_primary":false})"), "answer");
