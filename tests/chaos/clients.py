@@ -64,7 +64,7 @@ class Client:
     def __init__(self, clients, name, command, source="dcs"):
         self.lab, self.timeline, self.has_ended = clients.lab, clients.timeline, clients.has_ended
         self._placeholders = clients.placeholders
-        self._is_stopped = False
+        self._is_stopped, self._supervisor = False, None
         self.name, self.command, self.source = name, command, source
         self.address, self.group = self.lab.add_alias(len(clients.by_name))
         self.starts = History()  # of the program or its Monitor
@@ -73,10 +73,15 @@ class Client:
         self._start_number, self._is_killed, self._input = 0, False, None
 
     def start(self):
-        threading.Thread(target=self._supervise, daemon=True).start()
+        """Starts a new or a stopped client."""
+        if self._supervisor:
+            self._supervisor.join()
+        self._is_stopped = False
+        self._supervisor = threading.Thread(target=self._supervise, daemon=True)
+        self._supervisor.start()
 
     def stop(self):
-        """Ends the program, which is not started again."""
+        """Ends the program, until the next `start`."""
         self._is_stopped = True
         self.lab.stop("admin", self.name, "KILL")
 
@@ -177,8 +182,8 @@ class Follower(Client):
     kind = "follower"
     first_input = json.dumps({"id": 1, "ask": "select", "wait": 600}) + "\n"
 
-    def __init__(self, clients, name, arguments):
-        super().__init__(clients, name, f"patctl follow {arguments} {{scope}}", "urls" if arguments else "dcs")
+    def __init__(self, clients, name, arguments, patctl="patctl"):
+        super().__init__(clients, name, f"{patctl} follow {arguments} {{scope}}", "urls" if arguments else "dcs")
         self.answers = History()
         self._asked = History()
 

@@ -14,10 +14,16 @@ LONG = 1.5 * TTL  # seconds of a fault that outlasts the leader lock
 HELD = TTL / 5
 # docs/operations/load.md: an idle client with member URLs queries all three members every 21 s.
 ALL_MEMBERS = 21 + LOOP_WAIT
+# Fractions of the HA loop between a renewal of the lock and the fault. The lock expires soonest after the first one.
+PHASES = (0.9, 0.05, 0.5, 0.7, 0.25)
+
+
+def phases(times):
+    return itertools.islice(itertools.cycle(PHASES), times)
 
 
 class Scenario:
-    """`play` calls `prepare`, then `strike` at the given phase of the HA loop, then `observe` and `repair`."""
+    """`play` calls `prepare`, then `strike` at the given phase of the HA loop, then `observe`, `repair` and `recover`."""
 
     title = ""
     needs_pause = False
@@ -37,6 +43,9 @@ class Scenario:
         self.observe()
         self.repaired_at = time.time()
         self.repair()
+        self.recover()
+
+    def recover(self):
         self.servers.wait_healthy()
         self.expect_rows(time.time(), self.servers.leader(), "after the repair")
 
@@ -65,7 +74,7 @@ class Scenario:
 
 
 class Failover(Scenario):
-    """The old primary accepts writes until the repair, which begins when all writers have left it."""
+    """The old primary can accept writes until the repair, which begins when all writers have left it."""
 
     def observe(self):
         successor = self.servers.wait_for_successor(self.primary)
@@ -91,6 +100,25 @@ class Hang(Failover):
 
     def repair(self):
         self.lab.signal(self.primary, "patroni", "CONT")
+
+
+class Crash(Kill):
+    """It can lose rows with any client, so only `compare` plays it."""
+
+    title = "failover"
+
+    def strike(self):
+        super().strike()
+        self.lab.signal_postgres(self.primary, "KILL")
+
+
+class Switchover(Failover):
+    title = "switchover"
+
+    def strike(self):
+        status, text = self.lab.request(self.primary, "POST", "/switchover", {"leader": self.primary}, PATIENCE)
+        if status != 200:
+            raise RuntimeError(f"POST /switchover: {status} {text}")
 
 
 # ---- without a failover

@@ -5,9 +5,11 @@ import json
 import pathlib
 import time
 
+from hosts.layout import merged
 from hosts.machines import DB_HOSTS, PROGRAMS
 from hosts.observer import INTERVAL, PostgresObserver
 from hosts.old_patroni import OldLab, OldObserver, OldSetup
+from hosts.single_etcd import SingleEtcdLab, SingleEtcdSetup
 from hosts.without_tls import PlainLab, PlainSetup
 from lab import parts
 from lab.waiting import TimedOut, wait_until
@@ -19,6 +21,9 @@ PATIENCE = 6 * TTL  # seconds until an event that must happen
 # The default interval between connection attempts costs 5 s when a replication slot is late.
 DYNAMIC = {"ttl": TTL, "loop_wait": LOOP_WAIT, "postgresql": {"parameters": {"wal_retrieve_retry_interval": "200ms"}}}
 LAUNCHER = pathlib.Path(__file__).with_name("logged_old_patroni.py")
+DEFAULT_TIMING = {"ttl": 30, "loop_wait": 10, "retry_timeout": 10}
+DELAYED_PATRONI = pathlib.Path(__file__).with_name("delayed_patroni.py")
+DELAY_FILE = "/run/lab/delay.json"
 
 
 class LoggedOldLab(OldLab):
@@ -31,17 +36,34 @@ class LoggedOldLab(OldLab):
         super().start(host, service, command, group)
 
 
+class DelayedLab(SingleEtcdLab):
+    def create(self, programs, path):
+        super().create([*programs, DELAYED_PATRONI], path)
+
+    def start(self, host, service, command=None, group=None):
+        if service == "patroni":
+            command = f"python {PROGRAMS}/{DELAYED_PATRONI.name} {DELAY_FILE} {self.setup.config_file}"
+        super().start(host, service, command, group)
+
+
+class DelayedPlainLab(DelayedLab, PlainLab):
+    pass
+
+
 class Servers(contextlib.ExitStack):
     """Three members, and one etcd on admin. Everything ends with the context."""
 
     def __init__(self, folder, version):
         super().__init__()
         self.is_old = version == parts.OLD
-        if self.is_old:
-            self.lab, self._observer = LoggedOldLab(folder, OldSetup(dynamic=DYNAMIC)), OldObserver
-        else:
-            self.lab, self._observer = PlainLab(folder, PlainSetup(patroni=version, dynamic=DYNAMIC, local=REQUEST_LOG)), PostgresObserver
+        self.lab = self._make_lab(folder, version)
+        self._observer = OldObserver if self.is_old else PostgresObserver
         self.postgres = self.lock = None
+
+    def _make_lab(self, folder, version):
+        if self.is_old:
+            return LoggedOldLab(folder, OldSetup(dynamic=DYNAMIC))
+        return PlainLab(folder, PlainSetup(patroni=version, dynamic=DYNAMIC, local=REQUEST_LOG))
 
     def start(self, programs):
         self.enter_context(self.lab).up(programs)
@@ -59,13 +81,17 @@ class Servers(contextlib.ExitStack):
             return holder not in (host, NOBODY) and holder in self.postgres.writable(time.time()) and holder
         return wait_until(f"the failover from {host}", successor, PATIENCE)
 
+    def wait_for_renewal(self, hosts=DB_HOSTS):
+        """Returns when one of these hosts has renewed the leader lock."""
+        def renewals():
+            return sum(self.lab.patroni_log(host).count("the leader with the lock") for host in hosts)
+        before = renewals()
+        wait_until(f"{' or '.join(hosts)} renews the leader lock", lambda: renewals() > before, PATIENCE, 0.05)
+
     def wait_for_phase(self, leader, phase):
         """Returns when this fraction of `loop_wait` has passed since the leader renewed its lock."""
-        def renewals():
-            return self.lab.patroni_log(leader).count("the leader with the lock")
-        before = renewals()
-        wait_until(f"the next HA loop of {leader}", lambda: renewals() > before, PATIENCE, 0.05)
-        time.sleep(phase * LOOP_WAIT)
+        self.wait_for_renewal([leader])
+        time.sleep(phase * self.lab.setup.dynamic["loop_wait"])
 
     def wait_for_status(self, hosts, what, holds):
         """Returns when `holds` is true for the response of each host to GET /patroni."""
@@ -105,3 +131,22 @@ class Servers(contextlib.ExitStack):
         wait_until(f"{host} is reinitialized", lambda: self.lab.request(host, "POST", "/reinitialize", {"force": True})[0] == 200, PATIENCE, 1)
         if not self._follows(host, leader, PATIENCE):
             raise TimedOut(f"{host} does not follow {leader}")
+
+
+class DefaultServers(Servers):
+    """The same with Patroni's default timing, failsafe mode, and a REST API that can delay clients."""
+
+    def __init__(self, folder, version, has_tls=True):
+        self._has_tls = has_tls
+        super().__init__(folder, version)
+
+    def _make_lab(self, folder, version):
+        dynamic = merged(DYNAMIC, {**DEFAULT_TIMING, "failsafe_mode": True, "postgresql": {"parameters": {"max_connections": 200}}})
+        lab, setup = (DelayedLab, SingleEtcdSetup) if self._has_tls else (DelayedPlainLab, PlainSetup)
+        return lab(folder, setup(patroni=version, dynamic=dynamic, local=REQUEST_LOG))
+
+    def delay(self, clients, latency=0, cost=0):
+        """Each request of these clients waits for `latency` seconds, and then occupies an imitated processor for `cost` seconds."""
+        text = json.dumps({"addresses": [client.address for client in clients], "latency": latency, "cost": cost})
+        for host in DB_HOSTS:
+            self.lab.must(host, f"cat > {DELAY_FILE}.new; mv {DELAY_FILE}.new {DELAY_FILE}", input=text)
