@@ -50,7 +50,10 @@ class FleetEtcd(Etcd):  # type: ignore[misc]
         return json.loads(self.connection.getresponse().read())
 
     def fill(self, clusters: int, port: int = 8008) -> list[str]:
-        """Returns all keys, sorted. `port` is that of the members' REST APIs."""
+        """Returns all keys, sorted. `port` is that of the members' REST APIs.
+
+        All keys of a cluster have one revision. So its member key does not prove that the leader is promoted, and a Monitor must query it.
+        """
         self.call("/kv/deleterange", {"key": code("/service/"), "range_end": code("/service0")})
         names: list[str] = []
         for first in range(0, clusters, 10):
@@ -79,6 +82,7 @@ def write_changes(etcd: FleetEtcd, clusters: int, seconds: float, should_continu
 
 
 ALTERNATING = multiprocessing.Value("b", 0)  # 1: standbys alternate between streaming and the archive
+REQUESTS = multiprocessing.Value("q", 0)  # that all members have received
 
 
 class Members(asyncio.Protocol):
@@ -91,6 +95,7 @@ class Members(asyncio.Protocol):
         self.transport = transport
 
     def data_received(self, _: bytes) -> None:
+        REQUESTS.value += 1
         member, high, low = (int(part) for part in self.transport.get_extra_info("sockname")[0].split(".")[1:])
         is_primary = member == 1
         xlog = {"location": POSITION} if is_primary else {"received_location": POSITION, "replayed_location": POSITION, "paused": False}

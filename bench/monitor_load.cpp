@@ -1,7 +1,7 @@
 // Measures the cost of watching all clusters of an etcd while they change:
 //   bench_monitor_load HOST PORT CLUSTERS SECONDS
-// Prints "ready" when all clusters are known, then watches for SECONDS. Prints one JSON object: CPU
-// seconds, events, correct selections and peak memory.
+// Prints a line of JSON when the primary of each cluster is known, or after two minutes: the CPU
+// seconds and the known primaries. Then watches for SECONDS, and prints such a line for that time.
 #include "bench/report.hpp"
 
 #include <patroni/monitor.hpp>
@@ -11,8 +11,11 @@
 #include <cstdlib>
 #include <ctime>
 #include <string>
+#include <unordered_set>
 
 namespace {
+
+constexpr std::chrono::minutes k_start_limit{2};
 
 double cpu_seconds() {
     timespec time{};
@@ -27,35 +30,31 @@ int main(int argc, char** argv) {
         std::fprintf(stderr, "bench_monitor_load HOST PORT CLUSTERS SECONDS\n");
         return 2;
     }
-    const long clusters = std::atol(argv[3]);
+    const auto clusters = static_cast<std::size_t>(std::atol(argv[3]));
     patroni::Runtime runtime;
     patroni::Monitor monitor(runtime,
                              patroni::Seeds::etcd3(std::string(argv[1]) + ":" + argv[2]).value());
-    long known = 0;
-    long events = 0;
+    std::unordered_set<std::string> writable;
+    bool is_starting = true;
     monitor.start_events([&](const patroni::TopologyEvent& event) {
-        if (event.kind == patroni::TopologyEvent::Kind::current && ++known == clusters) {
+        if (event.now->writable) {
+            writable.insert(event.now->scope);
+        } else {
+            writable.erase(event.now->scope);
+        }
+        if (is_starting && writable.size() == clusters) {
             runtime.stop();
         }
-        ++events;
     });
-    const double begin = cpu_seconds();
-    runtime.run();
-    std::printf("ready\n");
-    std::fflush(stdout);
-    const double ready = cpu_seconds();
-    events = 0;
-    runtime.run_for(std::chrono::seconds(std::atol(argv[4])));
-    long writable = 0;
-    for (long i = 0; i < clusters; ++i) {
-        char scope[32];
-        std::snprintf(scope, sizeof scope, "cluster%05ld", i);
-        const auto topology = monitor.topology(scope);
-        writable += topology && topology->writable ? 1 : 0;
-    }
-    std::printf(
-        "{\"start_cpu\": %.3f, \"cpu\": %.3f, \"events\": %ld, \"writable\": %ld, \"peak_kib\": "
-        "%ld}\n",
-        ready - begin, cpu_seconds() - ready, events, writable, patroni::bench::peak_memory_kib());
+    const auto measure = [&](std::chrono::seconds duration) {
+        const double begin = cpu_seconds();
+        runtime.run_for(duration);
+        std::printf("{\"cpu\": %.3f, \"writable\": %zu, \"peak_kib\": %ld}\n",
+                    cpu_seconds() - begin, writable.size(), patroni::bench::peak_memory_kib());
+        std::fflush(stdout);
+    };
+    measure(k_start_limit);
+    is_starting = false;
+    measure(std::chrono::seconds(std::atol(argv[4])));
     return 0;
 }

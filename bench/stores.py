@@ -7,7 +7,8 @@ Starts an etcd on loopback, with its data in memory if possible, and prints rows
 fleet       `patctl status --all` for clusters with 12 keys each, compared with a curl process that requests the same pages
 kubernetes  the same with 1,000 clusters in the objects of a Kubernetes API server
 watch       latency of Store::start_watch, compared with a program that only reads the stream
-monitor     CPU time and memory of a Monitor with 5,000 clusters
+start       requests to members and CPU time of a Monitor until every primary is known, with 5,000 clusters and with 1,000
+monitor     CPU time and memory of a Monitor with 5,000 clusters after that
 """
 
 import argparse
@@ -21,7 +22,7 @@ import subprocess
 import sys
 import time
 
-from clusters import FleetEtcd, keys_of, responding_members, write_changes
+from clusters import REQUESTS, FleetEtcd, keys_of, responding_members, write_changes
 from lab.etcd import code
 from lab.kubernetes import LABELS, Kubernetes
 from lab.workspace import Workspace
@@ -134,21 +135,50 @@ def watch(options, etcd):
               f" p99 {one['p99'] / 1000:.2f}, max {one['max'] / 1000:.2f} ms | | | {met} |")
 
 
+def started_monitor(options, etcd, clusters, seconds):
+    """Returns the process, and the figures of its start."""
+    requests = REQUESTS.value
+    process = subprocess.Popen([str(options.monitor), "127.0.0.1", str(etcd.port), str(clusters), str(seconds)], stdout=subprocess.PIPE, text=True)
+    if not (line := process.stdout.readline()):
+        sys.exit("bench_monitor_load ended early")
+    return process, json.loads(line) | {"requests": REQUESTS.value - requests}
+
+
+def start(options, etcd, port):
+    """Measures one Monitor for all clusters until it knows every primary."""
+    few, many, target = 1000, 5000, 6
+    rounds, is_complete = {few: [], many: []}, True
+    for clusters, results in rounds.items():
+        etcd.fill(clusters, port)
+        for _ in range(options.rounds):
+            process, figures = started_monitor(options, etcd, clusters, 0)
+            process.communicate()
+            results.append(figures)
+            if figures["writable"] < clusters:
+                print(f"| start of a `Monitor`, {clusters} clusters | only {figures['writable']} primaries are known at the time limit | | | MISSED |")
+                is_complete = False
+                break
+    for name, form in (("requests", "{:.0f} requests to members"), ("cpu", "{:.2f} s CPU")):
+        middle = {clusters: statistics.median(figures[name] for figures in results) for clusters, results in rounds.items()}
+        ratio = f"{middle[many] / middle[few]:.2f}" if middle[few] else ""
+        is_met = is_complete and middle[many] <= target * middle[few]
+        print(f"| start of a `Monitor`, {many} clusters | {form.format(middle[many])} | {few} clusters: {form.format(middle[few])} | {ratio} |"
+              f" <= {target}: {'met' if is_met else 'MISSED'} |")
+
+
 def monitor(options, etcd, port):
     """Measures one Monitor for all clusters while members update their keys."""
     seconds, costs = 20, {}
     for clusters in (100, 5000):
         etcd.fill(clusters, port)
-        process = subprocess.Popen([str(options.monitor), "127.0.0.1", str(etcd.port), str(clusters), str(seconds)], stdout=subprocess.PIPE, text=True)
-        if process.stdout.readline().strip() != "ready":
-            sys.exit("bench_monitor_load ended early")
+        process, _ = started_monitor(options, etcd, clusters, seconds)
         written, wall = write_changes(etcd, clusters, seconds, lambda running=process: running.poll() is None, port)
         figures = json.loads(process.stdout.read())
         process.wait()
         costs[clusters] = figures["cpu"] / written
         core, memory = figures["cpu"] / wall, figures["peak_kib"] / 1024
         print(f"| one `Monitor`, {clusters} clusters of 3 members, {written / wall:.0f} changes a second | {core * 100:.0f} % of a core, {memory:.0f} MB;"
-              f" {figures['writable']} have a known primary; start {figures['start_cpu']:.2f} s CPU | | |"
+              f" {figures['writable']} have a known primary | | |"
               f" < 40 %, < 300 MB: {'met' if core < 0.4 and memory < 300 else 'MISSED'} |")
     print(f"| CPU for one change, 5000 clusters | {costs[5000] * 1e6:.0f} us | 100 clusters: {costs[100] * 1e6:.0f} us | {costs[5000] / costs[100]:.2f} | flat |")
 
@@ -159,7 +189,7 @@ def main():
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--patctl", type=pathlib.Path, default=ROOT / "build/bench/bin/patctl")
     parser.add_argument("--watch", type=pathlib.Path, default=ROOT / "build/bench/bin/bench_watch")
-    parser.add_argument("--only", choices=["fleet", "kubernetes", "watch", "monitor"], help="one part alone")
+    parser.add_argument("--only", choices=["fleet", "kubernetes", "watch", "start", "monitor"], help="one part alone")
     parser.add_argument("--monitor", type=pathlib.Path, default=ROOT / "build/bench/bin/bench_monitor_load")
     options = parser.parse_args()
     for tool in ("etcd", "curl"):
@@ -172,6 +202,7 @@ def main():
         parts = {"fleet": lambda: options.clusters and fleet(options, etcd),
                  "kubernetes": lambda: kubernetes(options),
                  "watch": lambda: options.watch.exists() and watch(options, etcd),
+                 "start": lambda: options.monitor.exists() and start(options, etcd, port),
                  "monitor": lambda: options.monitor.exists() and monitor(options, etcd, port)}
         for part, measure in parts.items():
             if options.only in (None, part):
