@@ -7,7 +7,7 @@
 namespace patroni::testing::pool {
 namespace {
 
-class SharedAddress : public PoolTest {
+class GuardOfASharedAddress : public PoolTest {
 protected:
     void add_member_at_primary(const std::string& role, const std::string& api) {
         sim_.put(SimulatedStore::etcd3, "/service/batman/members/pg0",
@@ -35,7 +35,7 @@ TEST(MemberAt, PrefersTheWritableMemberThenTheLockHolderThenOneThatIsNotGone) {
     }
 }
 
-TEST_F(SharedAddress, AReplicaStopsNoWrites) {
+TEST_F(GuardOfASharedAddress, AReplicaStopsNoWrites) {
     const PoolGuard guard(*monitor_, {});
     const auto earlier = guard.generation(primary_.postgres);
     add_member_at_primary("replica", "127.0.0.2:1");
@@ -43,7 +43,7 @@ TEST_F(SharedAddress, AReplicaStopsNoWrites) {
     EXPECT_EQ(guard.generation(primary_.postgres), earlier);
 }
 
-TEST_F(SharedAddress, AReplicaDoesNotHideAFailover) {
+TEST_F(GuardOfASharedAddress, AReplicaDoesNotHideAFailover) {
     std::promise<PoolClear> cleared;
     PoolGuard guard(*monitor_, {});
     const auto generation = guard.generation(primary_.postgres);
@@ -53,7 +53,7 @@ TEST_F(SharedAddress, AReplicaDoesNotHideAFailover) {
     EXPECT_EQ(cleared.get_future().get().generation, generation);
 }
 
-TEST_F(SharedAddress, ARenamedPrimaryGetsNewConnections) {
+TEST_F(GuardOfASharedAddress, ARenamedPrimaryGetsNewConnections) {
     const PoolGuard guard(*monitor_, {});
     const auto earlier = guard.generation(primary_.postgres);
     sim_.put(SimulatedStore::etcd3, "/service/batman/leader", "pg0");
