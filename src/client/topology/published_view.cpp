@@ -1,5 +1,6 @@
 #include "topology/published_view.hpp"
 
+#include "base/never_destroyed.hpp"
 #include "topology/member_identity.hpp"
 
 namespace patroni::topology {
@@ -40,18 +41,18 @@ PublishedView::PublishedView(const ClusterOverview& overview)
 }
 
 const Value& PublishedView::config() const noexcept {
-    static const Value k_none;
-    return config_ != nullptr ? *config_ : k_none;
+    static const NeverDestroyed<Value> k_none;
+    return config_ != nullptr ? *config_ : k_none.value;
 }
 
 const std::vector<PublishedMember>& PublishedView::members() const noexcept {
-    static const std::vector<PublishedMember> k_none;
-    return members_ != nullptr ? *members_ : k_none;
+    static const NeverDestroyed<std::vector<PublishedMember>> k_none;
+    return members_ != nullptr ? *members_ : k_none.value;
 }
 
 const std::vector<GoneMember>& PublishedView::gone() const noexcept {
-    static const std::vector<GoneMember> k_none;
-    return gone_ != nullptr ? *gone_ : k_none;
+    static const NeverDestroyed<std::vector<GoneMember>> k_none;
+    return gone_ != nullptr ? *gone_ : k_none.value;
 }
 
 const PublishedMember* PublishedView::find_by_name(std::string_view name) const {
