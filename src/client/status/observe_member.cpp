@@ -131,7 +131,8 @@ Operation observe_member(transport::HttpClient& http, const std::optional<Origin
         query(http, api, later_port, checks.depth, std::move(access), step, std::move(done));
         return Operation([step] { step->cancel(); });
     }
-    *step = check_for_hang(http, *port, port_timeout(deadline), deadline,
+    const auto hung_at = checks.hang_time ? steady_now() + *checks.hang_time : deadline;
+    *step = check_for_hang(http, *port, port_timeout(hung_at), hung_at,
                            [&http, api, later_port, checks, access = std::move(access), step,
                             done = std::move(done)](Result<void> checked) mutable {
                                if (checked) {

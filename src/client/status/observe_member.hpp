@@ -9,6 +9,7 @@
 #include <patroni/operation.hpp>
 #include <patroni/url.hpp>
 
+#include <chrono>
 #include <optional>
 #include <set>
 
@@ -25,6 +26,8 @@ struct PortChecks {
     /// Afterwards, for a primary without the check `for_hang`. Patroni's own session keeps working
     /// while the postmaster is hung.
     bool of_primary = false;
+    /// Limits the check `for_hang`. nullopt: it can take the whole time of the request.
+    std::optional<std::chrono::milliseconds> hang_time = std::nullopt;
 };
 
 /// The members that get no check for a hang. Their Patroni starts a thread for each request, or

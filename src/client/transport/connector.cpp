@@ -61,7 +61,8 @@ void Connector::start(Callback<void(Result<std::unique_ptr<Stream>>)> done) {
         return;
     }
     phase_ = Phase::resolving;
-    environment_.deadline.begin_phase(environment_.step_limit);
+    environment_.deadline.begin_phase(name_limit.count() > 0 ? name_limit
+                                                             : environment_.step_limit);
     trace("resolve ", address.host);
     pending_ = environment_.resolver->resolve(
         address.host, address.port, [self = shared_from_this()](Result<Endpoints> endpoints) {

@@ -43,6 +43,7 @@ public:
 
     std::function<void()> on_reached;        ///< Called when TCP is connected. May be empty.
     std::chrono::milliseconds tcp_limit{0};  ///< See `Deadlines::tcp`.
+    std::chrono::milliseconds name_limit{0};
 
 private:
     using Socket = boost::asio::ip::tcp::socket;

@@ -89,6 +89,7 @@ void HttpCall::connect() {
     connector_ = *connector;
     connector_->on_reached = call_.on_reached;
     connector_->tcp_limit = call_.deadlines.tcp;
+    connector_->name_limit = call_.deadlines.name;
     connector_->start([self = shared_from_this()](Result<std::unique_ptr<Stream>> stream) {
         if (stream && self->call_.may_send && !self->call_.may_send()) {
             self->cancel();

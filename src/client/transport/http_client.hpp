@@ -43,6 +43,7 @@ struct Deadlines {
     /// Replaces `connect` only for connecting to one address; 0: it does not. Until then, the
     /// server has done no work that a new attempt would waste.
     std::chrono::milliseconds tcp{0};
+    std::chrono::milliseconds name{0};  ///< The same for name resolution.
 };
 
 /// Receives a response with status 200 while it arrives, for streams of events that never end. Any
