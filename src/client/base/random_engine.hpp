@@ -20,6 +20,15 @@ inline std::minstd_rand& random_engine() {
     return engine;
 }
 
+/// From 0 to 1.
+inline double random_fraction() {
+    return std::uniform_real_distribution<double>(0, 1)(random_engine());
+}
+
+inline std::chrono::milliseconds random_part_of(std::chrono::milliseconds time) {
+    return std::chrono::round<std::chrono::milliseconds>(time * random_fraction());
+}
+
 /// Between 80 and 120 percent of `interval`.
 inline std::chrono::milliseconds with_jitter(std::chrono::milliseconds interval) {
     return interval * std::uniform_int_distribution(80, 120)(random_engine()) / 100;
