@@ -27,32 +27,12 @@ constexpr milliseconds k_time_for_last_probe{700};
 /// More frequent probes would leave nothing of the request budget for the polls.
 constexpr seconds k_min_probe_interval{4};
 
-constexpr int k_bad_gateway = 502;
-constexpr int k_gateway_timeout = 504;
-
 }  // namespace
 
 LockTiming lock_timing(const Value& config) {
     const std::int64_t ttl = settings::number_in_effect(config, "ttl");
     return {.ttl = seconds(std::clamp<std::int64_t>(ttl, 1, k_max_ttl_seconds)),
             .loop_wait = settings::loop_wait(config)};
-}
-
-StopSign stop_sign(const Error& error) {
-    // The kernel accepts connections for a hung process.
-    const bool was_accepted = error.step == ErrorStep::tls || error.delivery != Delivery::not_sent;
-    if (error.kind == ErrorKind::timeout && was_accepted) {
-        return StopSign::no_response;
-    }
-    // A port forwarder accepts the connection and closes it. A proxy responds instead of Patroni.
-    const bool is_closed = error.kind == ErrorKind::reset ||
-                           (error.kind == ErrorKind::tls && error.tls_cause == TlsCause::not_tls);
-    const bool is_from_proxy =
-        error.http_status >= k_bad_gateway && error.http_status <= k_gateway_timeout;
-    if (error.kind == ErrorKind::connect_refused || is_closed || is_from_proxy) {
-        return StopSign::refused;
-    }
-    return StopSign::none;
 }
 
 // Events

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "topology/contacts.hpp"
 #include "topology/possible_successor.hpp"
 
 #include <patroni/error.hpp>
@@ -19,14 +20,6 @@ struct LockTiming {
 
 /// `config` is the dynamic configuration, or null.
 LockTiming lock_timing(const Value& config);
-
-/// What a failed request shows about Patroni.
-enum class StopSign {
-    none,         ///< The request has not reached Patroni's port, or Patroni has responded.
-    no_response,  ///< Patroni may be hung.
-    refused,      ///< Patroni may have been killed.
-};
-StopSign stop_sign(const Error& error);
 
 /// R13: decides when writes must wait, for a client that does not watch the DCS.
 ///
